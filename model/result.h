@@ -17,7 +17,7 @@ enum class ErrorCode {
     Refused,         ///< a server answered and said no (`native` holds its error number)
     Unreachable,     ///< no answer: connection refused, lost, or name unknown (`native` holds the client error)
     Timeout,         ///< no answer within the budget, or the thing is not there yet
-    OwnTrouble, ///< this machine lacks ports, files, memory or a network to ask with; the server's state is unknown
+    LocalFault, ///< this machine lacks ports, files, memory or a network to ask with; the server's state is unknown
     Storage,    ///< the backend failed
     Internal,   ///< a defect of ours
 };

@@ -56,7 +56,7 @@ bool hasGotEverything(const FailoverCase &c)
 }
 
 /// Refuses to lose transactions that the master had long before it died, unless an operator accepts that: its disk may still hold them.
-Status checkMastersMore(const FailoverCase &c)
+Status checkOldLoss(const FailoverCase &c)
 {
     if (c.more.old == 0 || c.terms.acceptsLoss)
         return Done{};
@@ -400,7 +400,7 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
     if (!hasGotEverything(c))
         c.more = LossEstimate::between(*c.failed, c.received);
     if (!readsLogs(c)) {
-        BATON_CHECK(checkMastersMore(c));
+        BATON_CHECK(checkOldLoss(c));
         BATON_CHECK(checkBudget(c));
     }
     BATON_CHECK(checkFeed(c));

@@ -71,7 +71,7 @@ Status checkValidity(const ServerTls &tls)
     const QList<QSslCertificate> own = QSslCertificate::fromPath(tls.certificate);
     if (own.isEmpty() || own.first().expiryDate() >= QDateTime::currentDateTimeUtc())
         return Done{};
-    return Error{ErrorCode::OwnTrouble,
+    return Error{ErrorCode::LocalFault,
                  QStringLiteral("%1SSLCertFile: \"%2\" expired on %3: renew it")
                      .arg(tls.keys, tls.certificate, utcText(own.first().expiryDate()))};
 }

@@ -85,7 +85,7 @@ bool Link::isReachable(Duration patience)
 {
     if (!m_port)
         m_port = std::make_unique<PortProbe>(m_key);
-    return m_port->knock(patience);
+    return m_port->tryConnect(patience);
 }
 
 bool Link::lease()
@@ -310,7 +310,7 @@ Error Link::connectFailure(const ServerFault &fault, const ServerTls *tls)
 {
     const auto &[number, said] = fault;
     if (number == kNoServerDriver)
-        return {ErrorCode::OwnTrouble, said, number};
+        return {ErrorCode::LocalFault, said, number};
     if (const ClientTrouble own = localFaultOf(number, said, m_key); own != ClientTrouble::None)
         return localFaultError(own, number, said);
     // A server that refuses our certificate may just hang up.

@@ -83,7 +83,7 @@ ClientTrouble localFaultOf(int number, const QString &said, const InstanceKey &s
 Error localFaultError(ClientTrouble trouble, int number, const QString &said)
 {
     // The connector's words name a server; the same trouble must read the same for all.
-    return {ErrorCode::OwnTrouble,
+    return {ErrorCode::LocalFault,
             QStringLiteral("%1 (connector error %2, system error %3)")
                 .arg(textOf(trouble))
                 .arg(number)
@@ -93,7 +93,7 @@ Error localFaultError(ClientTrouble trouble, int number, const QString &said)
 
 bool isLocalFault(const Error &error)
 {
-    return error.code == ErrorCode::OwnTrouble || error.code == ErrorCode::InvalidArgument;
+    return error.code == ErrorCode::LocalFault || error.code == ErrorCode::InvalidArgument;
 }
 
 } // namespace baton

@@ -83,7 +83,7 @@ bool PortProbe::listen(Duration pause)
     return taken;
 }
 
-bool PortProbe::knock(Duration pause)
+bool PortProbe::tryConnect(Duration pause)
 {
     lookUp();
     if (m_addresses.empty() || !(begin() || listen(pause)))

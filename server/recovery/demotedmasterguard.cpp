@@ -31,7 +31,7 @@ Duration pauseBetweenAttempts(Duration tried)
     return tried < 24h ? Duration(50ms) : Duration(1s);
 }
 
-Duration patienceOfKnock(Duration latency, Duration beat)
+Duration connectTimeoutFor(Duration latency, Duration beat)
 {
     constexpr Duration kMost = 250ms;
     return std::clamp(latency / 2, std::min(beat, kMost), kMost);
@@ -80,14 +80,14 @@ void DemotedMasterGuard::run()
     const Duration least = m_server->instance.isReplica() ? Duration(50ms) : Duration::zero();
     Duration pause = Duration::zero();
     while (!endedWithin(pause)) {
-        const Steady::time_point knocked = Steady::now();
+        const Steady::time_point tried = Steady::now();
         const Duration beat =
-            std::max(least, pauseBetweenAttempts(std::chrono::duration_cast<Duration>(knocked - began)));
-        if (m_link->isReachable(patienceOfKnock(m_server->observation.latency, beat))) {
+            std::max(least, pauseBetweenAttempts(std::chrono::duration_cast<Duration>(tried - began)));
+        if (m_link->isReachable(connectTimeoutFor(m_server->observation.latency, beat))) {
             pause = attempt();
             continue;
         }
-        const auto took = std::chrono::duration_cast<Duration>(Steady::now() - knocked);
+        const auto took = std::chrono::duration_cast<Duration>(Steady::now() - tried);
         pause = std::max(Duration::zero(), beat - took);
     }
     const std::lock_guard lock(m_mutex);

@@ -14,7 +14,7 @@ namespace baton {
 /// The time between two attempts to reach a demoted master that is away. It grows with the time for which that has been tried.
 Duration pauseBetweenAttempts(Duration tried);
 /// How long an attempt to reach it may take: the round trip to a distant server needs more than the pause between two attempts.
-Duration patienceOfKnock(Duration latency, Duration beat);
+Duration connectTimeoutFor(Duration latency, Duration beat);
 
 /// Makes a server read-only, and goes on until that holds.
 class MasterGuard

@@ -20,7 +20,7 @@ static TlsUse tlsUse(const Settings &settings)
     return settings.mySqlTopologyUseMixedTls ? TlsUse::WhereRequired : TlsUse::Never;
 }
 
-static LinkOptions link(const Settings &settings, qint64 readTimeoutSeconds, const TlsBookPtr &tlsRequirements)
+static LinkOptions link(const Settings &settings, qint64 readTimeoutSeconds, const TlsRequirementsPtr &tlsRequirements)
 {
     LinkOptions options;
     options.user = settings.mySqlTopologyUser;
@@ -35,27 +35,27 @@ static LinkOptions link(const Settings &settings, qint64 readTimeoutSeconds, con
     return options;
 }
 
-LinkOptions probeLink(const Settings &settings, const TlsBookPtr &tlsRequirements)
+LinkOptions probeLink(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
     return link(settings, settings.mySqlDiscoveryReadTimeoutSeconds, tlsRequirements);
 }
 
-LinkOptions operationLink(const Settings &settings, const TlsBookPtr &tlsRequirements)
+LinkOptions operationLink(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
     return link(settings, settings.mySqlTopologyReadTimeoutSeconds, tlsRequirements);
 }
 
-JobSettings pseudoGtidWriting(const Settings &settings, const TlsBookPtr &tlsRequirements)
+JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
     return {settings.autoPseudoGtid && !settings.policy.noop, operationLink(settings, tlsRequirements)};
 }
 
-JobSettings eventMoving(const Settings &settings, const TlsBookPtr &tlsRequirements)
+JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
     return {settings.moveEventsToNewMaster && !settings.policy.noop, operationLink(settings, tlsRequirements)};
 }
 
-JobSettings writeWatching(const Settings &settings, const TlsBookPtr &tlsRequirements)
+JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
     return {settings.detectUnwritableMaster && !settings.policy.noop, operationLink(settings, tlsRequirements)};
 }
@@ -90,7 +90,7 @@ static MetadataRules metadataRules(const Settings &settings)
     return rules;
 }
 
-CustomQueryOptions customQueryOptions(const Settings &settings, const TlsBookPtr &tlsRequirements)
+CustomQueryOptions customQueryOptions(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
     CustomQueryOptions options;
     options.queries = customQueries(settings);
@@ -107,7 +107,7 @@ static ProbeQuestions questions(const Settings &settings)
     return {!settings.skipMaxScaleCheck, settings.discoverByShowSlaveHosts};
 }
 
-WatchOptions watchOptions(const Settings &settings, const TlsBookPtr &tlsRequirements, bool asks)
+WatchOptions watchOptions(const Settings &settings, const TlsRequirementsPtr &tlsRequirements, bool asks)
 {
     WatchOptions options;
     options.asks = asks;

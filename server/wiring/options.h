@@ -16,16 +16,16 @@
 namespace baton {
 
 /// Which servers need TLS, shared by all connections of a process. Null for a single connection, which finds out by itself.
-using TlsBookPtr = std::shared_ptr<TlsRequirements>;
+using TlsRequirementsPtr = std::shared_ptr<TlsRequirements>;
 
 /// The settings as each part of the service takes them.
-LinkOptions probeLink(const Settings &settings, const TlsBookPtr &tlsRequirements = {});
-JobSettings eventMoving(const Settings &settings, const TlsBookPtr &tlsRequirements);
-JobSettings writeWatching(const Settings &settings, const TlsBookPtr &tlsRequirements);
-JobSettings pseudoGtidWriting(const Settings &settings, const TlsBookPtr &tlsRequirements);
-LinkOptions operationLink(const Settings &settings, const TlsBookPtr &tlsRequirements = {});
-WatchOptions watchOptions(const Settings &settings, const TlsBookPtr &tlsRequirements = {}, bool asks = true);
-CustomQueryOptions customQueryOptions(const Settings &settings, const TlsBookPtr &tlsRequirements = {});
+LinkOptions probeLink(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {});
+JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
+JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
+JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
+LinkOptions operationLink(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {});
+WatchOptions watchOptions(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {}, bool asks = true);
+CustomQueryOptions customQueryOptions(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {});
 NameOptions nameOptions(const Settings &settings);
 BackendSyncRules backendSyncRules(const Settings &settings);
 MaintenanceRules maintenanceRules(const Settings &settings);

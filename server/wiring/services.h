@@ -77,7 +77,7 @@ struct Services final : public ConfigurationReload {
     EventBus events;
     Metrics metrics;
     RecoveryCount recoveryCount{metrics.counters};
-    const TlsBookPtr tlsRequirements = std::make_shared<TlsRequirements>(metrics.counters);
+    const TlsRequirementsPtr tlsRequirements = std::make_shared<TlsRequirements>(metrics.counters);
     QuestionLink questionLink;
     HostnameResolver hostnameResolver;
     WriteBehind store;

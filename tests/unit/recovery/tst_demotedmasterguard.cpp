@@ -136,9 +136,9 @@ private Q_SLOTS:
     {
         for (const Duration tried : {Duration(1s), Duration(10min), Duration(100h)}) {
             const Duration beat = pauseBetweenAttempts(tried);
-            QVERIFY(patienceOfKnock(100ms, beat) >= 50ms);
-            QVERIFY(patienceOfKnock(0ms, beat) <= beat);
-            QVERIFY(patienceOfKnock(10s, beat) == 250ms);
+            QVERIFY(connectTimeoutFor(100ms, beat) >= 50ms);
+            QVERIFY(connectTimeoutFor(0ms, beat) <= beat);
+            QVERIFY(connectTimeoutFor(10s, beat) == 250ms);
         }
     }
 };
