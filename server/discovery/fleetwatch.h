@@ -18,6 +18,9 @@ public:
     virtual void probeSoon(const QList<InstanceKey> &keys) = 0;
     /// Waits until these servers have answered a probe that began at `since` or later, for a second at most. Not on the watch's own thread.
     virtual void awaitSeen(const QList<InstanceKey> &keys, Mono since) = 0;
+    /// Waits for a round of the watch that began after this call: fleet() and voidBefore() then show all that was told before. False when
+    /// that takes longer than `patience`, or the watch has stopped. Not on the watch's own thread.
+    virtual bool awaitRound(Duration patience) = 0;
     /// Takes an answer that is not from a probe of the watch, but from a plan that asked at its checkpoint.
     virtual void adopt(const InstanceKey &key, const ProbeResult &result, const AttemptTimes &times) = 0;
     /// Baton restarted a receiver; `wasConnected`: it had claimed to run.

@@ -86,10 +86,23 @@ void Watch::awaitSeen(const QList<InstanceKey> &keys, Mono since)
     missing.removeIf([&](const InstanceKey &key) { return !isOld(key); });
     if (missing.isEmpty())
         return;
-    const Deadline deadline{m_clock.now() + 1s};
     probeSoon(missing);
-    while (std::any_of(missing.cbegin(), missing.cend(), isAwaited) && !deadline.passed(m_clock.now()))
-        std::this_thread::sleep_for(2ms);
+    std::unique_lock lock(m_publishing);
+    m_published.wait_for(lock, 1s, [&] { return std::none_of(missing.cbegin(), missing.cend(), isAwaited); });
+}
+
+bool Watch::awaitRound(Duration patience)
+{
+    const Mono asked = m_clock.now();
+    const auto until = std::chrono::steady_clock::now() + patience;
+    const auto rounds = std::make_shared<Mailbox<Mono>>(); // the watch may answer after this call has given up
+    // A round that is under way takes the request, too, but has looked for a suspension before it.
+    while (m_mail.post(SettleRequest{[this, rounds] { rounds->post(lastRound()); }})) {
+        const std::optional<Mono> begun = rounds->take(until);
+        if (!begun || *begun >= asked)
+            return begun.has_value();
+    }
+    return false;
 }
 
 ProbeMemory Watch::recall(const InstanceKey &key) const
@@ -222,9 +235,13 @@ void Watch::publish(Mono now)
     if (!m_servers.isChanged())
         return;
     const FleetState::Commit commit = m_servers.commit(m_names.addresses());
-    m_fleet.set(commit.fleet);
+    {
+        const std::lock_guard lock(m_publishing);
+        m_fleet.set(commit.fleet);
+    }
     for (FleetListener *listener : std::as_const(m_listeners))
         listener->fleetChanged(commit.fleet, commit.changedClusters, commit.news, voidBefore(), now);
+    m_published.notify_all();
     m_servers.notePublication(now, m_clock.now());
 }
 

@@ -19,6 +19,7 @@
 #include "server/discovery/unfollowed.h"
 
 #include <atomic>
+#include <condition_variable>
 #include <functional>
 #include <map>
 #include <set>
@@ -64,6 +65,7 @@ public:
     void discover(const InstanceKey &key, Discovered done);
     void probeSoon(const QList<InstanceKey> &keys) override;
     void awaitSeen(const QList<InstanceKey> &keys, Mono since) override;
+    bool awaitRound(Duration patience) override;
     /// Watches servers that may be new, and forgotten ones too; they stay known when they do not answer.
     void seed(const QList<InstanceKey> &keys);
     /// A forgotten server is not followed for three polls; after that it comes back if another server still refers to it.
@@ -226,6 +228,8 @@ private:
     QList<FleetListener *> m_listeners;
     Mailbox<Mail> m_mail;
     Published<FleetSnapshot> m_fleet;
+    std::mutex m_publishing; ///< held while m_fleet is replaced, so that awaitSeen() misses no publication
+    std::condition_variable m_published;
     mutable std::mutex m_memoriesMutex;
     QHash<InstanceKey, ProbeMemory> m_memories; ///< of complete answers; guarded by m_memoriesMutex
     std::atomic<Duration::rep> m_lastRound{0};

@@ -37,6 +37,11 @@ public:
     ProbeMemory recall(const InstanceKey &key) const override;
     void probeSoon(const QList<InstanceKey> &) override { round(); }
     void awaitSeen(const QList<InstanceKey> &, Mono) override { round(); }
+    bool awaitRound(Duration /*patience*/) override
+    {
+        round();
+        return !m_stands;
+    }
     void adopt(const InstanceKey &key, const ProbeResult &result, const AttemptTimes &times) override;
     /// As the write watch tells it.
     void noteWriting(const InstanceKey &key, const WriteTrouble &trouble);

@@ -263,6 +263,30 @@ private Q_SLOTS:
         QVERIFY(refused.receiverTested == kNever && refused.noTestUntil == now + 9s);
     }
 
+    void anAwaitedRoundShowsWhatWasToldBefore()
+    {
+        ToldWatch told;
+        const InstanceKey replica = told.replica(1).key();
+        told.clock().pass(4s);
+        const Mono now = told.clock().now();
+        told.watch().noteReceiverTest(replica, now, true);
+        QVERIFY(told.watch().awaitRound(1min));
+        QVERIFY(told.watch().fleet()->find(replica)->observation.receiverTested == now);
+        QVERIFY(told.watch().voidBefore() == now);
+    }
+
+    void aWatchThatStandsHasNoRound()
+    {
+        Latch held;
+        ToldWatch told;
+        told.watch().settle([&held] { (void)held.wait(); });
+        QVERIFY(!told.watch().awaitRound(1ms));
+        held.open();
+        QVERIFY(told.watch().awaitRound(1min));
+        told.watch().stop();
+        QVERIFY(!told.watch().awaitRound(1h));
+    }
+
     /// What a suspended process has seen before is no reason to replace a master.
     void afterAPauseAllEvidenceIsNew()
     {
