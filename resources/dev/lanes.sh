@@ -81,15 +81,17 @@ run_lane() {
 
 run_lanes() {
   local lane require=$2 total_passed=0 total_failed=0 total_skipped=0
-  local rows=() names=() late=() state passed failed skipped why seconds
+  local rows=() names=() all_late=() late state passed failed skipped why seconds
   for lane in $1; do
     say "lane $lane (log: build/lanes/$lane.log)"
     result_from_beside "$lane" || run_lane "$lane"
+    mapfile -t late < <(sed -n "s/^passed only alone: /LATE    $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
+    all_late+=("${late[@]}")
     state=passed
     if [ -n "$why" ]; then
       state=skipped
       skipped=$((skipped + 1))
-    elif [ "$failed" -eq 0 ] && [ "$passed" -eq 0 ]; then
+    elif [ "$failed" -eq 0 ] && [ "$passed" -eq 0 ] && [ ${#late[@]} -eq 0 ]; then
       failed=1 why='no test ran'
     fi
     if [ "$require" = all ] && [ $skipped -gt 0 ]; then
@@ -99,16 +101,15 @@ run_lanes() {
       state=failed
       mapfile -t -O ${#names[@]} names < <(names_of_failed "$lane")
     fi
-    mapfile -t -O ${#late[@]} late < <(sed -n "s/^passed only alone: /LATE    $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
-    say "lane $lane: $state ($passed passed, $failed failed, $skipped skipped)${why:+: $why}"
-    rows+=("$(printf '%-17s %-8s %7d %7d %8d %7ss  %s' "$lane" $state "$passed" "$failed" "$skipped" "$seconds" "$why")")
+    say "lane $lane: $state ($passed passed, ${#late[@]} late, $failed failed, $skipped skipped)${why:+: $why}"
+    rows+=("$(printf '%-17s %-8s %7d %5d %7d %8d %7ss  %s' "$lane" $state "$passed" ${#late[@]} "$failed" "$skipped" "$seconds" "$why")")
     total_passed=$((total_passed + passed)) total_failed=$((total_failed + failed)) total_skipped=$((total_skipped + skipped))
   done
-  printf '\n%-17s %-8s %7s %7s %8s %8s  %s\n' LANE STATE PASSED FAILED SKIPPED TIME WHY
+  printf '\n%-17s %-8s %7s %5s %7s %8s %8s  %s\n' LANE STATE PASSED LATE FAILED SKIPPED TIME WHY
   printf '%s\n' "${rows[@]}"
   printf '\n'
-  # Passed, but only when repeated alone: named, because a scenario that is often late hides something.
-  [ ${#late[@]} -eq 0 ] || printf '%s\n' "${late[@]}" ''
+  # Passed only when repeated alone: named, and not counted as passed, because a scenario that is often late hides something.
+  [ ${#all_late[@]} -eq 0 ] || printf '%s\n' "${all_late[@]}" ''
   [ ${#names[@]} -eq 0 ] || printf '%s\n' "${names[@]}" ''
   echo "$total_passed passed, $total_failed failed$([ $total_skipped -eq 0 ] || echo ", $total_skipped skipped")"
   [ "$total_failed" -eq 0 ]

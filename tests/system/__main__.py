@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`python3 -m system --flavor FLAVOR | --chaos  --baton BIN  [-k NAME]… [--jobs N]`: scenarios on real servers.
 
-Exit code 0 when all passed, 1 when not, 69 when the flavour cannot be had. The last line counts.
+Exit code 0 when none failed, 1 otherwise, 69 when the flavour cannot be had. The last line counts.
 """
 
 import argparse
@@ -131,24 +131,26 @@ def tests_of(modules: tuple[str, ...], wanted: list[str], whole: bool) -> list[u
     return [test for test in wanted_here if not wanted or any(word in test.id() or word in sentence(test) for word in wanted)]
 
 
-def run(tests: list[unittest.TestCase], jobs: int) -> tuple[int, int, int]:
-    """Runs them, the long ones of a module beside the others; returns passed, failed, skipped."""
+def run(tests: list[unittest.TestCase], jobs: int) -> tuple[int, int, int, int]:
+    """Runs them, the long ones of a module beside the others; returns passed, late (passed only when repeated), failed, skipped."""
     reports = [Report() for _ in tests]
     # Long tests that mostly wait begin first, so that they do not delay the end.
     order = sorted(range(len(tests)), key=lambda index: -getattr(tests[index], "lasts", 0))
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
         list(pool.map(lambda index: tests[index].run(reports[index]), order))
+    late = 0
     for index, test in enumerate(tests):
         if reports[index].only_late:
             reason = reports[index].reason
             print(f"repeated, alone: {sentence(test)}", flush=True)
             reports[index] = Report()
             test.run(reports[index])
-            if reports[index].wasSuccessful():
+            if reports[index].wasSuccessful() and not reports[index].skipped:
+                late += 1
                 print(f"passed only alone: {sentence(test)}: {reason}", flush=True)
     failed = sum(not report.wasSuccessful() for report in reports)
     skipped = sum(bool(report.skipped) and report.wasSuccessful() for report in reports)
-    return len(tests) - failed - skipped, failed, skipped
+    return len(tests) - late - failed - skipped, late, failed, skipped
 
 
 def available(name: str) -> None:
@@ -192,9 +194,11 @@ def main() -> int:
     if options.chaos:
         tests += [test for test in chaos.cells(options.long)
                   if not options.names or any(word in sentence(test) for word in options.names)]
-    passed, failed, skipped = run(tests, options.jobs)
+    passed, late, failed, skipped = run(tests, options.jobs)
     if chaos.Chaos.results:
         print(f"\n{chaos.table()}\n")
+    if late:
+        print(f"{late} late, counted neither as passed nor as failed")
     print(f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
     return 1 if failed or not tests else 0
 

@@ -13,7 +13,7 @@ from year.questions import all_follow, one_writer, reported
 
 from . import servers
 
-RESTS_IN = 20  # seconds after the last act of a scenario
+RESTS_IN = 60  # seconds after the last act of a scenario; enough for a busy machine, since there is no second try
 
 
 class Ending(Fleet):
@@ -32,7 +32,7 @@ class Ending(Fleet):
             return [f"a server does not answer: {error}"]
 
     def assert_well(self) -> None:
-        """Waits until there is nothing to complain of."""
+        """Waits until there is nothing to complain of. A state that stays wrong is a failure, not lateness: it is never repeated."""
         said: list[str] = []
 
         def is_well() -> bool:
@@ -41,7 +41,7 @@ class Ending(Fleet):
         try:
             process.wait_until(is_well, RESTS_IN, "")
         except TooLate as error:
-            raise TooLate(f"it does not end well: {'; '.join(said)} ({self.picture()})") from error
+            raise AssertionError(f"it does not end well: {'; '.join(said)} ({self.picture()})") from error
 
 
 def nothing_alone(fleet: Fleet) -> Iterator[str]:
