@@ -40,15 +40,28 @@ cmd_test() {
   run_lanes "$chosen" $require
 }
 
-# run_class TstName: one class of the unit or contract tests.
+# run_class TstName: the unit or contract tests of that name, in every room that has such a class.
 run_class() {
-  local file binary
-  file=$(grep -rlE "^class $1( |$)" tests --include='*.cpp' | head -n 1)
-  [ -n "$file" ] || die "there is no test class $1"
-  binary=tst_$(sed -nE 's/^baton_add_test\((\S+).*/\1/p' "$(dirname "$file")/CMakeLists.txt" | head -n 1 | tr / _)
+  local file binary binaries=() status=0
+  while read -r file; do
+    binaries+=("$(binary_of "$file")")
+    [ -n "${binaries[-1]}" ] || die "$file is in no baton_add_test() of its folder"
+  done < <(grep -rlF "BATON_TEST($1)" tests --include='*.cpp' | sort)
+  [ ${#binaries[@]} -gt 0 ] || die "there is no test class $1"
   need build console
-  build dev "$binary"
-  QT_QPA_PLATFORM=offscreen BATON_TEST_CLASS=$1 "$(bin_of dev)/$binary"
+  build dev "${binaries[@]}"
+  for binary in "${binaries[@]}"; do
+    say "$1 in $binary"
+    QT_QPA_PLATFORM=offscreen BATON_TEST_CLASS=$1 "$(bin_of dev)/$binary" || status=1
+  done
+  return $status
+}
+
+# binary_of FILE: the test binary that lists it, of those that its folder makes.
+binary_of() {
+  awk -F '[ ()]+' -v source="${1##*/}" '
+    $1 == "baton_add_test" { room = $2; gsub("/", "_", room) }
+    room { for (i = 1; i <= NF; i++) if ($i == source) { print "tst_" room; exit } }' "${1%/*}/CMakeLists.txt"
 }
 
 lanes_of_sanitizer() {
