@@ -30,6 +30,7 @@ RULES = (
     ("effects", "tests that are named for configuration keys exist", effects.effects),
     ("gotchas", "tests that are named for mended defects exist", gotchas.gotchas),
     ("document-links", "links in documents lead somewhere", texts.document_links),
+    ("papers", "what is cited is in the repository", texts.papers),
     ("translations", "every text of the console in every language, finished", translations.translations),
     ("service-words", "what the service says of plans in every language", translations.service_words),
     ("scripts", "bash reads every script", formatting.scripts),

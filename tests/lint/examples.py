@@ -163,6 +163,14 @@ class Rules(unittest.TestCase):
         self.clean(texts.document_links, tree)
         self.caught(texts.document_links, tree | {"CONTRIBUTING.md": "\n[x](gone.md)\n"}, "CONTRIBUTING.md:2", "gone.md")
 
+    def test_what_is_cited_is_there(self):
+        tree = {"resources/docs/design.md": "[up](../../README.md), https://example.org/gone.md, all *.md, a copy on S3\n", "README.md": "",
+                "model/a.h": "// See design.md, or resources/docs/design.md.\n"}
+        self.clean(texts.papers, tree)
+        for cited in ("DESIGN D8", "DESIGN 5", "one thread (S6)", "see D10", "S7, S8", "HOUSE.md", "sign.md", "../shared/design.md"):
+            with self.subTest(cited=cited):
+                self.caught(texts.papers, tree | {"model/b.h": f"\n// {cited}\n"}, "model/b.h:2", cited)
+
     def test_every_text_is_translated(self):
         def catalogue(*rows: str) -> str:
             return "<TS><context><name>Page</name>" + "".join(f"<message>{row}</message>" for row in rows) + "</context></TS>"

@@ -19,6 +19,10 @@ WAIT = re.compile(r"QTest::qWait\(|QThread::[mu]?sleep\(|\bsleep_for\(|\bsleep_u
 # What a call returns by value is gone before the loop's first turn, and with it what it kept alive.
 BORROWED = re.compile(r"\bfor \(.* : .*\)->\w+\)\s*\{?\s*$|&\s*\w+ = [^;]*\)->\w+;")
 MD_LINK = re.compile(r"\]\(([^)#\s]+)(?:#[^)]*)?\)")
+ADDRESS = re.compile(r"\w+://\S+")
+PAGE = re.compile(r"(?<![\w./*-])[\w./-]*\w\.md\b")
+# A paper by its name in capitals, or a numbered decision or section of one: `(S6)`, `see D8`.
+PAPER = re.compile(r"\b(?:DESIGN|HOUSE)\b(?!\.md)|(?:(?<!\w)\(|\b[Ss]ee )[DS]\d{1,2}\b|\b[DS]\d{1,2}, [DS]\d{1,2}\b")
 
 
 FIXED = re.compile(r"\w\((?:settings\.now\(\)|configured), ?|(?<!settings)\((?:settings\.now\(\)|configured)\)")
@@ -125,4 +129,22 @@ def document_links(sources: list[Source]) -> list[Problem]:
                 path = posixpath.normpath(posixpath.join(posixpath.dirname(source.path), target))
                 if "://" not in target and path not in known and path not in folders and not (ROOT / path).is_file():
                     found.append(Problem(source.path, number, f"links to {target}, which is not there"))
+    return found
+
+
+def papers(sources: list[Source]) -> list[Problem]:
+    """Comments and documents cite only what a reader of the repository has. A page may be named by the end of its path."""
+    pages = [f"/{source.path}" for source in sources if source.suffix == ".md"]
+
+    def exists(name: str) -> bool:
+        return any(page.endswith("/" + name.lstrip("./")) for page in pages)
+
+    found = []
+    for source in sources:
+        if not (source.is_code or source.suffix == ".md") or source.path in ("tests/lint/texts.py", "tests/lint/examples.py"):
+            continue
+        for number, line in enumerate(source.lines, 1):
+            named = PAGE.findall(ADDRESS.sub("", line)) if ".md" in line else []
+            if PAPER.search(line) or not all(map(exists, named)):
+                found.append(Problem(source.path, number, f"cites what is not in the repository; say it in place: {line.strip()[:100]}"))
     return found
