@@ -4,8 +4,6 @@ baton_add_test(unit/recovery
   PARTS 3
   SOURCES
     ../decisions/story.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
-    tst_planrunner.cpp
-    tst_planrunnerafterwards.cpp tst_planrunnerowner.cpp
     tst_demotedmasterguard.cpp tst_demotedmasters.cpp
     tst_hooks.cpp
     tst_hooktrial.cpp
@@ -13,7 +11,6 @@ baton_add_test(unit/recovery
     tst_failuremonitorgates.cpp
     tst_placeholders.cpp
     tst_plannedswitch.cpp
-    tst_plansinmemory.cpp
     tst_promotions.cpp
     tst_receivertests.cpp
     tst_recoverer.cpp

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/deadmaster.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/recovery/plantown.h"
+#include "tests/unit/plans/plantown.h"
 
 using namespace baton;
 using namespace baton::test;

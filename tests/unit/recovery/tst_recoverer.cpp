@@ -7,7 +7,7 @@
 #include "tests/support/eventlog.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/decisions/planscenario.h"
-#include "tests/unit/recovery/stagehand.h"
+#include "tests/unit/plans/stagehand.h"
 
 using namespace baton;
 using namespace baton::test;

@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/rejoining.h"
+#include "server/store/decisions.h"
 #include "tests/support/testmain.h"
+#include "tests/unit/plans/stagehand.h"
 #include "tests/unit/recovery/duty.h"
-#include "tests/unit/recovery/stagehand.h"
 
 using namespace baton;
 using namespace baton::test;

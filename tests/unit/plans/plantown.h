@@ -4,7 +4,7 @@
 
 #include "tests/support/bothflavors.h"
 #include "tests/support/memoryfleet.h"
-#include "tests/unit/recovery/stagehand.h"
+#include "tests/unit/plans/stagehand.h"
 
 namespace baton::test {
 

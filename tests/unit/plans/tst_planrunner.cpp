@@ -3,7 +3,7 @@
 #include "model/planning/deadmaster.h"
 #include "server/store/decisions.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/recovery/stagehand.h"
+#include "tests/unit/plans/stagehand.h"
 
 using namespace baton;
 using namespace baton::test;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/decisions.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/recovery/stagehand.h"
+#include "tests/unit/plans/stagehand.h"
 
 using namespace baton;
 using namespace baton::test;

@@ -1,0 +1,10 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+# The plans run with the delegate of a recovery, which brings the hooks.
+baton_add_test(unit/plans
+  SOURCES
+    tst_planrunner.cpp
+    tst_planrunnerafterwards.cpp
+    tst_planrunnerowner.cpp
+    tst_plansinmemory.cpp
+  LINK baton_recovery baton_memoryfleet)
