@@ -5,8 +5,8 @@
 #include "model/json/healthjson.h"
 #include "model/json/recoveryjson.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/model/fleetbuilder.h"
 #include "tests/unit/model/goldenfile.h"
+#include "tests/unit/model/healthyservers.h"
 
 using namespace baton;
 using namespace baton::test;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/errantgtids.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/model/fleetbuilder.h"
+#include "tests/unit/model/healthyservers.h"
 
 using namespace baton;
 using namespace baton::test;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/testmain.h"
-#include "tests/unit/model/fleetbuilder.h"
+#include "tests/unit/model/healthyservers.h"
 
 using namespace baton;
 using namespace baton::test;

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/instancejson.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/model/fleetbuilder.h"
 #include "tests/unit/model/goldenfile.h"
+#include "tests/unit/model/healthyservers.h"
 
 #include <QJsonDocument>
 
