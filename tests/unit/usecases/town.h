@@ -16,8 +16,8 @@ namespace baton::test {
 /// Changes on a real store, made to a master `a` and its replicas `b` and `c`, which live in memory.
 struct Town {
     TempStore store;
-    HandClock clock; ///< each look at it takes a twentieth of a second, so that nothing is waited for long
-    MemoryFleet servers{flavorOfRun()}; ///< before the pool, whose last jobs may still ask them
+    HandClock clock;     ///< each look at it takes a twentieth of a second, so that nothing is waited for long
+    MemoryFleet servers; ///< before the pool, whose last jobs may still ask them
     WorkerPool pool{8};
     PlanTable plans;
     RequestTable requests{store.db()};
@@ -71,7 +71,9 @@ struct Town {
         return policy;
     }
     /// `owner`: the process that makes the changes, where it matters that there are others.
-    explicit Town(const std::optional<PlanOwner> &owner = std::nullopt) : plans(store.db(), owner)
+    explicit Town(const std::optional<PlanOwner> &owner = std::nullopt, Flavor flavor = flavorOfRun())
+        : servers(flavor)
+        , plans(store.db(), owner)
     {
         clock.stride(50ms);
         servers.add(QStringLiteral("a"));

@@ -1,10 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/changing.h"
-#include "tests/support/eventlog.h"
-#include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
-#include "tests/unit/store/tempstore.h"
+#include "tests/unit/usecases/town.h"
 
 #include <future>
 
@@ -14,36 +12,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Changes on a real store, of which one switch from db1 to db2 has ended already.
-struct Office {
-    TempStore store;
-    HandClock clock;
-    WorkerPool pool{1};
-    PlanTable plans{store.db()};
-    RequestTable requests{store.db()};
-    PlanClaims claims;
-    AuditTable audit{store.db()};
-    StoreDecisionLog decisions{store.db()};
-    EventLog events;
-    HookRunner hooks{HookSettings{}};
+/// A town whose records tell of a switch from db1 to db2. No server is asked.
+struct SwitchedTown : Town {
     ChangeOrder order{u"graceful-master-takeover-auto"_s, key("db1")};
-    TopologyChanges changes{{clock,
-                             pool,
-                             plans,
-                             requests,
-                             claims,
-                             audit,
-                             decisions,
-                             events,
-                             hooks,
-                             {},
-                             {},
-                             [] { return std::make_shared<const FleetSnapshot>(); },
-                             [](const QList<InstanceKey> &) {},
-                             {}},
-                            {},
-                            {}};
 
+    SwitchedTown() : Town(std::nullopt, Flavor::MySQL) { clock.stride(0ms); }
     /// `meanwhile` happens before it ends; then it fails.
     void hasSwitched(const ChangeRequest &request, const QStringList &errors,
                      const std::function<void()> &meanwhile = {})
@@ -91,30 +64,30 @@ private Q_SLOTS:
     {
         QFETCH(QString, id);
         QFETCH(QString, error);
-        Office office;
+        SwitchedTown town;
         const ChangeRequest request{u"/api/graceful-master-takeover-auto/db1/3306"_s, id};
-        office.hasSwitched(request, {error});
-        const ChangeEnd end = office.changes.carryOut(office.order, {}, request);
+        town.hasSwitched(request, {error});
+        const ChangeEnd end = town.changes.carryOut(town.order, {}, request);
         QVERIFY(end.repeated);
         QTEST(end.status.ok(), "ok");
         QCOMPARE(end.errors, QStringList(error));
         QVERIFY(end.status.ok() || end.status.error().message == error);
-        const auto successor = office.changes.successorOf(key("db1"), Error{});
+        const auto successor = town.changes.successorOf(key("db1"), Error{});
         QCOMPARE(successor.valueOr({}), key("db2"));
     }
 
     /// Requests for the old master would go to a server that takes no writes.
     void aSwitchThatFailedHasNoSuccessor()
     {
-        Office office;
-        office.clock.stride(1ms); // it shows that somebody looks at it
+        SwitchedTown town;
+        town.clock.stride(1ms); // the clock moves once the other thread has begun to wait
         std::future<Result<InstanceKey>> successor;
-        office.hasSwitched({u"/api/graceful-master-takeover-auto/db1/3306"_s, u"a1"_s}, {u"it is away"_s}, [&] {
-            const Wall before = office.clock.wall();
-            successor = std::async(std::launch::async, [&office] {
-                return office.changes.successorOf(key("db1"), Error{ErrorCode::NotFound, u"nobody"_s, 0});
+        town.hasSwitched({u"/api/graceful-master-takeover-auto/db1/3306"_s, u"a1"_s}, {u"it is away"_s}, [&] {
+            const Wall before = town.clock.wall();
+            successor = std::async(std::launch::async, [&town] {
+                return town.changes.successorOf(key("db1"), Error{ErrorCode::NotFound, u"nobody"_s, 0});
             });
-            QTRY_VERIFY(office.clock.wall() != before);
+            QTRY_VERIFY(town.clock.wall() != before);
         });
         QVERIFY(!successor.get().ok());
     }
@@ -122,9 +95,9 @@ private Q_SLOTS:
     /// The other change may end in a moment, so the answer has to name it.
     void whatCannotBePlannedBecauseOfAnotherChangeIsToldSo()
     {
-        Office office;
+        SwitchedTown town;
         const ChangeOrder errant{u"gtid-errant-inject-empty"_s, key("db3")};
-        QCOMPARE(int(office.changes.carryOut(errant).status.error().code), int(ErrorCode::NotFound));
+        QCOMPARE(int(town.changes.carryOut(errant).status.error().code), int(ErrorCode::NotFound));
         Plan move;
         move.kind = kChangeKind.toString();
         move.order.by = u"ann"_s;
@@ -133,9 +106,9 @@ private Q_SLOTS:
         point.kind = StepKind::PointTo;
         point.target = key("db3");
         move.stages = {Stage{u"Move"_s, {point}, false, false}};
-        PlanTable anns(office.store.db(), PlanOwner{u"node2"_s, u"token"_s});
-        VERIFY_OK(anns.savePlan(u"change:1"_s, move, office.clock.wall()));
-        const Error busy = office.changes.carryOut(errant).status.error();
+        PlanTable anns(town.store.db(), PlanOwner{u"node2"_s, u"token"_s});
+        VERIFY_OK(anns.savePlan(u"change:1"_s, move, town.clock.wall()));
+        const Error busy = town.changes.carryOut(errant).status.error();
         QVERIFY2(busy.message.startsWith(u"db3:3306 is being changed by "), qPrintable(busy.message));
     }
 };

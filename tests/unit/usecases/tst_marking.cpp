@@ -7,6 +7,7 @@
 #include "server/store/recoverytable.h"
 #include "server/store/schema.h"
 #include "tests/support/fleetbuilder.h"
+#include "tests/support/handclock.h"
 #include "tests/support/memorydecisionlog.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
@@ -21,17 +22,11 @@ namespace {
 const QString kMe = QStringLiteral("me");
 const InstanceKey kDb1{QStringLiteral("db1"), 3306};
 
-struct FixedClock final : Clock {
-    Wall time = fromSqlText(QStringLiteral("2026-03-01 12:00:00"));
-    Mono now() const override { return at(0s); }
-    Wall wall() const override { return time; }
-};
-
 struct Bench {
     QTemporaryDir folder;
     std::unique_ptr<Database> database = opened(folder.filePath(QStringLiteral("s.sqlite3")));
     StoreDecisionLog log{*database};
-    FixedClock clock;
+    HandClock clock;
     QStringList told;
     Marking marking{*database, log, clock, {}, [this](const Decision &decision, const AuditEntry &entry) {
                         told.append(toString(decision.kind) + u'|' + entry.message);
@@ -209,7 +204,7 @@ private Q_SLOTS:
                 && second.error().message.contains(QStringLiteral("again")));
         QCOMPARE(*b.book.inMaintenance(kDb1), true);
         QCOMPARE(b.book.maintenance()->first().reason, QStringLiteral("move"));
-        b.clock.time += 61s;
+        b.clock.pass(61s);
         QCOMPARE(*b.book.inMaintenance(kDb1), false);
         QCOMPARE(*b.marking.endMaintenance(kMe, *id), true);
         QVERIFY(b.book.maintenance()->isEmpty());
@@ -220,10 +215,10 @@ private Q_SLOTS:
         Bench b;
         QVERIFY(b.marking.registerCandidate(kMe, kDb1, PromotionRule::PreferNot).ok());
         QVERIFY(b.marking.submitPool(kMe, QStringLiteral("p"), QStringLiteral("db1"), fleet()).ok());
-        b.clock.time += 1h;
+        b.clock.pass(1h);
         QCOMPARE(b.book.candidates()->size(), 1);
         QCOMPARE(b.book.pooled(fleet(), {}, {})->size(), 1);
-        b.clock.time += 1s;
+        b.clock.pass(1s);
         QCOMPARE(b.book.candidates()->size(), 1); // by the active node
         QCOMPARE(b.book.pooled(fleet(), {}, {})->size(), 0);
         MarkingPolicy longer;
@@ -323,7 +318,7 @@ private Q_SLOTS:
                  ErrorCode::Forbidden);
         QCOMPARE(*b.book.accessTokenIsValid(QStringLiteral("token1"), QStringLiteral("token3")), true);
         QCOMPARE(*b.book.accessTokenIsValid(QStringLiteral("token1"), QStringLiteral("token2")), false);
-        b.clock.time += 25h;
+        b.clock.pass(25h);
         QCOMPARE(*b.book.accessTokenIsValid(QStringLiteral("token1"), QStringLiteral("token3")), false);
         QCOMPARE(b.one("select count(*) from baton_command where result like '%token2%' or message like '%token2%'"),
                  QStringLiteral("0"));
