@@ -212,14 +212,14 @@ QString toText(const Readiness &readiness)
     const QString cluster = readiness.clusterAlias.isEmpty() ? readiness.clusterName : readiness.clusterAlias;
     const QString master = readiness.master.toString();
     const QString now = readiness.nobodyWrites
-        ? QStringLiteral(" Nobody takes writes now: %1 is read-only; set-writeable -i %1 ends that.").arg(master)
+        ? QStringLiteral(" No server takes writes now: %1 is read-only; set-writeable -i %1 ends that.").arg(master)
         : QString();
     if (!readiness.ready()) {
         QStringList reasons;
         for (const GateVerdict &blocker : readiness.blockers)
             reasons << (blocker.remedy.isEmpty() ? blocker.why
                                                  : QStringLiteral("%1 (%2)").arg(blocker.why, blocker.remedy));
-        return QStringLiteral("%1: nobody would take over from %2: %3.")
+        return QStringLiteral("%1: no replica would take over from %2: %3.")
                    .arg(cluster, master, reasons.join(QStringLiteral("; ")))
             + now;
     }

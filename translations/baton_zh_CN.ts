@@ -101,7 +101,7 @@
             <translation>接替者</translation>
         </message>
         <message>
-            <source>nobody</source>
+            <source>no replica</source>
             <translation>无</translation>
         </message>
         <message>
@@ -1755,7 +1755,7 @@
             <translation>结束其语句</translation>
         </message>
         <message>
-            <source>Make %1 read-only, and disconnect who is in the way</source>
+            <source>Make %1 read-only, and end the sessions that are in the way</source>
             <translation>将 %1 设为只读，并断开妨碍的会话</translation>
         </message>
         <message>
@@ -2003,7 +2003,7 @@
             <translation>无法询问服务。</translation>
         </message>
         <message>
-            <source>The demo fleet is recorded: there is nobody to ask.</source>
+            <source>The demo fleet is recorded: there is no service to ask.</source>
             <translation>演示环境使用录制的数据：没有服务可以询问。</translation>
         </message>
         <message>
@@ -2200,7 +2200,7 @@
             <translation>如果 %1 发生故障，Baton 不会移动它的从库。</translation>
         </message>
         <message>
-            <source>Then all replicas of %1 are in downtime. If it fails, nobody can confirm that, and Baton promotes none of them.</source>
+            <source>Then all replicas of %1 are in downtime. If it fails, no replica can confirm that, and Baton promotes none of them.</source>
             <translation>这样 %1 的所有从库都在维护窗口中。如果它发生故障，没有谁能确认，Baton 也不会提升其中任何一台。</translation>
         </message>
         <message>
@@ -2443,7 +2443,7 @@
             <translation>%1 将接替</translation>
         </message>
         <message>
-            <source>nobody would take over</source>
+            <source>no replica would take over</source>
             <translation>没有服务器可以接替</translation>
         </message>
         <message>
@@ -2775,11 +2775,11 @@
             <translation>演示环境使用录制的数据：没有可以询问服务器的服务。</translation>
         </message>
         <message>
-            <source>Not known who would take over</source>
+            <source>Successor not known</source>
             <translation>尚不清楚谁会接替</translation>
         </message>
         <message>
-            <source>Nobody would take over</source>
+            <source>No replica would take over</source>
             <translation>没有服务器可以接替</translation>
         </message>
         <message>
@@ -2837,7 +2837,7 @@
     <context>
         <name>CandidatesPart</name>
         <message>
-            <source>Who could take over</source>
+            <source>Possible successors</source>
             <translation>谁可以接替</translation>
         </message>
         <message>

@@ -101,7 +101,7 @@
             <translation>接替者</translation>
         </message>
         <message>
-            <source>nobody</source>
+            <source>no replica</source>
             <translation>無</translation>
         </message>
         <message>
@@ -1755,7 +1755,7 @@
             <translation>結束其陳述式</translation>
         </message>
         <message>
-            <source>Make %1 read-only, and disconnect who is in the way</source>
+            <source>Make %1 read-only, and end the sessions that are in the way</source>
             <translation>將 %1 設為唯讀，並中斷妨礙的工作階段</translation>
         </message>
         <message>
@@ -2003,7 +2003,7 @@
             <translation>無法詢問服務。</translation>
         </message>
         <message>
-            <source>The demo fleet is recorded: there is nobody to ask.</source>
+            <source>The demo fleet is recorded: there is no service to ask.</source>
             <translation>示範環境使用錄製的資料：沒有服務可以詢問。</translation>
         </message>
         <message>
@@ -2200,7 +2200,7 @@
             <translation>如果 %1 發生故障，Baton 不會移動它的副本。</translation>
         </message>
         <message>
-            <source>Then all replicas of %1 are in downtime. If it fails, nobody can confirm that, and Baton promotes none of them.</source>
+            <source>Then all replicas of %1 are in downtime. If it fails, no replica can confirm that, and Baton promotes none of them.</source>
             <translation>這樣 %1 的所有副本都在維護時段中。如果它發生故障，沒有誰能確認，Baton 也不會提升其中任何一部。</translation>
         </message>
         <message>
@@ -2443,7 +2443,7 @@
             <translation>%1 將接替</translation>
         </message>
         <message>
-            <source>nobody would take over</source>
+            <source>no replica would take over</source>
             <translation>沒有伺服器可以接替</translation>
         </message>
         <message>
@@ -2775,11 +2775,11 @@
             <translation>示範環境使用錄製的資料：沒有可以詢問伺服器的服務。</translation>
         </message>
         <message>
-            <source>Not known who would take over</source>
+            <source>Successor not known</source>
             <translation>尚不清楚誰會接替</translation>
         </message>
         <message>
-            <source>Nobody would take over</source>
+            <source>No replica would take over</source>
             <translation>沒有伺服器可以接替</translation>
         </message>
         <message>
@@ -2837,7 +2837,7 @@
     <context>
         <name>CandidatesPart</name>
         <message>
-            <source>Who could take over</source>
+            <source>Possible successors</source>
             <translation>誰可以接替</translation>
         </message>
         <message>

@@ -487,7 +487,7 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
         if (now != move->to)
             return cannotPlan(QStringLiteral("\"%1\" cannot be taken back: %2 replicates from %3 by now")
                                   .arg(done.summary, move->server.toString(),
-                                       now.host.isEmpty() ? QStringLiteral("nobody") : now.toString()));
+                                       now.host.isEmpty() ? QStringLiteral("no server") : now.toString()));
         if (move->to.isDetached())
             BATON_CHECK(writer.reattach(move->server));
         else if (move->from.isDetached())
@@ -501,7 +501,7 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
     }
     if (plan.moves.isEmpty())
         return cannotPlan(
-            QStringLiteral("\"%1\" changed nobody's master, so there is nothing to take back").arg(done.summary));
+            QStringLiteral("\"%1\" changed no server's master, so there is nothing to take back").arg(done.summary));
     writer.finish();
     plan.summary = sentence(plan);
     warn(fleet, plan);

@@ -217,7 +217,8 @@ void ChangeWriter::stepBelow(const Server &server, const InstanceKey &sibling)
     m_writer.stage(QStringLiteral("Bring both to the same place"));
     for (const auto &[key, other] : {std::pair(server.key(), sibling), std::pair(sibling, server.key())}) {
         m_writer
-            .step(StepKind::Align, key, QStringLiteral("Who is behind applies what the other one has applied."),
+            .step(StepKind::Align, key,
+                  QStringLiteral("The replica that is behind applies what the other one has applied."),
                   OnFailure::Abort, m_policy.drainTimeout)
             .other = other;
     }
@@ -312,8 +313,8 @@ Step &ChangeWriter::attachFormerMaster(const Server &former, const InstanceKey &
         // As a semi-sync master its applier would wait for the acknowledgements of replicas that it no longer has.
         m_writer.stage(QStringLiteral("End its part as a semi-sync master"));
         m_writer
-            .step(StepKind::ChangeSemiSync, former.key(), QStringLiteral("Nobody will acknowledge what it applies."),
-                  OnFailure::Continue)
+            .step(StepKind::ChangeSemiSync, former.key(),
+                  QStringLiteral("No replica will acknowledge what it applies."), OnFailure::Continue)
             .text = QStringLiteral("master off");
     }
     place(former, master);
@@ -331,7 +332,7 @@ Status ChangeWriter::separate(const InstanceKey &key)
     stopReceiving(key);
     applyReceived(*server);
     m_writer.stage(QStringLiteral("Forget its master"));
-    m_writer.step(StepKind::ResetReplication, key, QStringLiteral("It replicates from nobody."), OnFailure::Abort);
+    m_writer.step(StepKind::ResetReplication, key, QStringLiteral("It has no master any more."), OnFailure::Abort);
     place(*server, {});
     return Done{};
 }

@@ -25,7 +25,7 @@ QString namesOf(const QList<ServerPtr> &servers)
 
 QString whyFenced(const InstanceKey &master)
 {
-    return QStringLiteral("the cluster is fenced, so nobody may take writes there; end that first: unfence -i %1")
+    return QStringLiteral("the cluster is fenced, so no server may take writes there; end that first: unfence -i %1")
         .arg(master.toString());
 }
 
@@ -40,20 +40,20 @@ Status fenceCluster(const Change &change)
     QList<ServerPtr> writers = cluster.servers;
     writers.removeIf([](const ServerPtr &one) { return one->instance.readOnly || one->instance.isBinlogServer(); });
     if (writers.isEmpty())
-        return cannotPlan(QStringLiteral("nobody in cluster %1 takes writes").arg(clusterNameOf(cluster)));
+        return cannotPlan(QStringLiteral("no server in cluster %1 takes writes").arg(clusterNameOf(cluster)));
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Remember it"), true);
     for (const ServerPtr &writer : std::as_const(writers))
         stages
             .step(StepKind::PutTag, writer->key(),
-                  QStringLiteral("It stays read-only when it is started again, and nobody takes over from it."),
+                  QStringLiteral("It stays read-only when it is started again, and no replica takes over from it."),
                   OnFailure::Abort)
             .text = QStringLiteral("%1=%2").arg(kFenceTag, change.order.by);
     stages.stage(QStringLiteral("Stop writes"), true);
     for (const ServerPtr &writer : std::as_const(writers)) {
         // A server that hangs may still take writes, so the step is tried there as well, with a warning.
         stages.step(StepKind::EndWriting, writer->key(),
-                    QStringLiteral("Whoever keeps it from being read-only is disconnected."), OnFailure::Abort);
+                    QStringLiteral("Sessions that keep it from being read-only are ended."), OnFailure::Abort);
         if (!answersNow(*writer).ok())
             change.writer.plan().warnings << QStringLiteral("%1 does not answer; it is made read-only when it is back")
                                                  .arg(writer->key().toString());

@@ -118,7 +118,7 @@ void writeLookAgain(PlanWriter &writer)
     writer.stage(QStringLiteral("Pre-failover hooks"));
     writer.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the failover."),
                  OnFailure::Abort);
-    writer.lookAgain(QStringLiteral("Who can take its replicas is only certain now."));
+    writer.lookAgain(QStringLiteral("Which servers can take its replicas is only certain now."));
 }
 
 void writeHooks(PlanWriter &writer)

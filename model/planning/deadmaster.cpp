@@ -173,7 +173,7 @@ void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
         writer.step(StepKind::Drain, replica->key(),
                     QStringLiteral("What it has received by coordinates can be compared once it is applied."),
                     OnFailure::Continue, c.policy.drainTimeout);
-    writer.lookAgain(QStringLiteral("Who has received most is only certain now."));
+    writer.lookAgain(QStringLiteral("Which replica has received most is only certain now."));
 }
 
 /// Points the successor to the failed master's own master outside the cluster. It uses the account that it has for the failed master,
@@ -292,7 +292,7 @@ void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase 
             writeFollowing(writer, key, c);
     }
     // They come last, so that no other replica waits for them.
-    writer.stage(QStringLiteral("Apply what nobody else has"));
+    writer.stage(QStringLiteral("Apply what no other server has"));
     for (const InstanceKey &key : std::as_const(later)) {
         writer
             .step(StepKind::Drain, key, QStringLiteral("It would be lost with its relay log."), OnFailure::LoseTarget,

@@ -117,10 +117,10 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
         writer.stage(QStringLiteral("Pre-failover hooks"));
         writer.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the recovery."),
                      OnFailure::Abort);
-        writer.lookAgain(QStringLiteral("Somebody else may take writes by now."));
+        writer.lookAgain(QStringLiteral("Another server may take writes by now."));
     }
     writer.stage(QStringLiteral("Accept writes"), true);
-    writer.step(StepKind::SetWriteable, master, QStringLiteral("It is the master, and nobody else takes writes."),
+    writer.step(StepKind::SetWriteable, master, QStringLiteral("It is the master, and no other server takes writes."),
                 OnFailure::Abort);
     writer.finalHooks();
     plan.summary = QStringLiteral("Let %1 take writes again: it is the master and read-only.").arg(master.toString());
@@ -145,7 +145,7 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
     plan.oldMaster = plan.successor = master;
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole)
-        writer.lookAgain(QStringLiteral("Who acknowledges may have changed."));
+        writer.lookAgain(QStringLiteral("The replicas that acknowledge may have changed."));
     const auto change = [&](const Acknowledger &one, const QString &to, const QString &why, OnFailure onFailure) {
         writer.step(StepKind::ChangeSemiSync, one.server->key(), why, onFailure).text = to;
     };
@@ -177,7 +177,7 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
         }
     }
     if (!on.isEmpty()) {
-        writer.stage(QStringLiteral("Release who waits"));
+        writer.stage(QStringLiteral("Release waiting commits"));
         writer.step(
             StepKind::ReleaseCommits, master,
             QStringLiteral("What its replicas had received before they acknowledged they do not acknowledge later."),
@@ -188,7 +188,7 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
     writer.finalHooks(true);
     writer.dropEmptyStages();
     const auto named = [](const QStringList &names) {
-        return names.isEmpty() ? QStringLiteral("nobody") : names.join(QStringLiteral(", "));
+        return names.isEmpty() ? QStringLiteral("no server") : names.join(QStringLiteral(", "));
     };
     plan.summary =
         QStringLiteral("Let %1 get the %2 acknowledgements that it waits for; begin to acknowledge: %3; end: %4.")

@@ -53,7 +53,7 @@ QString obstacleOf(const Candidate &candidate, const Policy &policy, bool forced
             .arg(lag)
             .arg(policy.reasonableMaintenanceLagSeconds);
     if (!instance.gtidErrant.isEmpty())
-        return QStringLiteral("it has transactions of its own, which would go to everybody: %1")
+        return QStringLiteral("it has transactions of its own, which would go to every server: %1")
             .arg(instance.gtidErrant);
     return {};
 }
@@ -221,7 +221,7 @@ void writeStop(PlanWriter &stages, const Handover &h)
     stages.stage(QStringLiteral("Stop writes"));
     Step &stop = h.forced
         ? stages.step(StepKind::EndWriting, master,
-                      QStringLiteral("From here on nobody can write; whose work stands in the way is disconnected."),
+                      QStringLiteral("From here on nobody can write; sessions that are in the way are ended."),
                       OnFailure::Abort, kEndWritingBudget)
         : stages.step(StepKind::SetReadOnly, master, QStringLiteral("From here on nobody can write."),
                       OnFailure::Abort);
@@ -291,7 +291,7 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
     }
     writer.place(*h.successor, {});
     stages.stage(QStringLiteral("Forget the old master"));
-    stages.step(StepKind::ResetReplication, successor, QStringLiteral("It replicates from nobody."),
+    stages.step(StepKind::ResetReplication, successor, QStringLiteral("It has no master any more."),
                 OnFailure::Continue);
 }
 
@@ -352,7 +352,7 @@ Result<ServerPtr> masterInOffice(const FleetSnapshot &fleet, const InstanceKey &
     for (const ServerPtr &one : std::as_const(masters))
         names << one->key().toString();
     return cannotPlan(masters.isEmpty()
-                          ? QStringLiteral("nobody in the cluster of %1 is its master").arg(server.toString())
+                          ? QStringLiteral("no server in the cluster of %1 is its master").arg(server.toString())
                           : QStringLiteral("the cluster of %1 has more than one master: %2")
                                 .arg(server.toString(), names.join(QStringLiteral(", "))));
 }
@@ -408,7 +408,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
         plan.replicas << ReplicaAccount{key, fate, one.eligible ? int(i) + 1 : 0, one.why, 0};
     }
     if (forced && !successor->instance.gtidErrant.isEmpty() && !successor->instance.version.isMariaDb())
-        plan.warnings << QStringLiteral("%1 has transactions of its own, which go to everybody: %2")
+        plan.warnings << QStringLiteral("%1 has transactions of its own, which go to every server: %2")
                              .arg(successor->key().toString(), successor->instance.gtidErrant);
     const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
                                          [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });

@@ -233,8 +233,9 @@ Status mayMoveBelow(const FleetSnapshot &fleet, const Server &replica, const Ser
     if (!x.isReplica())
         return notBelowAnybody(fleet, replica, master);
     if (x.group.isMember() && x.group.memberRole != u"PRIMARY")
-        return cannotPlan(QStringLiteral("%1 is a secondary of a replication group, which decides whom it follows")
-                              .arg(nameOf(replica)));
+        return cannotPlan(
+            QStringLiteral("%1 is a secondary of a replication group, which decides which server it follows")
+                .arg(nameOf(replica)));
     if (x.group.isMember() && x.group.name == master.instance.group.name)
         return cannotPlan(
             QStringLiteral("%1 and %2 are members of one replication group").arg(nameOf(replica), nameOf(master)));

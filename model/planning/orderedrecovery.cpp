@@ -65,7 +65,7 @@ Result<Plan> planOrderedRecovery(const FleetSnapshot &fleet, const ChangeOrder &
     const QStringList connected = connectedTo(fleet, failed);
     if (phase == PlanPhase::Whole && connected.isEmpty())
         plan.warnings << QStringLiteral(
-                             "%1 does not answer, so nobody can make it read-only before it is replaced: be sure that "
+                             "%1 does not answer, so it cannot be made read-only before it is replaced: be sure that "
                              "nobody writes there")
                              .arg(failed.toString());
     else if (phase == PlanPhase::Whole)

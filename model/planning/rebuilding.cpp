@@ -97,7 +97,7 @@ Result<ServerPtr> masterToFollow(const Change &change)
     if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
         return successor;
     return cannotPlan(
-        QStringLiteral("nobody is known to have taken over from %1; name the server to be copied: -d HOST:PORT")
+        QStringLiteral("no server is known to have taken over from %1; name the server to be copied: -d HOST:PORT")
             .arg(change.name()));
 }
 
@@ -118,7 +118,7 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
     plan.warnings << (own ? QStringLiteral("what only %1 has will be gone, %2 transactions: %3")
                                 .arg(change.name(), QString::number(own->count), own->gtids)
                           : QStringLiteral(
-                                "everything on %1 will be gone, and nobody can tell what only that server has")
+                                "everything on %1 will be gone, and Baton cannot tell what only that server has")
                                 .arg(change.name()));
     return own ? own->gtids : QString();
 }

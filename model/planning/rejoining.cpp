@@ -19,7 +19,7 @@ Result<ServerPtr> newMaster(const Change &change)
         return successor;
     if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
         return successor;
-    return cannotPlan(QStringLiteral("nobody is known to have taken over from %1; name the new master: -d HOST:PORT")
+    return cannotPlan(QStringLiteral("no server is known to have taken over from %1; name the new master: -d HOST:PORT")
                           .arg(change.name()));
 }
 
@@ -35,7 +35,7 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
     if (!own)
         return cannotPlan(
             QStringLiteral(
-                "without GTIDs nobody can tell whether %1 has more than %2: copy it anew from there: rebuild -i %1")
+                "without GTIDs Baton cannot tell whether %1 has more than %2: copy it anew from there: rebuild -i %1")
                 .arg(name, above));
     if (own->count > 0)
         return cannotPlan(

@@ -250,7 +250,7 @@ Status resetReplica(const Change &change)
     say(change, QStringLiteral("Let %1 forget its master."));
     BATON_CHECK(applyReceived(change));
     only(change, QStringLiteral("Forget its master"), StepKind::ResetReplication,
-         QStringLiteral("It replicates from nobody."));
+         QStringLiteral("It has no master any more."));
     change.writer.plan().warnings << QStringLiteral(
                                          "its account and its place in the binary log of %1 are forgotten, so "
                                          "nobody can take this back")
@@ -311,7 +311,7 @@ Status eraseErrant(const Change &change)
     if (change.server->instance.isReplica())
         stopThreads(change, QStringLiteral("Nothing may be written meanwhile."));
     Step &erase = only(change, QStringLiteral("Begin its binary logs anew"), StepKind::EraseErrant,
-                       QStringLiteral("Nobody will ask for %1 any more.").arg(errant.toString()));
+                       QStringLiteral("No replica will ask for %1 any more.").arg(errant.toString()));
     erase.text = errant.toString();
     erase.budget = kWriteBudget;
     if (change.server->instance.isReplica())
@@ -339,7 +339,7 @@ Status injectEmpty(const Change &change)
                 .arg(kMost));
     change.writer.stages().stage(QStringLiteral("Write empty transactions"));
     Step &inject = change.writer.stages().step(StepKind::InjectEmpty, master->key(),
-                                               QStringLiteral("Everybody gets them, and nobody's data change."),
+                                               QStringLiteral("Every server gets them, and no data change."),
                                                OnFailure::Abort, kWriteBudget);
     inject.text = errant.toString();
     change.writer.plan().warnings << QStringLiteral(

@@ -11,7 +11,7 @@ InspectorPart {
 
     required property PlannedChange change
 
-    title: qsTr("Who could take over")
+    title: qsTr("Possible successors")
     Repeater {
         model: part.change.candidates
         delegate: MarkRow {

@@ -38,7 +38,7 @@ Column {
     }
     function sentence(reason) {
         if (Session.isDemo)
-            return qsTr("The demo fleet is recorded: there is nobody to ask.")
+            return qsTr("The demo fleet is recorded: there is no service to ask.")
         switch (reason) {
         case Refusal.NotAllowed: return qsTr("The service takes no changes here: your user may only read, or the service is read-only. Who may write is set there: HTTPAuthUser, PowerAuthUsers, PowerAuthGroups, ReadOnly.")
         case Refusal.NotReached: return qsTr("The service could not be asked.")

@@ -51,7 +51,7 @@ Column {
     function sentence(what) {
         switch (what) {
         case Held.Moving: return qsTr("If %1 fails, Baton does not move its replicas.")
-        case Held.Proof: return qsTr("Then all replicas of %1 are in downtime. If it fails, nobody can confirm that, and Baton promotes none of them.")
+        case Held.Proof: return qsTr("Then all replicas of %1 are in downtime. If it fails, no replica can confirm that, and Baton promotes none of them.")
         default: return qsTr("Baton does not fail over %1 during a downtime: if it dies, its cluster has no master until you act.")
         }
     }

@@ -80,7 +80,7 @@ Column {
         LinkRow {
             width: parent.width
             name: qsTr("Takes over")
-            value: readiness.told === null ? "" : readiness.told.ready ? readiness.told.successorTitle : qsTr("nobody")
+            value: readiness.told === null ? "" : readiness.told.ready ? readiness.told.successorTitle : qsTr("no replica")
             key: readiness.told === null || !readiness.told.ready ? "" : readiness.told.successorKey
         }
         FactRow {

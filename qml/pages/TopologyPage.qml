@@ -106,7 +106,7 @@ FocusScope {
         else if (facts.readiness.ready)
             parts.push(qsTr("%1 would take over").arg(facts.readiness.successorTitle))
         else
-            parts.push(qsTr("nobody would take over"))
+            parts.push(qsTr("no replica would take over"))
         return parts.join("  ·  ")
     }
 }

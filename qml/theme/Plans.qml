@@ -112,7 +112,7 @@ QtObject {
         case "reset-replication": return qsTr("Let %1 forget its master").arg(target)
         case "enable-semi-sync": return qsTr("Let %1 wait for acknowledgements").arg(target)
         case "set-writeable": return qsTr("Let %1 take writes").arg(target)
-        case "end-writing": return qsTr("Make %1 read-only, and disconnect who is in the way").arg(target)
+        case "end-writing": return qsTr("Make %1 read-only, and end the sessions that are in the way").arg(target)
         case "skip-transaction": return qsTr("Let %1 leave out what it stopped at").arg(target)
         case "change-gtid-use": return qsTr("Change how %1 finds its place").arg(target)
         case "erase-errant": return qsTr("Begin the binary logs of %1 anew").arg(target)

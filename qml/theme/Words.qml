@@ -64,8 +64,8 @@ QtObject {
     /// Why a cluster would not survive the loss of its master; empty when it would.
     function obstacle(value) {
         switch (value) {
-        case Obstacle.NotTold: return qsTr("Not known who would take over")
-        case Obstacle.NoSuccessor: return qsTr("Nobody would take over")
+        case Obstacle.NotTold: return qsTr("Successor not known")
+        case Obstacle.NoSuccessor: return qsTr("No replica would take over")
         case Obstacle.HeldByRecovery: return qsTr("The next failover is held up")
         case Obstacle.SwitchedOff: return qsTr("Recoveries are switched off")
         case Obstacle.NoWriter: return qsTr("No master takes writes")

@@ -159,7 +159,8 @@ QList<CommandSpec> explainCommands()
 {
     return {
         {"readiness", "", "Recovery", "-i -alias",
-         "Who would take over if a master died now, and how long that would take", Runs::PerInstance, readiness,
+         "Which replica would take over if a master died now, and how long that would take", Runs::PerInstance,
+         readiness,
          "Or all that would keep Baton from it. Of every cluster, unless one is named. Exit code 1 when one is not ready."},
         {"explain", "", "Recovery", "-i -alias",
          "Why a server (-i) or a cluster (-alias) is, or is not, being recovered", Runs::PerInstance, explain,

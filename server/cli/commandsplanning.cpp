@@ -87,7 +87,7 @@ QList<CommandSpec> planningCommands()
          "The replica that would be promoted if -i died now", Runs::PerInstance, getCandidate,
          "Judged by what is known; nothing is asked and nothing is stopped."},
         {"internal-suggest-promoted-replacement", "", "Recovery", "-i -d",
-         "Who should replace -d, promoted after -i died", Runs::PerInstance, suggestPromoted,
+         "Which server should replace -d, promoted after -i died", Runs::PerInstance, suggestPromoted,
          "-d itself when no replica is better placed."},
         {"restart-replica-statements", "restart-slave-statements", "Replication, general", "-i -statement",
          "The statements that stop and start a replica around another one", Runs::PerInstance, printRestart,

@@ -205,7 +205,7 @@ const QList<ClientCommand> &clientCommands()
         {"enable-global-recoveries", "enable-global-recoveries", p::text, "Automatic recoveries on"},
         {"check-global-recoveries", "check-global-recoveries", p::text, "Whether they are"},
         {"replication-analysis", "replication-analysis", p::analysis, "What is wrong, and where"},
-        {"readiness", "v2/readiness/{c?}", p::toldOfEach, "Who would take over if a master died now, and what keeps Baton from it", p::allReady},
+        {"readiness", "v2/readiness/{c?}", p::toldOfEach, "Which replica would take over if a master died now, and what keeps Baton from it", p::allReady},
         {"explain", "v2/explain/{a}|v2/explain/instance/{i}", p::told, "Why a server, or with -a a cluster, is or is not being recovered"},
         {"raft-leader", "raft-leader", p::text, "The raft leader"},
         {"raft-health", "raft-health", p::text, "Whether this node is in the quorum"},

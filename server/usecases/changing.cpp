@@ -392,8 +392,8 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, const QString &uid, const Plan 
         Plan done = plan;
         done.moves.removeIf([&execution](const Move &move) { return execution.left.contains(move.server); });
         if (const Status kept = m_parts.plans.replacePlan(uid, done, m_parts.clock.wall()); !kept.ok())
-            logError(
-                QStringLiteral("Cannot record who was moved by \"%1\": %2").arg(plan.summary, kept.error().message));
+            logError(QStringLiteral("Cannot record which servers were moved by \"%1\": %2")
+                         .arg(plan.summary, kept.error().message));
     }
     if (!execution.handedOver)
         close(uid, ended);

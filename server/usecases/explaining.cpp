@@ -70,7 +70,7 @@ QList<GateState> gatesOf(const Server &server, const Cluster &cluster, const QLi
          QStringLiteral("end-maintenance")},
         leaderGate(node),
         {Gate::BackendUnavailable, node.healthy, node.why, QStringLiteral("restore the backend database")},
-        {Gate::GloballyDisabled, !node.globallyDisabled, QStringLiteral("recoveries are disabled for everybody"),
+        {Gate::GloballyDisabled, !node.globallyDisabled, QStringLiteral("recoveries are disabled for all clusters"),
          QStringLiteral("enable-global-recoveries")},
         filterGate(server, cluster, policy),
         {Gate::ShadowMode, !policy.noop, QStringLiteral("Baton runs with --noop: nothing is changed"), {}}};
@@ -187,7 +187,7 @@ QList<GateState> gatesWithRecord(const Explanation &explanation, const StandingH
         const bool runs = blocking && blocking->open;
         gates.append({Gate::RecoveryInProgress, !runs,
                       runs ? QStringLiteral("recovery %1 has not ended").arg(blocking->uid) : QString(),
-                      runs ? QStringLiteral("wait for it; acknowledge it when nobody works on it") : QString()});
+                      runs ? QStringLiteral("wait for it; acknowledge it when no node works on it") : QString()});
     }
     if (!isKnown(Gate::AntiFlapping)) {
         const bool blocks = blocking && !blocking->open;

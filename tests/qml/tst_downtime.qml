@@ -178,14 +178,14 @@ Item {
                 tryVerify(() => find("server:" + shop).downtimed)
             }
             /// What is recorded cannot be forgotten.
-            function test_theDemoSaysThatThereIsNobodyToAsk() {
+            function test_theDemoSaysThatThereIsNoServiceToAsk() {
                 openTopology(shop)
                 Navigation.select(shop)
                 Navigation.dialog = "forget"
                 tryVerify(() => find("forgetSure") !== null)
                 click("forgetSure")
                 tryVerify(() => find("refusalError") !== null)
-                verify(find("refusalError").text.includes("nobody to ask"))
+                verify(find("refusalError").text.includes("no service to ask"))
             }
         }
     }

@@ -12,7 +12,7 @@ from system import servers
 
 from .fleet import Fleet, Impossible, now, passing_over_the_dead
 
-TAKEOVER = 60  # seconds after which nobody will take over any more
+TAKEOVER = 60  # seconds after which no replica will take over any more
 BY_ITSELF = 20  # seconds in which a server that can do so follows again
 
 
@@ -61,9 +61,9 @@ def doomed(fleet: Fleet) -> tuple[Node, int]:
 def taken_over(fleet: Fleet, master: Node, began: float, worst: int) -> None:
     """Waits until another server takes writes, in the time that was promised."""
     if not fleet.within(lambda: fleet.acknowledged_since(began, master), TAKEOVER):
-        # What somebody did meanwhile may have used up the others: then the questions tell whether all is well.
+        # What another act did meanwhile may have used up the others: then the questions tell whether all is well.
         if fleet.alone:
-            fleet.complain(5, f"Baton was ready, {master.name} died, and nobody took over within {TAKEOVER} s")
+            fleet.complain(5, f"Baton was ready, {master.name} died, and no replica took over within {TAKEOVER} s")
         return
     outage = (fleet.acknowledged_since(began, master) - began) * 1000
     if fleet.alone and outage > worst * PATIENCE:
@@ -88,10 +88,10 @@ def restart_replica(fleet: Fleet, which: int) -> None:
 
 
 def downtime(fleet: Fleet, _: int) -> None:
-    """The master is restarted by somebody who says so before: nobody takes over, and it takes writes again."""
+    """The master is restarted by an operator who says so before: no replica takes over, and it takes writes again."""
     master = fleet.master()
     if not fleet.replicas(master):
-        raise Impossible("a read-only server without replicas is nobody's master")
+        raise Impossible("a read-only server without replicas is no master")
     fleet.command("begin-downtime", "-i", master.address, "-reason", "update", "-duration", "10m")
     if not fleet.within(lambda: (fleet.ask(f"instance/{master.address.replace(':', '/')}") or {}).get("IsDowntimed"), 10):
         fleet.complain(4, f"begin-downtime -i {master.name} had no effect")
@@ -122,11 +122,11 @@ def baton_restarted(fleet: Fleet, _: int) -> None:
 
 # ---- and come back -------------------------------------------------------------------------------
 def come_back(fleet: Fleet, _: int) -> None:
-    """Whoever is away is started, and follows again: by itself, by `rejoin`, or copied anew."""
+    """A server that is away is started, and follows again: by itself, by `rejoin`, or copied anew."""
     master = fleet.master()
     away = [node for node in fleet.sb.nodes if node.name in fleet.outside and node is not master]
     if not away:
-        raise Impossible("nobody is away")
+        raise Impossible("no server is away")
     for node in away:
         if node.state == "dead":
             fleet.fault(node, "start")
@@ -179,7 +179,7 @@ def errant(fleet: Fleet, which: int) -> None:
     if fleet.kind.family == "mariadb":
         with passing_over_the_dead(fleet):
             fleet.sql(replica, row)
-        if replica.name not in fleet.outside:  # otherwise whoever brings it back will see
+        if replica.name not in fleet.outside:  # otherwise the act that brings it back will see
             fleet.command("reset-replica", "-i", replica.address)
             attach(fleet, replica)
         return

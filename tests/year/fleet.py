@@ -64,13 +64,13 @@ class Fleet:
         self.lines: list[str] = []  # what people typed
         self.complaints: list[Complaint] = []  # of acts; the questions are asked at rest
         self.stopped: set[str] = set()  # replicas whose threads were stopped by hand
-        self.outside: set[str] = set()  # servers that went, until somebody takes care of their return
+        self.outside: set[str] = set()  # servers that went, until an act takes care of their return
         self.faults: list[tuple[float, str]] = []  # when a master died or hung, and its address
         self.changed: tuple[Node, Node] | None = None  # the server of the last change that can be taken back, and where it was
         self.ledger = Ledger()
         self.alone = True  # whether no other act is under way
         self.baton = Baton(self.sb, baton, self._settings())
-        self.at_baton = threading.Lock()  # held by whoever ends it, until it runs again
+        self.at_baton = threading.Lock()  # held by the thread that ends Baton, until it runs again
         self.application = self.sb.writer(rate=RATE)
         self._notes = itertools.count(1)
         self.secret = ""  # of the replication account, since it was changed
@@ -118,7 +118,7 @@ class Fleet:
         self.application.start(60)
         self.variables = {node.name: variables(node) for node in self.sb.nodes}
 
-    # ---- who is what, as the servers say it --------------------------------------------------------
+    # ---- the roles, as the servers say them --------------------------------------------------------
     @property
     def running(self) -> list[Node]:
         return [node for node in self.sb.nodes if node.state == "running"]
@@ -162,7 +162,7 @@ class Fleet:
         return True
 
     def picture(self) -> str:
-        """Who replicates from whom, and who takes writes. `?` stands for a server that starts."""
+        """The master of each server, and which ones take writes. `?` stands for a server that starts."""
         said = []
         for node in self.running:
             try:

@@ -30,7 +30,7 @@ def one_writer(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
     if len(found) > 1:
         yield f"{' and '.join(node.name for node in found)} take writes"
     if not found:
-        yield f"nobody takes writes. Baton says: {reported(fleet) or 'nothing'}"
+        yield f"no server takes writes. Baton says: {reported(fleet) or 'nothing'}"
 
 
 def all_rows(fleet: Fleet, acks: list[Ack]) -> Iterator[str]:
@@ -76,7 +76,7 @@ def names_lead_to_the_writer(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
     master = fleet.master()
     for name in (ALIAS, master.address, *(node.address for node in followers(fleet, master))):
         found = fleet.ask(f"master/{name}")
-        leads_to = key(found["Key"]) if found and "Key" in found else "nobody"
+        leads_to = key(found["Key"]) if found and "Key" in found else "no server"
         if leads_to != master.address:
             yield f"/api/master/{name} leads to {leads_to}, and {master.name} takes writes"
 

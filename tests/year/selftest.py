@@ -119,4 +119,4 @@ class Rows(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])  # a lane also says which Baton: nobody here needs one
+    unittest.main(argv=sys.argv[:1])  # a lane also says which Baton: no test here needs one

@@ -62,7 +62,7 @@ private Q_SLOTS:
     {
         const ServiceWords words = wordsOf(u"zh_TW"_s);
         for (const QString &text : {u"the moon is in the way"_s, u"it does not answer; the moon is in the way"_s,
-                                    u"nobody here has no master"_s, QString(), u"%1 100%"_s,
+                                    u"no server here has no master"_s, QString(), u"%1 100%"_s,
                                     u"a:1 has, for it: (b; c, then "_s.repeated(200)})
             QCOMPARE(words.translated(text), text);
     }

@@ -237,7 +237,7 @@ private Q_SLOTS:
         QCOMPARE(room.hindrance.writtenTo, QStringList());
     }
 
-    /// Another node writes, or the server lets nobody write.
+    /// Another node writes, or the server refuses all writes.
     void itWritesOnlyWhereItMay()
     {
         Room room;

@@ -205,7 +205,7 @@ private Q_SLOTS:
     {
         const Result<Plan> plan = counted(1, {{1, false}}, false);
         QVERIFY(plan.ok());
-        QVERIFY(stagesOf(*plan).contains(u"Release who waits: release-commits m"_s));
+        QVERIFY(stagesOf(*plan).contains(u"Release waiting commits: release-commits m"_s));
     }
 
     /// As a semi-sync master a replica applies nothing until its own replicas acknowledge.

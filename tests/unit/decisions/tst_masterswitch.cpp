@@ -298,7 +298,7 @@ private Q_SLOTS:
         QVERIFY(!stages.filter(u"OnFailureDetectionProcesses"_s).isEmpty());
         QVERIFY(fatesOf(*plan).contains(u"b left"_s));
         const QString warnings = plan->warnings.join(u' ');
-        QVERIFY2(warnings.contains(u"a:3306 has transactions of its own, which go to everybody"_s),
+        QVERIFY2(warnings.contains(u"a:3306 has transactions of its own, which go to every server"_s),
                  qPrintable(warnings));
         QCOMPARE(switched(fleet, {}, kForceFailoverCommand)->successor, keyOf(c));
     }

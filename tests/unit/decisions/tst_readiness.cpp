@@ -58,7 +58,7 @@ private Q_SLOTS:
     void thatNobodyWritesNowIsSaidToo()
     {
         Day day;
-        QVERIFY(!toText(*day.readiness()).contains(u"Nobody takes writes"_s));
+        QVERIFY(!toText(*day.readiness()).contains(u"No server takes writes"_s));
         day.fleet.find(m).with([](Server &one) { one.instance.readOnly = true; });
         QVERIFY(toText(*day.readiness()).endsWith(u"m:3306 is read-only; set-writeable -i m:3306 ends that."_s));
     }

@@ -208,7 +208,7 @@ private Q_SLOTS:
         FleetBuilder alone;
         alone.master(m).gtids(upTo(100)).with([](Server &s) { s.instance.readOnly = true; });
         refuses(planChange(snapshotOf(alone), {kRebuildCommand.toString(), keyOf(m)}, Policy()),
-                u"nobody is known to have taken over from m:3306; name the server to be copied"_s);
+                u"no server is known to have taken over from m:3306; name the server to be copied"_s);
     }
 };
 

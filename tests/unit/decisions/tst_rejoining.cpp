@@ -127,7 +127,7 @@ private Q_SLOTS:
             "it has more", [](FleetBuilder &former) { former.find(m).gtids(upTo(103)); }, {},
             u"has transactions that a:3306 has not, 3 in all: %1:101-103"_s.arg(u));
         row("no GTIDs", with([](Server &s) { s.instance.gtidExecuted = u"nonsense"_s; }), {},
-            u"nobody can tell whether m:3306 has more than a:3306"_s);
+            u"Baton cannot tell whether m:3306 has more than a:3306"_s);
         row("GTIDs of former times", with([](Server &s) { s.instance.gtidMode = u"OFF"_s; }), {},
             u"nothing tells where m:3306 would go on below a:3306"_s);
         row(
@@ -170,7 +170,7 @@ private Q_SLOTS:
         FleetBuilder alone;
         alone.master(m).gtids(upTo(100));
         refuses(planChange(snapshotOf(alone), {kRejoinCommand.toString(), keyOf(m)}, Policy()),
-                u"nobody is known to have taken over from m:3306"_s);
+                u"no server is known to have taken over from m:3306"_s);
     }
 
     /// A cluster drops a former name when a server of that name is its master again.

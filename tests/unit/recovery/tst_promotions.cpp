@@ -35,7 +35,7 @@ void whenStep(PlanTown &town, StepKind kind, StepState state, const std::functio
 
 } // namespace
 
-/// What becomes of a plan whose steps fail, or whose answers are lost: who takes writes then, and what is told.
+/// What becomes of a plan whose steps fail, or whose answers are lost: which server takes writes then, and what is told.
 class TstPromotions : public QObject
 {
     Q_OBJECT

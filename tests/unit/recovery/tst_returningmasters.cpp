@@ -123,7 +123,7 @@ private Q_SLOTS:
         QVERIFY(!duty.recoverer.isHarmless(b));
     }
 
-    /// Only a recovery that replaced a master tells who is one; many others may be newer.
+    /// Only a recovery that replaced a master tells which server is the master; many others may be newer.
     void theNewestRecoveryOfAMasterCounts()
     {
         Duty duty;

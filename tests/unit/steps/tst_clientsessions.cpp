@@ -162,7 +162,7 @@ private Q_SLOTS:
         QCOMPARE(session.asked().last(), u"KILL 6"_s);
     }
 
-    /// A server that is being closed waits for them. Those that may not be ended are named, first of all who holds the lock.
+    /// A server that is being closed waits for them. Those that may not be ended are named, first of all the one that holds the lock.
     void whoMayNotBeEndedIsNamed()
     {
         for (const bool isTold : {true, false}) {
