@@ -86,6 +86,37 @@ Status ChangeWriter::move(const QList<InstanceKey> &servers, const InstanceKey &
     return Done{};
 }
 
+/// Before a move by GTID, which deletes the relay logs: the new master must have everything that is in them.
+void ChangeWriter::secureReceived(const QList<ServerPtr> &servers, const InstanceKey &master, OnFailure onFailure)
+{
+    m_writer.stage(QStringLiteral("Stop receiving"));
+    for (const ServerPtr &server : servers) {
+        Step &stop =
+            m_writer.step(StepKind::StopReceiver, server->key(),
+                          QStringLiteral("What it has received must not change any more."), onFailure, kStopBudget);
+        // From a dead master the rest of a transaction never comes.
+        const ServerPtr present = masterOf(m_fleet, server->key());
+        if (present && present->observation.valid())
+            stop.text = kWholeTransactions;
+    }
+    m_writer.stage(QStringLiteral("Apply what it has received"));
+    for (const ServerPtr &server : servers) {
+        if (server->instance.version.isMariaDb() && !server->instance.usesGtid())
+            m_writer.step(StepKind::Drain, server->key(),
+                          QStringLiteral("By coordinates it tells no GTIDs but those that it has applied."), onFailure,
+                          m_policy.drainTimeout);
+    }
+    m_writer.stage(QStringLiteral("Wait for the new master"));
+    for (const ServerPtr &server : servers) {
+        Step &wait = m_writer.step(
+            StepKind::AwaitReceived, server->key(),
+            QStringLiteral("What it has received and not applied is fetched again from there, so it must be there."),
+            onFailure, m_policy.drainTimeout);
+        wait.other = master;
+        wait.text = server->instance.replication.retrievedGtid;
+    }
+}
+
 void ChangeWriter::moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey &master, MoveMethod method,
                               Unable unable)
 {
@@ -93,35 +124,8 @@ void ChangeWriter::moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey
     QList<ServerPtr> moved = servers;
     moved.removeIf(
         [&](const ServerPtr &server) { return m_fleet.keyOf(server->instance.replication.master) == master; });
-    if (method == MoveMethod::Gtid) {
-        m_writer.stage(QStringLiteral("Stop receiving"));
-        for (const ServerPtr &server : std::as_const(moved)) {
-            Step &stop =
-                m_writer.step(StepKind::StopReceiver, server->key(),
-                              QStringLiteral("What it has received must not change any more."), onFailure, kStopBudget);
-            // From a dead master the rest of a transaction never comes.
-            const ServerPtr present = masterOf(m_fleet, server->key());
-            if (present && present->observation.valid())
-                stop.text = kWholeTransactions;
-        }
-        m_writer.stage(QStringLiteral("Apply what it has received"));
-        for (const ServerPtr &server : std::as_const(moved)) {
-            if (server->instance.version.isMariaDb() && !server->instance.usesGtid())
-                m_writer.step(StepKind::Drain, server->key(),
-                              QStringLiteral("By coordinates it tells no GTIDs but those that it has applied."),
-                              onFailure, m_policy.drainTimeout);
-        }
-        m_writer.stage(QStringLiteral("Wait for the new master"));
-        for (const ServerPtr &server : std::as_const(moved)) {
-            Step &wait = m_writer.step(
-                StepKind::AwaitReceived, server->key(),
-                QStringLiteral(
-                    "What it has received and not applied is fetched again from there, so it must be there."),
-                onFailure, m_policy.drainTimeout);
-            wait.other = master;
-            wait.text = server->instance.replication.retrievedGtid;
-        }
-    }
+    if (method == MoveMethod::Gtid)
+        secureReceived(moved, master, onFailure);
     if (method == MoveMethod::PseudoGtid || method == MoveMethod::SameLog) {
         m_writer.stage(QStringLiteral("Stop replication"));
         for (const ServerPtr &server : method == MoveMethod::SameLog ? moved : servers)

@@ -52,6 +52,7 @@ private:
     void applyReceived(const Server &server);
     void stepUp(const Server &server, const InstanceKey &master);
     void stepBelow(const Server &server, const InstanceKey &sibling);
+    void secureReceived(const QList<ServerPtr> &servers, const InstanceKey &master, OnFailure onFailure);
     void moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey &master, MoveMethod method, Unable unable);
     Step &pointTo(const Server &server, const InstanceKey &master, OnFailure onFailure);
     void note(const MethodChoice &choice);

@@ -113,6 +113,64 @@ private:
     QHash<InstanceKey, QString> m_obstacles;
 };
 
+/// If the failed server lives, the replicas that are still connected to it need no other master.
+QList<ServerPtr> cutOffReplicas(const Cluster &cluster, const Server &failed)
+{
+    QList<ServerPtr> replicas = cluster.replicasOf(failed.key());
+    if (failed.observation.valid())
+        replicas.removeIf(
+            [](const ServerPtr &one) { return one->instance.replication.ioThread == ThreadState::Running; });
+    return replicas;
+}
+
+/// What a replica lacks may be in the binary logs of other replicas only, so those that have a place are tried as masters, too.
+void placeBelowSiblings(Placing &placing, const QList<ServerPtr> &replicas)
+{
+    const QList<ServerPtr> placed = placing.placed();
+    QList<ServerPtr> holders = placed;
+    holders.removeIf([](const ServerPtr &one) { return one->instance.isMultiSource(); });
+    for (const ServerPtr &replica : replicas) {
+        if (!placed.contains(replica) && !holders.isEmpty())
+            placing.place(replica, holders);
+    }
+}
+
+/// Notes the fate of each replica. An error when none has a place.
+Status accountForReplicas(Plan &plan, const Placing &placing, const QList<ServerPtr> &replicas)
+{
+    const QString failed = plan.oldMaster.toString();
+    QStringList obstacles;
+    for (const ServerPtr &replica : replicas) {
+        const QString obstacle = placing.obstacle(replica->key());
+        plan.replicas << ReplicaAccount{
+            replica->key(), obstacle.isEmpty() ? ReplicaFate::Reattached : ReplicaFate::Left, 0, obstacle, 0};
+        if (!obstacle.isEmpty())
+            obstacles << obstacle;
+    }
+    if (placing.below().isEmpty())
+        return cannotPlan(replicas.isEmpty() ? QStringLiteral("%1 has no replicas that need another master").arg(failed)
+                                             : QStringLiteral("no replica of %1 can be given another master: %2")
+                                                   .arg(failed, obstacles.join(QStringLiteral("; "))));
+    for (const QString &obstacle : std::as_const(obstacles))
+        plan.warnings << QStringLiteral("left where it is: %1").arg(obstacle);
+    return Done{};
+}
+
+/// `placed`: the replicas that need no sibling as their master.
+Status writeMoves(ChangeWriter &writer, const Placing &placing, const QList<ServerPtr> &placed)
+{
+    // Replicas that become masters of others are moved first.
+    for (const bool first : {true, false}) {
+        for (auto it = placing.below().cbegin(); it != placing.below().cend(); ++it) {
+            const bool isReplica = std::any_of(placed.cbegin(), placed.cend(),
+                                               [&](const ServerPtr &one) { return one->key() == it.key(); });
+            if (isReplica != first)
+                BATON_CHECK(writer.move(it.value(), it.key(), MethodsAllowed::Any, ChangeWriter::Unable::IsLeft));
+        }
+    }
+    return Done{};
+}
+
 void writeLookAgain(PlanWriter &writer)
 {
     writer.stage(QStringLiteral("Pre-failover hooks"));
@@ -160,53 +218,21 @@ Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &fai
             return cannotPlan(
                 QStringLiteral("%1 is not in the cluster of %2").arg(terms.successor.toString(), failed.toString()));
     }
+    const QList<ServerPtr> replicas = cutOffReplicas(cluster, *server);
     Placing placing(fleet, policy);
-    QList<ServerPtr> replicas = cluster.replicasOf(failed);
-    // If the failed server lives, the replicas that are still connected to it need no other master.
-    if (server->observation.valid())
-        replicas.removeIf(
-            [](const ServerPtr &one) { return one->instance.replication.ioThread == ThreadState::Running; });
-    for (const ServerPtr &replica : std::as_const(replicas))
+    for (const ServerPtr &replica : replicas)
         placing.place(replica, masters);
-    // What a replica lacks may be in the binary logs of other replicas only, so these are tried as masters, too.
     const QList<ServerPtr> placed = placing.placed();
-    QList<ServerPtr> holders = placed;
-    holders.removeIf([](const ServerPtr &one) { return one->instance.isMultiSource(); });
-    for (const ServerPtr &replica : std::as_const(replicas)) {
-        if (!placed.contains(replica) && !holders.isEmpty() && !terms.successor.isValid())
-            placing.place(replica, holders);
-    }
+    if (!terms.successor.isValid())
+        placeBelowSiblings(placing, replicas);
 
     Plan plan = planBegun(cluster, server->instance.group.isMember() ? kDeadMemberKind : kDeadIntermediateKind);
     plan.oldMaster = failed;
-    QStringList obstacles;
-    for (const ServerPtr &replica : std::as_const(replicas)) {
-        const QString obstacle = placing.obstacle(replica->key());
-        plan.replicas << ReplicaAccount{
-            replica->key(), obstacle.isEmpty() ? ReplicaFate::Reattached : ReplicaFate::Left, 0, obstacle, 0};
-        if (!obstacle.isEmpty())
-            obstacles << obstacle;
-    }
-    if (placing.below().isEmpty())
-        return cannotPlan(replicas.isEmpty()
-                              ? QStringLiteral("%1 has no replicas that need another master").arg(failed.toString())
-                              : QStringLiteral("no replica of %1 can be given another master: %2")
-                                    .arg(failed.toString(), obstacles.join(QStringLiteral("; "))));
-    for (const QString &obstacle : std::as_const(obstacles))
-        plan.warnings << QStringLiteral("left where it is: %1").arg(obstacle);
-
+    BATON_CHECK(accountForReplicas(plan, placing, replicas));
     ChangeWriter writer(fleet, policy, plan);
     if (phase == PlanPhase::Whole)
         writeLookAgain(writer.stages());
-    // Replicas that become masters of others are moved first.
-    for (const bool first : {true, false}) {
-        for (auto it = placing.below().cbegin(); it != placing.below().cend(); ++it) {
-            const bool isReplica = std::any_of(placed.cbegin(), placed.cend(),
-                                               [&](const ServerPtr &one) { return one->key() == it.key(); });
-            if (isReplica != first)
-                BATON_CHECK(writer.move(it.value(), it.key(), MethodsAllowed::Any, ChangeWriter::Unable::IsLeft));
-        }
-    }
+    BATON_CHECK(writeMoves(writer, placing, placed));
     const auto &below = placing.below();
     plan.successor = std::max_element(below.cbegin(), below.cend(), [](const auto &one, const auto &other) {
                          return one.size() < other.size();

@@ -186,9 +186,9 @@ void writeFeeding(PlanWriter &writer, const FailoverCase &c, OnFailure onFailure
         .other = feederOf(c.cluster, *c.failed);
 }
 
-void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
+/// The successor applies what it has received, and what only the donor has.
+void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
 {
-    const InstanceKey successor = c.successor->key();
     writer.stage(QStringLiteral("Drain"));
     const auto drain = [&](const Server &server, const QString &why) {
         writer.step(StepKind::Drain, server.key(), why, OnFailure::ChooseAnother, c.policy.drainTimeout).text =
@@ -200,28 +200,43 @@ void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
         const bool isBehind = countMissing(receivedBy(*c.successor, c.replicas, c.failed.get()), c.received) > 0;
         writer.stage(QStringLiteral("Fetch what the successor lacks"));
         writer
-            .step(StepKind::Fetch, successor,
+            .step(StepKind::Fetch, c.successor->key(),
                   isBehind ? QStringLiteral("What only others have received must not be lost.")
                            : QStringLiteral("It drops a transaction that the dead master had only begun to send."),
                   OnFailure::ChooseAnother, c.policy.drainTimeout)
             .other = c.donor->key();
     }
+}
+
+void writeSuccessorStop(PlanWriter &writer, const FailoverCase &c)
+{
     writer.stage(QStringLiteral("Stop the successor's replication"));
     const bool waits = !c.donor && lacksRest(c.successor->instance);
     writer.step(
-        StepKind::StopReplication, successor,
+        StepKind::StopReplication, c.successor->key(),
         waits ? QStringLiteral("It may wait a minute for a transaction that the dead master had only begun to send.")
               : QStringLiteral("A master does not replicate."),
         OnFailure::ChooseAnother, waits ? kStopWithoutRest + kChangeBudget : kChangeBudget);
-    if (readsLogs(c)) {
-        writer.stage(QStringLiteral("Read the dead master's logs"));
-        Step &fetch = writer.step(StepKind::FetchFromLogs, successor,
-                                  QStringLiteral("What only the dead master had written must not be lost."),
-                                  OnFailure::Continue, c.policy.fetchTimeout + kAroundFetching);
-        fetch.other = c.failed->key();
-        fetch.by = c.donor ? c.donor->key() : successor;
-        writer.lookAgain(QStringLiteral("What is lost is only certain now."));
-    }
+}
+
+void writeReadingOfLogs(PlanWriter &writer, const FailoverCase &c)
+{
+    writer.stage(QStringLiteral("Read the dead master's logs"));
+    Step &fetch = writer.step(StepKind::FetchFromLogs, c.successor->key(),
+                              QStringLiteral("What only the dead master had written must not be lost."),
+                              OnFailure::Continue, c.policy.fetchTimeout + kAroundFetching);
+    fetch.other = c.failed->key();
+    fetch.by = c.donor ? c.donor->key() : c.successor->key();
+    writer.lookAgain(QStringLiteral("What is lost is only certain now."));
+}
+
+void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
+{
+    const InstanceKey successor = c.successor->key();
+    writeCatchingUp(writer, c);
+    writeSuccessorStop(writer, c);
+    if (readsLogs(c))
+        writeReadingOfLogs(writer, c);
     if (isOnlyFed(c)) {
         writer.stage(QStringLiteral("Follow the master elsewhere"), true);
         writeFeeding(writer, c, OnFailure::Abort);

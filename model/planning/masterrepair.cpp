@@ -103,6 +103,69 @@ QList<bool> wishesFor(const QList<Acknowledger> &replicas, int needed, bool exac
     return wishes;
 }
 
+void writeEndOfWaiting(PlanWriter &writer, const Cluster &cluster, const QList<Acknowledger> &replicas)
+{
+    writer.stage(QStringLiteral("Let replicas apply without waiting"));
+    for (const Acknowledger &one : replicas) {
+        if (one.server->instance.semiSync.masterEnabled && cluster.replicasOf(one.server->key()).isEmpty())
+            writer
+                .step(StepKind::ChangeSemiSync, one.server->key(),
+                      QStringLiteral("It has no replicas, and would wait for their acknowledgements itself."),
+                      OnFailure::Continue)
+                .text = QStringLiteral("master off");
+    }
+}
+
+/// Returns the replicas that begin to acknowledge.
+QStringList writeAcknowledging(PlanWriter &writer, const QList<Acknowledger> &replicas, const QList<bool> &wishes)
+{
+    QStringList changed;
+    writer.stage(QStringLiteral("Acknowledge"));
+    for (qsizetype i = 0; i < replicas.size(); ++i) {
+        const Server &replica = *replicas.at(i).server;
+        if (wishes.at(i) && !replicas.at(i).acknowledges) {
+            writer
+                .step(StepKind::ChangeSemiSync, replica.key(), QStringLiteral("The master waits for it."),
+                      OnFailure::Abort)
+                .text = QStringLiteral("replica on");
+            changed << replica.key().toString();
+        }
+    }
+    return changed;
+}
+
+/// Returns the replicas that acknowledge no more.
+QStringList writeEndOfAcknowledging(PlanWriter &writer, const QList<Acknowledger> &replicas, const QList<bool> &wishes)
+{
+    QStringList changed;
+    writer.stage(QStringLiteral("Acknowledge no more"));
+    for (qsizetype i = 0; i < replicas.size(); ++i) {
+        const Server &replica = *replicas.at(i).server;
+        if (!wishes.at(i) && replica.instance.semiSync.replicaEnabled) {
+            writer
+                .step(StepKind::ChangeSemiSync, replica.key(),
+                      QStringLiteral("The master waits for fewer (EnforceExactSemiSyncReplicas)."), OnFailure::Abort)
+                .text = QStringLiteral("replica off");
+            changed << replica.key().toString();
+        }
+    }
+    return changed;
+}
+
+void writeRelease(PlanWriter &writer, const InstanceKey &master)
+{
+    writer.stage(QStringLiteral("Release waiting commits"));
+    writer.step(
+        StepKind::ReleaseCommits, master,
+        QStringLiteral("What its replicas had received before they acknowledged they do not acknowledge later."),
+        OnFailure::Continue);
+}
+
+QString namesOrNone(const QStringList &names)
+{
+    return names.isEmpty() ? QStringLiteral("no server") : names.join(QStringLiteral(", "));
+}
+
 } // namespace
 
 Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &master, const Policy &, PlanPhase phase,
@@ -146,53 +209,20 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole)
         writer.lookAgain(QStringLiteral("The replicas that acknowledge may have changed."));
-    const auto change = [&](const Acknowledger &one, const QString &to, const QString &why, OnFailure onFailure) {
-        writer.step(StepKind::ChangeSemiSync, one.server->key(), why, onFailure).text = to;
-    };
-    QStringList on, off;
-    writer.stage(QStringLiteral("Let replicas apply without waiting"));
-    for (const Acknowledger &one : replicas) {
-        if (one.server->instance.semiSync.masterEnabled && cluster.replicasOf(one.server->key()).isEmpty())
-            change(one, QStringLiteral("master off"),
-                   QStringLiteral("It has no replicas, and would wait for their acknowledgements itself."),
-                   OnFailure::Continue);
-    }
+    writeEndOfWaiting(writer, cluster, replicas);
     // In this order the master never has fewer acknowledging replicas than it waits for.
-    for (const bool wanted : {true, false}) {
-        if (wanted)
-            writer.stage(QStringLiteral("Acknowledge"));
-        else
-            writer.stage(QStringLiteral("Acknowledge no more"));
-        for (qsizetype i = 0; i < replicas.size(); ++i) {
-            const Acknowledger &one = replicas.at(i);
-            const bool changes =
-                wanted ? !one.acknowledges : one.acknowledges || one.server->instance.semiSync.replicaEnabled;
-            if (wishes.at(i) != wanted || !changes || (!wanted && !policy.enforceExactSemiSync))
-                continue;
-            change(one, wanted ? QStringLiteral("replica on") : QStringLiteral("replica off"),
-                   wanted ? QStringLiteral("The master waits for it.")
-                          : QStringLiteral("The master waits for fewer (EnforceExactSemiSyncReplicas)."),
-                   OnFailure::Abort);
-            (wanted ? on : off) << one.server->key().toString();
-        }
-    }
-    if (!on.isEmpty()) {
-        writer.stage(QStringLiteral("Release waiting commits"));
-        writer.step(
-            StepKind::ReleaseCommits, master,
-            QStringLiteral("What its replicas had received before they acknowledged they do not acknowledge later."),
-            OnFailure::Continue);
-    }
+    const QStringList on = writeAcknowledging(writer, replicas, wishes);
+    const QStringList off =
+        policy.enforceExactSemiSync ? writeEndOfAcknowledging(writer, replicas, wishes) : QStringList();
+    if (!on.isEmpty())
+        writeRelease(writer, master);
     if (on.isEmpty() && off.isEmpty())
         return cannotPlan(QStringLiteral("the right replicas of %1 acknowledge already").arg(master.toString()));
     writer.finalHooks(true);
     writer.dropEmptyStages();
-    const auto named = [](const QStringList &names) {
-        return names.isEmpty() ? QStringLiteral("no server") : names.join(QStringLiteral(", "));
-    };
     plan.summary =
         QStringLiteral("Let %1 get the %2 acknowledgements that it waits for; begin to acknowledge: %3; end: %4.")
-            .arg(master.toString(), QString::number(needed), named(on), named(off));
+            .arg(master.toString(), QString::number(needed), namesOrNone(on), namesOrNone(off));
     return plan;
 }
 

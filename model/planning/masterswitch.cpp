@@ -320,6 +320,50 @@ Duration expectedOutage(const Handover &h)
         + 3 * (h.master->observation.latency + h.successor->observation.latency);
 }
 
+/// The master's replicas, best first. An error when `wanted` is not among them and does not answer: it may have got another master since
+/// it was last seen.
+Result<QList<Candidate>> switchCandidates(const FleetSnapshot &fleet, const InstanceKey &master,
+                                          const InstanceKey &wanted, const Policy &policy)
+{
+    FailoverTerms terms;
+    terms.successor = wanted;
+    const QList<Candidate> ranked =
+        rankCandidates(withGuests(fleet, clusterAround(fleet, master)), master, policy, terms);
+    const bool isReplica =
+        std::any_of(ranked.cbegin(), ranked.cend(), [&](const Candidate &one) { return one.server->key() == wanted; });
+    if (const ServerPtr named = fleet.find(wanted); named && !isReplica)
+        BATON_CHECK(answersNow(*named));
+    return ranked;
+}
+
+/// Notes the fate of each replica, once all moves are written.
+void accountForCandidates(Plan &plan, const QList<Candidate> &ranked)
+{
+    for (qsizetype i = 0; i < ranked.size(); ++i) {
+        const Candidate &one = ranked.at(i);
+        const InstanceKey &key = one.server->key();
+        const bool moved =
+            std::any_of(plan.moves.cbegin(), plan.moves.cend(), [&](const Move &move) { return move.server == key; });
+        const ReplicaFate fate = key == plan.successor ? ReplicaFate::Promoted
+            : moved                                    ? ReplicaFate::Reattached
+                                                       : ReplicaFate::Left;
+        plan.replicas << ReplicaAccount{key, fate, one.eligible ? int(i) + 1 : 0, one.why, 0};
+    }
+}
+
+void describeSwitch(Plan &plan, const Handover &h)
+{
+    if (h.forced && !h.successor->instance.gtidErrant.isEmpty() && !h.successor->instance.version.isMariaDb())
+        plan.warnings << QStringLiteral("%1 has transactions of its own, which go to every server: %2")
+                             .arg(h.successor->key().toString(), h.successor->instance.gtidErrant);
+    const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
+                                         [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });
+    const QString others = following == 1 ? QStringLiteral("one other replica follows")
+                                          : QStringLiteral("%1 other replicas follow").arg(following);
+    plan.summary = QStringLiteral("Make %1 the master in place of %2, which lives; %3 it.")
+                       .arg(h.successor->key().toString(), h.master->key().toString(), others);
+}
+
 } // namespace
 
 bool isForced(const ChangeOrder &order)
@@ -368,15 +412,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
         return cannotPlan(QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1")
                               .arg(master->key().toString()));
     const InstanceKey wanted = fleet.keyOf(order.destination);
-    FailoverTerms terms;
-    terms.successor = wanted;
-    const Cluster everybody = withGuests(fleet, clusterAround(fleet, master->key()));
-    const QList<Candidate> ranked = rankCandidates(everybody, master->key(), policy, terms);
-    const bool isReplica =
-        std::any_of(ranked.cbegin(), ranked.cend(), [&](const Candidate &one) { return one.server->key() == wanted; });
-    // A server that does not answer may have got another master since it was last seen.
-    if (const ServerPtr named = fleet.find(wanted); named && !isReplica)
-        BATON_CHECK(answersNow(*named));
+    BATON_TRY(ranked, switchCandidates(fleet, master->key(), wanted, policy));
     BATON_TRY(successor, chosen(ranked, *master, order, wanted, policy));
     const bool isPair = fleet.keyOf(master->instance.replication.master) == successor->key();
     QList<ServerPtr> siblings = fleet.replicasOf(master->key());
@@ -397,25 +433,8 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     attachMaster(writer, h);
     writeAftermath(writer.stages(), h);
 
-    for (qsizetype i = 0; i < ranked.size(); ++i) {
-        const Candidate &one = ranked.at(i);
-        const InstanceKey &key = one.server->key();
-        const bool moved =
-            std::any_of(plan.moves.cbegin(), plan.moves.cend(), [&](const Move &move) { return move.server == key; });
-        const ReplicaFate fate = one.server == successor ? ReplicaFate::Promoted
-            : moved                                      ? ReplicaFate::Reattached
-                                                         : ReplicaFate::Left;
-        plan.replicas << ReplicaAccount{key, fate, one.eligible ? int(i) + 1 : 0, one.why, 0};
-    }
-    if (forced && !successor->instance.gtidErrant.isEmpty() && !successor->instance.version.isMariaDb())
-        plan.warnings << QStringLiteral("%1 has transactions of its own, which go to every server: %2")
-                             .arg(successor->key().toString(), successor->instance.gtidErrant);
-    const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
-                                         [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });
-    const QString others = following == 1 ? QStringLiteral("one other replica follows")
-                                          : QStringLiteral("%1 other replicas follow").arg(following);
-    plan.summary = QStringLiteral("Make %1 the master in place of %2, which lives; %3 it.")
-                       .arg(successor->key().toString(), master->key().toString(), others);
+    accountForCandidates(plan, ranked);
+    describeSwitch(plan, h);
     return Done{};
 }
 
