@@ -80,6 +80,42 @@ Status checkCertificates(const Settings &settings, bool listens)
     return Error{ErrorCode::InvalidArgument, check.problems.join(u'\n')};
 }
 
+Node thisNode(const ServiceOptions &options, const QString &backend)
+{
+    Node self;
+    self.host = QSysInfo::machineHostName();
+    self.token = randomToken();
+    self.mode = options.listens ? QStringLiteral("HttpMode") : QStringLiteral("CLIMode");
+    self.command = options.listens ? QStringLiteral("http") : QStringLiteral("continuous");
+    self.version = QCoreApplication::applicationVersion();
+    self.backend = backend;
+    return self;
+}
+
+void logStart(const Services &services, const Node &self, const ServiceOptions &options, bool noop)
+{
+    logInfo(QStringLiteral("Baton %1 %2, backend %3%4")
+                .arg(self.version,
+                     options.listens ? QStringLiteral("serves on port %1").arg(services.http.port())
+                                     : QStringLiteral("runs without the HTTP API"),
+                     self.backend,
+                     !options.discovery ? QStringLiteral(", without discovery: it shows what the backend holds")
+                         : noop         ? QStringLiteral(", shadow mode: nothing is changed")
+                                        : QString()));
+}
+
+void serveUntilStopped(Services &services)
+{
+    QTimer second;
+    QObject::connect(&second, &QTimer::timeout, [&services] { services.backendSync.tick(); });
+    second.start(1000);
+    if (!stopAsked)
+        QCoreApplication::exec();
+    logInfo(QStringLiteral("Stopping: what is under way is finished or taken back."));
+    second.stop();
+    services.stop();
+}
+
 } // namespace
 
 int runService(const Settings &settings, const ServiceOptions &options)
@@ -99,13 +135,7 @@ int runService(const Settings &settings, const ServiceOptions &options)
         logWarning(hashed.error().message);
     Settings effective = settings;
     effective.policy.noop = settings.policy.noop || options.noop;
-    Node self;
-    self.host = QSysInfo::machineHostName();
-    self.token = randomToken();
-    self.mode = options.listens ? QStringLiteral("HttpMode") : QStringLiteral("CLIMode");
-    self.command = options.listens ? QStringLiteral("http") : QStringLiteral("continuous");
-    self.version = QCoreApplication::applicationVersion();
-    self.backend = database.value()->name();
+    const Node self = thisNode(options, database.value()->name());
     const bool locked = options.discovery && settings.usesSqlite() && lockBackend(settings.sqlite3DataFile);
     const Claims claims{locked, options.grabElection, options.discovery, effective.policy.noop};
 
@@ -122,22 +152,8 @@ int runService(const Settings &settings, const ServiceOptions &options)
         leaveSignals();
         return fatal(started.error().message);
     }
-    logInfo(QStringLiteral("Baton %1 %2, backend %3%4")
-                .arg(self.version,
-                     options.listens ? QStringLiteral("serves on port %1").arg(services.http.port())
-                                     : QStringLiteral("runs without the HTTP API"),
-                     self.backend,
-                     !options.discovery ? QStringLiteral(", without discovery: it shows what the backend holds")
-                         : effective.policy.noop ? QStringLiteral(", shadow mode: nothing is changed")
-                                                 : QString()));
-    QTimer second;
-    QObject::connect(&second, &QTimer::timeout, [&services] { services.backendSync.tick(); });
-    second.start(1000);
-    if (!stopAsked)
-        QCoreApplication::exec();
-    logInfo(QStringLiteral("Stopping: what is under way is finished or taken back."));
-    second.stop();
-    services.stop();
+    logStart(services, self, options, effective.policy.noop);
+    serveUntilStopped(services);
     leaveSignals();
     return 0;
 }

@@ -46,35 +46,38 @@ struct Value {
     QString value;
 };
 
-QList<Value> values(const HookFacts &told)
+Value hookValue(const char *placeholder, const char *variable, const QString &value)
+{
+    return {{QString::fromLatin1(placeholder)}, QString::fromLatin1(variable), value};
+}
+
+/// What every hook is told.
+QList<Value> commonValues(const HookFacts &told)
 {
     const Facts &facts = told.finding.facts;
     const Recovery &recovery = told.recovery;
-    const auto one = [](const char *placeholder, const char *variable, const QString &value) {
-        return Value{{QString::fromLatin1(placeholder)}, QString::fromLatin1(variable), value};
-    };
-    QList<Value> list{
-        one("{failureType}", "ORC_FAILURE_TYPE", toString(told.finding.code)),
-        one("{instanceType}", "ORC_INSTANCE_TYPE", instanceType(facts)),
-        one("{isMaster}", "ORC_IS_MASTER", boolText(facts.isMaster)),
-        one("{isCoMaster}", "ORC_IS_CO_MASTER", boolText(facts.isCoMaster)),
-        one("{failureDescription}", "ORC_FAILURE_DESCRIPTION", told.finding.description),
-        one("{command}", "ORC_COMMAND", told.command),
-        one("{failedHost}", "ORC_FAILED_HOST", facts.key.host),
-        one("{failedPort}", "ORC_FAILED_PORT", QString::number(facts.key.port)),
-        one("{failureClusterAlias}", "ORC_FAILURE_CLUSTER_ALIAS", facts.clusterAlias),
-        one("{failureClusterDomain}", "ORC_FAILURE_CLUSTER_DOMAIN", facts.clusterDomain),
-        one("{failureCluster}", "ORC_FAILURE_CLUSTER", facts.clusterName),
+    return {
+        hookValue("{failureType}", "ORC_FAILURE_TYPE", toString(told.finding.code)),
+        hookValue("{instanceType}", "ORC_INSTANCE_TYPE", instanceType(facts)),
+        hookValue("{isMaster}", "ORC_IS_MASTER", boolText(facts.isMaster)),
+        hookValue("{isCoMaster}", "ORC_IS_CO_MASTER", boolText(facts.isCoMaster)),
+        hookValue("{failureDescription}", "ORC_FAILURE_DESCRIPTION", told.finding.description),
+        hookValue("{command}", "ORC_COMMAND", told.command),
+        hookValue("{failedHost}", "ORC_FAILED_HOST", facts.key.host),
+        hookValue("{failedPort}", "ORC_FAILED_PORT", QString::number(facts.key.port)),
+        hookValue("{failureClusterAlias}", "ORC_FAILURE_CLUSTER_ALIAS", facts.clusterAlias),
+        hookValue("{failureClusterDomain}", "ORC_FAILURE_CLUSTER_DOMAIN", facts.clusterDomain),
+        hookValue("{failureCluster}", "ORC_FAILURE_CLUSTER", facts.clusterName),
         {{QStringLiteral("{countReplicas}"), QStringLiteral("{countSlaves}")},
          QStringLiteral("ORC_COUNT_REPLICAS"),
          QString::number(facts.countReplicas)},
-        one("{isDowntimed}", "ORC_IS_DOWNTIMED", boolText(facts.isDowntimed)),
-        one("{autoMasterRecovery}", "ORC_AUTO_MASTER_RECOVERY", boolText(facts.hasAutomatedMasterRecovery)),
-        one("{autoIntermediateMasterRecovery}", "ORC_AUTO_INTERMEDIATE_MASTER_RECOVERY",
-            boolText(facts.hasAutomatedIntermediateMasterRecovery)),
-        one("{orchestratorHost}", "ORC_ORCHESTRATOR_HOST", told.nodeHost),
-        one("{recoveryUID}", "ORC_RECOVERY_UID", recovery.uid),
-        one("{isSuccessful}", "ORC_IS_SUCCESSFUL", boolText(recovery.successor.isValid())),
+        hookValue("{isDowntimed}", "ORC_IS_DOWNTIMED", boolText(facts.isDowntimed)),
+        hookValue("{autoMasterRecovery}", "ORC_AUTO_MASTER_RECOVERY", boolText(facts.hasAutomatedMasterRecovery)),
+        hookValue("{autoIntermediateMasterRecovery}", "ORC_AUTO_INTERMEDIATE_MASTER_RECOVERY",
+                  boolText(facts.hasAutomatedIntermediateMasterRecovery)),
+        hookValue("{orchestratorHost}", "ORC_ORCHESTRATOR_HOST", told.nodeHost),
+        hookValue("{recoveryUID}", "ORC_RECOVERY_UID", recovery.uid),
+        hookValue("{isSuccessful}", "ORC_IS_SUCCESSFUL", boolText(recovery.successor.isValid())),
         {{QStringLiteral("{lostReplicas}"), QStringLiteral("{lostSlaves}")},
          QStringLiteral("ORC_LOST_REPLICAS"),
          keysText(recovery.lostReplicas)},
@@ -83,24 +86,32 @@ QList<Value> values(const HookFacts &told)
          QStringLiteral("ORC_REPLICA_HOSTS"),
          keysText(facts.replicas)},
     };
+}
+
+/// The common values, and those that are known only at times: the successor, the recovery's number, the log to read, the donor.
+QList<Value> values(const HookFacts &told)
+{
+    const Recovery &recovery = told.recovery;
+    QList<Value> list = commonValues(told);
     if (recovery.successor.isValid()) {
-        list.append(one("{successorHost}", "ORC_SUCCESSOR_HOST", recovery.successor.host));
-        list.append(one("{successorPort}", "ORC_SUCCESSOR_PORT", QString::number(recovery.successor.port)));
-        list.append(one("{successorAlias}", "ORC_SUCCESSOR_ALIAS", recovery.successorAlias));
+        list.append(hookValue("{successorHost}", "ORC_SUCCESSOR_HOST", recovery.successor.host));
+        list.append(hookValue("{successorPort}", "ORC_SUCCESSOR_PORT", QString::number(recovery.successor.port)));
+        list.append(hookValue("{successorAlias}", "ORC_SUCCESSOR_ALIAS", recovery.successorAlias));
         if (!recovery.successorBinlog.isEmpty())
-            list.append(one("{successorBinlogCoordinates}", "ORC_SUCCESSOR_BINLOG_COORDINATES",
-                            recovery.successorBinlog.toString()));
+            list.append(hookValue("{successorBinlogCoordinates}", "ORC_SUCCESSOR_BINLOG_COORDINATES",
+                                  recovery.successorBinlog.toString()));
     }
     if (recovery.number > 0)
-        list.append(one("{recoveryNumber}", "ORC_RECOVERY_NUMBER", QString::number(recovery.number)));
+        list.append(hookValue("{recoveryNumber}", "ORC_RECOVERY_NUMBER", QString::number(recovery.number)));
     if (!told.failedLog.isEmpty()) {
-        list.append(one("{failedLogFile}", "ORC_FAILED_LOG_FILE", told.failedLog.file));
-        list.append(one("{failedLogPosition}", "ORC_FAILED_LOG_POSITION", QString::number(told.failedLog.position)));
+        list.append(hookValue("{failedLogFile}", "ORC_FAILED_LOG_FILE", told.failedLog.file));
+        list.append(
+            hookValue("{failedLogPosition}", "ORC_FAILED_LOG_POSITION", QString::number(told.failedLog.position)));
     }
     if (told.donor.isValid()) {
-        list.append(one("{donorHost}", "ORC_DONOR_HOST", told.donor.host));
-        list.append(one("{donorPort}", "ORC_DONOR_PORT", QString::number(told.donor.port)));
-        list.append(one("{ownTransactions}", "ORC_OWN_TRANSACTIONS", told.ownTransactions));
+        list.append(hookValue("{donorHost}", "ORC_DONOR_HOST", told.donor.host));
+        list.append(hookValue("{donorPort}", "ORC_DONOR_PORT", QString::number(told.donor.port)));
+        list.append(hookValue("{ownTransactions}", "ORC_OWN_TRANSACTIONS", told.ownTransactions));
     }
     return list;
 }
@@ -126,6 +137,41 @@ Waited waitFor(QProcess &process, std::chrono::milliseconds limit, const std::fu
         if (isEnding && isEnding())
             return Waited::BatonEnds;
     }
+}
+
+void prepareHook(QProcess &process, const QHash<QString, QString> &variables)
+{
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.remove(QLatin1String(kKeyPassphraseVariable)); // a secret of the listener's
+    for (auto it = variables.cbegin(); it != variables.cend(); ++it)
+        environment.insert(it.key(), it.value());
+    process.setProcessEnvironment(environment);
+    process.setProcessChannelMode(QProcess::MergedChannels);
+    // A group of its own, so that what the hook has started can be ended with it.
+    process.setChildProcessModifier([] { ::setpgid(0, 0); });
+}
+
+/// `script`: the hook's file, which is removed when it has run, and its arguments.
+Status startInBackground(QProcess &process, const QString &shell, const QStringList &script)
+{
+    process.setProgram(shell);
+    process.setArguments(QStringList{QStringLiteral("-c"), QStringLiteral("\"$0\" \"$@\"; rm -f \"$1\""), shell}
+                         + script);
+    if (process.startDetached())
+        return Done{};
+    return Error{ErrorCode::Internal, QStringLiteral("cannot start %1").arg(shell), 0};
+}
+
+/// Notes the output of a hook that has ended by itself.
+Status resultOfHook(QProcess &process, const QString &command, const HookRunner::Note &note)
+{
+    const QString output = QString::fromUtf8(process.readAll()).trimmed();
+    if (!output.isEmpty())
+        note(QStringLiteral("output: %1").arg(output.left(4000)));
+    if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
+        return Done{};
+    return Error{ErrorCode::Refused, QStringLiteral("exit code %1: %2").arg(process.exitCode()).arg(command),
+                 process.exitCode()};
 }
 
 } // namespace
@@ -238,25 +284,12 @@ Status HookRunner::runOne(const HookSettings &settings, const Call &call, const 
     if (!file.open() || file.write(text.toUtf8()) < 0 || !file.flush())
         return Error{ErrorCode::Internal,
                      QStringLiteral("cannot write the hook's file %1: %2").arg(file.fileName(), file.errorString()), 0};
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.remove(QLatin1String(kKeyPassphraseVariable)); // a secret of the listener's
-    for (auto it = call.environment.cbegin(); it != call.environment.cend(); ++it)
-        environment.insert(it.key(), it.value());
     QProcess process;
-    process.setProcessEnvironment(environment);
-    process.setProcessChannelMode(QProcess::MergedChannels);
-    // A group of its own, so that what the hook has started can be ended with it.
-    process.setChildProcessModifier([] { ::setpgid(0, 0); });
-    if (background) {
-        process.setProgram(settings.shell);
-        process.setArguments(QStringList{QStringLiteral("-c"), QStringLiteral("\"$0\" \"$@\"; rm -f \"$1\""),
-                                         settings.shell, file.fileName()}
-                             + call.arguments);
-        if (process.startDetached())
-            return Done{};
-        return Error{ErrorCode::Internal, QStringLiteral("cannot start %1").arg(settings.shell), 0};
-    }
-    process.start(settings.shell, QStringList{file.fileName()} + call.arguments);
+    prepareHook(process, call.environment);
+    const QStringList script = QStringList{file.fileName()} + call.arguments;
+    if (background)
+        return startInBackground(process, settings.shell, script);
+    process.start(settings.shell, script);
     if (!process.waitForStarted())
         return Error{
             ErrorCode::Internal,
@@ -274,13 +307,7 @@ Status HookRunner::runOne(const HookSettings &settings, const Call &call, const 
                          : QStringLiteral("ended after %1: %2").arg(toHumanText(limit), command),
                      0};
     }
-    const QString output = QString::fromUtf8(process.readAll()).trimmed();
-    if (!output.isEmpty())
-        note(QStringLiteral("output: %1").arg(output.left(4000)));
-    if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
-        return Done{};
-    return Error{ErrorCode::Refused, QStringLiteral("exit code %1: %2").arg(process.exitCode()).arg(command),
-                 process.exitCode()};
+    return resultOfHook(process, command, note);
 }
 
 } // namespace baton

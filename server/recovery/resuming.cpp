@@ -32,39 +32,58 @@ bool hasRejoined(const UnfinishedPlan &left)
            });
 }
 
-} // namespace
-
-void Recoverer::resume(const UnfinishedPlan &found)
+/// Makes the plan this process's own. It is read again, since it may have ended after it was found.
+std::optional<UnfinishedPlan> claimUnfinished(PlanTable &table, const QString &uid)
 {
-    // Read again: the plan may have ended before it was claimed.
-    const auto open = m_parts.plans.unfinished();
-    const QList<UnfinishedPlan> plans = open.valueOr({});
+    const QList<UnfinishedPlan> plans = table.unfinished().valueOr({});
     const auto it =
-        std::find_if(plans.cbegin(), plans.cend(), [&](const UnfinishedPlan &one) { return one.uid == found.uid; });
-    if (it == plans.cend() || !m_parts.plans.claimPlan(found.uid).valueOr(false))
-        return;
+        std::find_if(plans.cbegin(), plans.cend(), [&](const UnfinishedPlan &one) { return one.uid == uid; });
+    if (it == plans.cend() || !table.claimPlan(uid).valueOr(false))
+        return std::nullopt;
     UnfinishedPlan left = *it;
     // Plans of earlier versions do not carry it.
     if (left.plan.clusterAlias.isEmpty())
         left.plan.clusterAlias = left.recovery.clusterAlias;
-    if (isComplete(left)) {
-        (void)m_parts.plans.closePlan(left.uid, PlanState::Done, m_parts.clock.wall());
-        return;
-    }
-    bool passed = false;
-    for (const StepRecord &record : left.steps) {
+    return left;
+}
+
+bool isPastReturn(const UnfinishedPlan &left)
+{
+    return std::any_of(left.steps.cbegin(), left.steps.cend(), [&](const StepRecord &record) {
         const int stage = stageOf(left.plan, record);
-        passed = passed || (stage >= 0 && left.plan.stages.at(stage).pointOfNoReturn);
-    }
-    if (passed && left.plan.isChange() && !left.plan.successor.isValid()) {
+        return stage >= 0 && left.plan.stages.at(stage).pointOfNoReturn;
+    });
+}
+
+/// How a plan ends that has no step to finish or to take back; the log tells what is left to an operator. Nothing for all other plans.
+std::optional<PlanState> endWithoutSteps(const UnfinishedPlan &left)
+{
+    if (isComplete(left))
+        return PlanState::Done;
+    if (isPastReturn(left) && left.plan.isChange() && !left.plan.successor.isValid()) {
         // A copy goes on without Baton, or is broken off: that server is read-only and alone in any case.
         logWarning(
             QStringLiteral("A former process left \"%1\" unfinished. If %2 is a whole copy: rejoin -i %2; if not, "
                            "begin anew: rebuild -i %2")
                 .arg(left.plan.summary, left.plan.order.server.toString()));
-        (void)m_parts.plans.closePlan(left.uid, PlanState::Failed, m_parts.clock.wall());
+        return PlanState::Failed;
+    }
+    return std::nullopt;
+}
+
+} // namespace
+
+void Recoverer::resume(const UnfinishedPlan &found)
+{
+    const std::optional<UnfinishedPlan> claimed = claimUnfinished(m_parts.plans, found.uid);
+    if (!claimed)
+        return;
+    const UnfinishedPlan &left = *claimed;
+    if (const std::optional<PlanState> state = endWithoutSteps(left)) {
+        (void)m_parts.plans.closePlan(left.uid, *state, m_parts.clock.wall());
         return;
     }
+    const bool passed = isPastReturn(left);
     logWarning(QStringLiteral("A former process left \"%1\" unfinished; %2")
                    .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("taking it back")));
     const Finding finding = findingOf(left.recovery, left.plan.oldMaster);

@@ -18,6 +18,59 @@ InstanceKey keyOf(const Row &row)
     return {row.text(0), int(row.number(1))};
 }
 
+/// Downtimes, maintenance, promotion rules and tags.
+Status readServerMarks(Database &database, Wall now, StandingDecisions &d)
+{
+    BATON_CHECK(
+        database.read(QStringLiteral("select hostname, port, owner, reason, begin_timestamp, end_timestamp from "
+                                     "database_instance_downtime where downtime_active = 1 and end_timestamp > ?"),
+                      {sqlTimeNotNull(now)}, [&](const Row &row) {
+                          d.marks[keyOf(row)].downtime = Downtime{row.text(2), row.text(3), row.time(4), row.time(5)};
+                      }));
+    BATON_CHECK(database.read(QStringLiteral("select hostname, port from database_instance_maintenance where "
+                                             "maintenance_active = 1 and ")
+                                  + kAskedFor,
+                              {}, [&](const Row &row) { d.marks[keyOf(row)].inMaintenance = true; }));
+    BATON_CHECK(database.read(QStringLiteral("select hostname, port, promotion_rule from candidate_database_instance"),
+                              {}, [&](const Row &row) {
+                                  d.marks[keyOf(row)].promotionRule =
+                                      parsePromotionRule(row.text(2)).valueOr(PromotionRule::Neutral);
+                              }));
+    BATON_CHECK(database.read(QStringLiteral("select hostname, port, tag_name, tag_value from database_instance_tags"),
+                              {}, [&](const Row &row) {
+                                  d.tags[keyOf(row)].insert(row.text(2), row.text(3));
+                                  d.marks[keyOf(row)].tags.insert(row.text(2), row.text(3));
+                              }));
+    return Done{};
+}
+
+/// Aliases, domains and former names.
+Status readClusterNames(Database &database, StandingDecisions &d)
+{
+    // An override comes last and wins.
+    for (const auto *table : {u"cluster_alias", u"cluster_alias_override"}) {
+        BATON_CHECK(database.read(QStringLiteral("select cluster_name, alias from %1").arg(QString::fromUtf16(table)),
+                                  {}, [&](const Row &row) {
+                                      d.clusterAlias.insert(row.text(0), row.text(1));
+                                      if (QStringView(table) == u"cluster_alias_override")
+                                          d.aliasOverride.insert(row.text(0), row.text(1));
+                                  }));
+    }
+    // An alias belongs to one cluster, and an operator's word counts before a suggestion.
+    const QStringList given = d.aliasOverride.values();
+    d.clusterAlias.removeIf(
+        [&](const auto &entry) { return given.contains(entry.value()) && !d.aliasOverride.contains(entry.key()); });
+    BATON_CHECK(database.read(QStringLiteral("select cluster_name, domain_name from cluster_domain_name"), {},
+                              [&](const Row &row) { d.clusterDomain.insert(row.text(0), row.text(1)); }));
+    BATON_CHECK(database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),
+                              {kFormerNamesUnder.toString() + u'%'}, [&](const Row &row) {
+                                  const QStringList names = row.text(1).split(u',', Qt::SkipEmptyParts);
+                                  if (!names.isEmpty())
+                                      d.formerNames.insert(row.text(0).mid(kFormerNamesUnder.size()), names);
+                              }));
+    return Done{};
+}
+
 } // namespace
 
 Result<StandingDecisions> DecisionTable::readAll(Wall now)
@@ -25,52 +78,10 @@ Result<StandingDecisions> DecisionTable::readAll(Wall now)
     StandingDecisions d;
     const auto body = [&]() -> Status {
         d = {};
-        BATON_CHECK(m_database.read(
-            QStringLiteral("select hostname, port, owner, reason, begin_timestamp, end_timestamp from "
-                           "database_instance_downtime where downtime_active = 1 and end_timestamp > ?"),
-            {sqlTimeNotNull(now)}, [&](const Row &row) {
-                d.marks[keyOf(row)].downtime = Downtime{row.text(2), row.text(3), row.time(4), row.time(5)};
-            }));
-        BATON_CHECK(m_database.read(QStringLiteral("select hostname, port from database_instance_maintenance where "
-                                                   "maintenance_active = 1 and ")
-                                        + kAskedFor,
-                                    {}, [&](const Row &row) { d.marks[keyOf(row)].inMaintenance = true; }));
-        BATON_CHECK(m_database.read(
-            QStringLiteral("select hostname, port, promotion_rule from candidate_database_instance"), {},
-            [&](const Row &row) {
-                d.marks[keyOf(row)].promotionRule = parsePromotionRule(row.text(2)).valueOr(PromotionRule::Neutral);
-            }));
-        // An override comes last and wins.
-        for (const auto *table : {u"cluster_alias", u"cluster_alias_override"}) {
-            BATON_CHECK(
-                m_database.read(QStringLiteral("select cluster_name, alias from %1").arg(QString::fromUtf16(table)), {},
-                                [&](const Row &row) {
-                                    d.clusterAlias.insert(row.text(0), row.text(1));
-                                    if (QStringView(table) == u"cluster_alias_override")
-                                        d.aliasOverride.insert(row.text(0), row.text(1));
-                                }));
-        }
-        // An alias belongs to one cluster, and an operator's word counts before a suggestion.
-        const QStringList given = d.aliasOverride.values();
-        d.clusterAlias.removeIf(
-            [&](const auto &entry) { return given.contains(entry.value()) && !d.aliasOverride.contains(entry.key()); });
-        BATON_CHECK(m_database.read(QStringLiteral("select cluster_name, domain_name from cluster_domain_name"), {},
-                                    [&](const Row &row) { d.clusterDomain.insert(row.text(0), row.text(1)); }));
-        BATON_CHECK(
-            m_database.read(QStringLiteral("select hostname, port, tag_name, tag_value from database_instance_tags"),
-                            {}, [&](const Row &row) {
-                                d.tags[keyOf(row)].insert(row.text(2), row.text(3));
-                                d.marks[keyOf(row)].tags.insert(row.text(2), row.text(3));
-                            }));
+        BATON_CHECK(readServerMarks(m_database, now, d));
+        BATON_CHECK(readClusterNames(m_database, d));
         BATON_CHECK(m_database.read(QStringLiteral("select hostname, unresolved_hostname from hostname_unresolve"), {},
                                     [&](const Row &row) { d.virtualNames.insert(row.text(0), row.text(1)); }));
-        BATON_CHECK(
-            m_database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),
-                            {kFormerNamesUnder.toString() + u'%'}, [&](const Row &row) {
-                                const QStringList names = row.text(1).split(u',', Qt::SkipEmptyParts);
-                                if (!names.isEmpty())
-                                    d.formerNames.insert(row.text(0).mid(kFormerNamesUnder.size()), names);
-                            }));
         BATON_CHECK(m_database.read(QStringLiteral("select 1 from global_recovery_disable"), {},
                                     [&](const Row &) { d.globallyDisabled = true; }));
         return Done{};
