@@ -4,6 +4,34 @@
 
 namespace baton {
 
+namespace {
+
+/// Gives the alias and the domain of the plan's cluster to the cluster `name`.
+StepOutcome carryNamesOver(DecisionLog &decisions, const QString &originator, Wall now, const Plan &plan,
+                           const QString &name)
+{
+    // The cluster of two co-masters may be named after the successor already.
+    decision::ClusterNames names{{plan.clusterName, plan.oldMaster.toString()}, plan.formerClusterNames, {}, {}};
+    names.formerly.removeDuplicates();
+    names.formerly.removeAll(name);
+    if (plan.clusterAlias != plan.clusterName)
+        names.alias = plan.clusterAlias;
+    if (plan.clusterDomain != plan.clusterName)
+        names.domain = plan.clusterDomain;
+    const Outcome renamed = decisions.submit(decision::renameCluster(originator, now, name, names));
+    if (!renamed.applied())
+        return {Error{ErrorCode::Storage, renamed.message, 0}, renamed.message};
+    const QString alias = renamed.result.value(u"alias").toString();
+    const QString domain = renamed.result.value(u"domain").toString();
+    if (alias.isEmpty() && domain.isEmpty())
+        return {Done{}, QStringLiteral("no alias or domain to carry over")};
+    return {Done{},
+            domain.isEmpty() ? QStringLiteral("alias %1 is now %2").arg(alias, name)
+                             : QStringLiteral("domain %1 is now %2").arg(domain, name)};
+}
+
+} // namespace
+
 /// Steps on Baton's own records.
 StepOutcome PlanRunner::keepRecord(const Step &step)
 {
@@ -30,31 +58,45 @@ StepOutcome PlanRunner::keepRecord(const Step &step)
                       QStringLiteral("no longer tagged: %1").arg(step.text));
     case StepKind::EndDowntime:
         return submit(decision::endDowntime(m_records.originator, now, step.target), QStringLiteral("no downtime"));
-    case StepKind::RenameCluster: {
-        const Plan &plan = m_result.plan;
-        const QString name = step.other.toString();
-        // The cluster of two co-masters may be named after the successor already.
-        decision::ClusterNames names{{plan.clusterName, plan.oldMaster.toString()}, plan.formerClusterNames, {}, {}};
-        names.formerly.removeDuplicates();
-        names.formerly.removeAll(name);
-        if (plan.clusterAlias != plan.clusterName)
-            names.alias = plan.clusterAlias;
-        if (plan.clusterDomain != plan.clusterName)
-            names.domain = plan.clusterDomain;
-        const Outcome renamed =
-            m_records.decisions.submit(decision::renameCluster(m_records.originator, now, name, names));
-        if (!renamed.applied())
-            return {Error{ErrorCode::Storage, renamed.message, 0}, renamed.message};
-        const QString alias = renamed.result.value(u"alias").toString();
-        const QString domain = renamed.result.value(u"domain").toString();
-        if (alias.isEmpty() && domain.isEmpty())
-            return {Done{}, QStringLiteral("no alias or domain to carry over")};
-        return {Done{},
-                domain.isEmpty() ? QStringLiteral("alias %1 is now %2").arg(alias, name)
-                                 : QStringLiteral("domain %1 is now %2").arg(domain, name)};
+    case StepKind::RenameCluster:
+        return carryNamesOver(m_records.decisions, m_records.originator, now, m_result.plan, step.other.toString());
+    // Named one by one, so that the compiler asks where a new step belongs.
+    case StepKind::RunHooks:
+    case StepKind::StopReceiver:
+    case StepKind::Drain:
+    case StepKind::Fetch:
+    case StepKind::FetchFromLogs:
+    case StepKind::MakeReadOnly:
+    case StepKind::StopReplication:
+    case StepKind::ResetReplication:
+    case StepKind::EnableSemiSync:
+    case StepKind::SetWriteable:
+    case StepKind::AwaitWriters:
+    case StepKind::FlushLogs:
+    case StepKind::SetReadOnly:
+    case StepKind::EndWriting:
+    case StepKind::Match:
+    case StepKind::PointTo:
+    case StepKind::Clone:
+    case StepKind::AwaitCopy:
+    case StepKind::Attach:
+    case StepKind::StartReplication:
+    case StepKind::AwaitReceived:
+    case StepKind::Align:
+    case StepKind::DetachMasterHost:
+    case StepKind::ReattachMasterHost:
+    case StepKind::SkipTransaction:
+    case StepKind::ChangeGtidUse:
+    case StepKind::EraseErrant:
+    case StepKind::InjectEmpty:
+    case StepKind::PurgeLogs:
+    case StepKind::SetDelay:
+    case StepKind::ChangeSemiSync:
+    case StepKind::EndStatement:
+    case StepKind::ReleaseCommits:
+    case StepKind::Checkpoint: break;
     }
-    default: return {Error{ErrorCode::Internal, QStringLiteral("unknown step %1").arg(toString(step.kind)), 0}, {}};
-    }
+    return {Error{ErrorCode::Internal, QStringLiteral("%1 is no step on records").arg(toString(step.kind)), 0}, {}};
 }
 
 } // namespace baton
