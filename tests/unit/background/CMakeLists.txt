@@ -23,5 +23,6 @@ baton_add_test(unit/background
     tst_stragglers.cpp
     tst_tlsmemory.cpp
     tst_visiblechange.cpp
+    tst_watchedfleet.cpp
     tst_writewatch.cpp
   LINK baton_service baton_memoryfleet)
