@@ -23,6 +23,22 @@ Result<ServerPtr> newMaster(const Change &change)
                           .arg(change.name()));
 }
 
+/// An error when `master` gets its data from `former`. A successor that hooks have promoted may still name its old master: it takes
+/// writes and receives nothing, so that link does not count.
+Status checkMakesNoRing(const FleetSnapshot &fleet, const InstanceKey &former, const InstanceKey &master)
+{
+    ServerPtr below = fleet.find(master);
+    for (const InstanceKey &above : mastersAbove(fleet, master)) {
+        if (!below || (!below->instance.readOnly && below->instance.replication.ioThread == ThreadState::Stopped))
+            break;
+        if (above == former)
+            return cannotPlan(QStringLiteral("%1 replicates from %2, directly or through others: that would be a ring")
+                                  .arg(master.toString(), former.toString()));
+        below = fleet.find(above);
+    }
+    return Done{};
+}
+
 } // namespace
 
 Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
@@ -124,6 +140,7 @@ Status rejoin(const Change &change)
     }
     BATON_TRY(master, newMaster(change));
     BATON_CHECK(answersNow(*master));
+    BATON_CHECK(checkMakesNoRing(change.fleet, former.key(), master->key()));
     BATON_CHECK(canReplicateFrom(former, *master, change.policy));
     BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));

@@ -115,6 +115,25 @@ private Q_SLOTS:
                 u"c:3306 replicates from m:3306 already"_s);
     }
 
+    void itDoesNotFollowItsOwnReplica()
+    {
+        FleetBuilder chain;
+        chain.master(m).gtids(upTo(100));
+        chain.replica(a).gtids(upTo(100), upTo(100));
+        chain.replica(b, a).gtids(upTo(100), upTo(100));
+        const auto below = [&](const QString &to) {
+            return planChange(snapshotOf(chain), {kRejoinCommand.toString(), keyOf(m), keyOf(to)}, Policy());
+        };
+        refuses(below(a), u"that would be a ring"_s);
+        refuses(below(b), u"that would be a ring"_s);
+        chain.find(a).with([](Server &promoted) {
+            promoted.instance.readOnly = false;
+            promoted.instance.replication.ioThread = promoted.instance.replication.sqlThread = ThreadState::Stopped;
+        });
+        QVERIFY(below(a).ok());
+        QVERIFY(below(b).ok());
+    }
+
     void refused_data()
     {
         QTest::addColumn<Untidy>("change");
