@@ -173,7 +173,7 @@ void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
         writer.step(StepKind::Drain, replica->key(),
                     QStringLiteral("What it has received by coordinates can be compared once it is applied."),
                     OnFailure::Continue, c.policy.drainTimeout);
-    writer.lookAgain(QStringLiteral("Who has received most is only certain now."));
+    writer.lookAgain(QStringLiteral("Which replica has received most is only certain now."));
 }
 
 /// Points the successor to the failed master's own master outside the cluster. It uses the account that it has for the failed master,
@@ -186,9 +186,9 @@ void writeFeeding(PlanWriter &writer, const FailoverCase &c, OnFailure onFailure
         .other = feederOf(c.cluster, *c.failed);
 }
 
-void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
+/// The successor applies what it has received, and what only the donor has.
+void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
 {
-    const InstanceKey successor = c.successor->key();
     writer.stage(QStringLiteral("Drain"));
     const auto drain = [&](const Server &server, const QString &why) {
         writer.step(StepKind::Drain, server.key(), why, OnFailure::ChooseAnother, c.policy.drainTimeout).text =
@@ -200,28 +200,43 @@ void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
         const bool isBehind = countMissing(receivedBy(*c.successor, c.replicas, c.failed.get()), c.received) > 0;
         writer.stage(QStringLiteral("Fetch what the successor lacks"));
         writer
-            .step(StepKind::Fetch, successor,
+            .step(StepKind::Fetch, c.successor->key(),
                   isBehind ? QStringLiteral("What only others have received must not be lost.")
                            : QStringLiteral("It drops a transaction that the dead master had only begun to send."),
                   OnFailure::ChooseAnother, c.policy.drainTimeout)
             .other = c.donor->key();
     }
+}
+
+void writeSuccessorStop(PlanWriter &writer, const FailoverCase &c)
+{
     writer.stage(QStringLiteral("Stop the successor's replication"));
     const bool waits = !c.donor && lacksRest(c.successor->instance);
     writer.step(
-        StepKind::StopReplication, successor,
+        StepKind::StopReplication, c.successor->key(),
         waits ? QStringLiteral("It may wait a minute for a transaction that the dead master had only begun to send.")
               : QStringLiteral("A master does not replicate."),
         OnFailure::ChooseAnother, waits ? kStopWithoutRest + kChangeBudget : kChangeBudget);
-    if (readsLogs(c)) {
-        writer.stage(QStringLiteral("Read the dead master's logs"));
-        Step &fetch = writer.step(StepKind::FetchFromLogs, successor,
-                                  QStringLiteral("What only the dead master had written must not be lost."),
-                                  OnFailure::Continue, c.policy.fetchTimeout + kAroundFetching);
-        fetch.other = c.failed->key();
-        fetch.by = c.donor ? c.donor->key() : successor;
-        writer.lookAgain(QStringLiteral("What is lost is only certain now."));
-    }
+}
+
+void writeReadingOfLogs(PlanWriter &writer, const FailoverCase &c)
+{
+    writer.stage(QStringLiteral("Read the dead master's logs"));
+    Step &fetch = writer.step(StepKind::FetchFromLogs, c.successor->key(),
+                              QStringLiteral("What only the dead master had written must not be lost."),
+                              OnFailure::Continue, c.policy.fetchTimeout + kAroundFetching);
+    fetch.other = c.failed->key();
+    fetch.by = c.donor ? c.donor->key() : c.successor->key();
+    writer.lookAgain(QStringLiteral("What is lost is only certain now."));
+}
+
+void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
+{
+    const InstanceKey successor = c.successor->key();
+    writeCatchingUp(writer, c);
+    writeSuccessorStop(writer, c);
+    if (readsLogs(c))
+        writeReadingOfLogs(writer, c);
     if (isOnlyFed(c)) {
         writer.stage(QStringLiteral("Follow the master elsewhere"), true);
         writeFeeding(writer, c, OnFailure::Abort);
@@ -292,7 +307,7 @@ void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase 
             writeFollowing(writer, key, c);
     }
     // They come last, so that no other replica waits for them.
-    writer.stage(QStringLiteral("Apply what nobody else has"));
+    writer.stage(QStringLiteral("Apply what no other server has"));
     for (const InstanceKey &key : std::as_const(later)) {
         writer
             .step(StepKind::Drain, key, QStringLiteral("It would be lost with its relay log."), OnFailure::LoseTarget,

@@ -53,7 +53,7 @@ QString obstacleOf(const Candidate &candidate, const Policy &policy, bool forced
             .arg(lag)
             .arg(policy.reasonableMaintenanceLagSeconds);
     if (!instance.gtidErrant.isEmpty())
-        return QStringLiteral("it has transactions of its own, which would go to everybody: %1")
+        return QStringLiteral("it has transactions of its own, which would go to every server: %1")
             .arg(instance.gtidErrant);
     return {};
 }
@@ -221,7 +221,7 @@ void writeStop(PlanWriter &stages, const Handover &h)
     stages.stage(QStringLiteral("Stop writes"));
     Step &stop = h.forced
         ? stages.step(StepKind::EndWriting, master,
-                      QStringLiteral("From here on nobody can write; whose work stands in the way is disconnected."),
+                      QStringLiteral("From here on nobody can write; sessions that are in the way are ended."),
                       OnFailure::Abort, kEndWritingBudget)
         : stages.step(StepKind::SetReadOnly, master, QStringLiteral("From here on nobody can write."),
                       OnFailure::Abort);
@@ -291,7 +291,7 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
     }
     writer.place(*h.successor, {});
     stages.stage(QStringLiteral("Forget the old master"));
-    stages.step(StepKind::ResetReplication, successor, QStringLiteral("It replicates from nobody."),
+    stages.step(StepKind::ResetReplication, successor, QStringLiteral("It has no master any more."),
                 OnFailure::Continue);
 }
 
@@ -318,6 +318,50 @@ Duration expectedOutage(const Handover &h)
     constexpr Duration kMove = 50ms;
     return kWork + (h.needed.isEmpty() ? Duration::zero() : kMove)
         + 3 * (h.master->observation.latency + h.successor->observation.latency);
+}
+
+/// The master's replicas, best first. An error when `wanted` is not among them and does not answer: it may have got another master since
+/// it was last seen.
+Result<QList<Candidate>> switchCandidates(const FleetSnapshot &fleet, const InstanceKey &master,
+                                          const InstanceKey &wanted, const Policy &policy)
+{
+    FailoverTerms terms;
+    terms.successor = wanted;
+    const QList<Candidate> ranked =
+        rankCandidates(withGuests(fleet, clusterAround(fleet, master)), master, policy, terms);
+    const bool isReplica =
+        std::any_of(ranked.cbegin(), ranked.cend(), [&](const Candidate &one) { return one.server->key() == wanted; });
+    if (const ServerPtr named = fleet.find(wanted); named && !isReplica)
+        BATON_CHECK(answersNow(*named));
+    return ranked;
+}
+
+/// Notes the fate of each replica, once all moves are written.
+void accountForCandidates(Plan &plan, const QList<Candidate> &ranked)
+{
+    for (qsizetype i = 0; i < ranked.size(); ++i) {
+        const Candidate &one = ranked.at(i);
+        const InstanceKey &key = one.server->key();
+        const bool moved =
+            std::any_of(plan.moves.cbegin(), plan.moves.cend(), [&](const Move &move) { return move.server == key; });
+        const ReplicaFate fate = key == plan.successor ? ReplicaFate::Promoted
+            : moved                                    ? ReplicaFate::Reattached
+                                                       : ReplicaFate::Left;
+        plan.replicas << ReplicaAccount{key, fate, one.eligible ? int(i) + 1 : 0, one.why, 0};
+    }
+}
+
+void describeSwitch(Plan &plan, const Handover &h)
+{
+    if (h.forced && !h.successor->instance.gtidErrant.isEmpty() && !h.successor->instance.version.isMariaDb())
+        plan.warnings << QStringLiteral("%1 has transactions of its own, which go to every server: %2")
+                             .arg(h.successor->key().toString(), h.successor->instance.gtidErrant);
+    const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
+                                         [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });
+    const QString others = following == 1 ? QStringLiteral("one other replica follows")
+                                          : QStringLiteral("%1 other replicas follow").arg(following);
+    plan.summary = QStringLiteral("Make %1 the master in place of %2, which lives; %3 it.")
+                       .arg(h.successor->key().toString(), h.master->key().toString(), others);
 }
 
 } // namespace
@@ -352,7 +396,7 @@ Result<ServerPtr> masterInOffice(const FleetSnapshot &fleet, const InstanceKey &
     for (const ServerPtr &one : std::as_const(masters))
         names << one->key().toString();
     return cannotPlan(masters.isEmpty()
-                          ? QStringLiteral("nobody in the cluster of %1 is its master").arg(server.toString())
+                          ? QStringLiteral("no server in the cluster of %1 is its master").arg(server.toString())
                           : QStringLiteral("the cluster of %1 has more than one master: %2")
                                 .arg(server.toString(), names.join(QStringLiteral(", "))));
 }
@@ -368,15 +412,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
         return cannotPlan(QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1")
                               .arg(master->key().toString()));
     const InstanceKey wanted = fleet.keyOf(order.destination);
-    FailoverTerms terms;
-    terms.successor = wanted;
-    const Cluster everybody = withGuests(fleet, clusterAround(fleet, master->key()));
-    const QList<Candidate> ranked = rankCandidates(everybody, master->key(), policy, terms);
-    const bool isReplica =
-        std::any_of(ranked.cbegin(), ranked.cend(), [&](const Candidate &one) { return one.server->key() == wanted; });
-    // A server that does not answer may have got another master since it was last seen.
-    if (const ServerPtr named = fleet.find(wanted); named && !isReplica)
-        BATON_CHECK(answersNow(*named));
+    BATON_TRY(ranked, switchCandidates(fleet, master->key(), wanted, policy));
     BATON_TRY(successor, chosen(ranked, *master, order, wanted, policy));
     const bool isPair = fleet.keyOf(master->instance.replication.master) == successor->key();
     QList<ServerPtr> siblings = fleet.replicasOf(master->key());
@@ -397,25 +433,8 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     attachMaster(writer, h);
     writeAftermath(writer.stages(), h);
 
-    for (qsizetype i = 0; i < ranked.size(); ++i) {
-        const Candidate &one = ranked.at(i);
-        const InstanceKey &key = one.server->key();
-        const bool moved =
-            std::any_of(plan.moves.cbegin(), plan.moves.cend(), [&](const Move &move) { return move.server == key; });
-        const ReplicaFate fate = one.server == successor ? ReplicaFate::Promoted
-            : moved                                      ? ReplicaFate::Reattached
-                                                         : ReplicaFate::Left;
-        plan.replicas << ReplicaAccount{key, fate, one.eligible ? int(i) + 1 : 0, one.why, 0};
-    }
-    if (forced && !successor->instance.gtidErrant.isEmpty() && !successor->instance.version.isMariaDb())
-        plan.warnings << QStringLiteral("%1 has transactions of its own, which go to everybody: %2")
-                             .arg(successor->key().toString(), successor->instance.gtidErrant);
-    const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
-                                         [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });
-    const QString others = following == 1 ? QStringLiteral("one other replica follows")
-                                          : QStringLiteral("%1 other replicas follow").arg(following);
-    plan.summary = QStringLiteral("Make %1 the master in place of %2, which lives; %3 it.")
-                       .arg(successor->key().toString(), master->key().toString(), others);
+    accountForCandidates(plan, ranked);
+    describeSwitch(plan, h);
     return Done{};
 }
 

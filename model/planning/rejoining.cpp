@@ -19,8 +19,24 @@ Result<ServerPtr> newMaster(const Change &change)
         return successor;
     if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
         return successor;
-    return cannotPlan(QStringLiteral("nobody is known to have taken over from %1; name the new master: -d HOST:PORT")
+    return cannotPlan(QStringLiteral("no server is known to have taken over from %1; name the new master: -d HOST:PORT")
                           .arg(change.name()));
+}
+
+/// An error when `master` gets its data from `former`. A successor that hooks have promoted may still name its old master: it takes
+/// writes and receives nothing, so that link does not count.
+Status checkMakesNoRing(const FleetSnapshot &fleet, const InstanceKey &former, const InstanceKey &master)
+{
+    ServerPtr below = fleet.find(master);
+    for (const InstanceKey &above : mastersAbove(fleet, master)) {
+        if (!below || (!below->instance.readOnly && below->instance.replication.ioThread == ThreadState::Stopped))
+            break;
+        if (above == former)
+            return cannotPlan(QStringLiteral("%1 replicates from %2, directly or through others: that would be a ring")
+                                  .arg(master.toString(), former.toString()));
+        below = fleet.find(above);
+    }
+    return Done{};
 }
 
 } // namespace
@@ -35,7 +51,7 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
     if (!own)
         return cannotPlan(
             QStringLiteral(
-                "without GTIDs nobody can tell whether %1 has more than %2: copy it anew from there: rebuild -i %1")
+                "without GTIDs Baton cannot tell whether %1 has more than %2: copy it anew from there: rebuild -i %1")
                 .arg(name, above));
     if (own->count > 0)
         return cannotPlan(
@@ -124,6 +140,7 @@ Status rejoin(const Change &change)
     }
     BATON_TRY(master, newMaster(change));
     BATON_CHECK(answersNow(*master));
+    BATON_CHECK(checkMakesNoRing(change.fleet, former.key(), master->key()));
     BATON_CHECK(canReplicateFrom(former, *master, change.policy));
     BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));

@@ -40,15 +40,28 @@ cmd_test() {
   run_lanes "$chosen" $require
 }
 
-# run_class TstName: one class of the unit or contract tests.
+# run_class TstName: the unit or contract tests of that name, in every room that has such a class.
 run_class() {
-  local file binary
-  file=$(grep -rlE "^class $1( |$)" tests --include='*.cpp' | head -n 1)
-  [ -n "$file" ] || die "there is no test class $1"
-  binary=tst_$(sed -nE 's/^baton_add_test\((\S+).*/\1/p' "$(dirname "$file")/CMakeLists.txt" | head -n 1 | tr / _)
+  local file binary binaries=() status=0
+  while read -r file; do
+    binaries+=("$(binary_of "$file")")
+    [ -n "${binaries[-1]}" ] || die "$file is in no baton_add_test() of its folder"
+  done < <(grep -rlF "BATON_TEST($1)" tests --include='*.cpp' | sort)
+  [ ${#binaries[@]} -gt 0 ] || die "there is no test class $1"
   need build console
-  build dev "$binary"
-  QT_QPA_PLATFORM=offscreen BATON_TEST_CLASS=$1 "$(bin_of dev)/$binary"
+  build dev "${binaries[@]}"
+  for binary in "${binaries[@]}"; do
+    say "$1 in $binary"
+    QT_QPA_PLATFORM=offscreen BATON_TEST_CLASS=$1 "$(bin_of dev)/$binary" || status=1
+  done
+  return $status
+}
+
+# binary_of FILE: the test binary that lists it, of those that its folder makes.
+binary_of() {
+  awk -F '[ ()]+' -v source="${1##*/}" '
+    $1 == "baton_add_test" { room = $2; gsub("/", "_", room) }
+    room { for (i = 1; i <= NF; i++) if ($i == source) { print "tst_" room; exit } }' "${1%/*}/CMakeLists.txt"
 }
 
 lanes_of_sanitizer() {
@@ -81,15 +94,17 @@ run_lane() {
 
 run_lanes() {
   local lane require=$2 total_passed=0 total_failed=0 total_skipped=0
-  local rows=() names=() late=() state passed failed skipped why seconds
+  local rows=() names=() all_late=() late state passed failed skipped why seconds
   for lane in $1; do
     say "lane $lane (log: build/lanes/$lane.log)"
     result_from_beside "$lane" || run_lane "$lane"
+    mapfile -t late < <(sed -n "s/^passed only alone: /LATE    $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
+    all_late+=("${late[@]}")
     state=passed
     if [ -n "$why" ]; then
       state=skipped
       skipped=$((skipped + 1))
-    elif [ "$failed" -eq 0 ] && [ "$passed" -eq 0 ]; then
+    elif [ "$failed" -eq 0 ] && [ "$passed" -eq 0 ] && [ ${#late[@]} -eq 0 ]; then
       failed=1 why='no test ran'
     fi
     if [ "$require" = all ] && [ $skipped -gt 0 ]; then
@@ -99,16 +114,15 @@ run_lanes() {
       state=failed
       mapfile -t -O ${#names[@]} names < <(names_of_failed "$lane")
     fi
-    mapfile -t -O ${#late[@]} late < <(sed -n "s/^passed only alone: /LATE    $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
-    say "lane $lane: $state ($passed passed, $failed failed, $skipped skipped)${why:+: $why}"
-    rows+=("$(printf '%-17s %-8s %7d %7d %8d %7ss  %s' "$lane" $state "$passed" "$failed" "$skipped" "$seconds" "$why")")
+    say "lane $lane: $state ($passed passed, ${#late[@]} late, $failed failed, $skipped skipped)${why:+: $why}"
+    rows+=("$(printf '%-17s %-8s %7d %5d %7d %8d %7ss  %s' "$lane" $state "$passed" ${#late[@]} "$failed" "$skipped" "$seconds" "$why")")
     total_passed=$((total_passed + passed)) total_failed=$((total_failed + failed)) total_skipped=$((total_skipped + skipped))
   done
-  printf '\n%-17s %-8s %7s %7s %8s %8s  %s\n' LANE STATE PASSED FAILED SKIPPED TIME WHY
+  printf '\n%-17s %-8s %7s %5s %7s %8s %8s  %s\n' LANE STATE PASSED LATE FAILED SKIPPED TIME WHY
   printf '%s\n' "${rows[@]}"
   printf '\n'
-  # Passed, but only when repeated alone: named, because a scenario that is often late hides something.
-  [ ${#late[@]} -eq 0 ] || printf '%s\n' "${late[@]}" ''
+  # Passed only when repeated alone: named, and not counted as passed, because a scenario that is often late hides something.
+  [ ${#all_late[@]} -eq 0 ] || printf '%s\n' "${all_late[@]}" ''
   [ ${#names[@]} -eq 0 ] || printf '%s\n' "${names[@]}" ''
   echo "$total_passed passed, $total_failed failed$([ $total_skipped -eq 0 ] || echo ", $total_skipped skipped")"
   [ "$total_failed" -eq 0 ]
@@ -134,7 +148,7 @@ lane_compat_mysql97() { compat_on mysql97; }
 lane_unit_asan() { ctest_lane asan 'unit|contract'; }
 # Rooms whose tests start no thread (model, decisions, config, mysql, client, app) have nothing to race. The whole service on servers
 # in memory (service) takes minutes there, and what Qt's own libraries do with shared texts looks like races.
-readonly rooms_with_threads=(api background cli core discovery ha recovery steps store usecases wiring)
+readonly rooms_with_threads=(api background cli core discovery ha plans recovery steps store usecases wiring)
 lane_unit_tsan() { only="^(contract|unit/($(IFS='|' && echo "${rooms_with_threads[*]}")))(/|\$)" ctest_lane tsan 'unit|contract'; }
 lane_qml() { ctest_lane dev qml; }
 lane_sandbox() { python_lane sandbox.selftest; }

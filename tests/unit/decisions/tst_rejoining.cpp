@@ -115,6 +115,25 @@ private Q_SLOTS:
                 u"c:3306 replicates from m:3306 already"_s);
     }
 
+    void itDoesNotFollowItsOwnReplica()
+    {
+        FleetBuilder chain;
+        chain.master(m).gtids(upTo(100));
+        chain.replica(a).gtids(upTo(100), upTo(100));
+        chain.replica(b, a).gtids(upTo(100), upTo(100));
+        const auto below = [&](const QString &to) {
+            return planChange(snapshotOf(chain), {kRejoinCommand.toString(), keyOf(m), keyOf(to)}, Policy());
+        };
+        refuses(below(a), u"that would be a ring"_s);
+        refuses(below(b), u"that would be a ring"_s);
+        chain.find(a).with([](Server &promoted) {
+            promoted.instance.readOnly = false;
+            promoted.instance.replication.ioThread = promoted.instance.replication.sqlThread = ThreadState::Stopped;
+        });
+        QVERIFY(below(a).ok());
+        QVERIFY(below(b).ok());
+    }
+
     void refused_data()
     {
         QTest::addColumn<Untidy>("change");
@@ -127,7 +146,7 @@ private Q_SLOTS:
             "it has more", [](FleetBuilder &former) { former.find(m).gtids(upTo(103)); }, {},
             u"has transactions that a:3306 has not, 3 in all: %1:101-103"_s.arg(u));
         row("no GTIDs", with([](Server &s) { s.instance.gtidExecuted = u"nonsense"_s; }), {},
-            u"nobody can tell whether m:3306 has more than a:3306"_s);
+            u"Baton cannot tell whether m:3306 has more than a:3306"_s);
         row("GTIDs of former times", with([](Server &s) { s.instance.gtidMode = u"OFF"_s; }), {},
             u"nothing tells where m:3306 would go on below a:3306"_s);
         row(
@@ -170,7 +189,7 @@ private Q_SLOTS:
         FleetBuilder alone;
         alone.master(m).gtids(upTo(100));
         refuses(planChange(snapshotOf(alone), {kRejoinCommand.toString(), keyOf(m)}, Policy()),
-                u"nobody is known to have taken over from m:3306"_s);
+                u"no server is known to have taken over from m:3306"_s);
     }
 
     /// A cluster drops a former name when a server of that name is its master again.
