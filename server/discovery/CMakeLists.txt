@@ -17,6 +17,7 @@ baton_add_library(baton_discovery
     observing.cpp
     oneserver.cpp
     pace.cpp
+    probenetwork.cpp
     probeworkers.cpp
     probing.cpp
     servernames.cpp

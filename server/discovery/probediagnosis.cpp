@@ -4,8 +4,6 @@
 
 #include "server/mysql/servererror.h"
 
-#include <poll.h>
-
 namespace baton {
 
 static const QString kCheapest = QStringLiteral("SELECT 1");
@@ -16,12 +14,15 @@ static LinkOptions withoutLifetime(LinkOptions options)
     return options;
 }
 
-SpareLink::SpareLink(const InstanceKey &key, LinkOptions options) : m_link(key, withoutLifetime(std::move(options))) {}
+SpareLink::SpareLink(ProbeNetwork &network, const InstanceKey &key, LinkOptions options)
+    : m_session(network.session(key, withoutLifetime(std::move(options))))
+{
+}
 
 bool SpareLink::isWanted(Mono now) const
 {
     constexpr Duration kPause = 10s;
-    return !m_link.isOpen() && (m_tried == kNever || now - m_tried >= kPause);
+    return !m_session->opened() && (m_tried == kNever || now - m_tried >= kPause);
 }
 
 void SpareLink::keepOpen(Mono now)
@@ -29,19 +30,12 @@ void SpareLink::keepOpen(Mono now)
     if (!isWanted(now))
         return;
     m_tried = now;
-    (void)m_link.execute(QStringLiteral("SET SESSION wait_timeout = 31536000")); // a year, the most there is
+    (void)m_session->execute(QStringLiteral("SET SESSION wait_timeout = 31536000")); // a year, the most there is
 }
 
 bool SpareLink::answers()
 {
-    constexpr int kMost = 500; // ms
-    if (!m_link.askAhead(kCheapest))
-        return false;
-    pollfd socket{m_link.socket(), POLLIN, 0};
-    if (::poll(&socket, 1, kMost) > 0 && !m_link.ask(kCheapest).error)
-        return true;
-    m_link.close();
-    return false;
+    return m_session->answersWithin(kCheapest, 500ms);
 }
 
 /// Asks what a session is busy with. After a restart its number may be given to another user's session, which is left out.

@@ -4,7 +4,7 @@
 
 #include "model/time.h"
 #include "server/core/clock.h"
-#include "server/mysql/link.h"
+#include "server/discovery/probenetwork.h"
 #include "server/mysql/probescript.h"
 
 #include <functional>
@@ -24,23 +24,23 @@ using DiagnosisTold = std::function<void(DiagnosisNote)>;
 class SpareLink
 {
 public:
-    SpareLink(const InstanceKey &key, LinkOptions options);
+    SpareLink(ProbeNetwork &network, const InstanceKey &key, LinkOptions options);
     /// Opens it unless it is open, or was tried lately.
     void keepOpen(Mono now);
     bool isWanted(Mono now) const;
     /// Whether the server answers the cheapest statement over it within half a second. It is closed if not.
     bool answers();
-    Session &session() { return m_link; }
+    Session &session() { return *m_session; }
 
 private:
-    Link m_link;
+    const std::unique_ptr<ProbeSession> m_session;
     Mono m_tried = kNever;
 };
 
 /// The connections over which a server may answer, and the session that it left without an answer.
 struct OpenConnections {
     const InstanceKey &key;
-    Link &link;
+    Session &link;
     SpareLink &spare;
     quint64 asked; ///< the session that has not answered
 };

@@ -34,7 +34,7 @@ static ProbeDone ended(const ProbeOrder &order, Mono sent, ProbeResult result, c
 /// Questions that were refused for want of rights are asked again over a new connection: only that has rights that were granted since.
 static void leaseLink(ProbeChannel &channel)
 {
-    if (channel.link.lease())
+    if (channel.session->lease())
         askRefusedAgain(channel.memory);
 }
 
@@ -45,7 +45,9 @@ constexpr std::chrono::milliseconds kMoment = 5ms;
 /// not answered.
 static void takeLagAlong(ProbeOrder &order)
 {
-    Link &link = order.channel->link;
+    if (!order.channel->link)
+        return;
+    Link &link = *order.channel->link;
     const ProbeMemory &memory = order.channel->memory;
     if (link.awaitsAlong()) {
         const auto late = link.along();
@@ -84,8 +86,8 @@ static LagAnswer awaitLag(const ProbeOrder &order, Link &link, const Clock &cloc
 static ProbeDone probed(ProbeOrder &order, Mono sent, const Clock &clock)
 {
     ProbeChannel &channel = *order.channel;
-    ProbeResult result = probe(channel.link, channel.memory, order.before->instance);
-    channel.unanswered = isBroken(result) ? channel.link.interrupted() : 0;
+    ProbeResult result = probe(*channel.session, channel.memory, order.before->instance);
+    channel.unanswered = isBroken(result) ? channel.session->interrupted() : 0;
     ProbeDone done = ended(order, sent, std::move(result), clock);
     setBegun(order, clock.now()); // the deadline begins anew for what is still to come
     done.lag.kind = order.lagFailed ? LagAnswer::Kind::Failed : LagAnswer::Kind::None;
@@ -108,8 +110,8 @@ ProbeDone askOne(ProbeOrder order, const Clock &clock, const DiagnosisTold &told
         if (channel.unanswered != 0) {
             sent = clock.now();
             setBegun(order, sent);
-            if (auto found =
-                    diagnose({order.key, channel.link, channel.spare, channel.unanswered}, left == 0, clock, told)) {
+            if (auto found = diagnose({order.key, *channel.session, channel.spare, channel.unanswered}, left == 0,
+                                      clock, told)) {
                 if (!found->waits)
                     channel.unanswered = 0;
                 done = ended(order, sent, *std::move(found), clock);
@@ -119,8 +121,8 @@ ProbeDone askOne(ProbeOrder order, const Clock &clock, const DiagnosisTold &told
         done = probed(order, sent, clock);
         answered = channel.unanswered == 0;
     }
-    if (channel.link.awaitsAlong())
-        done.lag = awaitLag(order, channel.link, clock);
+    if (channel.link && channel.link->awaitsAlong())
+        done.lag = awaitLag(order, *channel.link, clock);
     if (isBroken(done.result) && channel.spare.answers())
         done.result = living(order.key, QStringLiteral("refuses new connections: ") + done.result.error->message);
     if (done.result.answered && order.hasReplicas) {
@@ -179,7 +181,7 @@ static Reading readingOf(ProbeChannel &channel, Duration unread)
 {
     int size = 0; // none where the connection was closed
     const bool whole =
-        ::ioctl(channel.link.socket(), FIONREAD, &size) != 0 || size == 0 || 16 * size >= 15 * channel.usualSize;
+        ::ioctl(channel.link->socket(), FIONREAD, &size) != 0 || size == 0 || 16 * size >= 15 * channel.usualSize;
     if (!whole && unread < 2 * kMoment)
         return Reading::Later;
     // What made answers longer may end, such as an error's text: then the usual size follows.
@@ -198,12 +200,47 @@ struct LateLag {
 static void takeComplete(std::vector<LateLag> &late, std::vector<ProbeDone> &complete, const Clock &clock)
 {
     for (LateLag &one : std::exchange(late, {})) {
-        one.done.lag = lagBrought(one.done.channel->link, 0ms);
+        one.done.lag = lagBrought(*one.done.channel->link, 0ms);
         if (one.done.lag.kind == LagAnswer::Kind::Late && !one.isNeeded->load() && clock.now() < one.ends)
             late.push_back(std::move(one));
         else
             complete.push_back(std::move(one.done));
     }
+}
+
+/// Sends a probe's question without waiting for the answer. False: the server has to be asked alone.
+static bool sendAhead(ProbeOrder &order, const Clock &clock)
+{
+    ProbeChannel &channel = *order.channel;
+    leaseLink(channel);
+    takeLagAlong(order);
+    const Mono asked = clock.now(); // before it is sent: an answer is as old as its question
+    if (takesSeveralRounds(channel.memory) || !channel.link->askAhead(composeScript(channel.memory).text))
+        return false;
+    order.asked = asked;
+    setBegun(order, asked);
+    return true;
+}
+
+/// Reads an answer that came `unread` ago, and adds its probe to `late` or `complete`. False: the connection broke, and the server has to
+/// be asked anew.
+static bool readAhead(ProbeOrder &order, Duration unread, std::vector<LateLag> &late, std::vector<ProbeDone> &complete,
+                      const Clock &clock)
+{
+    setBegun(order, clock.now());
+    ProbeDone done = probed(order, order.asked, clock);
+    done.times.done -= unread; // the server is not to blame for it
+    if (isBroken(done.result)) {
+        order.asked = kNever;
+        order.begun->store(0);
+        return false;
+    }
+    done.channel = std::move(order.channel);
+    if (done.channel->link->awaitsAlong())
+        late.push_back({order.isNeeded, clock.now() + kMostForLag, std::move(done)});
+    else
+        complete.push_back(std::move(done));
+    return true;
 }
 
 void askTogether(std::vector<ProbeOrder> orders, const Clock &clock,
@@ -213,17 +250,11 @@ void askTogether(std::vector<ProbeOrder> orders, const Clock &clock,
     std::vector<Mono> came(orders.size(), kNever);
     size_t left = 0;
     for (size_t i = 0; i < orders.size(); ++i) {
-        ProbeChannel &channel = *orders[i].channel;
-        leaseLink(channel);
-        takeLagAlong(orders[i]);
-        const Mono asked = clock.now(); // before it is sent: an answer is as old as its question
-        if (takesSeveralRounds(channel.memory) || !channel.link.askAhead(composeScript(channel.memory).text)) {
+        if (!sendAhead(orders[i], clock)) {
             alone(std::move(orders[i]));
             continue;
         }
-        orders[i].asked = asked;
-        setBegun(orders[i], asked);
-        sockets[i].fd = channel.link.socket();
+        sockets[i].fd = orders[i].channel->link->socket();
         ++left;
     }
     std::vector<LateLag> late;
@@ -243,24 +274,8 @@ void askTogether(std::vector<ProbeOrder> orders, const Clock &clock,
                 continue;
             sockets[i].fd = -1;
             --left;
-            if (reading == Reading::Alone) {
+            if (reading == Reading::Alone || !readAhead(orders[i], unread, late, answered, clock))
                 alone(std::move(orders[i]));
-                continue;
-            }
-            setBegun(orders[i], clock.now());
-            ProbeDone done = probed(orders[i], orders[i].asked, clock);
-            done.times.done -= unread; // the server is not to blame for it
-            if (isBroken(done.result)) {
-                orders[i].asked = kNever;
-                orders[i].begun->store(0);
-                alone(std::move(orders[i]));
-                continue;
-            }
-            done.channel = std::move(orders[i].channel);
-            if (done.channel->link.awaitsAlong())
-                late.push_back({orders[i].isNeeded, clock.now() + kMostForLag, std::move(done)});
-            else
-                answered.push_back(std::move(done));
         }
         takeComplete(late, answered, clock);
         if (!answered.empty())

@@ -16,14 +16,18 @@ namespace baton {
 
 /// A server's connection, and what is known about talking over it: travels to a worker and back.
 struct ProbeChannel {
-    Link link;
+    const std::unique_ptr<ProbeSession> session;
+    /// The same session where it has a socket, else null. Needed to send ahead: for askTogether(), and for the lag query to go along.
+    Link *const link;
     ProbeMemory memory;
     int usualSize = 0;      ///< bytes of its answers, see askTogether()
     quint64 unanswered = 0; ///< the server's session whose question was not answered and may still wait there; 0: none
     SpareLink spare;        ///< to a server with replicas
-    ProbeChannel(const InstanceKey &key, const LinkOptions &options, const ProbeQuestions &questions)
-        : link(key, options)
-        , spare(key, options)
+    ProbeChannel(ProbeNetwork &network, const InstanceKey &key, const LinkOptions &options,
+                 const ProbeQuestions &questions)
+        : session(network.session(key, options))
+        , link(dynamic_cast<Link *>(session.get()))
+        , spare(network, key, options)
     {
         memory.questions = questions;
     }
@@ -54,10 +58,10 @@ struct ProbeDone {
 
 /// Asks one server, connecting first when necessary. If the connection ends in the middle of a question, a new one tells whether the server
 /// is gone, keeps the question waiting, or had merely closed the connection: then it is asked anew. `told` is called with what is known on
-/// the way. Blocks for as long as the link's timeouts allow, or until its LinkBreaker ends it.
+/// the way. Blocks for as long as the link's timeouts allow, or until its canceller ends it.
 ProbeDone askOne(ProbeOrder order, const Clock &clock, const DiagnosisTold &told);
 
-/// Asks several servers at once over connections that are open. All questions are sent before the first answer is read, and answers are
+/// Asks several servers at once over links that are open. All questions are sent before the first answer is read, and answers are
 /// read as they come, so that a server that hangs does not delay the others. `tell` gets finished probes, once or more often. `alone` gets
 /// the orders that are left to askOne(): those whose connection turned out to be closed, and those with a part of the answer only. A
 /// statement of these may wait for a lock, and the others' answers would stay unread meanwhile.

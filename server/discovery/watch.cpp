@@ -16,7 +16,8 @@ constexpr Duration kSuspendedAfter = 2s;
 
 } // namespace
 
-Watch::Watch(const Clock &clock, WatchOptions options, HostnameResolver &names, Metrics &metrics)
+Watch::Watch(const Clock &clock, WatchOptions options, HostnameResolver &names, Metrics &metrics,
+             const ProbeNetwork::Make &network)
     : m_clock(clock)
     , m_options(std::move(options))
     , m_lagQuery(m_options.metadata.queries.lag)
@@ -26,7 +27,7 @@ Watch::Watch(const Clock &clock, WatchOptions options, HostnameResolver &names, 
     , m_names(
           names, m_servers, [this](const InstanceKey &key) { m_mail.post(ProbeRequest{{key}}); },
           m_options.everyAddressIsAServer)
-    , m_connectionMonitor([this](const InstanceKey &key) { m_mail.post(ConnectionLost{key}); })
+    , m_network(network([this](const InstanceKey &key) { m_mail.post(ConnectionLost{key}); }))
     , m_workers(clock, m_options.mostWorkers,
                 {[this](std::vector<ProbeDone> all) { m_mail.post(std::move(all)); },
                  [this](DiagnosisNote note) { m_mail.post(std::move(note)); }})
@@ -58,11 +59,11 @@ void Watch::stop()
         m_thread.join();
     for (auto &[key, entry] : m_entries) {
         if (entry.inFlight)
-            entry.breaker->breakNow();
+            entry.cancel();
     }
     m_workers.stop();
     for (const auto &[key, entry] : m_entries)
-        m_connectionMonitor.unwatch(key);
+        m_network->unwatch(key);
     m_entries.clear();
 }
 
@@ -262,10 +263,15 @@ Watch::Entry &Watch::ensure(const InstanceKey &key, Mono due)
     if (it != m_entries.end())
         return it->second;
     Entry &entry = m_entries[key];
-    entry.channel = std::make_shared<ProbeChannel>(key, m_options.link, m_options.questions);
-    entry.breaker = entry.channel->link.breaker();
+    giveChannel(key, entry);
     schedule(key, entry, due);
     return entry;
+}
+
+void Watch::giveChannel(const InstanceKey &key, Entry &entry)
+{
+    entry.channel = std::make_shared<ProbeChannel>(*m_network, key, m_options.link, m_options.questions);
+    entry.cancel = entry.channel->session->canceller();
 }
 
 void Watch::schedule(const InstanceKey &key, Entry &entry, Mono due)
@@ -287,7 +293,7 @@ void Watch::setDeadline(const InstanceKey &key, Entry &entry, Mono deadline)
 void Watch::drop(const InstanceKey &key)
 {
     const auto it = m_entries.find(key);
-    m_connectionMonitor.unwatch(key);
+    m_network->unwatch(key);
     m_due.erase({it->second.due, key});
     setDeadline(key, it->second, kNever);
     m_entries.erase(it);

@@ -47,7 +47,8 @@ class Watch final : public FleetWatch
 {
 public:
     /// `names` and `metrics` outlive it.
-    Watch(const Clock &clock, WatchOptions options, HostnameResolver &names, Metrics &metrics);
+    Watch(const Clock &clock, WatchOptions options, HostnameResolver &names, Metrics &metrics,
+          const ProbeNetwork::Make &network = socketNetwork);
     ~Watch() override;
     Watch(const Watch &) = delete;
     Watch &operator=(const Watch &) = delete;
@@ -96,9 +97,9 @@ private:
     };
     struct Entry {
         std::shared_ptr<ProbeChannel> channel; ///< null while a worker has it
-        std::shared_ptr<LinkBreaker> breaker;
-        Mono sent = kNever;     ///< of the attempt under way
-        Mono deadline = kNever; ///< kNever when none is under way or it was missed already
+        std::function<void()> cancel;          ///< breaks the connection of the channel, also while a worker has it
+        Mono sent = kNever;                    ///< of the attempt under way
+        Mono deadline = kNever;                ///< kNever when none is under way or it was missed already
         Mono due = kNever;
         Mono lossNoticed = kNever;
         Mono askedWhole = kNever; ///< when it was last asked for more than its links
@@ -197,6 +198,7 @@ private:
 
     // When which server is asked.
     Entry &ensure(const InstanceKey &key, Mono due);
+    void giveChannel(const InstanceKey &key, Entry &entry);
     void schedule(const InstanceKey &key, Entry &entry, Mono due);
     void setDeadline(const InstanceKey &key, Entry &entry, Mono deadline);
     void drop(const InstanceKey &key);
@@ -250,7 +252,7 @@ private:
     Mono m_nextMeasure = kNever;
     Mono m_nextTick = kNever;
 
-    ConnectionMonitor m_connectionMonitor;
+    const std::unique_ptr<ProbeNetwork> m_network;
     ProbeWorkers m_workers;
     std::thread m_thread;
 };

@@ -266,11 +266,11 @@ bool Watch::asksLagApart(const Instance &instance, const Entry &entry) const
 
 void Watch::followConnection(const InstanceKey &key, Entry &entry)
 {
-    const Link &link = entry.channel->link;
-    const auto next = entry.connection.returned(link.opened());
+    const ProbeSession &session = *entry.channel->session;
+    const auto next = entry.connection.returned(session.opened());
     if (next == WatchedConnection::Next::Watch) {
-        m_connectionMonitor.watch(key, link.socket());
-        if (link.isOpen() && m_trouble.connected(m_clock.now()))
+        m_network->watch(key, session);
+        if (session.opened() && m_trouble.connected(m_clock.now()))
             logInfo(QStringLiteral("Servers can be reached from here again."));
     }
     if (next == WatchedConnection::Next::Lost)

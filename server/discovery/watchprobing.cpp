@@ -35,8 +35,8 @@ bool Watch::mayAskWithOthers(const InstanceKey &key, const Entry &entry) const
     const Urgency urgency = m_servers.urgencyOf(key);
     const bool lacksSpare = urgency.hasReplicas && entry.channel->spare.isWanted(m_clock.now());
     return !lacksSpare && !entry.hurried && entry.waiting.isEmpty() && !entry.relink && !m_options.questions.maxScale
-        && entry.channel->link.isOpen() && entry.channel->unanswered == 0 && urgency.troubleSince == kNever
-        && !urgency.failing;
+        && entry.channel->link && entry.channel->link->isOpen() && entry.channel->unanswered == 0
+        && urgency.troubleSince == kNever && !urgency.failing;
 }
 
 /// True for a server that did not answer last time, unless a failover may depend on it or a caller waits for its answer.
@@ -51,10 +51,8 @@ bool Watch::waitsInSlowLane(const InstanceKey &key, const Entry &entry) const
 ProbeOrder Watch::begin(const InstanceKey &key, Entry &entry, Mono now)
 {
     m_due.erase({entry.due, key});
-    if (std::exchange(entry.relink, false)) {
-        entry.channel = std::make_shared<ProbeChannel>(key, m_options.link, m_options.questions);
-        entry.breaker = entry.channel->link.breaker();
-    }
+    if (std::exchange(entry.relink, false))
+        giveChannel(key, entry);
     const ServerPtr known = m_servers.findOrStub(key);
     const Duration sinceWhole = entry.waiting.isEmpty() ? now - entry.askedWhole : Duration::max();
     entry.channel->memory.extent = extentFor(m_servers.urgencyOf(key), *known, sinceWhole);
@@ -165,7 +163,7 @@ void Watch::checkDeadlines(Mono now)
         if (ends > now)
             continue;
         // The worker is freed and tries once more on a new connection: an old one may be dead where the server is not.
-        entry.breaker->breakNow();
+        entry.cancel();
         if (entry.lives)
             continue;
         const ServerPtr server = m_servers.find(key);

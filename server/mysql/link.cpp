@@ -10,6 +10,7 @@
 
 #include <errmsg.h>
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -250,6 +251,17 @@ bool Link::askAhead(const QString &statements)
     m_ahead = statements;
     m_awaitsAlong = !along.isEmpty();
     return true;
+}
+
+bool Link::answersWithin(const QString &question, std::chrono::milliseconds patience)
+{
+    if (!askAhead(question))
+        return false;
+    pollfd answer{socket(), POLLIN, 0};
+    if (::poll(&answer, 1, int(patience.count())) > 0 && !ask(question).error)
+        return true;
+    close();
+    return false;
 }
 
 Answer Link::ask(const QString &statements)

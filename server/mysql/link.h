@@ -8,7 +8,7 @@
 #include "server/core/serverconnection.h"
 #include "server/core/tlsexplainer.h"
 #include "server/core/tlsrequirements.h"
-#include "server/mysql/session.h"
+#include "server/mysql/probesession.h"
 
 #include <memory>
 #include <mutex>
@@ -59,7 +59,7 @@ private:
 };
 
 /// One connection to a watched server. Any thread may use it, one at a time; call lease() before each use.
-class Link final : public Session
+class Link final : public ProbeSession
 {
 public:
     Link(InstanceKey key, LinkOptions options);
@@ -67,10 +67,8 @@ public:
     Link(const Link &) = delete;
     Link &operator=(const Link &) = delete;
 
-    /// Closes a connection that is too old: by LinkOptions::lifetimeSeconds, or because it was refused something for want of rights,
-    /// and a new one may have them. True in the second case. To be called when nothing is under way.
-    bool lease();
-    /// The same, and a connection that the server has ended meanwhile is closed, too: servers end idle ones (wait_timeout).
+    bool lease() override;
+    /// As lease(), and a connection that the server has ended meanwhile is closed, too: servers end idle ones (wait_timeout).
     void leaseAfterPause() override;
 
     /// Connects unless connected. Unreachable or Timeout with the connector's number, Refused with the server's; Refused too,
@@ -79,8 +77,8 @@ public:
     void close() override;
     bool isReachable(Duration patience) override;
     bool isOpen() const { return m_server.isOpen(); }
-    /// The server's id of the connection that broke during the newest question; 0 when none did.
-    quint64 interrupted() const { return m_interrupted; }
+    quint64 interrupted() const override { return m_interrupted; }
+    bool answersWithin(const QString &question, std::chrono::milliseconds patience) override;
     /// The socket while open, -1 otherwise.
     int socket() const { return m_server.socket(); }
     std::optional<std::chrono::steady_clock::time_point> opened() const override

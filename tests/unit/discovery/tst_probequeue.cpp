@@ -17,7 +17,7 @@ ProbeOrder firstOrderFor(const InstanceKey &key)
 {
     ProbeOrder order;
     order.key = key;
-    order.channel = std::make_shared<ProbeChannel>(key, LinkOptions{}, ProbeQuestions{});
+    order.channel = std::make_shared<ProbeChannel>(*socketNetwork({}), key, LinkOptions{}, ProbeQuestions{});
     order.begun = std::make_shared<std::atomic<Duration::rep>>(0);
     order.isNeeded = std::make_shared<std::atomic<bool>>(false);
     Server known;

@@ -19,7 +19,7 @@ ProbeOrder orderFor(const FakeServer &server)
     options.readTimeoutSeconds = 2;
     ProbeOrder order;
     order.key = server.key();
-    order.channel = std::make_shared<ProbeChannel>(order.key, options, ProbeQuestions{});
+    order.channel = std::make_shared<ProbeChannel>(*socketNetwork({}), order.key, options, ProbeQuestions{});
     order.begun = std::make_shared<std::atomic<Duration::rep>>(0);
     order.isNeeded = std::make_shared<std::atomic<bool>>(false);
     Server known;
@@ -84,7 +84,7 @@ private Q_SLOTS:
         const WaitingClock clock(server);
         std::vector<ProbeOrder> orders;
         orders.push_back(orderFor(server));
-        QVERIFY(orders.front().channel->link.open().ok());
+        QVERIFY(orders.front().channel->link->open().ok());
         qsizetype told = 0;
         askTogether(
             std::move(orders), clock, [&](const std::vector<ProbeDone> &all) { told += qsizetype(all.size()); },
@@ -99,7 +99,7 @@ private Q_SLOTS:
         const SystemClock clock;
         FakeServer server(-1, 0);
         ProbeOrder order = orderFor(server);
-        const std::shared_ptr<LinkBreaker> breaker = order.channel->link.breaker();
+        const std::shared_ptr<LinkBreaker> breaker = order.channel->link->breaker();
         std::thread watch([&] {
             if (server.isAsked(5s))
                 breaker->breakNow(); // as at a missed deadline
@@ -149,7 +149,7 @@ private Q_SLOTS:
             }
         };
         for (ProbeOrder &order : orders)
-            QVERIFY(order.channel->link.open().ok());
+            QVERIFY(order.channel->link->open().ok());
         ask();
         ask();
         QCOMPARE(told.size(), 2);
@@ -187,15 +187,15 @@ private Q_SLOTS:
         ProbeOrder order = orderFor(server);
         order.lag = QStringLiteral("SELECT lag");
         probeOnce(order);
-        const auto opened = order.channel->link.opened();
+        const auto opened = order.channel->link->opened();
         const ProbeDone done = probeTogether(order);
         QVERIFY(done.result.complete);
         QCOMPARE(done.result.instance.serverId, 7U);
         QCOMPARE(done.lag.kind, LagAnswer::Kind::Late);
         server.goOn();
-        QVERIFY(order.channel->link.along(5000));
+        QVERIFY(order.channel->link->along(5000));
         QCOMPARE(probeOnce(order).lag.kind, LagAnswer::Kind::Answered);
-        QCOMPARE(order.channel->link.opened(), opened); // the same connection goes on
+        QCOMPARE(order.channel->link->opened(), opened); // the same connection goes on
     }
 
     void nobodyWaitsForTheLagOfAServerThatIsNeeded_data()
@@ -231,12 +231,12 @@ private Q_SLOTS:
         ProbeOrder order = orderFor(server);
         order.lag = QStringLiteral("SELECT lag");
         probeOnce(order);
-        const auto opened = order.channel->link.opened();
+        const auto opened = order.channel->link->opened();
         QCOMPARE(probeOnce(order).lag.kind, LagAnswer::Kind::Late);
         const ProbeDone done = together ? probeTogether(order) : probeOnce(order);
         QVERIFY2(done.result.complete, "it answers over a new connection");
         QCOMPARE(done.lag.kind, LagAnswer::Kind::Failed);
-        QVERIFY(order.channel->link.opened() != opened);
+        QVERIFY(order.channel->link->opened() != opened);
     }
 };
 

@@ -38,7 +38,7 @@ ProbeOrder orderTo(const ScriptedServer &server)
 {
     ProbeOrder order;
     order.key = server.key();
-    order.channel = std::make_shared<ProbeChannel>(order.key, waitingLong(), ProbeQuestions{});
+    order.channel = std::make_shared<ProbeChannel>(*socketNetwork({}), order.key, waitingLong(), ProbeQuestions{});
     order.begun = std::make_shared<std::atomic<Duration::rep>>(0);
     order.isNeeded = std::make_shared<std::atomic<bool>>(false);
     Server known;
@@ -142,7 +142,7 @@ private Q_SLOTS:
     void aSecondConnectionThatIsRefusedIsTriedEveryTenSeconds()
     {
         const ScriptedServer server({{0, Then::Waits, true}});
-        SpareLink spare(server.key(), waitingLong());
+        SpareLink spare(*socketNetwork({}), server.key(), waitingLong());
         for (const auto &[moment, visits] :
              {std::pair(0s, 1), std::pair(9s, 1), std::pair(10s, 2), std::pair(11s, 2)}) {
             spare.keepOpen(at(moment));
@@ -153,11 +153,11 @@ private Q_SLOTS:
     void aSecondConnectionThatEndsIsNoAnswer()
     {
         const ScriptedServer server({{0, Then::HangsUp}});
-        SpareLink spare(server.key(), waitingLong());
+        SpareLink spare(*socketNetwork({}), server.key(), waitingLong());
         spare.keepOpen(at(0s));
         QVERIFY(!spare.answers());
         const ScriptedServer well({kAnswersAll});
-        SpareLink open(well.key(), waitingLong());
+        SpareLink open(*socketNetwork({}), well.key(), waitingLong());
         QVERIFY2(!open.answers(), "there is none yet");
         open.keepOpen(at(0s));
         QVERIFY(open.answers() && open.answers());
