@@ -276,6 +276,8 @@ Answer select(const MemoryServer &server, const Neighbours &others, const QStrin
             std::find_if(facts.cbegin(), facts.cend(), [&name](const auto &one) { return one.first == name; });
         if (item.startsWith(u'\''))
             cells << std::pair(name, unquoted(item.section(u" AS "_s, 0, 0)));
+        else if (item == u"1")
+            cells << std::pair(item, item);
         else if (const auto m = matched(wait, item); m.hasMatch())
             cells << std::pair(name, waited(server, others, m.captured(1)));
         else if (const auto place = matched(u"^BINLOG_GTID_POS\\('[^']*', (\\d+)\\)"_s, item);

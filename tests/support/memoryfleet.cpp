@@ -158,6 +158,7 @@ void MemoryFleet::start(const QString &host)
     with(host, [started = now()](MemoryServer &server) {
         server.runs = true;
         server.started = started;
+        ++server.restarts;
         server.hangs = false;
         server.variables = server.configured;
         server.isLocked = false;
@@ -234,6 +235,13 @@ int MemoryFleet::changes()
     return m_changes;
 }
 
+void MemoryFleet::observe(std::function<void(const MemoryServer &)> observer)
+{
+    const std::lock_guard lock(m_mutex);
+    m_observer = std::move(observer);
+    flow();
+}
+
 std::unique_ptr<Session> MemoryFleet::connect(const InstanceKey &key)
 {
     return std::make_unique<MemorySession>(*this, key);
@@ -267,6 +275,10 @@ void MemoryFleet::flow()
         for (auto &[key, server] : m_servers)
             moved = (server.runs && !server.hangs && (receive(server) | apply(server))) || moved;
     }
+    if (!m_observer)
+        return;
+    for (const auto &[key, server] : m_servers)
+        m_observer(server);
 }
 
 /// Replicas that lag go on as time passes.

@@ -52,6 +52,7 @@ struct MemoryServer {
     QString uuid;
     bool runs = true;
     Mono started = kNever;
+    int restarts = 0;
     bool hangs = false;    ///< accepts questions, and does not answer them
     bool isCutOff = false; ///< its receiver runs, and gets nothing from its source
     Duration lag{};        ///< what it has received it applies only after that

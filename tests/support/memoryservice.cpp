@@ -24,7 +24,7 @@ Policy MemoryService::everywhere()
 
 namespace {
 
-constexpr Duration kRound = 1s; ///< of the watch, when nothing happens
+constexpr Duration kRound = 1s; ///< of the service, when nothing happens
 
 /// A connection of a process. Once that is killed, nothing gets through. An answer takes a moment, and a server that hangs takes all the
 /// time that it is given.
@@ -103,6 +103,7 @@ MemoryWorld::MemoryWorld(const QStringList &names, Flavor flavor, quint32 seed)
     , servers(flavor, &clock)
     , hosts(names)
 {
+    QHashSeed::setDeterministicGlobalSeed(); // the order within a QHash is the same in each process
     for (const QString &host : hosts)
         servers.add(host, host == hosts.first() ? QString() : hosts.first());
 }
@@ -116,9 +117,10 @@ MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const Mem
         return std::make_unique<ProcessSession>(fleet.connect(key), std::chrono::seconds(options.readTimeoutSeconds),
                                                 killed);
     })
-    , watch(clock, servers, world.hosts)
+    , watch(
+          clock, servers, world.hosts, [this] { return readMarks(); }, m_killed)
     , recoverer({clock,
-                 watch,
+                 watch.port(),
                  pool,
                  {},
                  policy,
@@ -136,7 +138,7 @@ MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const Mem
     , dispatcher(clock, recoverer, demotedMasters)
     , monitor(policy, {}, dispatcher, demotedMasters, events)
     , changes({clock, pool, plans, requests, claims, audit, decisions, events, hooks, u"node"_s, u"token"_s,
-               [this] { return watch.fleet(); }, [this](const QList<InstanceKey> &) { watch.round(); },
+               [this] { return watch.fleet(); }, [this](const QList<InstanceKey> &keys) { watch.catchUp(keys); },
                [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
                [this](const InstanceKey &key) { recoverer.noteAsMaster(key); }, m_connect},
               {}, policy)
@@ -174,14 +176,8 @@ MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const Mem
            }},
           policy)
 {
-    if (left)
-        watch.remember(*left->fleet);
     dispatcher.report(monitor);
-    watch.addListener(monitor);
-    watch.readMarks([this]() -> FleetMarks {
-        const StandingDecisions all = marks.readAll(clock.wall()).valueOr({});
-        return {all.marks, all.clusterAlias, all.clusterDomain, all.aliasOverride, all.virtualNames, all.formerNames};
-    });
+    watch.start(monitor, left ? left->fleet : nullptr);
     rejoiner.switchOn(policy.rejoinOldMaster);
     stragglers.switchOn(policy.rejoinOldMaster);
     refusedReceivers.switchOn(!policy.noop);
@@ -194,6 +190,7 @@ MemoryService::~MemoryService()
     servers.interrupt(0, {});
     m_ending = true;
     m_thread.join();
+    watch.stop();
     clock.stride(50ms); // what still waits for something gives up soon
     monitor.stop();
     dispatcher.stop();
@@ -251,6 +248,12 @@ void MemoryService::run()
     }
 }
 
+FleetMarks MemoryService::readMarks()
+{
+    const StandingDecisions all = marks.readAll(clock.wall()).valueOr({});
+    return {all.marks, all.clusterAlias, all.clusterDomain, all.aliasOverride, all.virtualNames, all.formerNames};
+}
+
 void MemoryService::round()
 {
     Standing standing;
@@ -258,7 +261,7 @@ void MemoryService::round()
     standing.backendAvailable = true;
     standing.leaderUntil = clock.now() + 1h;
     monitor.setStanding(standing);
-    watch.round();
+    watch.tick();
     dispatcher.tick();
     dispatcher.resume(plans.unfinished().valueOr({}));
     rejoiner.tick(true);
@@ -334,6 +337,7 @@ void MemoryService::rule(const QString &server, PromotionRule rule)
 {
     if (!decisions.submit(decision::registerCandidate(u"node"_s, clock.wall(), {server, 3306}, rule)).applied())
         throw std::runtime_error("the rule is not recorded");
+    watch.catchUp({});
 }
 
 } // namespace baton::test

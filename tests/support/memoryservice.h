@@ -12,7 +12,7 @@
 #include "tests/support/bothflavors.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/handclock.h"
-#include "tests/support/memorywatch.h"
+#include "tests/support/servicewatch.h"
 #include "tests/support/virtualtime.h"
 #include "tests/unit/store/tempstore.h"
 
@@ -34,7 +34,7 @@ struct MemoryRemains {
     FleetPtr fleet;
 };
 
-/// The parts of a service that see and act, on a real store. The node leads. The watch goes round on a thread of its own.
+/// The parts of a service that see and act, on a real store. The node leads. A thread of its own does the part of BackendSync.
 class MemoryService
 {
 public:
@@ -78,6 +78,7 @@ public:
 private:
     void run();
     void round();
+    FleetMarks readMarks();
 
     const std::shared_ptr<std::atomic<bool>> m_killed = std::make_shared<std::atomic<bool>>(false);
     std::unique_ptr<MemoryRemains> m_remains;
@@ -95,7 +96,7 @@ public:
     StoreDecisionLog decisions{store.db()};
     EventLog events;
     HookRunner hooks{HookSettings{}};
-    MemoryWatch watch;
+    ServiceWatch watch;
     Recoverer recoverer;
     DemotedMasters demotedMasters;
     RecoveryDispatcher dispatcher;

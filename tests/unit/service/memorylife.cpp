@@ -2,55 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/unit/service/memorylife.h"
 
-#include "model/serverstatus.h"
-
 namespace baton::test {
 
 using namespace Qt::StringLiterals;
-
-using Thread = MemoryServer::Thread;
-
-/// What the servers themselves say.
-struct MemoryLife::Seen {
-    std::map<QString, MemoryServer> servers; ///< those that run and answer
-    QStringList away, hanging;
-    QStringList writers;
-    QString master; ///< the only writer; empty when there is no such
-
-    /// Whether it replicates from the master, perhaps through others.
-    bool follows(QString host) const
-    {
-        for (size_t steps = 0; steps <= servers.size(); ++steps) {
-            if (host == master)
-                return true;
-            const auto found = servers.find(host);
-            if (found == servers.end() || !hears(found->second))
-                return false;
-            host = found->second.link.source.host;
-        }
-        return false;
-    }
-    static bool hears(const MemoryServer &server)
-    {
-        return server.link.receiver == Thread::Running && server.link.applier == Thread::Running;
-    }
-    QStringList followers() const
-    {
-        QStringList found;
-        for (const auto &[host, server] : servers) {
-            if (host != master && follows(host))
-                found << host;
-        }
-        return found;
-    }
-    /// What it has and its source has not, or the master if it follows none.
-    GtidSet alone(const QString &host) const
-    {
-        const MemoryServer &server = servers.at(host);
-        const auto source = servers.find(server.link.source.host);
-        return server.executed.subtracted((source != servers.end() ? source->second : servers.at(master)).executed);
-    }
-};
 
 struct MemoryLife::Act {
     const char *name;
@@ -144,11 +98,17 @@ MemoryLife::MemoryLife(Flavor flavor, quint32 seed)
             server.lag = kLags[size_t(m_random.bounded(int(kLags.size())))];
         });
     m_service = std::make_unique<MemoryService>(m_world, m_policy);
+    const Decision named =
+        decision::setClusterAliasOverride(u"node"_s, m_world.clock.wall(), u"a:3306"_s, kAlias.toString());
+    if (!m_service->decisions.submit(named).applied())
+        throw std::runtime_error("the alias is not recorded");
+    m_service->watch.catchUp({});
     write();
 }
 
 void MemoryLife::joinSemiSync()
 {
+    m_hasSemiSync = true;
     for (const QString &host : m_world.hosts)
         m_world.servers.with(host, [&](MemoryServer &server) {
             server.acknowledge();
@@ -516,84 +476,6 @@ bool MemoryLife::isBlocked()
     return std::any_of(views.cbegin(), views.cend(), [](const FindingView &view) {
         return view.gate.gate == Gate::AntiFlapping && view.gate.retryIn > 5min;
     });
-}
-
-QStringList MemoryLife::complaints()
-{
-    const Seen seen = look();
-    if (seen.writers.size() > 1)
-        return {u"%1 take writes"_s.arg(seen.writers.join(u" and "_s))};
-    if (seen.writers.isEmpty())
-        return {u"nobody takes writes"_s};
-    const MemoryServer &master = seen.servers.at(seen.master);
-    QStringList wrong;
-    if (const GtidSet missing = m_acknowledged.subtracted(master.executed); !missing.isEmpty())
-        wrong << u"acknowledged transactions are missing on the master %1: %2"_s.arg(seen.master, missing.toString());
-    for (const auto &[host, server] : seen.servers) {
-        if (host != seen.master)
-            wrong << complaintsAbout(host, seen);
-    }
-    const auto open = m_service->plans.unfinished();
-    if (!open.ok() || !open->isEmpty())
-        wrong << u"plans are open"_s;
-    return wrong;
-}
-
-QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
-{
-    const MemoryServer &server = seen.servers.at(host);
-    const QString said = told(host);
-    GtidSet alone = seen.alone(host).subtracted(m_told);
-    if (!seen.follows(host)) // it is told that it does not, and which acknowledged ones went with it
-        alone = alone.intersected(m_lost);
-    QStringList wrong;
-    if (!alone.isEmpty() && !said.contains(u"errant"_s) && !said.contains(u"its successor has not"_s))
-        wrong << u"%1 are on %2 and not on its master %3, and Baton does not tell; it says: %4"_s.arg(
-            alone.toString(), host, seen.master, said);
-    if (seen.follows(host)) {
-        if (const GtidSet missing = m_acknowledged.subtracted(server.executed); !missing.isEmpty())
-            wrong << u"acknowledged transactions are missing on %1: %2"_s.arg(host, missing.toString());
-        return wrong;
-    }
-    if (!mayStandAside(host, seen))
-        wrong << u"%1 does not follow, and nobody stopped it; Baton says: %2"_s.arg(host, said);
-    else if (said.isEmpty() && !Seen::hears(server))
-        wrong << u"%1 does not follow, and Baton reports nothing"_s.arg(host);
-    return wrong;
-}
-
-/// Whether an act is the reason why it does not follow: it, or a server above it, was stopped or was away, or it has transactions of its own.
-bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
-{
-    if (!seen.servers.at(host).executed.subtracted(seen.servers.at(seen.master).executed).isEmpty())
-        return true;
-    for (size_t steps = 0; steps < seen.servers.size() && seen.servers.contains(host); ++steps) {
-        if (m_stopped.contains(host) || (!m_policy.rejoinOldMaster && m_outside.contains(host)))
-            return true;
-        host = seen.servers.at(host).link.source.host;
-    }
-    return false;
-}
-
-/// What Baton reports about a server.
-QString MemoryLife::told(const QString &host)
-{
-    const InstanceKey key{host, 3306};
-    QStringList said;
-    for (const FindingView &view : m_service->monitor.findings({})) {
-        if (view.finding.key() == key)
-            said << view.finding.codesText();
-    }
-    if (const ServerPtr server = m_service->watch.fleet()->find(key)) {
-        said << problemsOf(server->instance, m_policy, {server->observation.valid(), true, true, {}});
-        if (server->marks.downtime)
-            said << server->marks.downtime->reason;
-    }
-    const QString record = u"select message from topology_recovery_steps where message like '%%1:3306 is back%its "
-                           "successor has not: %' order by recovery_step_id desc limit 1"_s;
-    if (const QString line = m_service->store.value(record.arg(host)); line != u"(none)")
-        said << line;
-    return said.join(u"; "_s);
 }
 
 } // namespace baton::test

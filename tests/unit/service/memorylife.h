@@ -61,14 +61,21 @@ private:
     void settle();
     bool isBlocked();
     void startBaton();
+
+    // The questions at rest (memoryquestions.cpp). Each returns what is wrong.
     QStringList complaints();
+    QStringList namesLeadToTheWriter(const Seen &seen);
+    QStringList commitsWait(const Seen &seen);
     QStringList complaintsAbout(const QString &host, const Seen &seen);
     bool mayStandAside(QString host, const Seen &seen) const;
     QString told(const QString &host);
 
+    static constexpr QStringView kAlias = u"shop"; ///< of the cluster
+
     QRandomGenerator m_random;
     MemoryWorld m_world;
     Policy m_policy;
+    bool m_hasSemiSync = false;
     int m_copies = 0;
     std::unique_ptr<MemoryService> m_service;
     GtidSet m_acknowledged;  ///< each of these must be on the master
@@ -76,6 +83,49 @@ private:
     GtidSet m_told;          ///< on a replica alone, and Baton has told of it (MariaDB)
     QSet<QString> m_stopped; ///< replicas that an act stopped
     QSet<QString> m_outside; ///< servers that were away, until they follow again
+};
+
+/// What the servers themselves say.
+struct MemoryLife::Seen {
+    std::map<QString, MemoryServer> servers; ///< those that run and answer
+    QStringList away, hanging;
+    QStringList writers;
+    QString master; ///< the only writer; empty when there is no such
+
+    /// Whether it replicates from the master, perhaps through others.
+    bool follows(QString host) const
+    {
+        for (size_t steps = 0; steps <= servers.size(); ++steps) {
+            if (host == master)
+                return true;
+            const auto found = servers.find(host);
+            if (found == servers.end() || !hears(found->second))
+                return false;
+            host = found->second.link.source.host;
+        }
+        return false;
+    }
+    static bool hears(const MemoryServer &server)
+    {
+        return server.link.receiver == MemoryServer::Thread::Running
+            && server.link.applier == MemoryServer::Thread::Running;
+    }
+    QStringList followers() const
+    {
+        QStringList found;
+        for (const auto &[host, server] : servers) {
+            if (host != master && follows(host))
+                found << host;
+        }
+        return found;
+    }
+    /// What it has and its source has not, or the master if it follows none.
+    GtidSet alone(const QString &host) const
+    {
+        const MemoryServer &server = servers.at(host);
+        const auto source = servers.find(server.link.source.host);
+        return server.executed.subtracted((source != servers.end() ? source->second : servers.at(master)).executed);
+    }
 };
 
 } // namespace baton::test
