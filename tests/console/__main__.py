@@ -14,7 +14,7 @@ import sys
 import unittest
 
 from system import stage
-from system.__main__ import run, sentence
+from system.__main__ import conclude, run, sentence
 
 from . import OPTIONS, window
 
@@ -38,9 +38,7 @@ def main() -> int:
     OPTIONS.keep = options.keep
     tests = [test for group in unittest.defaultTestLoader.loadTestsFromModule(window) for test in group
              if not options.names or any(word in sentence(test) or word in test.id() for word in options.names)]
-    passed, failed, skipped = run(tests, 1)
-    print(f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
-    return 1 if failed or not tests else 0
+    return conclude(run(tests, 1))
 
 
 if __name__ == "__main__":

@@ -15,6 +15,7 @@ import sys
 import threading
 import time
 import traceback
+import typing
 import unittest
 
 from harness import ApiError
@@ -131,8 +132,15 @@ def tests_of(modules: tuple[str, ...], wanted: list[str], whole: bool) -> list[u
     return [test for test in wanted_here if not wanted or any(word in test.id() or word in sentence(test) for word in wanted)]
 
 
-def run(tests: list[unittest.TestCase], jobs: int) -> tuple[int, int, int, int]:
-    """Runs them, the long ones of a module beside the others; returns passed, late (passed only when repeated), failed, skipped."""
+class Counts(typing.NamedTuple):
+    passed: int
+    late: int  # passed only when repeated
+    failed: int
+    skipped: int
+
+
+def run(tests: list[unittest.TestCase], jobs: int) -> Counts:
+    """Runs them, the long ones of a module beside the others."""
     reports = [Report() for _ in tests]
     # Long tests that mostly wait begin first, so that they do not delay the end.
     order = sorted(range(len(tests)), key=lambda index: -getattr(tests[index], "lasts", 0))
@@ -150,7 +158,15 @@ def run(tests: list[unittest.TestCase], jobs: int) -> tuple[int, int, int, int]:
                 print(f"passed only alone: {sentence(test)}: {reason}", flush=True)
     failed = sum(not report.wasSuccessful() for report in reports)
     skipped = sum(bool(report.skipped) and report.wasSuccessful() for report in reports)
-    return len(tests) - late - failed - skipped, late, failed, skipped
+    return Counts(len(tests) - late - failed - skipped, late, failed, skipped)
+
+
+def conclude(counts: Counts) -> int:
+    """Prints a lane's last lines; returns its exit code."""
+    if counts.late:
+        print(f"{counts.late} late, counted neither as passed nor as failed")
+    print(f"{counts.passed} passed, {counts.failed} failed" + (f", {counts.skipped} skipped" if counts.skipped else ""))
+    return 1 if counts.failed or not any(counts) else 0
 
 
 def available(name: str) -> None:
@@ -194,13 +210,10 @@ def main() -> int:
     if options.chaos:
         tests += [test for test in chaos.cells(options.long)
                   if not options.names or any(word in sentence(test) for word in options.names)]
-    passed, late, failed, skipped = run(tests, options.jobs)
+    counts = run(tests, options.jobs)
     if chaos.Chaos.results:
         print(f"\n{chaos.table()}\n")
-    if late:
-        print(f"{late} late, counted neither as passed nor as failed")
-    print(f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
-    return 1 if failed or not tests else 0
+    return conclude(counts)
 
 
 if __name__ == "__main__":
