@@ -79,13 +79,19 @@ Mono lastReceiverTest(const QList<Word> &words)
 
 QList<InstanceKey> chooseReceiverRetries(const QList<Word> &words, const Loss &loss)
 {
+    const auto mayRetry = [&loss](const Server &replica) {
+        return replica.instance.replication.ioThread == ThreadState::Other && !cannotBeRestarted(replica, loss)
+            && replica.observation.receiverTested < loss.since && !forgetsOnRestart(replica.instance);
+    };
+    // Only a restarted receiver testifies for one that cannot be restarted.
+    const bool needsProxy = std::any_of(words.cbegin(), words.cend(), [&](const Word &word) {
+        return word.silence == Word::Silence::Cut && !mayRetry(*word.replica);
+    });
     QList<InstanceKey> receiverRetries;
     for (const Word &word : words) {
-        const Server &replica = *word.replica;
-        const bool waiting = replica.instance.replication.ioThread == ThreadState::Other
-            && (word.silence == Word::Silence::Cut || word.mayBeOld);
-        if (waiting && !cannotBeRestarted(replica, loss) && replica.observation.receiverTested < loss.since
-            && !forgetsOnRestart(replica.instance))
+        const bool isWanted = word.silence == Word::Silence::Cut || word.mayBeOld
+            || (needsProxy && word.witness.testimony == Testimony::MasterDead);
+        if (isWanted && mayRetry(*word.replica))
             receiverRetries << word.witness.key;
     }
     return receiverRetries;

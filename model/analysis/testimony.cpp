@@ -53,6 +53,21 @@ bool hasTriedSince(const Server &replica, const Loss &loss)
         > std::chrono::seconds(link.connectRetrySeconds) + kMargin;
 }
 
+/// Whether the receiver has read past the place where the master's binary log stood at its last sign of life. Then it was connected later,
+/// and connecting clears its error. Servers that replicate themselves are not always asked for that place.
+bool hasReadPastLastAnswer(const Server &replica, const Loss &loss)
+{
+    const Observation &master = loss.master.observation;
+    const bool isOfLastSign = !loss.master.instance.isReplica() && master.lastComplete != kNever
+        && loss.heard <= master.lastComplete + master.latency;
+    const Coordinates &written = loss.master.instance.binlog;
+    const Coordinates &read = linkOf(replica).read;
+    // After RESET MASTER, a receiver that stands since then can be ahead, too.
+    const Observation &seen = replica.observation;
+    const bool hasJustMoved = seen.receivedLast != kNever && seen.receivedLast >= seen.ioErrorAbsent;
+    return isOfLastSign && hasJustMoved && read.file == written.file && read.position > written.position;
+}
+
 /// Whether the receiver's error is certainly newer than the master's last sign of life to Baton or any replica.
 bool isFreshError(const Server &replica, const Loss &loss)
 {
@@ -65,6 +80,8 @@ bool isFreshError(const Server &replica, const Loss &loss)
     if (loss.master.observation.lastAnswered <= loss.voidBefore)
         return false; // the master has not answered since the void, so its last sign of life is unknown
     if (seen.ioErrorAbsent > loss.heard && seen.ioErrorAbsent > loss.voidBefore)
+        return true;
+    if (hasReadPastLastAnswer(replica, loss))
         return true;
     // The server counts whole seconds, so the error may be up to one second older than it says.
     const std::optional<qint64> age = linkOf(replica).lastIoErrorAgeSeconds;

@@ -140,7 +140,9 @@ void RecoveryDispatcher::testReceiver(const ClusterPtr &cluster, const InstanceK
 {
     m_pool.post([this, cluster, replica] {
         m_recoverer.testReceiver(*cluster, replica);
+        // In this order: an answer that comes while the test counts as running begins no recovery.
         m_monitor->receiverTested(replica);
+        m_recoverer.askAfterTest(*cluster, replica);
     });
 }
 

@@ -67,10 +67,11 @@ constexpr auto kStartReceiverBriefly = BATON_WITH_LOWERED(
 // Up to MariaDB 10.11 the second signal to the receiver ends that wait, but STOP sends its second one only after 2 s. So KILL sends the
 // first, and STOP the second at once.
 #define BATON_AFTER_KILL(statement) \
-    "SET SESSION sql_mode = ''; BEGIN NOT ATOMIC DECLARE receiver BIGINT DEFAULT (SELECT IF(COUNT(*) = 1, MAX(id), 0)" \
+    "SET SESSION sql_mode = ''; BEGIN NOT ATOMIC IF @@GLOBAL.rpl_semi_sync_slave_enabled THEN BEGIN" \
+    " DECLARE receiver BIGINT DEFAULT (SELECT IF(COUNT(*) = 1, MAX(id), 0)" \
     " FROM information_schema.processlist WHERE command = 'Slave_IO' AND state LIKE 'Waiting for master to send%');" \
-    " IF receiver > 0 AND @@GLOBAL.rpl_semi_sync_slave_enabled THEN BEGIN DECLARE CONTINUE HANDLER FOR SQLEXCEPTION" \
-    " BEGIN END; KILL receiver; DO SLEEP(0.02); END; END IF; " statement "; END"
+    " DECLARE CONTINUE HANDLER FOR SQLEXCEPTION BEGIN END;" \
+    " IF receiver > 0 THEN KILL receiver; DO SLEEP(0.02); END IF; END; END IF; " statement "; END"
 constexpr auto kStopKilledReceiver = BATON_AFTER_KILL("STOP SLAVE IO_THREAD");
 constexpr auto kStopKilledReplication = BATON_AFTER_KILL("STOP SLAVE");
 #undef BATON_AFTER_KILL

@@ -136,7 +136,7 @@ bool isWanted(Section section, const ProbeMemory &memory)
     case Section::Vital:
     case Section::ReplicaStatus: return true;
     case Section::GroupMembers: return memory.groups;
-    case Section::Heartbeats:
+    case Section::Heartbeats: return extent == Extent::Whole || extent == Extent::Witness;
     case Section::Dumpers: return extent == Extent::Whole;
     case Section::Replicas: return extent == Extent::Whole && memory.questions.replicaHosts;
     case Section::Credentials: return extent != Extent::Links && memory.untilSlowFacts <= 0;
@@ -183,6 +183,63 @@ ProbeResult withoutReplicaStatus(ProbeResult result, ProbeMemory &memory)
     result.error->message = memory.refusedTexts.takeLast();
     memory.refused.remove(int(Section::ReplicaStatus));
     return result;
+}
+
+/// Counts a probe, and forgets what was refused when it is time to ask for that again.
+void ageRefusals(ProbeMemory &memory)
+{
+    if (takesSeveralRounds(memory)) {
+        memory.refused.clear();
+        memory.refusedTexts.clear();
+        memory.sinceRefusalCheck = 0;
+    } else if (!memory.refused.isEmpty()) {
+        ++memory.sinceRefusalCheck;
+    }
+}
+
+void learnConnection(const Session &session, const ResultSet &vital, ProbeMemory &memory)
+{
+    memory.introduced = session.opened();
+    memory.isRecalled = false;
+    memory.account = vital.text(u"account");
+    memory.watchesThreads = vital.flag(u"performance_schema") || !vital.has(u"performance_schema");
+}
+
+Status learnVersion(const InstanceKey &key, const ServerVersion &version, ProbeMemory &memory)
+{
+    memory = afresh(memory);
+    memory.version = version;
+    if (version.flavor() == Flavor::Unknown)
+        return Error{
+            ErrorCode::Refused,
+            QStringLiteral("%1 is not a server Baton knows: version \"%2\"").arg(key.toString(), version.text()), 0};
+    tellIfUntried(key, version);
+    return Done{};
+}
+
+/// Completes `result` from an answer of the expected version. False if that showed that the server is to be asked once more, in another way.
+bool concludes(const ProbeScript &script, const Answer &answer, ProbeMemory &memory, ProbeResult &result)
+{
+    result.error = answer.error;
+    if (answer.error && isRefusal(answer.error->native) && answer.sets.size() < script.sections.size()) {
+        learnRefusal(script, answer.sets.size(), *answer.error, memory);
+        if (script.sections.at(answer.sets.size()) != Section::ReplicaStatus)
+            return false;
+        result = withoutReplicaStatus(std::move(result), memory);
+        return true;
+    }
+    if (!answer.error && mustAskForGroup(script, answer.sets, memory))
+        return false;
+    if (!answer.error && showsNewPlugin(script, answer.sets, memory)) {
+        memory.variables.clear();
+        return false;
+    }
+    result.complete = !answer.error;
+    learnVariables(script, answer.sets, memory);
+    if (result.complete && memory.extent != Extent::Links)
+        memory.untilSlowFacts = memory.untilSlowFacts <= 0 ? kSlowFactsEvery : memory.untilSlowFacts - 1;
+    result.instance.refused = memory.refusedTexts;
+    return true;
 }
 
 ProbeScript scriptOf(quint32 wanted, const Manner &manner)
@@ -242,13 +299,7 @@ ProbeScript composeScript(const ProbeMemory &memory)
 ProbeResult probe(Session &session, ProbeMemory &memory, const Instance &before)
 {
     ProbeResult result;
-    if (takesSeveralRounds(memory)) {
-        memory.refused.clear();
-        memory.refusedTexts.clear();
-        memory.sinceRefusalCheck = 0;
-    } else if (!memory.refused.isEmpty()) {
-        ++memory.sinceRefusalCheck;
-    }
+    ageRefusals(memory);
     if (memory.questions.maxScale || memory.version.flavor() == Flavor::MaxScale) {
         if (std::optional<ProbeResult> found = probeBinlogServer(session, memory, before))
             return *std::move(found);
@@ -272,48 +323,20 @@ ProbeResult probe(Session &session, ProbeMemory &memory, const Instance &before)
         }
         if (memory.introduced && session.opened() && memory.introduced != session.opened())
             continue; // connected anew, and it may be another server
-        if (!memory.introduced) {
-            memory.introduced = session.opened();
-            memory.isRecalled = false;
-            const ResultSet &told = answer.sets.first();
-            memory.account = told.text(u"account");
-            memory.watchesThreads = told.flag(u"performance_schema") || !told.has(u"performance_schema");
-        }
+        if (!memory.introduced)
+            learnConnection(session, answer.sets.first(), memory);
         Instance read = readAnswers(script, answer.sets, known);
         if (!versionKnown || read.version != memory.version) {
-            memory = afresh(memory);
-            memory.version = read.version;
-            if (read.version.flavor() == Flavor::Unknown) {
-                result.error = Error{ErrorCode::Refused,
-                                     QStringLiteral("%1 is not a server Baton knows: version \"%2\"")
-                                         .arg(before.key.toString(), read.version.text()),
-                                     0};
+            if (const Status learnt = learnVersion(before.key, read.version, memory); !learnt.ok()) {
+                result.error = learnt.error();
                 return result;
             }
-            tellIfUntried(before.key, read.version);
             continue;
         }
         result.instance = std::move(read);
         result.answered = true;
-        result.error = answer.error;
-        if (answer.error && isRefusal(answer.error->native) && answer.sets.size() < script.sections.size()) {
-            learnRefusal(script, answer.sets.size(), *answer.error, memory);
-            if (script.sections.at(answer.sets.size()) == Section::ReplicaStatus)
-                return withoutReplicaStatus(std::move(result), memory);
-            continue;
-        }
-        if (!answer.error && mustAskForGroup(script, answer.sets, memory))
-            continue;
-        if (!answer.error && showsNewPlugin(script, answer.sets, memory)) {
-            memory.variables.clear();
-            continue;
-        }
-        result.complete = !answer.error;
-        learnVariables(script, answer.sets, memory);
-        if (result.complete && memory.extent != Extent::Links)
-            memory.untilSlowFacts = memory.untilSlowFacts <= 0 ? kSlowFactsEvery : memory.untilSlowFacts - 1;
-        result.instance.refused = memory.refusedTexts;
-        return result;
+        if (concludes(script, answer, memory, result))
+            return result;
     }
     return result;
 }

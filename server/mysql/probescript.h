@@ -34,8 +34,9 @@ struct ProbeQuestions {
 /// How much is asked over a connection that has told everything once.
 enum class Extent {
     Whole,
-    Brief, ///< not what takes longest: heartbeats, and which replicas read the server's log
-    Links, ///< only the server itself, its replication and its group: half the work of a whole answer
+    Witness, ///< not which replicas read the server's log, which takes longest
+    Brief,   ///< nor heartbeats
+    Links,   ///< only the server itself, its replication and its group: half the work of a whole answer
 };
 
 /// What is remembered between probes of one server.

@@ -285,9 +285,10 @@ QList<PlanRunner::Ended> PlanRunner::runStage(int index)
     const size_t most = m_result.plan.isChange() ? size_t(std::max<qint64>(1, m_policy.mostOperations)) : ended.size();
     for (size_t first = 0; first < ended.size(); first += most) {
         std::vector<std::thread> running;
-        for (size_t i = first; i < std::min(ended.size(), first + most); ++i)
+        for (size_t i = first + 1; i < std::min(ended.size(), first + most); ++i)
             running.emplace_back(
                 [this, index, &step = steps.at(qsizetype(i)), &end = ended[i]] { end = runOne(index, step); });
+        ended[first] = runOne(index, steps.at(qsizetype(first)));
         for (std::thread &one : running)
             one.join();
     }

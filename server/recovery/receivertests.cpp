@@ -32,6 +32,56 @@ struct Begun {
     bool isAwaited = true;
 };
 
+/// Stops the receiver once that is recorded. `record` is then as it was stored, and unchanged if the step never began.
+Status stopRecorded(ServerJobs &jobs, PlanLog &plans, const Policy &policy, StepRecord &record)
+{
+    const auto shared = std::make_shared<Begun>();
+    shared->record = record;
+    const auto begin = [&plans, &clock = jobs.clock(), shared](const QJsonObject &prior) -> Status {
+        const std::lock_guard lock(shared->mutex);
+        if (!shared->isAwaited)
+            return Error{ErrorCode::Timeout, QStringLiteral("the test was given up"), 0};
+        StepRecord begun = shared->record;
+        begun.prior = prior;
+        begun.state = StepState::Started;
+        begun.started = clock.wall();
+        BATON_CHECK(plans.beginStep(begun));
+        shared->record = begun;
+        return Done{};
+    };
+    const Status stopped = runStep(jobs, record.step, {policy, begin}).status;
+    const std::lock_guard lock(shared->mutex);
+    shared->isAwaited = false;
+    record = shared->record;
+    return stopped;
+}
+
+void recordTest(const RecoveryParts &parts, const Plan &plan, StepRecord record, const Status &restarted,
+                bool staysStopped)
+{
+    const InstanceKey &replica = record.step.target;
+    record.state = restarted.ok() ? StepState::Undone : StepState::Failed;
+    record.ended = parts.clock.wall();
+    record.outcome = restarted.ok() ? QStringLiteral("restarted") : restarted.error().message;
+    const auto tell = restarted.ok() ? logInfo : logWarning;
+    tell(QStringLiteral("Receiver test on %1 for %2: %3")
+             .arg(replica.toString(), plan.oldMaster.toString(), record.outcome));
+    if (record.started != Wall{}) {
+        (void)parts.plans.endStep(record);
+        // Upstream's word, so that searches for it find this.
+        (void)parts.audit.add({0, record.ended, QStringLiteral("emergently-restart-replication-topology-instance"),
+                               replica, plan.clusterName,
+                               QStringLiteral("its receiver, %1: %2").arg(record.step.why, record.outcome)});
+    }
+    // While the receiver stays stopped, the plan stays open: the next start of Baton tries again to start it.
+    if (staysStopped)
+        logError(QStringLiteral("The receiver of %1 stays stopped: %2; start it when its relay log is applied")
+                     .arg(replica.toString(), record.outcome));
+    else
+        (void)parts.plans.closePlan(record.recoveryUid, restarted.ok() ? PlanState::Done : PlanState::Failed,
+                                    record.ended);
+}
+
 } // namespace
 
 void Recoverer::testReceiver(const Cluster &cluster, const InstanceKey &replica)
@@ -51,59 +101,21 @@ void Recoverer::testReceiver(const Cluster &cluster, const InstanceKey &replica)
         return;
     }
     const std::shared_ptr<ServerJobs> jobs = serverJobs();
-    const auto shared = std::make_shared<Begun>();
-    shared->record = record;
-    const StepOptions options{settings()->policy, [this, shared](const QJsonObject &prior) -> Status {
-                                  const std::lock_guard lock(shared->mutex);
-                                  if (!shared->isAwaited)
-                                      return Error{ErrorCode::Timeout, QStringLiteral("the test was given up"), 0};
-                                  StepRecord begun = shared->record;
-                                  begun.prior = prior;
-                                  begun.state = StepState::Started;
-                                  begun.started = m_parts.clock.wall();
-                                  BATON_CHECK(m_parts.plans.beginStep(begun));
-                                  shared->record = begun;
-                                  return Done{};
-                              }};
-    Status restarted = runStep(*jobs, record.step, options).status;
-    {
-        const std::lock_guard lock(shared->mutex);
-        shared->isAwaited = false;
-        record = shared->record;
-    }
+    Status restarted = stopRecorded(*jobs, m_parts.plans, settings()->policy, record);
     // Nothing was changed if the step never began, or if Baton lacks the right.
     const bool isStopped =
         record.state == StepState::Started && (restarted.ok() || !isMissingPrivilege(restarted.error().native));
     if (isStopped)
         restarted = undoStep(*jobs, record.step, record.prior).status;
     noteReceiverTest(replica, restarted, known->instance.replication.ioThread == ThreadState::Running);
-    const Mono tested = m_parts.clock.now();
-    m_parts.watch.probeSoon({replica});
-    record.state = restarted.ok() ? StepState::Undone : StepState::Failed;
-    record.ended = m_parts.clock.wall();
-    record.outcome = restarted.ok() ? QStringLiteral("restarted") : restarted.error().message;
-    const auto tell = restarted.ok() ? logInfo : logWarning;
-    tell(QStringLiteral("Receiver test on %1 for %2: %3")
-             .arg(replica.toString(), plan.oldMaster.toString(), record.outcome));
-    if (!restarted.ok() && isStopped)
-        logError(QStringLiteral("The receiver of %1 stays stopped: %2; start it when its relay log is applied")
-                     .arg(replica.toString(), record.outcome));
-    if (record.started != Wall{}) {
-        (void)m_parts.plans.endStep(record);
-        // Upstream's word, so that searches for it find this.
-        (void)m_parts.audit.add({0, record.ended, QStringLiteral("emergently-restart-replication-topology-instance"),
-                                 replica, cluster.name,
-                                 QStringLiteral("its receiver, %1: %2").arg(record.step.why, record.outcome)});
-    }
-    // While the receiver stays stopped, the plan stays open: the next start of Baton tries again to start it.
-    if (restarted.ok() || !isStopped)
-        (void)m_parts.plans.closePlan(uid, restarted.ok() ? PlanState::Done : PlanState::Failed, record.ended);
-    if (!restarted.ok())
-        return;
-    // The others count as witnesses once they were asked after this replica's answer.
-    m_parts.watch.awaitSeen({replica}, tested);
+    recordTest(m_parts, plan, record, restarted, isStopped && !restarted.ok());
+}
+
+void Recoverer::askAfterTest(const Cluster &cluster, const InstanceKey &replica) const
+{
+    m_parts.watch.awaitSeen({replica}, m_parts.clock.now());
     QList<InstanceKey> others;
-    for (const ServerPtr &other : cluster.replicasOf(plan.oldMaster)) {
+    for (const ServerPtr &other : cluster.replicasOf(cluster.find(replica)->instance.replication.master)) {
         if (other->key() != replica)
             others << other->key();
     }
@@ -133,18 +145,12 @@ void Recoverer::closeIdle()
 void Recoverer::noteReceiverTest(const InstanceKey &replica, const Status &restarted, bool wasConnected) const
 {
     const Mono tried = m_parts.clock.now();
-    const Deadline deadline{tried + 500ms};
     if (restarted.ok())
         m_parts.watch.noteReceiverTest(replica, tried, wasConnected);
     else
         m_parts.watch.noteFailedReceiverTest(replica,
                                              tried + (isMissingPrivilege(restarted.error().native) ? 30s : 2s));
-    const auto known = [&] {
-        const ServerPtr server = m_parts.watch.fleet()->find(replica);
-        return !server || std::max(server->observation.receiverTested, server->observation.noTestUntil) >= tried;
-    };
-    while (!known() && !deadline.passed(m_parts.clock.now()))
-        std::this_thread::sleep_for(1ms);
+    (void)m_parts.watch.awaitRound(500ms);
 }
 
 } // namespace baton

@@ -214,6 +214,9 @@ ClusterPtr Recoverer::askedSince(const Server &failed, const ClusterPtr &cluster
 
 /// What would be done about a failure, and what that was planned on.
 struct Recoverer::Forecast {
+    const Planner &planner;
+    const Policy &policy;
+    const HookRunner &hooks;
     Cluster everybody; ///< the tree with replicas of other clusters that follow it, too
     Cluster tree;
     FailoverTerms terms;
@@ -238,7 +241,7 @@ Recoverer::Forecast Recoverer::forecast(const Planner &planner, const Finding &f
     lookElsewhere(fleet, tree, finding.key(), terms);
     Result<Plan> plan =
         leanPlan(planner.plan(everybody, finding.key(), policy, PlanPhase::Whole, terms), hooksFor(order));
-    return {std::move(everybody), std::move(tree), std::move(terms), std::move(plan)};
+    return {planner, policy, hooksFor(order), std::move(everybody), std::move(tree), std::move(terms), std::move(plan)};
 }
 
 Result<Plan> Recoverer::preview(const Finding &finding, const ClusterPtr &judged, const RecoveryOrder &order) const
@@ -256,7 +259,6 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
                                const std::optional<RecoveryOrder> &order)
 {
     const auto settings = m_settings.get(); // one recovery, one configuration
-    const HookRunner &hooks = hooksFor(order);
     const Finding &finding = view.finding;
     const Planner *planner = recoveryPlanner(finding.code);
     if (!planner)
@@ -275,7 +277,6 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
                 false,
                 {Gate::EvidenceLacking, QStringLiteral("%1 was found to follow it, too").arg(more.join(u", ")), {}}};
     Forecast known = forecast(*planner, finding, cluster, settings->policy, order);
-    const Cluster &tree = known.tree;
     if (known.plan.ok() && order && !order->confirmed.isEmpty() && order->confirmed != known.plan->hash())
         return {false,
                 false,
@@ -285,6 +286,18 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
                 {},
                 {},
                 *known.plan};
+    return recoverAsForecast(view, known, admitted, demoted, order);
+}
+
+/// Records the failure and, if there is a plan, registers the recovery and carries it out.
+RecoveryEnd Recoverer::recoverAsForecast(const FindingView &view, Forecast &known, Mono admitted,
+                                         const std::function<void(const InstanceKey &, bool)> &demoted,
+                                         const std::optional<RecoveryOrder> &order)
+{
+    const Finding &finding = view.finding;
+    const Cluster &tree = known.tree;
+    if (known.plan.ok())
+        connectAhead(tree.replicasOf(finding.key()));
     // A failure is recorded even if no server can take over.
     const Result<qint64> detection = registerDetection(view, tree);
     if (!known.plan.ok()) {
@@ -304,19 +317,8 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
         return begun;
 
     const std::shared_ptr<ServerJobs> jobs = serverJobs();
-    Failover failover{recovery, finding, *known.plan, settings->policy, hooks};
-    failover.planAgain = [&](const Lessons &lessons) -> Result<Plan> {
-        // After this, a plan that promotes no server does not check again whether the failure still stands.
-        if (!planner->replacesMaster && !finding.facts.lastCheckValid)
-            BATON_CHECK(stillStands(finding, admitted));
-        FailoverTerms &terms = known.terms;
-        terms.lessons = lessons;
-        lookElsewhere(m_parts.watch.fleet(), tree, finding.key(), terms);
-        terms.before = &known.everybody;
-        return leanPlan(planner->plan(probeConcerned(*jobs, known.everybody, finding), finding.key(), settings->policy,
-                                      PlanPhase::AfterCheckpoint, terms),
-                        hooks);
-    };
+    Failover failover{recovery, finding, *known.plan, known.policy, known.hooks};
+    failover.planAgain = [&](const Lessons &lessons) { return planAgain(*jobs, finding, known, admitted, lessons); };
     failover.isClosedBefore = finding.code == AnalysisCode::UnwritableMaster;
     failover.stillStands = [&]() -> Status {
         BATON_CHECK(stillStands(finding, admitted));
@@ -334,6 +336,30 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
             {Gate::Open, execution.errors.join(u"; "), {}},
             execution.plan.successor,
             execution.plan.warnings};
+}
+
+Result<Plan> Recoverer::planAgain(ServerJobs &jobs, const Finding &finding, Forecast &known, Mono admitted,
+                                  const Lessons &lessons)
+{
+    // After this, a plan that promotes no server does not check again whether the failure still stands.
+    if (!known.planner.replacesMaster && !finding.facts.lastCheckValid)
+        BATON_CHECK(stillStands(finding, admitted));
+    FailoverTerms &terms = known.terms;
+    terms.lessons = lessons;
+    lookElsewhere(m_parts.watch.fleet(), known.tree, finding.key(), terms);
+    terms.before = &known.everybody;
+    return leanPlan(known.planner.plan(probeConcerned(jobs, known.everybody, finding), finding.key(), known.policy,
+                                       PlanPhase::AfterCheckpoint, terms),
+                    known.hooks);
+}
+
+/// Connects to those that answer, while the backend registers their recovery.
+void Recoverer::connectAhead(const QList<ServerPtr> &replicas)
+{
+    for (const ServerPtr &replica : replicas) {
+        if (replica->observation.valid())
+            m_parts.pool.post([jobs = serverJobs(), key = replica->key()] { jobs->connectAhead(key); });
+    }
 }
 
 /// Whether an operator made it read-only with set-read-only, and it has taken no writes since.
@@ -397,14 +423,8 @@ Cluster Recoverer::probeConcerned(ServerJobs &jobs, const Cluster &cluster, cons
 Status Recoverer::stillStands(const Finding &finding, Mono admitted) const
 {
     const InstanceKey &failed = finding.key();
-    const Mono asked = m_parts.clock.now();
-    const Deadline deadline{asked + 2s};
-    while (m_parts.watch.lastRound() < asked) {
-        if (deadline.passed(m_parts.clock.now()))
-            return Error{ErrorCode::Conflict, QStringLiteral("the watch does not move"), 0};
-        m_parts.watch.probeSoon({});
-        std::this_thread::sleep_for(1ms);
-    }
+    if (!m_parts.watch.awaitRound(2s))
+        return Error{ErrorCode::Conflict, QStringLiteral("the watch does not move"), 0};
     if (m_parts.watch.voidBefore() > admitted)
         return Error{ErrorCode::Conflict, QStringLiteral("Baton was suspended since the gate opened"), 0};
     const ServerPtr master = m_parts.watch.fleet()->find(failed);

@@ -79,6 +79,8 @@ public:
     ClusterPtr clusterOf(const InstanceKey &key) const { return m_parts.watch.fleet()->clusterOf(key); }
     /// Restarts one receiver to test the master. What it has received and not applied yet is kept.
     void testReceiver(const Cluster &cluster, const InstanceKey &replica);
+    /// Has the tested replica probed, and then its siblings: they count as witnesses once they were asked after its answer.
+    void askAfterTest(const Cluster &cluster, const InstanceKey &replica) const;
     /// Closes connections to servers that no receiver test or recovery has wanted for a while. Every second.
     void closeIdle();
     /// Whether its newest recovery promoted it: even if it was replaced before, a master in office may take writes.
@@ -112,6 +114,12 @@ private:
     struct Forecast;
     Forecast forecast(const Planner &planner, const Finding &finding, const ClusterPtr &cluster, const Policy &policy,
                       const std::optional<RecoveryOrder> &order) const;
+    RecoveryEnd recoverAsForecast(const FindingView &view, Forecast &known, Mono admitted,
+                                  const std::function<void(const InstanceKey &, bool)> &demoted,
+                                  const std::optional<RecoveryOrder> &order);
+    Result<Plan> planAgain(ServerJobs &jobs, const Finding &finding, Forecast &known, Mono admitted,
+                           const Lessons &lessons);
+    void connectAhead(const QList<ServerPtr> &replicas);
     const HookRunner &hooksFor(const std::optional<RecoveryOrder> &order) const;
     RecoveryEnd begin(const Finding &finding, const Plan &forecast, bool forced, Recovery &recovery);
     bool isMeantToBeClosed(const ServerPtr &master) const;

@@ -27,25 +27,27 @@ void nameMaster(const FleetSnapshot &fleet, const Instance &before, Instance &fr
     link.master = given == was.masterGiven && !given.host.isEmpty() ? was.master : fleet.keyOf(given);
 }
 
-Result<Look> ask(ServerJobs &jobs, const Server &server, Duration budget = kLookBudget)
+Result<Look> ask(ServerJobs &jobs, const Server &server, Extent extent, Duration budget)
 {
-    return jobs.with<Look>(server.key(), budget, [&clock = jobs.clock(), server](ServerJob &job) -> Result<Look> {
-        Look seen;
-        seen.times.sent = clock.now();
-        job.memory.extent = Extent::Whole; // heartbeats tell whether its master lives
-        seen.result = probe(job.link, job.memory, server.instance);
-        seen.times.done = clock.now();
-        seen.times.wall = clock.wall();
-        if (seen.result.answered)
-            job.instance = seen.result.instance;
-        return seen;
-    });
+    return jobs.with<Look>(server.key(), budget,
+                           [&clock = jobs.clock(), server, extent](ServerJob &job) -> Result<Look> {
+                               Look seen;
+                               seen.times.sent = clock.now();
+                               job.memory.extent = extent;
+                               seen.result = probe(job.link, job.memory, server.instance);
+                               seen.times.done = clock.now();
+                               seen.times.wall = clock.wall();
+                               if (seen.result.answered)
+                                   job.instance = seen.result.instance;
+                               return seen;
+                           });
 }
 
 Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &before)
 {
     const Mono sent = jobs.clock().now();
-    const Result<Look> look = ask(jobs, *before, before->observation.valid() ? kBusyBudget : kLookBudget);
+    const Result<Look> look =
+        ask(jobs, *before, Extent::Whole, before->observation.valid() ? kBusyBudget : kLookBudget);
     if (!look.ok())
         return afterMissedDeadline(*before, sent, jobs.clock().now());
     Server after = afterProbe(*before, look->result, look->times);
@@ -55,7 +57,7 @@ Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &b
 
 Result<Look> askForLogsToo(ServerJobs &jobs, const Server &server)
 {
-    Result<Look> look = ask(jobs, server);
+    Result<Look> look = ask(jobs, server, Extent::Witness, kLookBudget);
     if (!look.ok() || !look->result.complete)
         return look;
     Look complete = *look;

@@ -7,12 +7,13 @@
 
 namespace baton {
 
-Status ServerJob::look()
+Status ServerJob::look(Extent extent)
 {
-    memory.extent = Extent::Brief;
+    memory.extent = extent;
+    const bool wasOpen = link.opened().has_value();
     ProbeResult result = probe(link, memory, instance);
     // An idle connection may have been closed meanwhile.
-    if (!result.answered && result.error && isConnectionError(result.error->native))
+    if (wasOpen && !result.answered && result.error && isConnectionError(result.error->native))
         result = probe(link, memory, instance);
     if (result.answered)
         instance = channel ? seenThrough(result.instance, *channel) : result.instance;
@@ -28,9 +29,29 @@ std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key)
         job->channel.reset();
         return job;
     }
+    return newJob(key);
+}
+
+std::shared_ptr<ServerJob> ServerJobs::newJob(const InstanceKey &key) const
+{
     const auto job = std::make_shared<ServerJob>(key, m_connect(key, m_options));
     job->memory = forAnotherConnection(m_recall(key));
     return job;
+}
+
+void ServerJobs::connectAhead(const InstanceKey &key)
+{
+    std::unique_lock lock(m_mutex);
+    if (m_free.contains(key))
+        return;
+    const std::shared_ptr<ServerJob> job = newJob(key);
+    lock.unlock();
+    if (!job->link.open().ok())
+        return;
+    lock.lock();
+    // A connection that has worked meanwhile stays: its session may hold locks.
+    if (!m_free.contains(key))
+        m_free.insert(key, job);
 }
 
 void ServerJobs::give(const InstanceKey &key, std::shared_ptr<ServerJob> job)

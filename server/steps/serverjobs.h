@@ -33,7 +33,7 @@ struct ServerJob {
     }
 
     /// Reads the server's state, but not which replicas it has; the error says why it could not be read completely.
-    Status look();
+    Status look(Extent extent = Extent::Brief);
 };
 
 /// The connections with which one operation (a recovery, a receiver test) works, apart from the watch's. If its work
@@ -86,6 +86,9 @@ public:
                      QStringLiteral("%1 did not answer within %2").arg(key.toString(), toHumanText(budget)), 0};
     }
 
+    /// Opens a connection for work that is about to come, unless one is free. Blocks. That work does not wait for it, and tells its errors.
+    void connectAhead(const InstanceKey &key);
+
     /// Ends all connections that are not in use, and so releases the locks of their sessions.
     void endSessions();
 
@@ -106,6 +109,7 @@ private:
         std::condition_variable done;
         std::optional<Result<Reply>> reply;
     };
+    std::shared_ptr<ServerJob> newJob(const InstanceKey &key) const;
     std::shared_ptr<ServerJob> take(const InstanceKey &key);
     void give(const InstanceKey &key, std::shared_ptr<ServerJob> job);
 

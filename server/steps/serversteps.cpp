@@ -50,7 +50,7 @@ Status startLinks(ServerJob &job, const QJsonObject &running)
 }
 
 /// What undoStep() needs of the state before a step.
-QJsonObject priorOf(const Instance &instance)
+QJsonObject priorOf(const Instance &instance, Extent read)
 {
     QJsonObject prior = linkState(instance);
     prior.insert(QStringLiteral("master"), instance.replication.master.toString());
@@ -58,11 +58,13 @@ QJsonObject priorOf(const Instance &instance)
     prior.insert(QStringLiteral("executed"), instance.replication.executed.toString());
     prior.insert(QStringLiteral("readOnly"), instance.readOnly);
     prior.insert(QStringLiteral("superReadOnly"), instance.superReadOnly);
+    prior.insert(QStringLiteral("gtids"), instance.gtidExecuted);
+    if (read == Extent::Links)
+        return prior;
     prior.insert(QStringLiteral("semiSyncMaster"), instance.semiSync.masterEnabled);
     prior.insert(QStringLiteral("semiSyncReplica"), instance.semiSync.replicaEnabled);
     prior.insert(QStringLiteral("semiSyncCount"), instance.semiSync.waitForReplicaCount);
     prior.insert(QStringLiteral("binlog"), instance.binlog.toString());
-    prior.insert(QStringLiteral("gtids"), instance.gtidExecuted);
     return prior;
 }
 
@@ -281,6 +283,7 @@ struct StepRow {
     StepKind kind;
     StepOutcome (*run)(ServerJob &, const Task &);     ///< null: runStep() asks several servers for it
     StepOutcome (*undo)(ServerJob &, const Undoing &); ///< null: it has only waited, or its effect is harmless
+    Extent reads = Extent::Brief;                      ///< what both need to know of the server
 };
 
 StepOutcome stopReceiverOf(ServerJob &job, const Task &task)
@@ -299,7 +302,7 @@ StepOutcome pointToOther(ServerJob &job, const Task &task)
 }
 
 constexpr std::array kServerSteps{
-    StepRow{StepKind::StopReceiver, stopReceiverOf, takeBackThreads},
+    StepRow{StepKind::StopReceiver, stopReceiverOf, takeBackThreads, Extent::Links},
     StepRow{StepKind::Drain, [](ServerJob &job, const Task &t) { return drain(job, t.step.text, t.clock, t.deadline); },
             [](ServerJob &job, const Undoing &u) { return takeBackDrain(job, u.prior); }},
     StepRow{StepKind::Fetch,
@@ -418,13 +421,14 @@ static_assert(hasEveryStepOneRow());
 
 StepOutcome carryOut(ServerJob &job, const Task &task)
 {
+    const StepRow &row = *rowOf(task.step.kind);
     job.channel = task.step.channel;
-    if (const Status looked = job.look(); !looked.ok())
+    if (const Status looked = job.look(row.reads); !looked.ok())
         return failed(looked.error());
     // The caller has timed out: do not change the server now.
     if (task.deadline.passed(task.clock.now()))
         return failed({ErrorCode::Timeout, QStringLiteral("%1 answered too late").arg(job.instance.key.toString()), 0});
-    QJsonObject prior = priorOf(job.instance);
+    QJsonObject prior = priorOf(job.instance, row.reads);
     if (task.step.kind == StepKind::Drain)
         prior.insert(QStringLiteral("gtidOnly"), keepsGtidOnly(job));
     if (!task.place.at.isEmpty())
@@ -436,15 +440,16 @@ StepOutcome carryOut(ServerJob &job, const Task &task)
         return failed(recorded.error());
     if (task.deadline.passed(task.clock.now()))
         return failed({ErrorCode::Timeout, QStringLiteral("it was recorded too late to begin"), 0});
-    return rowOf(task.step.kind)->run(job, task);
+    return row.run(job, task);
 }
 
 StepOutcome takeBack(ServerJob &job, const Undoing &undoing)
 {
+    const StepRow &row = *rowOf(undoing.step.kind);
     job.channel = undoing.step.channel;
-    if (const Status looked = job.look(); !looked.ok())
+    if (const Status looked = job.look(row.reads); !looked.ok())
         return failed(looked.error());
-    return rowOf(undoing.step.kind)->undo(job, undoing);
+    return row.undo(job, undoing);
 }
 
 /// Whether that says that the connection to the server broke, or that it was broken because no answer came.

@@ -19,7 +19,6 @@ namespace baton {
 namespace {
 
 constexpr int kBusyTimeoutMs = 5000;
-constexpr size_t kMostQueries = 200;
 
 /// Primary result codes, as in "sqlite3.h".
 enum SqliteCode {
@@ -165,8 +164,8 @@ Status SqliteConnection::open()
 Result<QSqlQuery> SqliteConnection::executed(const QString &sql, const Binds &binds)
 {
     // Taken out while in use: a callback may run the same statement again.
-    auto idle = m_queries.extract(sql);
-    QSqlQuery query = idle ? std::move(idle.mapped()) : QSqlQuery(*m_database);
+    const std::unique_ptr<QSqlQuery> idle(m_queries.take(sql));
+    QSqlQuery query = idle ? std::move(*idle) : QSqlQuery(*m_database);
     if (!idle) {
         query.setForwardOnly(true);
         if (!query.prepare(sql)) {
@@ -193,8 +192,7 @@ Result<QSqlQuery> SqliteConnection::executed(const QString &sql, const Binds &bi
 void SqliteConnection::keep(const QString &sql, QSqlQuery query)
 {
     query.finish();
-    if (m_queries.size() < kMostQueries)
-        m_queries.insert_or_assign(sql, std::move(query));
+    m_queries.insert(sql, std::make_unique<QSqlQuery>(std::move(query)).release());
 }
 
 Result<int> SqliteConnection::read(const QString &sql, const Binds &binds, const RowReader &row)

@@ -5,8 +5,8 @@
 #include "server/core/owndatabase.h"
 #include "server/store/connection.h"
 
+#include <QCache>
 #include <QSqlQuery>
-#include <map>
 
 namespace baton {
 
@@ -25,6 +25,8 @@ public:
     bool isLost(const Error &) const override { return false; }
 
 private:
+    static constexpr qsizetype kMostQueries = 200;
+
     /// The query that has run the statement; its rows are still to be read.
     Result<QSqlQuery> executed(const QString &sql, const Binds &binds);
     void keep(const QString &sql, QSqlQuery query);
@@ -33,7 +35,8 @@ private:
 
     const QString m_file;
     OwnDatabase m_database{QStringLiteral("QSQLITE")};
-    std::map<QString, QSqlQuery> m_queries; ///< prepared and idle
+    /// Prepared and idle. Those unused for longest make room: creating the schema alone takes more statements than are kept.
+    QCache<QString, QSqlQuery> m_queries{kMostQueries};
 };
 
 } // namespace baton

@@ -16,6 +16,21 @@ Story silence(int replicas = 3)
     return story;
 }
 
+using Change = std::function<void(Server &master, Server &replica)>;
+
+/// The replicas were last asked seconds before their master. `r1` cannot connect, and has read what the master wrote after its last answer.
+Story deathUnderLoad(int replicas)
+{
+    Story story(replicas);
+    story.at(4800).answers(m).at(5000).fails(m).at(5001).shows(r1, kConnecting, 2003, 0);
+    Server &master = story.server(m), &replica = story.server(r1);
+    master.observation.latency = {};
+    master.instance.binlog = {QStringLiteral("bin.000001"), 900};
+    replica.instance.replication.read = {QStringLiteral("bin.000001"), 901};
+    replica.observation.receivedLast = replica.observation.ioErrorAbsent;
+    return story;
+}
+
 QString testedIn(Story &story)
 {
     return story.look().last().receiverTest.host;
@@ -35,6 +50,51 @@ private Q_SLOTS:
         story.at(5300).look();
         QCOMPARE(story.trace(),
                  (QStringList{QStringLiteral("[5.299] gathering"), QStringLiteral("[5.300] unproven, tests r1")}));
+    }
+
+    void anErrorIsDatedByWhatWasReadBeforeIt_data()
+    {
+        QTest::addColumn<Change>("change");
+        QTest::addColumn<bool>("isProven");
+        const auto row = [](const char *name, bool isProven, const Change &change) {
+            QTest::newRow(name) << change << isProven;
+        };
+        row("read past the last answer", true, [](Server &, Server &) {});
+        row("read just as far", false, [](Server &master, Server &) { ++master.instance.binlog.position; });
+        row("read in another file", false, [](Server &master, Server &) { master.instance.binlog.file += u'0'; });
+        row("the master refused Baton later", false,
+            [](Server &master, Server &) { master.observation.lastAnswered += 1ms; });
+        row("ahead since long ago", false, [](Server &, Server &replica) { replica.observation.receivedLast -= 5s; });
+        row("the master replicates", false, [](Server &master, Server &replica) {
+            master.instance.replication = replica.instance.replication;
+            master.instance.replication.master = replica.key();
+        });
+    }
+    void anErrorIsDatedByWhatWasReadBeforeIt()
+    {
+        QFETCH(Change, change);
+        QFETCH(bool, isProven);
+        Story story = deathUnderLoad(1);
+        change(story.server(m), story.server(r1));
+        QCOMPARE(story.look().last().verdict == EvidenceVerdict::MasterDead, isProven);
+        QCOMPARE(story.last().receiverRetries.isEmpty(), isProven);
+    }
+
+    void onlyReceiversWithoutTestimonyTryAgain()
+    {
+        Story story = deathUnderLoad(2);
+        story.shows(r2, kConnecting, 2013);
+        QVERIFY(story.look().last().verdict == EvidenceVerdict::Gathering);
+        QCOMPARE(story.last().receiverRetries, QList{keyOf(r2)});
+    }
+
+    void aWitnessTriesAgainForOneThatCannot()
+    {
+        Story story = deathUnderLoad(2);
+        story.shows(r2, kConnecting, 2013).server(r2).observation.noTestUntil = at(30s);
+        QCOMPARE(story.look().last().receiverRetries, QList{keyOf(r1)});
+        story.restartsReceiver(r1).at(5010).shows(r1, kConnecting, 2003).shows(r2, kConnecting, 2013);
+        QVERIFY(story.look().last().verdict == EvidenceVerdict::MasterDead);
     }
 
     void notTheBestSuccessor()
