@@ -1072,8 +1072,8 @@
             <translation>%1 未启用。</translation>
         </message>
         <message>
-            <source>Somebody has locked the tables of %1, and no other master would change that.</source>
-            <translation>%1 的表已被人锁定，更换主库也无济于事。</translation>
+            <source>A session has locked the tables of %1, and no other master would change that.</source>
+            <translation>%1 的表已被某个会话锁定，更换主库也无济于事。</translation>
         </message>
         <message>
             <source>No replica acknowledges what %1 commits, so none is known to have it.</source>
@@ -1256,8 +1256,8 @@
             <translation>正在尝试与 %1 建立新连接。</translation>
         </message>
         <message>
-            <source>SHOW PROCESSLIST on %1 tells who holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread: end it, or wait.</source>
-            <translation>在 %1 上执行 SHOW PROCESSLIST 可看到谁持有锁，例如备份、FLUSH TABLES WITH READ LOCK 或旧的 dump 线程：请结束它，或等待。</translation>
+            <source>SHOW PROCESSLIST on %1 tells which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread: end it, or wait.</source>
+            <translation>在 %1 上执行 SHOW PROCESSLIST 可看到哪个会话持有锁，例如备份、FLUSH TABLES WITH READ LOCK 或旧的 dump 线程：请结束它，或等待。</translation>
         </message>
         <message>
             <source>Not counted, because they cannot tell: %1</source>

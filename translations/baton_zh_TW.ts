@@ -1072,8 +1072,8 @@
             <translation>%1 未啟用。</translation>
         </message>
         <message>
-            <source>Somebody has locked the tables of %1, and no other master would change that.</source>
-            <translation>%1 的資料表已被人鎖定，更換主節點也無濟於事。</translation>
+            <source>A session has locked the tables of %1, and no other master would change that.</source>
+            <translation>%1 的資料表已被某個工作階段鎖定，更換主節點也無濟於事。</translation>
         </message>
         <message>
             <source>No replica acknowledges what %1 commits, so none is known to have it.</source>
@@ -1256,8 +1256,8 @@
             <translation>正在嘗試與 %1 建立新連線。</translation>
         </message>
         <message>
-            <source>SHOW PROCESSLIST on %1 tells who holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread: end it, or wait.</source>
-            <translation>在 %1 上執行 SHOW PROCESSLIST 可看到誰持有鎖，例如備份、FLUSH TABLES WITH READ LOCK 或舊的 dump 執行緒：請結束它，或等待。</translation>
+            <source>SHOW PROCESSLIST on %1 tells which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread: end it, or wait.</source>
+            <translation>在 %1 上執行 SHOW PROCESSLIST 可看到哪個工作階段持有鎖，例如備份、FLUSH TABLES WITH READ LOCK 或舊的 dump 執行緒：請結束它，或等待。</translation>
         </message>
         <message>
             <source>Not counted, because they cannot tell: %1</source>

@@ -222,7 +222,7 @@ static QString describeWriter(const Facts &facts)
 QString describe(AnalysisCode code, const Facts &facts)
 {
     if (code == AnalysisCode::NoProblem && facts.nobodyWrites)
-        return QStringLiteral("Nobody takes writes: %1 is read-only; set-writeable -i %1 ends that.")
+        return QStringLiteral("No server takes writes: %1 is read-only; set-writeable -i %1 ends that.")
             .arg(facts.key.toString());
     if (code == AnalysisCode::WriteableReplica && !facts.writtenSince.isEmpty())
         return QStringLiteral(

@@ -41,7 +41,7 @@ QString textOf(WriteHindrance hindrance, const QString &state)
 {
     switch (hindrance) {
     case WriteHindrance::Acknowledgement: return QStringLiteral("no replica acknowledges its commits");
-    case WriteHindrance::Lock: return QStringLiteral("somebody has locked all tables (state: %1)").arg(state);
+    case WriteHindrance::Lock: return QStringLiteral("a session has locked all tables (state: %1)").arg(state);
     default: break;
     }
     return state.contains(QStringView(u"free space"))

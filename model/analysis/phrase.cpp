@@ -32,7 +32,7 @@ constexpr std::array kRows{
     Row{u"no-witness-left", u"no replica could tell whether %1 is down: they are in downtime, stopped or away"},
     Row{u"settling", u"this has been so for %1; Baton acts when it stays so for %2"},
     Row{u"not-set", u"%1 is not set"},
-    Row{u"locked", u"somebody has locked the tables of %1, and no other master would change that"},
+    Row{u"locked", u"a session has locked the tables of %1, and no other master would change that"},
     Row{u"unacknowledged", u"no replica acknowledges what %1 commits, so none is known to have it"},
     Row{u"recovery-running", u"a recovery of %1 is running"},
     Row{u"recovered-lately", u"recovery %1 blocks another one of cluster %2 for %3 (RecoveryPeriodBlockSeconds)"},
@@ -89,7 +89,7 @@ constexpr std::array kRows{
     Row{u"clear-the-way", u"end what is in the way, or stop the server"},
     Row{u"let-in", u"let Baton in again"},
     Row{u"end-lock",
-        u"SHOW PROCESSLIST on %1 tells who holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump "
+        u"SHOW PROCESSLIST on %1 tells which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump "
         u"thread: end it, or wait"},
     Row{u"restore-connection", u"restore the connection between Baton and %1"},
     Row{u"check-network", u"check Baton's own network first"},

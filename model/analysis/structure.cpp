@@ -19,7 +19,7 @@ struct StructureRule {
 };
 
 constexpr Condition kMaster{u"M", u"it is a master", [](const Facts &f, const Policy &) { return f.isMaster; }};
-constexpr Condition kOnTop{u"M or alone", u"it is a master, or a co-master beside which nobody takes writes",
+constexpr Condition kOnTop{u"M or alone", u"it is a master, or a co-master beside which no server takes writes",
                            [](const Facts &f, const Policy &) { return f.isMaster || f.nobodyWrites; }};
 constexpr Condition kHasReplicas{u"N > 0", u"it has replicas",
                                  [](const Facts &f, const Policy &) { return f.countReplicas > 0; }};

@@ -17,7 +17,7 @@ struct EffectRow {
 
 constexpr const char16_t *kRaftIsNot = u"raft is not there yet; RaftEnabled is refused at start";
 constexpr const char16_t *kPublishing =
-    u"this version publishes no masters there: whoever reads them keeps the old one after a failover. Let a hook of yours write them "
+    u"this version publishes no masters there: programs that read them keep the old one after a failover. Let a hook of yours write them "
     u"(PostMasterFailoverProcesses)";
 constexpr const char16_t *kAgentsAreNot = u"agents are not there yet";
 constexpr const char16_t *kMastersAreNot = u"masters are not published in Consul or ZooKeeper yet";
@@ -60,7 +60,7 @@ constexpr EffectRow kLacking[] = {
     {u"AgentSSLCAFile", Effect::Later, kAgentsAreNot},
     {u"AgentSSLValidOUs", Effect::Later, kAgentsAreNot},
     {u"SSLSkipVerify", Effect::Later,
-     u"clients' certificates are always verified; raft's nodes, for whom it is too, are not there yet"},
+     u"clients' certificates are always verified; it also applies to raft, which this version lacks"},
     {u"AgentPollMinutes", Effect::Later, kAgentsAreNot},
     {u"UnseenAgentForgetHours", Effect::Later, kAgentsAreNot},
     {u"StaleSeedFailMinutes", Effect::Later, kAgentsAreNot},

@@ -121,7 +121,7 @@ const QList<SettingRow> &recoverySettingRows()
         {u"DetectUnwritableMaster", &Settings::detectUnwritableMaster,
          u"Find out with a write every five seconds whether a master can write"},
         {u"RecoverUnwritableMasterAfterSeconds", &Settings::recoverUnwritableMasterAfterSeconds,
-         u"Replace a master whose disk lets nobody write for this long; 0 never", SettingUse::Live, 0},
+         u"Replace a master whose disk has held up all writes for this long; 0 never", SettingUse::Live, 0},
         {u"RejoinOldMaster", &Settings::rejoinOldMaster,
          u"Let a master that was replaced follow its successor when it is back and has nothing of its own"},
         {u"RebuildOldMasterProcesses", &Settings::rebuildOldMasterProcesses,

@@ -11,7 +11,7 @@ SlowReadingNotice::SlowReadingNotice(const QStringList &files, std::chrono::mill
     : m_thread([end = m_end.get_future(), patience, names = files.isEmpty() ? defaultConfigFiles() : files] {
         if (end.wait_for(patience) == std::future_status::timeout)
             logError(QStringLiteral("%1: still reading, with the files named there; see whether a disk hangs, or one "
-                                    "of them is a pipe that nobody writes to")
+                                    "of them is a pipe that no process writes to")
                          .arg(names.join(QStringLiteral(", "))));
     })
 {

@@ -180,7 +180,7 @@ PlanRunner::Next PlanRunner::pass(int index)
     if (!absorb(ended))
         return goOnWithout(index, ended);
     if (movedNobody()) {
-        m_result.errors.append(QStringLiteral("nobody could be moved"));
+        m_result.errors.append(QStringLiteral("no replica could be moved"));
         takeBack(m_done);
         return Next::Stop;
     }
@@ -345,7 +345,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
             [this, beginning](const QJsonObject &prior) -> Status {
                 const std::lock_guard lock(beginning->mutex);
                 if (beginning->record == nullptr)
-                    return Error{ErrorCode::Timeout, QStringLiteral("nobody waits for it any more"), 0};
+                    return Error{ErrorCode::Timeout, QStringLiteral("its time limit has passed"), 0};
                 beginning->record->prior = prior;
                 return begin(*beginning->record);
             },
@@ -507,7 +507,7 @@ bool PlanRunner::mayTakeBack()
     m_handedOver = true;
     m_result.errors.append(
         QStringLiteral("nothing was taken back, because the plan may be another process's by now: %1; "
-                       "who leads when the backend is back does it")
+                       "the node that leads when the backend is back does it")
             .arg(ours.error().message));
     logError(m_result.errors.last());
     return false;

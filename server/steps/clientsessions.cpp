@@ -363,13 +363,13 @@ QString whoHoldsLocks(Session &session, const ServerVersion &version)
     // An idle session may have locked tables. SHOW OPEN TABLES does not help: it names no sessions, and only tables that Baton may read.
     const Result<ServerSessions> sessions = sessionsOf(session);
     if (!sessions.ok())
-        return QStringLiteral("the server does not tell who (%1)").arg(sessions.error().message);
+        return QStringLiteral("the server does not name the session (%1)").arg(sessions.error().message);
     QStringList idle;
     for (const ServerSession &one : clientsAmong(*sessions)) {
         if (one.command == u"Sleep")
             idle << describeSession(one, QStringLiteral("idle"), one.seconds);
     }
-    return idle.isEmpty() ? QStringLiteral("the server does not tell who")
+    return idle.isEmpty() ? QStringLiteral("the server does not name the session")
                           : QStringLiteral("LOCK TABLES, by one of these: %1").arg(nameSessions(idle));
 }
 

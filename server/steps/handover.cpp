@@ -40,7 +40,7 @@ StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
             constexpr Duration kLongest = 3s;
             if (!deadline.passed(clock.now() + kLongest))
                 writeTablesOut(job);
-            return {Done{}, QStringLiteral("nobody's work would be broken off")};
+            return {Done{}, QStringLiteral("no session's work would be broken off")};
         }
         constexpr Duration kLook = 500ms; // what another look may take
         if (deadline.passed(clock.now() + kLook))
@@ -66,7 +66,7 @@ StepOutcome setReadOnly(ServerJob &job, const Policy &policy)
         return ended(done, QStringLiteral("made read-only"));
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
     return failed({ErrorCode::Conflict,
-                   QStringLiteral("%1 takes writes as before, because somebody holds a lock: %2")
+                   QStringLiteral("%1 takes writes as before, because a session holds a lock: %2")
                        .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)),
                    0});
 }
@@ -105,7 +105,7 @@ Status holdWriters(ServerJob &job)
     if (locked.ok())
         return locked;
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
-    return locked.error().within(QStringLiteral("somebody who ignores read_only writes on %1 (%2)")
+    return locked.error().within(QStringLiteral("a session that ignores read_only writes on %1 (%2)")
                                      .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)));
 }
 

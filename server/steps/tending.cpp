@@ -190,11 +190,11 @@ StepOutcome purgeLogs(ServerJob &job, const QString &firstToStay, const Clock &c
         if (first == firstToStay)
             return {Done{}, QStringLiteral("its binary logs begin with %1").arg(first)};
         if (patience.passed(clock.now()))
-            return failed(
-                {ErrorCode::Conflict,
-                 QStringLiteral("the binary logs of %1 still begin with %2, because somebody reads it; try again later")
-                     .arg(job.instance.key.toString(), first),
-                 0});
+            return failed({ErrorCode::Conflict,
+                           QStringLiteral(
+                               "the binary logs of %1 still begin with %2, because a session reads it; try again later")
+                               .arg(job.instance.key.toString(), first),
+                           0});
         std::this_thread::sleep_for(50ms);
     }
 }
@@ -229,7 +229,7 @@ StepOutcome releaseCommits(ServerJob &job)
 {
     // The statement is written to the binary log, and does no more than open a log file again.
     // Once a replica acknowledges it, all commits before it count as acknowledged, too.
-    return ended(job.link.execute(QStringLiteral("FLUSH GENERAL LOGS")), QStringLiteral("nobody waits any more"));
+    return ended(job.link.execute(QStringLiteral("FLUSH GENERAL LOGS")), QStringLiteral("no commit waits any more"));
 }
 
 StepOutcome endStatement(ServerJob &job, qint64 session)

@@ -12,7 +12,7 @@
 
 namespace baton::test {
 
-/// A watch over servers in memory. It asks all of them whenever round() is called, or somebody waits for news: it never has to be waited for.
+/// A watch over servers in memory. It asks all of them whenever round() is called, or a caller waits for news, so it never has to be waited for.
 class MemoryWatch final : public FleetWatch
 {
 public:

@@ -65,7 +65,7 @@ public:
         if (m_thread.joinable())
             m_thread.join();
     }
-    /// Who has logged in, or tried to.
+    /// The users that have logged in, or tried to.
     QStringList users() const
     {
         const std::lock_guard lock(m_mutex);

@@ -63,5 +63,5 @@ class HandedOver(Switcher):
         self.holds_for(3, lambda: servers.writeable(former), "it is left the master")
         self.ends_otherwise = "the master was made read-only by hand"
         self.command("set-read-only", "-i", former.address)
-        ends = f"Nobody takes writes: {former.address} is read-only; set-writeable -i {former.address} ends that."
+        ends = f"No server takes writes: {former.address} is read-only; set-writeable -i {former.address} ends that."
         self.wait_printed(ends, 15, "explain", "-i", former.address)

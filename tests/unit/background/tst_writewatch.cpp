@@ -151,7 +151,7 @@ private Q_SLOTS:
     {
         Room room;
         room.set(false, u"Waiting for global read lock"_s);
-        const QString locked = u"a: somebody has locked all tables (state: waiting for global read lock)"_s;
+        const QString locked = u"a: a session has locked all tables (state: waiting for global read lock)"_s;
         QVERIFY(room.becomes(locked));
         const auto writes = [&room] {
             const std::lock_guard lock(room.hindrance.mutex);

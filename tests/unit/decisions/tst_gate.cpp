@@ -94,7 +94,7 @@ private Q_SLOTS:
                 cannotWrite(r, WriteHindrance::Lock);
                 r.policy.recoverUnwritableAfter = 8s;
             },
-            "not-actionable", "not-actionable", "somebody has locked the tables of m:3306");
+            "not-actionable", "not-actionable", "a session has locked the tables of m:3306");
         row(
             "nor is a missing acknowledgement",
             [](Request &r) {

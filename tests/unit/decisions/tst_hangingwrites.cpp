@@ -52,7 +52,7 @@ private Q_SLOTS:
         row("Commit", WriteHindrance::Storage, "commits do not end");
         row("Waiting for someone to free space", WriteHindrance::Storage, "its disk is full");
         row("Waiting for semi-sync ACK from replica", WriteHindrance::Acknowledgement, "no replica acknowledges");
-        row("Waiting for global read lock", WriteHindrance::Lock, "somebody has locked all tables");
+        row("Waiting for global read lock", WriteHindrance::Lock, "a session has locked all tables");
         row("updating", WriteHindrance::None, "");
     }
     void statesTellWhatIsWrong()

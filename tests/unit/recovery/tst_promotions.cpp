@@ -135,7 +135,7 @@ private Q_SLOTS:
             const QString told = end.errors.join(u'\n');
             QVERIFY2(told.contains(u"d:3306 is left where it was"), qPrintable(told));
             QCOMPARE(end.successful, refused == 1);
-            QCOMPARE(told.contains(u"nobody could be moved"), refused == 2);
+            QCOMPARE(told.contains(u"no replica could be moved"), refused == 2);
             QCOMPARE(town.servers.picture(), refused == 1 ? u"a* b<a c<b d<a"_s : u"a* b<a c<a d<a"_s);
         }
     }

@@ -15,7 +15,7 @@ QStringList MemoryLife::complaints()
     if (seen.writers.size() > 1)
         return {u"%1 take writes"_s.arg(seen.writers.join(u" and "_s))};
     if (seen.writers.isEmpty())
-        return {u"nobody takes writes"_s};
+        return {u"no server takes writes"_s};
     const MemoryServer &master = seen.servers.at(seen.master);
     QStringList wrong;
     if (const GtidSet missing = m_acknowledged.subtracted(master.executed); !missing.isEmpty())

@@ -89,7 +89,7 @@ void TstDisabledEvents::oneThatCannotBeNamedInItsCharacterSetIsLeftAlone()
     QVERIFY(session.asked().filter(QStringLiteral("DEFINER=`me@home`@`%` ")).size() == 1);
 }
 
-/// In the binary log it would be an errant transaction, and the server stays closed to everybody.
+/// In the binary log it would be an errant transaction, and the server stays closed to all accounts.
 void TstDisabledEvents::isSwitchedOffOnThisServerOnly()
 {
     ClosedServer server;

@@ -115,7 +115,7 @@ private Q_SLOTS:
             QCOMPARE(end.repeated, isRepeated);
             QVERIFY(!end.status.ok() && end.moved.isEmpty());
             const QString wrong = end.status.error().message;
-            QVERIFY2(isRepeated || wrong.contains(u"nobody could be moved"), qPrintable(wrong));
+            QVERIFY2(isRepeated || wrong.contains(u"no replica could be moved"), qPrintable(wrong));
         }
         QCOMPARE(town.servers.picture(), u"a* b<a c<a d<b"_s);
     }

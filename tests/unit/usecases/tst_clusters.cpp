@@ -111,7 +111,7 @@ private Q_SLOTS:
         QCOMPARE(m_instances.problems({}).size(), 0);
     }
 
-    /// Whoever asks for the master of `db` must not get that of the first cluster that has such a name.
+    /// A client that asks for the master of `db` must not get that of the first cluster that has such a name.
     void aNameThatFitsSeveralServersNamesNone()
     {
         const auto put = [this](const QString &host) {
