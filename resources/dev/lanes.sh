@@ -206,11 +206,10 @@ lane_build() {
 sanitized() {
   local preset=$1 through=()
   shift
-  # ThreadSanitizer of GCC 12 cannot live with the address randomisation of newer kernels. It takes a process that has started
-  # another one (hooks) for its child, and would not let it have threads any more: die_after_fork.
+  # ThreadSanitizer of GCC 12 cannot live with the address randomisation of newer kernels.
   [ "$preset" != tsan ] || ! setarch -R true 2>/dev/null || through=(setarch -R)
   env QTEST_DISABLE_STACK_DUMP=1 ASAN_OPTIONS="detect_leaks=1" LSAN_OPTIONS="suppressions=$root/resources/dev/lsan.supp:print_suppressions=0" \
-    UBSAN_OPTIONS="print_stacktrace=1:halt_on_error=1" TSAN_OPTIONS="suppressions=$root/resources/dev/tsan.supp:exitcode=66:die_after_fork=0" \
+    UBSAN_OPTIONS="print_stacktrace=1:halt_on_error=1" TSAN_OPTIONS="suppressions=$root/resources/dev/tsan.supp:exitcode=66" \
     "${through[@]}" "$@"
 }
 

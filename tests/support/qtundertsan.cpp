@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Qt's libraries are not built with ThreadSanitizer. These functions take the place of the C library's, and make up for that.
+#include <cstdarg>
+#include <dlfcn.h>
+#include <sched.h>
+#include <sys/types.h>
+
+// NOLINTBEGIN(bugprone-reserved-identifier, readability-identifier-naming): the sanitizer's own names
+extern "C" void __tsan_acquire(void *address);
+extern "C" void __interceptor_free(void *block);
+// NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)
+
+/// The sanitizer frees memory while it starts, when it cannot be called yet.
+static bool isSanitizerReady = false;
+[[gnu::constructor]] static void noteSanitizerReady()
+{
+    isSanitizerReady = true;
+}
+
+/// The block of a shared text or list begins with its reference count. If Qt's library drops the last reference, the sanitizer does not
+/// see that this comes after the other threads have dropped theirs.
+extern "C" [[clang::disable_sanitizer_instrumentation]] void free(void *block) noexcept
+{
+    if (isSanitizerReady && block != nullptr)
+        __tsan_acquire(block);
+    __interceptor_free(block);
+}
+
+/// Gives the child of a QProcess memory of its own, as after fork(). The sanitizer switches itself off in such a child. In shared memory
+/// that switches it off for the thread that started the process, too: it then misses that thread's races, and reports false ones for what
+/// that thread hands from one worker to another.
+extern "C" int clone(int (*begin)(void *), void *stack, int flags, void *argument, ...) noexcept
+{
+    va_list more;
+    va_start(more, argument);
+    auto *const parentId = va_arg(more, pid_t *);
+    auto *const threadStorage = va_arg(more, void *);
+    auto *const childId = va_arg(more, pid_t *);
+    va_end(more);
+    static const auto next = reinterpret_cast<decltype(&clone)>(dlsym(RTLD_NEXT, "clone"));
+    return next(begin, stack, flags & ~CLONE_VM, argument, parentId, threadStorage, childId);
+}
