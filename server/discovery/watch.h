@@ -114,6 +114,7 @@ private:
         bool inFlight = false;
         bool again = false;          ///< probe once more as soon as this one ends
         bool hurried = false;        ///< the next attempt is not sent together with others
+        bool wasHurried = false;     ///< the answer to the attempt under way is published at once
         bool awaitsName = false;     ///< `waiting` is answered once the server's own name was looked up
         bool relink = false;         ///< connect anew, with other options, at the next attempt
         QList<Discovered> waiting;   ///< for an attempt sent after their request

@@ -95,7 +95,7 @@ bool Watch::take(ProbeDone &done, Entry &entry, QList<Discovered> &answering, bo
     if (answered && !keepsKey(entry, after, answering))
         return false;
     after.observation.asksLagApart = asksLagApart(after.instance, entry);
-    m_servers.record(std::move(after), adopted || !answering.isEmpty());
+    m_servers.record(std::move(after), adopted || entry.wasHurried || !answering.isEmpty());
     if (m_options.asks)
         follow(next);
     if (isLost)

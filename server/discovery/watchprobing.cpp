@@ -60,7 +60,7 @@ ProbeOrder Watch::begin(const InstanceKey &key, Entry &entry, Mono now)
         entry.askedWhole = now;
     entry.inFlight = true;
     entry.again = false;
-    entry.hurried = false;
+    entry.wasHurried = std::exchange(entry.hurried, false);
     entry.awaitsName = false;
     entry.lives = false;
     entry.sent = now;

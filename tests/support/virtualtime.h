@@ -6,6 +6,14 @@
 
 #include <functional>
 
+#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+#define BATON_IS_SANITIZED 1
+#elif defined(__has_feature)
+#if __has_feature(address_sanitizer) || __has_feature(thread_sanitizer)
+#define BATON_IS_SANITIZED 1
+#endif
+#endif
+
 namespace baton::test {
 
 /// Time that passes only while everything waits. As long as such an object lives, its thread and those that are started meanwhile run one

@@ -35,11 +35,6 @@ class TstWatchInMemory : public QObject
 
 private Q_SLOTS:
     void initTestCase_data() { addFlavorsOfService(); }
-    void init()
-    {
-        if (!VirtualTime::isPossible())
-            QSKIP("the times of the real watch: a sanitizer rules out virtual time");
-    }
 
     void aDeathIsSeenLongBeforeTheNextPoll()
     {
@@ -89,6 +84,18 @@ private Q_SLOTS:
         QVERIFY(world.clock.now() - asked < 1ms);
     }
 
+    /// Other answers without news are gathered for a quarter of a second.
+    void soDoesOneWithoutNews()
+    {
+        MemoryWorld world({u"a"_s, u"b"_s}, flavorOfRun());
+        MemoryService service(world);
+        VirtualTime::pass(1500ms);
+        const Mono asked = world.clock.now();
+        service.watch.port().awaitSeen({{u"b"_s, 3306}}, asked);
+        QVERIFY(seenAfter(0s, service, u"b"_s).lastComplete >= asked);
+        QVERIFY(world.clock.now() - asked < 1ms);
+    }
+
     void aSeedLeadsToTheSameRun()
     {
         const QStringList first = traceOf(7);
@@ -97,5 +104,7 @@ private Q_SLOTS:
     }
 };
 
+#ifndef BATON_IS_SANITIZED // a sanitizer rules out virtual time, without which the real watch is not used
 BATON_TEST(TstWatchInMemory)
+#endif
 #include "tst_watchinmemory.moc"
