@@ -539,12 +539,14 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
     const bool begun = was == StepState::Done || was == StepState::Started || was == StepState::Failed;
     if (!begun || !isServerStep(record.step.kind) || record.prior.isEmpty())
         return;
-    const bool staysDone = was == StepState::Done && !canBeTakenBack(record.step.kind);
-    if (didForGood(record) || staysDone) {
+    const bool hasUndo = canBeTakenBack(record.step.kind);
+    // An interrupted step may have been carried out.
+    if (didForGood(record) || (!hasUndo && was != StepState::Failed)) {
         complete = false;
-        m_result.errors.append(QStringLiteral("%1 of %2 cannot be taken back")
-                                   .arg(toString(record.step.kind), record.step.target.toString()));
+        m_result.errors.append(describeLasting(record.step));
     }
+    if (!hasUndo)
+        return;
     const StepOutcome outcome = undoStep(m_jobs, record.step, record.prior);
     if (was == StepState::Started)
         resumeOthers(record);
@@ -560,7 +562,7 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
                         : QString()));
         return;
     }
-    if (didForGood(record) || staysDone)
+    if (didForGood(record))
         return;
     record.state = StepState::Undone;
     record.outcome = outcome.text;

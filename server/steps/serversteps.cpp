@@ -272,10 +272,10 @@ StepOutcome takeBackLink(ServerJob &job, const Undoing &undoing)
     return ended(restoreLink(job, undoing.prior), QStringLiteral("its link is as before"));
 }
 
-/// What cannot be undone. PlanRunner tells so: see canBeTakenBack().
-StepOutcome stays(ServerJob &, const Undoing &)
+/// The undo of a step that has none. canBeTakenBack() tells so beforehand.
+StepOutcome stays(ServerJob &, const Undoing &undoing)
 {
-    return {Done{}, QStringLiteral("it stays done")};
+    return failed({ErrorCode::Refused, describeLasting(undoing.step), 0});
 }
 
 /// A kind of step on a server: how it is carried out, and taken back.
@@ -504,6 +504,11 @@ bool canBeTakenBack(StepKind kind)
 {
     const StepRow *row = rowOf(kind);
     return !row || row->undo != stays;
+}
+
+QString describeLasting(const Step &step)
+{
+    return QStringLiteral("%1 of %2 cannot be taken back").arg(toString(step.kind), step.target.toString());
 }
 
 StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &options)

@@ -42,7 +42,7 @@ struct StepOptions {
 /// 9.7 "SQL Statements for Controlling Replica Servers", MariaDB "CHANGE MASTER TO", "STOP REPLICA".)
 StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &options);
 
-/// Restores what `prior` says was there before the step. Blocks; any thread.
+/// Restores what `prior` says was there before the step; an error for a kind that cannot be taken back. Blocks; any thread.
 StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior);
 
 /// Whether a step had to stop links to other masters for a moment, by the state found before it: MariaDB's links share one GTID position.
@@ -54,5 +54,7 @@ StepOutcome resumeOtherLinks(ServerJobs &jobs, const Step &step, const QJsonObje
 bool isServerStep(StepKind kind);
 /// Whether undoStep() restores what was there before a step of this kind that was done.
 bool canBeTakenBack(StepKind kind);
+/// The error about a step whose effect stays.
+QString describeLasting(const Step &step);
 
 } // namespace baton

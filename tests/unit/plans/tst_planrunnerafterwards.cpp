@@ -387,6 +387,30 @@ private Q_SLOTS:
         QVERIFY(end.errors.contains(QStringLiteral("skip-transaction of 127.0.0.1:1 cannot be taken back")));
     }
 
+    void aStepWithoutUndoIsNeverRecordedAsUndone_data()
+    {
+        QTest::addColumn<int>("state");
+        QTest::addColumn<bool>("mayHaveActed");
+        QTest::newRow("done") << int(StepState::Done) << true;
+        QTest::newRow("interrupted") << int(StepState::Started) << true;
+        QTest::newRow("failed") << int(StepState::Failed) << false;
+    }
+    void aStepWithoutUndoIsNeverRecordedAsUndone()
+    {
+        QFETCH(int, state);
+        QFETCH(bool, mayHaveActed);
+        Stagehand hand;
+        Step purge = step(1, StepKind::PurgeLogs);
+        purge.target = key("127.0.0.1", 1); // refuses connections
+        StepRecord left = record(0, purge, StepState(state));
+        left.prior.insert(QStringLiteral("receiver"), true);
+        const Execution end =
+            hand.make().undo(leftOf(hand, planOf({stage({purge}), stage({hooksStep(2, "B")}, true)}), {left}));
+        QCOMPARE(end.undone, !mayHaveActed);
+        QCOMPARE(end.errors.contains(QStringLiteral("purge-logs of 127.0.0.1:1 cannot be taken back")), mayHaveActed);
+        QVERIFY2(!hand.steps().contains(u"undone"), qPrintable(hand.steps()));
+    }
+
     void whatCannotBeTakenBackIsNamed()
     {
         Stagehand hand;
