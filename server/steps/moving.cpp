@@ -142,8 +142,8 @@ StepOutcome awaitReceived(ServerJobs &jobs, const Step &step, Deadline deadline)
 {
     const QString name = step.target.toString();
     const QString master = step.other.toString();
-    constexpr Duration kPause = 250ms;
-    Mono nextQuestion = jobs.clock().now() + kPause;
+    constexpr Duration kBetweenQuestions = 250ms;
+    Mono nextQuestion = jobs.clock().now() + kBetweenQuestions;
     bool wasSilent = false;
     while (true) {
         const Result<Instance> replica = stateOf(jobs, step.target, step.channel);
@@ -175,7 +175,7 @@ StepOutcome awaitReceived(ServerJobs &jobs, const Step &step, Deadline deadline)
             const QString silence = whyNothingComes(jobs, *holder);
             nothingComes = wasSilent ? silence : QString();
             wasSilent = !silence.isEmpty();
-            nextQuestion = now + kPause;
+            nextQuestion = now + kBetweenQuestions;
         }
         if (!nothingComes.isEmpty() || deadline.passed(now))
             return failed(

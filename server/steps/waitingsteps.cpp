@@ -144,11 +144,14 @@ QStringList changeOfMaster(ServerJob &job, const Destination &to)
 StepOutcome pointTo(ServerJob &job, const Destination &to, const Clock &clock, Deadline deadline)
 {
     const Replication &link = job.instance.replication;
-    QStringList statements = link.master != to.master ? changeOfMaster(job, to) : QStringList();
-    statements << wordsFor(job.instance).start(to.starts);
-    if (const Status done = runAll(job, statements); !done.ok())
-        return failed(done.error());
+    const bool moves = link.master != to.master;
+    if (const Status moved = moves ? runAll(job, changeOfMaster(job, to)) : Status(Done{}); !moved.ok())
+        return failed(moved.error());
     const QString name = to.master.toString();
+    if (const Status started = runAll(job, wordsFor(job.instance).start(to.starts)); !started.ok()) {
+        const QString stands = QStringLiteral("%1 points to %2, but did not start (start-replica -i %1 tries again)");
+        return failed(moves ? started.error().within(stands.arg(job.instance.key.toString(), name)) : started.error());
+    }
     if (to.starts == Threads::Applier || to.starts == Threads::None)
         return {Done{}, QStringLiteral("points to %1; its receiver was stopped by somebody and stays so").arg(name)};
     const Status connected = awaitConnected(job, clock, deadline);

@@ -519,6 +519,13 @@ private Q_SLOTS:
                 const bool hasMaster = service.servers.picture().contains(u'*');
                 return service.isQuiet() || (hasMaster && service.make(u"start-replica"_s, u"a"_s).isEmpty());
             });
+        // The same for a replica in a failover, whose record names the command.
+        static const QRegularExpression kRemedy(u"start-replica -i (\\w):3306"_s);
+        (void)service.until([&] {
+            const QRegularExpressionMatch named = kRemedy.match(service.recorded().value(0).errors.join(u' '));
+            return service.isQuiet()
+                || (named.hasMatch() && service.make(u"start-replica"_s, named.captured(1)).isEmpty());
+        });
         const QString seen = service.becomesQuiet();
         QVERIFY2(service.isQuiet(), qPrintable(u"%1 died: %2; %3"_s.arg(lost, seen, error)));
         service.servers.interrupt(0, {});
