@@ -164,6 +164,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, pair);
         Comparison servers(pair);
+        servers.ask(kA, u"SELECT 1"_s, u"1"_s); // how the watch asks whether a server lives
         refuseWhatIsNotPossible(servers);
         applyWhatWasReceived(servers);
         switchOver(servers);
