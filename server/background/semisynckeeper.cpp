@@ -71,7 +71,14 @@ Attempts::End SemiSyncKeeper::seeTo(const Server &master, const QStringList &bef
         const Status noted = m_callbacks.note(name, state + u' ' + QString::number(toMicroseconds(m_clock.wall())));
         return {state == kOught ? kAwaiting : kLookAgain, noted.ok() ? QString() : noted.error().message};
     };
-    const bool isOwn = newest.server == name;
+    bool isOwn = newest.server == name;
+    // A note from an earlier time as master counts as a predecessor's: semi-sync was switched off when the server became a replica.
+    if (isOwn && newest.state == kWaits) {
+        const Result<std::optional<Wall>> promoted = m_callbacks.promoted(master.key());
+        if (!promoted.ok())
+            return {kLookAgain, promoted.error().message};
+        isOwn = !*promoted || toMicroseconds(**promoted) < newest.since;
+    }
     const SemiSync &semiSync = master.instance.semiSync;
     if (semiSync.masterEnabled)
         return isOwn && newest.state == kWaits ? Attempts::End{kLookAgain} : note(kWaits);

@@ -19,6 +19,8 @@ public:
         /// The note about a server; empty when there is none.
         std::function<QString(const QString &server)> noted;
         std::function<Status(const QString &server, const QString &text)> note;
+        /// When Baton last made that server a master; nothing if it never did.
+        std::function<Result<std::optional<Wall>>(const InstanceKey &master)> promoted;
         /// Switches semi-sync on there, as master. Blocks.
         std::function<Status(const InstanceKey &master)> switchOn;
     };

@@ -403,6 +403,24 @@ Result<bool> PlanTable::wasAttachedSince(const InstanceKey &server, Wall since)
     return rows > 0;
 }
 
+Result<std::optional<Wall>> PlanTable::lastPromotionOf(const InstanceKey &server)
+{
+    QList<std::pair<QString, Wall>> openings;
+    // In any state: the server takes writes before the step's end is recorded.
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select recovery_uid, started_at from baton_step where target = ? and kind = ? order by "
+                       "started_at desc"),
+        {sqlText(keyToText(server)), toString(StepKind::SetWriteable)}, [&](const Row &row) {
+            openings.append({row.text(0), fromMicroseconds(row.number(1))});
+        }));
+    for (const auto &[uid, at] : std::as_const(openings)) {
+        BATON_TRY(by, plan(uid));
+        if (by.successor == server && by.oldMaster != server)
+            return std::optional(at);
+    }
+    return std::optional<Wall>();
+}
+
 Result<std::optional<Wall>> PlanTable::closedByHand(const InstanceKey &server)
 {
     QString uid;

@@ -75,6 +75,8 @@ public:
     Result<Plan> lastMoveOf(const InstanceKey &server);
     /// When an operator made that server read-only with set-read-only; nothing when Baton has made it writeable since.
     Result<std::optional<Wall>> closedByHand(const InstanceKey &server);
+    /// When the newest step began that made `server` writeable in place of another master; nothing when there is none.
+    Result<std::optional<Wall>> lastPromotionOf(const InstanceKey &server);
     /// Whether a step has attached `server` to a master since then. A replaced master that was is a replica again: attaching takes
     /// for granted that it has no transactions which its new master lacks.
     Result<bool> wasAttachedSince(const InstanceKey &server, Wall since);

@@ -162,6 +162,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    decision::putKeyValues(host, clock.wall(), {{kSemiSyncUnder.toString() + server, text}}));
                return noted.applied() ? Status(Done{}) : Status(Error{ErrorCode::Storage, noted.message, 0});
            },
+           [this](const InstanceKey &master) { return plans.lastPromotionOf(master); },
            [this](const InstanceKey &master) {
                return changes
                    .carryOut({QStringLiteral("enable-semi-sync-master"), master, {}, {}, kBatonItself.toString()})

@@ -171,6 +171,7 @@ MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const Mem
                    decision::putKeyValues(u"node"_s, clock.wall(), {{kSemiSyncUnder.toString() + server, text}}));
                return noted.applied() ? Status(Done{}) : Status(Error{ErrorCode::Storage, noted.message, 0});
            },
+           [this](const InstanceKey &master) { return plans.lastPromotionOf(master); },
            [this](const InstanceKey &master) {
                return changes.carryOut({u"enable-semi-sync-master"_s, master, {}, {}, kBatonItself.toString()}).status;
            }},

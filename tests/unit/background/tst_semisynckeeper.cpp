@@ -18,6 +18,7 @@ class TstSemiSyncKeeper : public QObject
     Policy m_policy;
     QHash<QString, QString> m_notes;
     QStringList m_switchedOn;
+    Result<std::optional<Wall>> m_promoted = std::optional<Wall>();
     int m_awaited = 1;       ///< acknowledgements
     bool m_isClosed = false; ///< the master is read-only
 
@@ -51,6 +52,7 @@ class TstSemiSyncKeeper : public QObject
                                               m_notes.insert(server, text);
                                               return Done{};
                                           },
+                                          [this](const InstanceKey &) { return m_promoted; },
                                           [this](const InstanceKey &key) -> Status {
                                               m_switchedOn << key.host;
                                               return Done{};
@@ -67,6 +69,7 @@ private Q_SLOTS:
     void init()
     {
         m_notes.clear();
+        m_promoted = std::optional<Wall>();
         m_awaited = 1;
         m_isClosed = false;
         m_policy = {};
@@ -83,6 +86,29 @@ private Q_SLOTS:
     {
         QCOMPARE(kept(u"a"_s, {}, true, 2), QStringList());
         QCOMPARE(kept(u"b"_s, {u"a"_s}, false, 0), QStringList());
+        QCOMPARE(kept(u"a"_s, {u"b"_s}, false, 1), QStringList{u"a"_s});
+    }
+    /// The master in between was replaced before a note was made of it.
+    void aFormerMasterWaitsAgain()
+    {
+        QCOMPARE(kept(u"a"_s, {}, true, 2), QStringList());
+        m_promoted = std::optional(m_clock.wall());
+        QCOMPARE(kept(u"a"_s, {u"b"_s}, false, 1), QStringList{u"a"_s});
+    }
+    void anOperatorMaySwitchItOffAtAFormerMaster()
+    {
+        QCOMPARE(kept(u"a"_s, {}, true, 2), QStringList());
+        m_promoted = std::optional(m_clock.wall());
+        QCOMPARE(kept(u"a"_s, {u"b"_s}, true, 1), QStringList());
+        QCOMPARE(kept(u"a"_s, {u"b"_s}, false, 1), QStringList());
+    }
+    void nothingIsConcludedWhilePromotionsCannotBeRead()
+    {
+        QCOMPARE(kept(u"a"_s, {}, true, 2), QStringList());
+        const Wall promoted = m_clock.wall();
+        m_promoted = Error{ErrorCode::Storage, u"the backend is away"_s, 0};
+        QCOMPARE(kept(u"a"_s, {u"b"_s}, false, 1), QStringList());
+        m_promoted = std::optional(promoted);
         QCOMPARE(kept(u"a"_s, {u"b"_s}, false, 1), QStringList{u"a"_s});
     }
     void whoeverSwitchesItOffMeansIt()

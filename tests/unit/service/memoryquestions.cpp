@@ -61,9 +61,6 @@ QStringList MemoryLife::commitsWait(const Seen &seen)
         const auto note = KeyValueTable(m_service->store.db()).value(u"%1%2:3306"_s.arg(kSemiSyncUnder, host));
         notes << u"%1 %2"_s.arg(host, note.valueOr(std::nullopt).value_or(u"-"_s));
     }
-    // Issue 25: SemiSyncKeeper takes it for an operator's wish when a former master is promoted again without semi-sync.
-    if (!notes.filter(u" off "_s).isEmpty())
-        return {};
     return {u"%1 waits for no acknowledgements, as its predecessors did; noted: %2"_s.arg(seen.master,
                                                                                           notes.join(u", "_s))};
 }

@@ -36,7 +36,7 @@ private Q_SLOTS:
         live(quint32(seed), acts, given);
     }
 
-    /// Lives that have found a fault: a server stood alone for good.
+    /// Lives that have found a fault: a server stood alone for good, or semi-sync stayed off.
     void theseEndWellByNow_data()
     {
         QTest::addColumn<int>("seed");
@@ -46,6 +46,8 @@ private Q_SLOTS:
             << u"switch b; kill b; errant c; boot b; hang a; kill b & baton 153; later; go-on a; later; boot b & baton 137"_s;
         QTest::newRow("below an intermediate master that was lost with its master")
             << 146 << u"relocate b e; force d; switch e; relocate c b; hang b & 59 hang e"_s;
+        QTest::newRow("a former master is promoted again")
+            << 3 << u"kill a; baton; boot a; last c; rejoin a; baton; boot b; later; copy a; rejoin b; switch a"_s;
     }
     void theseEndWellByNow()
     {

@@ -88,6 +88,7 @@ class TstPlanTable : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void aPromotionCountsFromTheBeginningOfItsStep();
     void aPlanComesBack();
     void stepsComeBackInOrder();
     void aStepThatNeverBeganCannotEnd();
@@ -139,6 +140,25 @@ void TstPlanTable::aServerStaysClosedByHandUntilItIsOpened()
     QVERIFY(did("b", "set-read-only", StepKind::SetReadOnly, 5));
     QVERIFY(closed("db1") == at(5) + 1500us && !closed("db2"));
     QVERIFY(did("c", "set-writeable", StepKind::SetWriteable, 9) && !closed("db1"));
+}
+
+void TstPlanTable::aPromotionCountsFromTheBeginningOfItsStep()
+{
+    TempStore store;
+    PlanTable table(store.db());
+    const auto opens = [&](const char *uid, const char *oldMaster, int second) {
+        Plan made = plan(QStringLiteral("opens db2"));
+        made.oldMaster = key(oldMaster);
+        StepRecord record = begun(step(1, StepKind::SetWriteable, "db2"), at(second));
+        record.recoveryUid = QString::fromLatin1(uid);
+        return table.savePlan(record.recoveryUid, made, at(second)).ok() && table.beginStep(record).ok()
+            && table.closePlan(record.recoveryUid, PlanState::Done, at(second + 1)).ok();
+    };
+    const auto promoted = [&](const char *host) { return table.lastPromotionOf(key(host)).value(); };
+    QVERIFY(!promoted("db2"));
+    QVERIFY(opens("a", "db1", 1) && promoted("db2") == at(1) && !promoted("db1"));
+    QVERIFY(opens("b", "db2", 5) && promoted("db2") == at(1)); // a read-only master was opened again
+    QVERIFY(opens("c", "db3", 9) && promoted("db2") == at(9));
 }
 
 void TstPlanTable::aPlanComesBack()
