@@ -48,6 +48,11 @@ void SemiSyncKeeper::tick(bool leads)
     const FleetPtr fleet = m_fleet();
     for (const ClusterPtr &cluster : std::as_const(fleet->clusters)) {
         const ServerPtr master = cluster->master();
+        // A server that is promoted again must not wait for the end of the pause from its earlier time as master.
+        for (const ServerPtr &server : cluster->servers) {
+            if (server != master || !isInOffice(*server))
+                m_attempts.isWell(server->key());
+        }
         if (!master || !isInOffice(*master) || !master->instance.semiSync.available
             || !clusterMatches(policy->recoverMasterFilters, cluster->name, cluster->alias, cluster->formerNames))
             continue;

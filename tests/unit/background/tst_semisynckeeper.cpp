@@ -95,6 +95,29 @@ private Q_SLOTS:
         m_promoted = std::optional(m_clock.wall());
         QCOMPARE(kept(u"a"_s, {u"b"_s}, false, 1), QStringList{u"a"_s});
     }
+    /// The clock stands, so no pause ends by itself.
+    void aFormerMasterIsLookedAtWithoutAPause()
+    {
+        std::atomic<int> notes = 0;
+        SemiSyncKeeper keeper(
+            m_clock, [this] { return fleet(u"a"_s, {}, true, 1); },
+            {[](const QString &) { return QString(); },
+             [&notes](const QString &, const QString &) -> Status {
+                 ++notes;
+                 return Done{};
+             },
+             {},
+             {}},
+            m_policy);
+        const auto isLookedAtAgain = [&] {
+            for (const bool isClosed : {true, false}) {
+                m_isClosed = isClosed;
+                keeper.tick(true);
+            }
+            return notes > 1;
+        };
+        QVERIFY(QTest::qWaitFor(isLookedAtAgain, 60'000));
+    }
     void anOperatorMaySwitchItOffAtAFormerMaster()
     {
         QCOMPARE(kept(u"a"_s, {}, true, 2), QStringList());
