@@ -112,13 +112,13 @@ function(baton_add_library name)
   target_precompile_headers(${name} REUSE_FROM baton_pch)
 endfunction()
 
-# baton_add_test(ROOM [PARTS n] SOURCES file... [ALONE file...] LINK target...): one test binary per room, registered as ROOM with
+# baton_add_test(ROOM [OPTIMISED] [PARTS n] SOURCES file... [ALONE file...] LINK target...): one test binary per room, registered as ROOM with
 # ctest; with PARTS as ROOM/0, ROOM/1..., each with some of the classes, so that a long one runs beside itself. Test classes
 # register themselves (tests/support/testmain.h). The label is the first part of the room's name, and the target tests_LABEL
 # builds every room of a label. Tests run in the repository's root and name their data from there, so that their objects are the
-# same for every clone.
+# same for every clone. OPTIMISED is for tests that compute for long: the linker takes a test's inline functions for the rooms, too.
 function(baton_add_test room)
-  cmake_parse_arguments(PARSE_ARGV 1 ARG "" "LABEL;PARTS" "SOURCES;ALONE;LINK")
+  cmake_parse_arguments(PARSE_ARGV 1 ARG "OPTIMISED" "LABEL;PARTS" "SOURCES;ALONE;LINK")
   string(REPLACE "/" "_" target tst_${room})
   if(NOT ARG_LABEL)
     string(REGEX REPLACE "/.*" "" ARG_LABEL ${room})
@@ -140,8 +140,12 @@ function(baton_add_test room)
   add_executable(${target} ${sources})
   target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
   target_link_libraries(${target} PRIVATE baton_flags Qt6::Core Qt6::Test ${ARG_LINK})
-  target_compile_options(${target} PRIVATE -O0)
-  target_precompile_headers(${target} REUSE_FROM ${baton_pch_for_tests})
+  if(ARG_OPTIMISED)
+    target_precompile_headers(${target} REUSE_FROM baton_pch)
+  else()
+    target_compile_options(${target} PRIVATE -O0)
+    target_precompile_headers(${target} REUSE_FROM ${baton_pch_for_tests})
+  endif()
   if(NOT TARGET tests_${ARG_LABEL})
     add_custom_target(tests_${ARG_LABEL})
   endif()

@@ -7,5 +7,5 @@ baton_add_test(unit/service
     ${PROJECT_SOURCE_DIR}/tests/support/virtualtime.cpp
     memorylife.cpp memoryquestions.cpp tst_aftermath.cpp tst_failoversinmemory.cpp tst_livesinmemory.cpp tst_recoverydispatcher.cpp
     tst_switchhooks.cpp tst_takeoversinmemory.cpp tst_watchinmemory.cpp
-  PARTS 6
+  OPTIMISED PARTS 6
   LINK baton_service baton_memoryfleet)

@@ -67,10 +67,13 @@ private:
             lived << (given.isEmpty() ? life.draw() : given[lived.size()]);
             const QString wrong = life.live(lived.last());
             pictures << u"%1  %2"_s.arg(lived.last(), -24).arg(life.picture());
-            QVERIFY2(wrong.isEmpty(),
-                     qPrintable(u"%1\nagain: BATON_LIFE_SEED=%2 BATON_LIFE='%3'\n%4\n%5"_s.arg(
-                         wrong, QString::number(seed), lived.join(u"; "_s),
-                         pictures.mid(pictures.size() - 8).join(u'\n'), life.described())));
+            if (wrong.isEmpty())
+                continue;
+            QTest::qFail(qPrintable(wrong), __FILE__, __LINE__);
+            // Not in that message, which Qt Test cuts off.
+            std::printf("again: BATON_LIFE_SEED=%u BATON_LIFE='%s'\n%s\n%s\n", seed, qPrintable(lived.join(u"; "_s)),
+                        qPrintable(pictures.mid(pictures.size() - 8).join(u'\n')), qPrintable(life.described()));
+            return;
         }
     }
 };
