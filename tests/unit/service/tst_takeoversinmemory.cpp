@@ -42,6 +42,19 @@ private Q_SLOTS:
         QVERIFY(town.promoted.contains(u"b"_s));
     }
 
+    /// At the checkpoint all receivers stand without an error, because the plan has stopped them while the master hangs.
+    void aReplicaThatWasStoppedBeforeComesLast()
+    {
+        Town town;
+        town.servers.write(u"a"_s, 3);
+        town.servers.with(u"b"_s, [](MemoryServer &b) { b.stopReplication(true, false); });
+        town.lookAround();
+        town.servers.with(u"a"_s, [](MemoryServer &a) { a.hangs = true; });
+        QCOMPARE(town.make(u"force-master-failover"_s, u"a"_s), QString());
+        town.servers.kill(u"a"_s);
+        QCOMPARE(town.servers.picture(), u"(b<c) c*"_s);
+    }
+
     /// It may have transactions that no replica has.
     void aMasterThatAnswersAgainIsNotReplaced()
     {
