@@ -122,6 +122,8 @@ struct Instance {
     QString gtidPurged;
     QString gtidBinlogPos;   ///< MariaDB's gtid_binlog_pos
     QString gtidBinlogState; ///< MariaDB's gtid_binlog_state
+    /// MariaDB's gtid_slave_pos: what its appliers have committed. Not stored.
+    std::optional<QString> gtidReplicaPos;
     /// MariaDB: the GTID position at which the oldest binary log begins (MySQL has gtidPurged). Only set where it was queried; not stored.
     std::optional<QString> gtidLogStart;
     bool logsInPart = false; ///< binlog_do_db or binlog_ignore_db is set. Only known where it was queried; not stored

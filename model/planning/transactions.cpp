@@ -283,13 +283,27 @@ QString passedOver(const Instance &replica, const Instance &master)
     return missing.intersected(passed).toString();
 }
 
+MariaDbGtidPosition appliedTowards(const Instance &instance, const MariaDbGtidPosition &goal)
+{
+    QMap<quint32, MariaDbGtidPosition::Last> applied = positionOf(instance.gtidExecuted).domains();
+    for (auto it = goal.domains().cbegin(); it != goal.domains().cend(); ++it) {
+        const bool isHidden =
+            applied.value(it.key()).serverId == instance.serverId && it->serverId != instance.serverId;
+        if (isHidden && instance.gtidReplicaPos)
+            applied.insert(it.key(), positionOf(*instance.gtidReplicaPos).domains().value(it.key()));
+    }
+    return MariaDbGtidPosition(applied);
+}
+
 qint64 countUnapplied(const Instance &instance)
 {
     const Replication &link = instance.replication;
     switch (countingOf(instance)) {
     case GtidUse::MySql: return setOf(link.retrievedGtid).subtracted(setOf(instance.gtidExecuted)).count();
-    case GtidUse::MariaDb:
-        return qint64(positionOf(instance.gtidExecuted).countMissingFrom(positionOf(link.retrievedGtid)));
+    case GtidUse::MariaDb: {
+        const MariaDbGtidPosition received = positionOf(link.retrievedGtid);
+        return qint64(appliedTowards(instance, received).countMissingFrom(received));
+    }
     case GtidUse::None: break;
     }
     return link.read == link.executed ? 0 : 1;
@@ -319,8 +333,10 @@ bool hasApplied(const Instance &instance, const QString &gtids)
 {
     const GtidUse used = instance.replication.gtidUse;
     const bool mariaDb = used == GtidUse::MariaDb || (used == GtidUse::None && instance.version.isMariaDb());
-    return mariaDb ? positionOf(instance.gtidExecuted).covers(positionOf(gtids))
-                   : setOf(instance.gtidExecuted).contains(setOf(gtids));
+    if (!mariaDb)
+        return setOf(instance.gtidExecuted).contains(setOf(gtids));
+    const MariaDbGtidPosition goal = positionOf(gtids);
+    return appliedTowards(instance, goal).covers(goal);
 }
 
 } // namespace baton

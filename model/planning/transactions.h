@@ -56,6 +56,10 @@ bool leavesOutData(const Instance &instance);
 /// the copy that it was built from.
 QString passedOver(const Instance &replica, const Instance &master);
 
+/// How far a MariaDB has come on its way to `goal`. Writes on a replica advance gtid_current_pos, also past transactions that it has yet to
+/// apply. So in a domain where it wrote last, and `goal` ends with another server's transaction, gtid_slave_pos counts.
+MariaDbGtidPosition appliedTowards(const Instance &instance, const MariaDbGtidPosition &goal);
+
 /// How many received transactions wait to be applied; by coordinates 1 stands for "some".
 qint64 countUnapplied(const Instance &instance);
 

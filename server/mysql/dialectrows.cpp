@@ -14,9 +14,10 @@ constexpr auto kMySqlVital = ", @@global.super_read_only AS super_read_only, @@g
                              " @@global.gtid_purged AS gtid_purged";
 constexpr auto kMySql56Vital = ", @@global.server_uuid AS server_uuid, @@global.gtid_mode AS gtid_mode,"
                                " @@global.gtid_executed AS gtid_executed, @@global.gtid_purged AS gtid_purged";
-constexpr auto kMariaDbVital = ", @@global.gtid_current_pos AS gtid_current_pos, @@global.gtid_binlog_pos AS"
-                               " gtid_binlog_pos, @@global.gtid_binlog_state AS gtid_binlog_state,"
-                               " @@global.gtid_strict_mode AS gtid_strict_mode";
+constexpr auto kMariaDbVital =
+    ", @@global.gtid_current_pos AS gtid_current_pos, @@global.gtid_binlog_pos AS"
+    " gtid_binlog_pos, @@global.gtid_binlog_state AS gtid_binlog_state,"
+    " @@global.gtid_slave_pos AS gtid_slave_pos, @@global.gtid_strict_mode AS gtid_strict_mode";
 // MySQL 8.0 and later: the table without the thread manager's lock (manual, "The threads Table").
 constexpr auto kDumpersOfThreads = "SELECT PROCESSLIST_HOST AS host FROM performance_schema.threads WHERE"
                                    " PROCESSLIST_COMMAND LIKE 'Binlog Dump%'";

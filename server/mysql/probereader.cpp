@@ -41,6 +41,8 @@ void readVital(const ResultSet &set, Instance &to)
     to.gtidExecuted.remove(u'\n');
     set.update(to.gtidBinlogPos, u"gtid_binlog_pos");
     set.update(to.gtidBinlogState, u"gtid_binlog_state");
+    if (set.has(u"gtid_slave_pos"))
+        to.gtidReplicaPos = set.text(u"gtid_slave_pos");
     to.gtidStrict = set.flag(u"gtid_strict_mode");
 }
 

@@ -33,7 +33,7 @@ bool discardsOnStart(const Instance &instance)
 Status checkOneDomain(const Instance &instance)
 {
     const auto received = MariaDbGtidPosition::parse(instance.replication.retrievedGtid).valueOr({});
-    const auto applied = MariaDbGtidPosition::parse(instance.gtidExecuted).valueOr({});
+    const MariaDbGtidPosition applied = appliedTowards(instance, received);
     int behind = 0;
     for (auto it = received.domains().cbegin(); it != received.domains().cend(); ++it)
         behind += applied.domains().value(it.key()).sequence < it->sequence;

@@ -110,6 +110,7 @@ bool hasOnlyMoved(const Server &older, const Server &newer)
     still.gtidExecuted = now.gtidExecuted;
     still.gtidBinlogPos = now.gtidBinlogPos;
     still.gtidBinlogState = now.gtidBinlogState;
+    still.gtidReplicaPos = now.gtidReplicaPos;
     still.lagSeconds = now.lagSeconds;
     Replication &link = still.replication;
     link.read = now.replication.read;

@@ -71,6 +71,7 @@ Cells factsOfMariaDb(const MemoryServer &server)
             {u"gtid_current_pos"_s, toMariaDb(server.position())},
             {u"gtid_binlog_pos"_s, toMariaDb(server.lastLogged())},
             {u"gtid_binlog_state"_s, binlogState(server)},
+            {u"gtid_slave_pos"_s, toMariaDb(server.applied)},
             {u"gtid_strict_mode"_s, server.isOn(u"gtid_strict_mode"_s) ? u"1"_s : u"0"_s},
             {u"strict"_s, server.isOn(u"gtid_strict_mode"_s) ? u"1"_s : u"0"_s},
             {u"pos"_s, toMariaDb(server.applied)},

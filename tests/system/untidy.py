@@ -104,6 +104,15 @@ def duplicate(_test, node, _until) -> None:
         session("INSERT INTO test_baton.acknowledged VALUES (101, 7)")
 
 
+def written_to(_test, node, _until) -> None:
+    """Its applier stands, and its own writes take gtid_current_pos past all that its master writes."""
+    node.sql(f"STOP {word(node)} SQL_THREAD")
+    with servers.root_session(node) as session:
+        session("SET GLOBAL gtid_strict_mode = 0")
+        for row in range(1001, 1061):
+            session(f"INSERT INTO test_baton.acknowledged VALUES ({row}, 7)")
+
+
 def busy(test, node, _until) -> None:
     """One worker waits for a long query before it can change a table, and all later transactions wait for that."""
     node.sql(f"STOP {word(node)} SQL_THREAD")
@@ -240,6 +249,7 @@ STATES = {
                      lambda node: int(status(node)["SQL_Delay"]) == 3600 and is_as_delayed(node)),
     "by-coordinates": State("it replicates by coordinates (MariaDB)", by_coordinates,
                             afterwards=lambda node: status(node)["Using_Gtid"] == "Slave_Pos"),
+    "written-to": State("it was written to while its applier stood (MariaDB)", written_to, has_received),
     "long-transaction": State("its parallel workers wait for a long transaction", busy, has_received),
     "locked": State("its applier waits for a lock that is not released", locked, has_received),
     "far-behind": State("it is far behind", behind, has_received, lasts=16),

@@ -55,6 +55,39 @@ private Q_SLOTS:
         }
     }
 
+    /// On MariaDB they advance gtid_current_pos past what it has received.
+    void ownWritesHideNothingInTheRelayLog()
+    {
+        ServerStage stage;
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.stopReplication(false, true); });
+        stage.fleet.write(u"a"_s, 2);
+        stage.fleet.kill(u"a"_s);
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) {
+            for (int own = 0; own < 3; ++own)
+                b.commit();
+        });
+        const StepOutcome drained = stage.run(StepKind::Drain, u"b"_s);
+        QVERIFY2(drained.status.ok(), qPrintable(drained.text));
+        QCOMPARE(stage.fleet.state(u"b"_s).executed.count(), 5);
+    }
+
+    void ownWritesHideNothingThatADonorHas()
+    {
+        ServerStage stage;
+        stage.fleet.write(u"a"_s);
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.isCutOff = true; });
+        stage.fleet.write(u"a"_s, 2);
+        stage.fleet.kill(u"a"_s);
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) {
+            b.isCutOff = false;
+            for (int own = 0; own < 3; ++own)
+                b.commit();
+        });
+        const StepOutcome fetched = stage.run(StepKind::Fetch, u"b"_s, u"c"_s);
+        QVERIFY2(fetched.status.ok(), qPrintable(fetched.text));
+        QCOMPARE(stage.fleet.state(u"b"_s).executed.count(), 6);
+    }
+
     /// Without the right to see other sessions an applier only seems to be idle.
     void anApplierThatIsNotSeenIsWaitedFor()
     {
