@@ -227,7 +227,7 @@ def cells(whole: bool, flavor: str) -> list[unittest.TestCase]:
         if (whole or cell.ci) and flavor in (cell.flavors or (flavor,)):
             count = 2 if cell.company == "alone" else 4
             method = f"test_{cell.title.replace(' ', '_')}"  # what the report calls it
-            ends = "no replica may take over" if cell.promoted == NOBODY else ""
+            ends = "no replica may take over" if cell.promoted == NOBODY else STATES[cell.state].stays_apart
             kind = type("Fleet", (Fleet,), {"nodes": count, "cell": cell, "lasts": STATES[cell.state].lasts, "ends_otherwise": ends,
                                             method: Fleet.holds})
             tests.append(kind(method))

@@ -27,6 +27,7 @@ class State(NamedTuple):
     lasts: float = 0  # seconds that it must have lasted
     receives: bool = True  # whether it hears the master until the end
     told: str = ""  # the finding that it is before the master dies
+    stays_apart: str = ""  # why it neither follows in the end nor is reported
 
 
 def word(node) -> str:
@@ -260,7 +261,7 @@ STATES = {
     "misnamed": State("its report_host cannot be reached", misnamed),
     "waits-for-acknowledgements": State("its own commits wait for acknowledgements that never come", acknowledged, has_received,
                                         told="LockedSemiSyncReplica"),
-    "restored": State("it is being restored", restored, receives=False,
+    "restored": State("it is being restored", restored, receives=False, stays_apart="an operator has taken it out of the cluster",
                       afterwards=lambda node: servers.source_of(node) is None and not servers.writeable(node)),
     "away": State("it is down", lambda test, node, until: test.sb.fault(node.name, "kill9"), receives=False),
 }
