@@ -70,19 +70,22 @@ QString textOf(quint32 domain, MariaDbGtidPosition::Last last)
 /// In how many domains the replica wrote transactions that no other server knows.
 int ownDomains(const Instance &replica, const QList<ServerPtr> &siblings, const Server *failed)
 {
-    MariaDbBinlogState known =
-        MariaDbBinlogState::parse(failed ? failed->instance.gtidBinlogState : QString()).valueOr({});
-    for (const ServerPtr &sibling : siblings) {
-        if (sibling->key() != replica.key)
-            known = known.merged(MariaDbBinlogState::parse(sibling->instance.gtidBinlogState).valueOr({}));
+    auto unknown = MariaDbBinlogState::parse(replica.gtidBinlogState).valueOr({}).last();
+    unknown.removeIf([&replica](const auto &one) { return one.key().second != replica.serverId; });
+    bool isAnyReported = false;
+    const auto compareWith = [&](const Instance &other) {
+        const auto known = MariaDbBinlogState::parse(other.gtidBinlogState).valueOr({}).last();
+        isAnyReported = isAnyReported || !known.isEmpty();
+        unknown.removeIf([&known](const auto &one) { return one.value() <= known.value(one.key(), 0); });
+    };
+    // This runs for each replica, so the others are read only while there is something to look for.
+    if (failed && !unknown.isEmpty())
+        compareWith(failed->instance);
+    for (auto sibling = siblings.cbegin(); sibling != siblings.cend() && !unknown.isEmpty(); ++sibling) {
+        if ((*sibling)->key() != replica.key)
+            compareWith((*sibling)->instance);
     }
-    if (known.isEmpty()) // no other server reports its state
-        return 0;
-    const auto wrote = MariaDbBinlogState::parse(replica.gtidBinlogState).valueOr({}).last();
-    int domains = 0;
-    for (auto it = wrote.cbegin(); it != wrote.cend(); ++it)
-        domains += it.key().second == replica.serverId && it.value() > known.last().value(it.key(), 0);
-    return domains;
+    return isAnyReported ? int(unknown.size()) : 0;
 }
 
 /// A MariaDB position only names the last writer of each domain. If that is the replica itself, past what it has received from its master,

@@ -64,6 +64,32 @@ void ReadinessKeeper::note(const Rehearsal &rehearsal, bool leads)
         m_noted = rehearsal;
 }
 
+static bool looksTheSame(const Cluster &before, const Cluster &now)
+{
+    const auto outline = [](const ServerPtr &server) {
+        const Instance &is = server->instance;
+        return std::tuple(std::tie(is.key, is.readOnly, is.replication.master, is.replication.ioThread,
+                                   is.replication.sqlThread, is.semiSync.masterStatus, is.gtidErrant, server->marks),
+                          server->observation.valid());
+    };
+    return std::ranges::equal(before.servers, now.servers, {}, outline, outline);
+}
+
+/// Judging compares each replica with each other one. So a large cluster pauses by the square of its size, while it looks the same.
+bool ReadinessKeeper::isDue(const ClusterPtr &cluster)
+{
+    constexpr Duration kEachPair = 500us, kLongest = 20s;
+    const qsizetype size = cluster->servers.size();
+    const Duration pause = std::min<Duration>(size * size * kEachPair, kLongest);
+    if (pause < 1s)
+        return true;
+    Judged &last = m_judged[cluster->name];
+    if (last.cluster && m_clock.now() < last.until && looksTheSame(*last.cluster, *cluster))
+        return false;
+    last = {cluster, m_clock.now() + pause};
+    return true;
+}
+
 void ReadinessKeeper::tick(bool leads)
 {
     constexpr Duration kMoment = 20ms;
@@ -75,6 +101,7 @@ void ReadinessKeeper::tick(bool leads)
             for (const ClusterPtr &tree : withFedTrees(cluster))
                 names.insert(tree->name);
         }
+        m_judged.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
         const std::lock_guard lock(m_mutex);
         m_known.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
     }
@@ -86,10 +113,13 @@ void ReadinessKeeper::tick(bool leads)
     note(rehearsal, leads);
     if (leads)
         m_trials.tryHooks();
+    const Circumstances circumstances{leads, node.globallyDisabled, standing->size(), m_policy.get(), rehearsal};
+    if (std::exchange(m_circumstances, circumstances) != circumstances)
+        m_judged.clear();
     const Mono began = m_clock.now();
     while (!m_waiting.isEmpty() && m_clock.now() - began < kMoment) {
         const ClusterPtr cluster = fleet->clusters.value(m_waiting.takeFirst());
-        if (!cluster)
+        if (!cluster || !isDue(cluster))
             continue;
         for (const ClusterPtr &tree : withFedTrees(cluster)) {
             const auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);

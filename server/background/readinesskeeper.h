@@ -26,13 +26,28 @@ public:
                     const Policy &policy, EventSink &events, Metrics &metrics);
 
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
-    /// Every second on the store's thread: judges as many clusters as a moment allows, the others next time. `leads`: this
-    /// node would make the failovers, so it tries beforehand what they need, and stores for commands what is wrong with it.
+    /// Every second on the store's thread: judges as many clusters as a moment allows, the others next time; a large one in which nothing
+    /// has happened less often. `leads`: this node would make the failovers, so it tries beforehand what they need, and stores for commands
+    /// what is wrong with it.
     void tick(bool leads);
     /// By cluster name. Any thread.
     QList<Readiness> all() const;
 
 private:
+    /// What counts for all clusters.
+    struct Circumstances {
+        bool leads = false, globallyDisabled = false;
+        qsizetype standingRecoveries = 0;
+        std::shared_ptr<const Policy> policy;
+        Rehearsal rehearsal;
+        bool operator==(const Circumstances &) const = default;
+    };
+    /// A large cluster as it was judged last.
+    struct Judged {
+        ClusterPtr cluster;
+        Mono until;
+    };
+    bool isDue(const ClusterPtr &cluster);
     GateContext contextFor(const Cluster &cluster, const NodeFacts &node, const QList<Recovery> &standing) const;
     std::optional<Readiness> judge(const Cluster &cluster, const GateContext &context, const Rehearsal &rehearsal);
     void tryOut(const Cluster &cluster, const Readiness &readiness);
@@ -50,6 +65,8 @@ private:
     Metrics &m_metrics;
     QStringList m_waiting;            ///< clusters of this round that are yet to be judged
     std::optional<Rehearsal> m_noted; ///< nothing while it does not lead
+    Circumstances m_circumstances;
+    QHash<QString, Judged> m_judged; ///< under m_circumstances
     mutable std::mutex m_mutex;
     QMap<QString, Readiness> m_known; ///< guarded by m_mutex
 };

@@ -96,6 +96,30 @@ class TstReadinessKeeper : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aLargeClusterPausesUntilSomethingHappens()
+    {
+        Room room({});
+        const auto successorWith = [&room](const std::function<void(Server &)> &ofFirst) {
+            FleetBuilder builder;
+            builder.master(u"m"_s);
+            builder.replica(u"r100"_s).with(ofFirst);
+            for (int number = 101; number < 160; ++number)
+                builder.replica(u"r%1"_s.arg(number));
+            room.add(builder);
+            room.keeper.tick(false);
+            return room.keeper.all().value(0).successor.host;
+        };
+        const auto unlogged = [](Server &one) { one.instance.logReplicaUpdates = false; };
+        QCOMPARE(successorWith([](Server &) {}), u"r100"_s);
+        QCOMPARE(successorWith(unlogged), u"r100"_s);
+        room.clock.pass(2s);
+        QCOMPARE(successorWith(unlogged), u"r101"_s);
+        QCOMPARE(successorWith([](Server &one) { one.marks.promotionRule = PromotionRule::Prefer; }), u"r100"_s);
+        room.node.globallyDisabled = true;
+        (void)successorWith([](Server &one) { one.marks.promotionRule = PromotionRule::Prefer; });
+        QVERIFY(!room.keeper.all().value(0).ready());
+    }
+
     void changesAreToldOnce()
     {
         Room room({u"m"_s});
