@@ -139,7 +139,7 @@ void compare(QList<Standing> &standings, const QList<Holding> &holdings, const P
             one.ahead += one.received.counting == GtidUse::None && other.received.counting == GtidUse::None
                 && one.received.coordinates < other.received.coordinates;
             one.lower += ServerVersion::compareMajor(other.server->instance.version, one.server->instance.version) < 0;
-            one.stranded += !canFollow(*other.server, *one.server, policy).ok();
+            one.stranded += !isAbleToFollow(*other.server, *one.server, policy);
         }
     }
 }

@@ -6,11 +6,6 @@ namespace baton {
 
 namespace {
 
-Status no(const QString &why)
-{
-    return Error{ErrorCode::Conflict, why};
-}
-
 /// STATEMENT < MIXED < ROW; formats that are none of these compare with nothing.
 int formatLevel(const QString &format)
 {
@@ -21,39 +16,64 @@ int formatLevel(const QString &format)
     return format.compare(u"ROW", Qt::CaseInsensitive) == 0 ? 2 : -1;
 }
 
-Status checkLogs(const Instance &replica, const Instance &master)
+enum class Obstacle { None, Itself, NoLog, NoLoggedUpdates, Version, Format, Filtered, ServerId, ServerUuid, Delay };
+
+/// `masterDelay`: the replication delay that the master is taken to have.
+Obstacle obstacleBetween(const Instance &replica, const Instance &master, qint64 masterDelay, const Policy &policy)
 {
+    const bool isServer = !replica.isBinlogServer();
+    if (replica.key == master.key)
+        return Obstacle::Itself;
     if (!master.logBin)
-        return no(QStringLiteral("%1 has no binary log").arg(master.key.toString()));
-    if (master.replication.master.isValid() && !master.logReplicaUpdates)
-        return no(
-            QStringLiteral("%1 does not log what it replicates (log_replica_updates)").arg(master.key.toString()));
-    if (!replica.isBinlogServer() && ServerVersion::compareMajor(replica.version, master.version) < 0) {
-        return no(QStringLiteral("%1 runs %2, older than %3 of %4")
-                      .arg(replica.key.toString(), replica.version.majorText(), master.version.majorText(),
-                           master.key.toString()));
+        return Obstacle::NoLog;
+    if (!master.logReplicaUpdates && master.replication.master.isValid())
+        return Obstacle::NoLoggedUpdates;
+    if (isServer && ServerVersion::compareMajor(replica.version, master.version) < 0)
+        return Obstacle::Version;
+    if (replica.logBin && replica.logReplicaUpdates && replica.binlogFormat != master.binlogFormat) {
+        const int level = formatLevel(replica.binlogFormat);
+        if (level >= 0 && level < formatLevel(master.binlogFormat))
+            return Obstacle::Format;
     }
-    const int replicaLevel = formatLevel(replica.binlogFormat);
-    if (replica.logBin && replica.logReplicaUpdates && replicaLevel >= 0
-        && replicaLevel < formatLevel(master.binlogFormat)) {
-        return no(QStringLiteral("%1 logs %2 and cannot take %3 from %4")
-                      .arg(replica.key.toString(), replica.binlogFormat, master.binlogFormat, master.key.toString()));
-    }
-    return Done{};
+    if (policy.verifyReplicationFilters && master.replication.hasFilters && !replica.replication.hasFilters)
+        return Obstacle::Filtered;
+    if (isServer && replica.serverId == master.serverId)
+        return Obstacle::ServerId;
+    if (isServer && !replica.serverUuid.isEmpty() && replica.serverUuid == master.serverUuid)
+        return Obstacle::ServerUuid;
+    if (replica.replication.sqlDelay < masterDelay && masterDelay > policy.reasonableMaintenanceLagSeconds)
+        return Obstacle::Delay;
+    return Obstacle::None;
 }
 
-Status checkIdentity(const Instance &replica, const Instance &master)
+Status explained(Obstacle obstacle, const Instance &replica, const Instance &master)
 {
-    if (replica.isBinlogServer())
-        return Done{};
-    if (replica.serverId == master.serverId) {
-        return no(QStringLiteral("%1 and %2 both have server_id %3")
-                      .arg(replica.key.toString(), master.key.toString())
-                      .arg(replica.serverId));
-    }
-    if (!replica.serverUuid.isEmpty() && replica.serverUuid == master.serverUuid) {
-        return no(QStringLiteral("%1 and %2 both have server_uuid %3")
-                      .arg(replica.key.toString(), master.key.toString(), replica.serverUuid));
+    const auto no = [](const QString &why) { return Error{ErrorCode::Conflict, why}; };
+    const QString lower = replica.key.toString(), upper = master.key.toString();
+    switch (obstacle) {
+    case Obstacle::None: break;
+    case Obstacle::Itself: return no(QStringLiteral("%1 cannot replicate from itself").arg(lower));
+    case Obstacle::NoLog: return no(QStringLiteral("%1 has no binary log").arg(upper));
+    case Obstacle::NoLoggedUpdates:
+        return no(QStringLiteral("%1 does not log what it replicates (log_replica_updates)").arg(upper));
+    case Obstacle::Version:
+        return no(QStringLiteral("%1 runs %2, older than %3 of %4")
+                      .arg(lower, replica.version.majorText(), master.version.majorText(), upper));
+    case Obstacle::Format:
+        return no(QStringLiteral("%1 logs %2 and cannot take %3 from %4")
+                      .arg(lower, replica.binlogFormat, master.binlogFormat, upper));
+    case Obstacle::Filtered:
+        return no(
+            QStringLiteral("%1 has replication filters and %2 has none (VerifyReplicationFilters)").arg(upper, lower));
+    case Obstacle::ServerId:
+        return no(QStringLiteral("%1 and %2 both have server_id %3").arg(lower, upper).arg(replica.serverId));
+    case Obstacle::ServerUuid:
+        return no(QStringLiteral("%1 and %2 both have server_uuid %3").arg(lower, upper, replica.serverUuid));
+    case Obstacle::Delay:
+        return no(QStringLiteral("%1 is delayed by %2 s, more than %3")
+                      .arg(upper)
+                      .arg(master.replication.sqlDelay)
+                      .arg(lower));
     }
     return Done{};
 }
@@ -62,33 +82,20 @@ Status checkIdentity(const Instance &replica, const Instance &master)
 
 Status canReplicateFrom(const Server &replica, const Server &master, const Policy &policy)
 {
-    const Instance &x = replica.instance;
-    const Instance &y = master.instance;
-    if (x.key == y.key)
-        return no(QStringLiteral("%1 cannot replicate from itself").arg(x.key.toString()));
-    BATON_CHECK(checkLogs(x, y));
-    if (policy.verifyReplicationFilters && y.replication.hasFilters && !x.replication.hasFilters) {
-        return no(QStringLiteral("%1 has replication filters and %2 has none (VerifyReplicationFilters)")
-                      .arg(y.key.toString(), x.key.toString()));
-    }
-    BATON_CHECK(checkIdentity(x, y));
-    if (x.replication.sqlDelay < y.replication.sqlDelay
-        && y.replication.sqlDelay > policy.reasonableMaintenanceLagSeconds) {
-        return no(QStringLiteral("%1 is delayed by %2 s, more than %3")
-                      .arg(y.key.toString())
-                      .arg(y.replication.sqlDelay)
-                      .arg(x.key.toString()));
-    }
-    return Done{};
+    const Instance &upper = master.instance;
+    return explained(obstacleBetween(replica.instance, upper, upper.replication.sqlDelay, policy), replica.instance,
+                     upper);
 }
 
 Status canFollow(const Server &replica, const Server &promoted, const Policy &policy)
 {
-    if (promoted.instance.replication.sqlDelay == 0)
-        return canReplicateFrom(replica, promoted, policy);
-    Server undelayed = promoted;
-    undelayed.instance.replication.sqlDelay = 0;
-    return canReplicateFrom(replica, undelayed, policy);
+    return explained(obstacleBetween(replica.instance, promoted.instance, 0, policy), replica.instance,
+                     promoted.instance);
+}
+
+bool isAbleToFollow(const Server &replica, const Server &promoted, const Policy &policy)
+{
+    return obstacleBetween(replica.instance, promoted.instance, 0, policy) == Obstacle::None;
 }
 
 } // namespace baton

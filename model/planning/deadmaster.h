@@ -15,6 +15,8 @@ Status canReplicateFrom(const Server &replica, const Server &master, const Polic
 
 /// The same once `promoted` is a master, or has applied everything: its replication delay does not matter then.
 Status canFollow(const Server &replica, const Server &promoted, const Policy &policy);
+/// The same without the reason, for callers that compare each replica with each other one.
+bool isAbleToFollow(const Server &replica, const Server &promoted, const Policy &policy);
 
 /// The setting that lists the hooks which fetch what the dead master's binary logs still hold.
 constexpr QStringView kFetchHooks = u"FetchFromOldMasterProcesses";

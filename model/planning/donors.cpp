@@ -80,7 +80,7 @@ const Holding *donorFor(const Holding &one, const QList<Holding> &all, const Pol
             break;
         if (other.server == one.server || other.received.counting != one.received.counting || !handsOn(other)
             || unable.contains(other.server->key()) || goneFrom(other.server->instance, one.server->instance) > 0
-            || !canFollow(*one.server, *other.server, policy).ok())
+            || !isAbleToFollow(*one.server, *other.server, policy))
             continue;
         const qint64 gives = countMissing(one.received, other.received);
         if (gives > most || (!best && needsAny) || (gives == most && best && isHeldBack(*best) && !isHeldBack(other))) {
