@@ -27,9 +27,8 @@ public:
     virtual void noteReceiverTest(const InstanceKey &replica, Mono restarted, bool wasConnected) = 0;
     /// A receiver could not be restarted; that is not tried again before `until`.
     virtual void noteFailedReceiverTest(const InstanceKey &replica, Mono until) = 0;
-    /// When the watch last went round its loop, and since when evidence counts. A recovery checks both, so that it does not act on evidence
-    /// from before Baton was suspended.
-    virtual Mono lastRound() const = 0;
+    /// Since when evidence counts. A recovery checks it after awaitRound(), so that it does not act on evidence from before Baton was
+    /// suspended.
     virtual Mono voidBefore() const = 0;
 };
 

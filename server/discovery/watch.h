@@ -88,10 +88,11 @@ public:
 
     FleetPtr fleet() const override { return m_fleet.get(); }
     ProbeMemory recall(const InstanceKey &key) const override;
-    Mono lastRound() const override { return Mono(Duration(m_lastRound.load())); }
     Mono voidBefore() const override { return Mono(Duration(m_voidBefore.load())); }
 
 private:
+    Mono lastRound() const { return Mono(Duration(m_lastRound.load())); }
+
     struct KeyHash {
         size_t operator()(const InstanceKey &key) const { return qHash(key); }
     };

@@ -73,7 +73,6 @@ void MemoryWatch::round()
         m_state.put(std::move(after));
     }
     publish();
-    m_lastRound = m_clock.now();
 }
 
 /// Under m_mutex.

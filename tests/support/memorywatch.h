@@ -47,7 +47,6 @@ public:
     void noteWriting(const InstanceKey &key, const WriteTrouble &trouble);
     void noteReceiverTest(const InstanceKey &replica, Mono restarted, bool wasConnected) override;
     void noteFailedReceiverTest(const InstanceKey &replica, Mono until) override;
-    Mono lastRound() const override { return m_lastRound; }
     Mono voidBefore() const override { return m_voidBefore; }
 
 private:
@@ -59,7 +58,7 @@ private:
     std::function<FleetMarks()> m_marks = [] { return FleetMarks(); };
     Published<FleetSnapshot> m_fleet;
     std::atomic<bool> m_stands = false;
-    std::atomic<Mono> m_lastRound{kNever}, m_voidBefore{kNever};
+    std::atomic<Mono> m_voidBefore{kNever};
     mutable std::mutex m_mutex; ///< guards what follows
     struct Line {
         std::unique_ptr<Session> session;
