@@ -94,12 +94,13 @@ run_lane() {
 
 run_lanes() {
   local lane require=$2 total_passed=0 total_failed=0 total_skipped=0
-  local rows=() names=() all_late=() late state passed failed skipped why seconds
+  local rows=() names=() all_late=() all_skipped=() late state passed failed skipped why seconds
   for lane in $1; do
     say "lane $lane (log: build/lanes/$lane.log)"
     result_from_beside "$lane" || run_lane "$lane"
     mapfile -t late < <(sed -n "s/^passed only alone: /LATE    $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
     all_late+=("${late[@]}")
+    mapfile -t -O ${#all_skipped[@]} all_skipped < <(sed -nE "s/^(skipped|[0-9]+: SKIP   :) /SKIPPED $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
     state=passed
     if [ -n "$why" ]; then
       state=skipped
@@ -121,6 +122,7 @@ run_lanes() {
   printf '\n%-17s %-8s %7s %5s %7s %8s %8s  %s\n' LANE STATE PASSED LATE FAILED SKIPPED TIME WHY
   printf '%s\n' "${rows[@]}"
   printf '\n'
+  [ ${#all_skipped[@]} -eq 0 ] || printf '%s\n' "${all_skipped[@]}" ''
   # Passed only when repeated alone: named, and not counted as passed, because a scenario that is often late hides something.
   [ ${#all_late[@]} -eq 0 ] || printf '%s\n' "${all_late[@]}" ''
   [ ${#names[@]} -eq 0 ] || printf '%s\n' "${names[@]}" ''
