@@ -57,7 +57,7 @@ struct Evidence {
     InstanceKey receiverTest;
     /// Replicas whose receivers have lost the master and wait to reconnect, but whose error does not prove its death (2013 from a dying
     /// server, an error older than the loss). A restart disturbs nothing and makes them reconnect now; then each gives its own testimony.
-    /// In place of one that cannot be restarted, those that have testified are. Done once per loss.
+    /// If one of them cannot be restarted, receivers that have already testified are restarted in its place. Done once per loss.
     QList<InstanceKey> receiverRetries;
 
     /// Whether restarting a receiver would tell more.

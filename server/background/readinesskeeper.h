@@ -66,7 +66,7 @@ private:
     QStringList m_waiting;            ///< clusters of this round that are yet to be judged
     std::optional<Rehearsal> m_noted; ///< nothing while it does not lead
     Circumstances m_circumstances;
-    QHash<QString, Judged> m_judged; ///< under m_circumstances
+    QHash<QString, Judged> m_judged; ///< by cluster name; emptied when m_circumstances change
     mutable std::mutex m_mutex;
     QMap<QString, Readiness> m_known; ///< guarded by m_mutex
 };

@@ -57,6 +57,7 @@ Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &b
 
 Result<Look> askForLogsToo(ServerJobs &jobs, const Server &server)
 {
+    // With heartbeats, which tell whether its master lives.
     Result<Look> look = ask(jobs, server, Extent::Witness, kLookBudget);
     if (!look.ok() || !look->result.complete)
         return look;
