@@ -56,13 +56,14 @@ Received receivedFromMaster(const Instance &replica, const QString &seen)
     return received;
 }
 
-Received appliedBy(const Instance &server, GtidUse counting)
+/// What `server` has applied, in the form of `wanted`.
+Received appliedBy(const Instance &server, const Received &wanted)
 {
-    Received applied{counting, {}, {}, {}};
-    if (counting == GtidUse::MySql)
+    Received applied{wanted.counting, {}, {}, {}};
+    if (wanted.counting == GtidUse::MySql)
         applied.set = GtidSet::parse(server.gtidExecuted).valueOr({});
     else
-        applied.position = MariaDbGtidPosition::parse(server.gtidExecuted).valueOr({});
+        applied.position = appliedTowards(server, wanted.position);
     return applied;
 }
 
@@ -73,7 +74,7 @@ void forgetOtherMasters(const Instance &replica, const Instance &master, Receive
     if (!replica.isMultiSource() || received.counting != GtidUse::MariaDb)
         return;
     const auto known = MariaDbGtidPosition::parse(master.gtidExecuted).valueOr({}).domains();
-    const auto applied = MariaDbGtidPosition::parse(replica.gtidExecuted).valueOr({}).domains();
+    const auto applied = appliedTowards(replica, received.position).domains();
     QStringList kept;
     for (auto it = received.position.domains().cbegin(); it != received.position.domains().cend(); ++it) {
         if (known.contains(it.key()) || applied.value(it.key()).sequence < it->sequence)
@@ -154,7 +155,7 @@ StepOutcome awaitReceived(ServerJobs &jobs, const Step &step, Deadline deadline)
             return failed(holder.error());
         Received received = receivedFromMaster(*replica, step.text);
         forgetOtherMasters(*replica, *holder, received);
-        const Received held = appliedBy(*holder, received.counting);
+        const Received held = appliedBy(*holder, received);
         const qint64 missing = countMissing(held, received);
         if (missing == 0)
             return {Done{}, QStringLiteral("%1 has everything that %2 has received").arg(master, name)};

@@ -118,6 +118,23 @@ private Q_SLOTS:
         QVERIFY(!stage.run(StepKind::AwaitReceived, u"c"_s, u"b"_s).status.ok());
     }
 
+    /// On MariaDB they advance gtid_current_pos past what the new master has never received.
+    void ownWritesOfTheNewMasterHideNothingThatItLacks()
+    {
+        ServerStage stage;
+        stage.budget = 20ms;
+        stage.fleet.write(u"a"_s);
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.isCutOff = true; });
+        stage.fleet.with(u"c"_s, [](MemoryServer &c) { c.stopReplication(false, true); });
+        stage.fleet.write(u"a"_s, 2);
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) {
+            for (int own = 0; own < 3; ++own)
+                b.commit();
+        });
+        const StepOutcome awaited = stage.run(StepKind::AwaitReceived, u"c"_s, u"b"_s);
+        QVERIFY2(awaited.text.contains(u"2 transactions that b:3306 lacks"), qPrintable(awaited.text));
+    }
+
     /// `b`, between `a` and `c`, has written something itself. MySQL's replicas keep it, once they have applied it.
     void whatWasWrittenBetweenIsKept()
     {
