@@ -25,6 +25,7 @@ Status ServerJob::look(Extent extent)
 std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key)
 {
     const std::lock_guard lock(m_mutex);
+    m_inUse << key;
     if (auto job = m_free.take(key)) {
         job->channel.reset();
         return job;
@@ -42,7 +43,7 @@ std::shared_ptr<ServerJob> ServerJobs::newJob(const InstanceKey &key) const
 void ServerJobs::connectAhead(const InstanceKey &key)
 {
     std::unique_lock lock(m_mutex);
-    if (m_free.contains(key))
+    if (m_free.contains(key) || m_inUse.contains(key))
         return;
     const std::shared_ptr<ServerJob> job = newJob(key);
     lock.unlock();
@@ -57,7 +58,9 @@ void ServerJobs::connectAhead(const InstanceKey &key)
 void ServerJobs::give(const InstanceKey &key, std::shared_ptr<ServerJob> job)
 {
     const std::lock_guard lock(m_mutex);
-    m_free.insert(key, std::move(job));
+    m_inUse.removeOne(key);
+    if (job)
+        m_free.insert(key, std::move(job));
 }
 
 void ServerJobs::endSessions()

@@ -82,11 +82,12 @@ public:
             return std::move(*call->reply);
         }
         cancel();
+        give(key, nullptr);
         return Error{ErrorCode::Timeout,
                      QStringLiteral("%1 did not answer within %2").arg(key.toString(), toHumanText(budget)), 0};
     }
 
-    /// Opens a connection for work that is about to come, unless one is free. Blocks. That work does not wait for it, and tells its errors.
+    /// Opens a connection for work that is about to come, unless there is one. Blocks. That work does not wait for it, and tells its errors.
     void connectAhead(const InstanceKey &key);
 
     /// Ends all connections that are not in use, and so releases the locks of their sessions.
@@ -111,6 +112,7 @@ private:
     };
     std::shared_ptr<ServerJob> newJob(const InstanceKey &key) const;
     std::shared_ptr<ServerJob> take(const InstanceKey &key);
+    /// Ends the use of a connection; `job` is null for one that was broken.
     void give(const InstanceKey &key, std::shared_ptr<ServerJob> job);
 
     const Clock &m_clock;
@@ -120,6 +122,7 @@ private:
     const Recall m_recall;
     std::mutex m_mutex;
     QHash<InstanceKey, std::shared_ptr<ServerJob>> m_free;
+    QList<InstanceKey> m_inUse; ///< a server once for each of its connections that works
 };
 
 } // namespace baton

@@ -52,6 +52,22 @@ private Q_SLOTS:
         QCOMPARE(*reply, QStringLiteral("a:3306"));
     }
 
+    void noConnectionIsOpenedAheadOfWorkThatHasBegun()
+    {
+        Bench b;
+        int made = 0;
+        ServerJobs jobs{b.clock, b.pool, {}, [&made](const InstanceKey &key, const LinkOptions &options) {
+                            ++made;
+                            return ServerJobs::connectLink(key, options);
+                        }};
+        const auto reply = jobs.with<Done>(kA, 20s, [&jobs](ServerJob &) -> Result<Done> {
+            jobs.connectAhead(kA);
+            return Done{};
+        });
+        QVERIFY(reply.ok());
+        QCOMPARE(made, 1);
+    }
+
     void bringsTheError()
     {
         Bench b;
