@@ -135,9 +135,12 @@ quint64 MariaDbBinlogState::countMissingFrom(const MariaDbBinlogState &other) co
         quint64 have = m_last.value(it.key(), 0);
         if (it.value() <= have)
             continue;
-        for (auto before = other.m_last.cbegin(); before != other.m_last.cend(); ++before) {
-            if (before.key().first == it.key().first && before.value() < it.value())
-                have = std::max(have, before.value());
+        for (auto writer = other.m_last.cbegin(); writer != other.m_last.cend(); ++writer) {
+            if (writer.key().first != it.key().first || writer.value() > it.value())
+                continue;
+            // Of writers that end with the same number, the first counts what came before it, unless one of them has that here.
+            const bool isCounted = writer.value() < it.value() || writer.key() < it.key();
+            have = std::max(have, std::min(isCounted ? writer.value() : m_last.value(writer.key()), it.value() - 1));
         }
         missing = saturatedSum(missing, it.value() - have);
     }

@@ -22,13 +22,23 @@ static void checkPositions(const MariaDbGtidPosition &a, const MariaDbGtidPositi
     FUZZ_LAW(none.countMissingFrom(merged) >= none.countMissingFrom(a));
 }
 
+static MariaDbGtidPosition newestOf(const MariaDbBinlogState &state)
+{
+    MariaDbGtidPosition newest;
+    for (auto it = state.last().cbegin(); it != state.last().cend(); ++it)
+        newest = newest.merged(MariaDbGtidPosition({{it.key().first, {it.key().second, it.value()}}}));
+    return newest;
+}
+
 static void checkStates(const MariaDbBinlogState &a, const MariaDbBinlogState &b)
 {
     const MariaDbBinlogState none;
     FUZZ_LAW(a.countMissingFrom(a) == 0);
     FUZZ_LAW(a.merged(b).last() == b.merged(a).last());
     FUZZ_LAW(a.merged(b).countMissingFrom(a) == 0 && a.merged(b).countMissingFrom(b) == 0);
-    FUZZ_LAW(none.countMissingFrom(a.merged(b)) >= none.countMissingFrom(a));
+    // Each number up to the newest of a domain stands for a transaction, and each further writer for one more at most.
+    const quint64 numbers = MariaDbGtidPosition().countMissingFrom(newestOf(a));
+    FUZZ_LAW(none.countMissingFrom(a) >= numbers && none.countMissingFrom(a) - numbers <= quint64(a.last().size()));
     FUZZ_LAW(a.countMissingFrom(b) <= none.countMissingFrom(b));
 }
 

@@ -108,6 +108,20 @@ private Q_SLOTS:
         QCOMPARE(state("0-1-1,0-2-48").countMissingFrom(state("0-2-48,0-1-1")), quint64(0));
     }
 
+    /// Two writers at the same time give out the same numbers. Either may have written the transactions before their last.
+    void whatCameBeforeASharedNumberIsCountedOnce()
+    {
+        const auto state = [](const char *text) {
+            return MariaDbBinlogState::parse(QString::fromLatin1(text)).value();
+        };
+        const MariaDbBinlogState both = state("0-1-100,0-2-100");
+        QCOMPARE(state("").countMissingFrom(both), quint64(101));
+        QCOMPARE(state("0-2-90").countMissingFrom(both), quint64(11));
+        QCOMPARE(state("0-1-100").countMissingFrom(both), quint64(1));
+        QCOMPARE(state("0-2-100").countMissingFrom(both), quint64(1));
+        QCOMPARE(state("0-1-100").countMissingFrom(state("0-1-100,1-2-100")), quint64(100));
+    }
+
     void lawsHoldForRandomPositions()
     {
         QRandomGenerator random(20260304);
