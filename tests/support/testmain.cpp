@@ -53,6 +53,11 @@ int main(int argc, char **argv)
     sigemptyset(&pipes);
     sigaddset(&pipes, SIGPIPE);
     pthread_sigmask(SIG_BLOCK, &pipes, nullptr);
+    // After an exception that no test catches, Qt Test's handler of SIGABRT would call itself for ever, and write gigabytes.
+    static const std::terminate_handler tell = std::set_terminate([] {
+        std::signal(SIGABRT, SIG_DFL);
+        tell();
+    });
     QCoreApplication app(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("baton-test"));
     const QStringList wanted = qEnvironmentVariable("BATON_TEST_CLASS").split(u',', Qt::SkipEmptyParts);
