@@ -31,7 +31,7 @@ cmd_fuzz() {
     || die "an input is in build/fuzz/found; again: build/fuzz/bin/fuzz_$target FILE"
 }
 
-# A few seconds for each target, always the same way; as many at a time as there are processors.
+# A few seconds for each target, always the same way, and no further on a quick machine; as many at a time as there are processors.
 lane_fuzz() {
   local target running=() results=$root/build/lanes/fuzz
   lane_build || return 0
@@ -39,7 +39,7 @@ lane_fuzz() {
   mkdir -p "$results"
   for target in $(fuzz_targets); do
     while running=($(jobs -rp)) && [ ${#running[@]} -ge "$(nproc)" ]; do wait -n || true; done
-    (fuzz "$target" 5 "$results/$target.corpus" -seed=1 >"$results/$target.log" 2>&1 && touch "$results/$target.passed") &
+    (fuzz "$target" 5 "$results/$target.corpus" -seed=1 -runs=50000 >"$results/$target.log" 2>&1 && touch "$results/$target.passed") &
   done
   wait
   cat "$results"/*.log >"$log"
