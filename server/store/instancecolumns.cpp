@@ -85,8 +85,9 @@ QString keysToList(const QList<InstanceKey> &keys)
 QList<InstanceKey> keysFromText(const QString &text)
 {
     QList<InstanceKey> keys;
-    if (text.startsWith(u'[')) {
-        const QJsonArray array = QJsonDocument::fromJson(text.toUtf8()).array();
+    // A list that begins with an IPv6 address begins with a bracket, too.
+    if (const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8()); json.isArray()) {
+        const QJsonArray array = json.array();
         for (const QJsonValue &value : array) {
             const InstanceKey key{value[u"Hostname"].toString(), value[u"Port"].toInt()};
             if (key.isValid())

@@ -264,6 +264,7 @@ void TstInstanceTable::keyListsAreReadInBothForms()
     QVERIFY(keysFromText(keysToJson(keys)) == keys);
     QVERIFY(keysFromText(keysToList(keys)) == keys);
     QCOMPARE(keysToList({key("a"), key("b", 1)}), QStringLiteral("a:3306,b:1"));
+    QCOMPARE(keysFromText(QStringLiteral("[fd00::7]:3306,a:1")).size(), 2);
     QVERIFY(keysFromText({}).isEmpty());
     QVERIFY(keysFromText(QStringLiteral("[nonsense")).isEmpty());
     QCOMPARE(keysFromText(QStringLiteral("a:3306,:::,b:1")).size(), 2);
