@@ -32,6 +32,7 @@ baton_add_library(baton_store
     mysqlservice.cpp
     nametable.cpp
     nodetable.cpp
+    planhistory.cpp
     plantable.cpp
     pooltable.cpp
     recoverycodec.cpp
@@ -39,6 +40,7 @@ baton_add_library(baton_store
     recoveryquestions.cpp
     recoverytable.cpp
     registration.cpp
+    replicatedstore.cpp
     requesttable.cpp
     row.cpp
     schema.cpp
@@ -49,6 +51,8 @@ baton_add_library(baton_store
     schemaservice.cpp
     sqliteconnection.cpp
     sqltext.cpp
+    storecommands.cpp
+    storeimage.cpp
     tagtable.cpp
     tlstable.cpp
     topologyhistory.cpp

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/clusternametable.h"
 
+#include "server/store/storecommands.h"
+
 namespace baton {
 
 Result<QHash<QString, ClusterNameTable::Name>> ClusterNameTable::read(const QString &sql)
@@ -33,6 +35,8 @@ Result<QHash<QString, QString>> ClusterNameTable::overrides()
 
 Status ClusterNameTable::expireAliases(Wall before)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::ExpireAliases, before));
     BATON_CHECK(m_database.write(QStringLiteral("delete from cluster_alias where last_registered < ?"),
                                  {sqlTimeNotNull(before)}));
     return Done{};
@@ -40,6 +44,8 @@ Status ClusterNameTable::expireAliases(Wall before)
 
 Status ClusterNameTable::expireDomains(Wall before)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::ExpireDomains, before));
     BATON_CHECK(m_database.write(QStringLiteral("delete from cluster_domain_name where last_registered < ?"),
                                  {sqlTimeNotNull(before)}));
     return Done{};

@@ -6,7 +6,10 @@
 #include "server/core/log.h"
 #include "server/store/mysqlconnection.h"
 #include "server/store/mysqlerrors.h"
+#include "server/store/replicatedlog.h"
 #include "server/store/sqliteconnection.h"
+#include "server/store/sqltext.h"
+#include "server/store/storeimage.h"
 
 namespace baton {
 namespace {
@@ -70,8 +73,13 @@ Result<Written> Database::write(const QString &sql, const Binds &binds)
     const std::lock_guard lock(m_writer.mutex);
     if (isMyTransaction() && m_doom)
         return *m_doom;
+    if (log() && writesReplicatedTable(sql))
+        return Error{ErrorCode::Internal,
+                     QStringLiteral("%1: would not reach the other raft nodes").arg(sqlSummary(sql))};
     for (int attempt = 1;; ++attempt) {
         auto written = m_writer.connection->write(sql, binds);
+        if (written.ok() && m_replay)
+            m_replay->rows += written->rows;
         if (written.ok())
             return written;
         // A single statement that lost against another one has not taken place.
@@ -127,6 +135,53 @@ Status Database::batch(const std::function<Status()> &body)
 Status Database::snapshot(const std::function<Status()> &body)
 {
     return within(Begin::Read, body);
+}
+
+Status Database::replay(const std::function<Status()> &body)
+{
+    return transaction([&] {
+        m_replay = Replay{};
+        const Status done = body();
+        m_replay.reset();
+        return done;
+    });
+}
+
+Result<int> Database::rehearse(const std::function<Status()> &body)
+{
+    std::optional<int> rows;
+    const Status done = replay([&]() -> Status {
+        BATON_CHECK(body());
+        rows = m_replay->rows;
+        return Error{ErrorCode::Conflict, {}}; // rolls back
+    });
+    return rows ? Result<int>(*rows) : done.error();
+}
+
+QString Database::nowSql() const
+{
+    if (!isReplaying() && !m_log)
+        return microsecondsNow(m_engine);
+    const Wall now = isReplaying() ? m_replay->at : m_log->now();
+    return QString::number(toMicroseconds(std::chrono::floor<std::chrono::seconds>(now)));
+}
+
+Result<QVariant> Database::nextId(const QString &table, const QString &column)
+{
+    QVariant id;
+    if (isReplaying())
+        BATON_CHECK(read(QStringLiteral("select coalesce(max(%1), 0) + 1 from %2").arg(column, table), {},
+                         [&id](const Row &row) { id = row.number(0); }));
+    return id;
+}
+
+bool Database::breaksConstraint(const Error &error) const
+{
+    constexpr int kSqliteConstraint = 19;
+    constexpr int kNullInColumn = 1048;
+    constexpr int kDuplicateEntry = 1062;
+    return m_engine == Engine::Sqlite ? error.native == kSqliteConstraint
+                                      : error.native == kNullInColumn || error.native == kDuplicateEntry;
 }
 
 Status Database::within(Begin how, const std::function<Status()> &body)

@@ -21,6 +21,8 @@
 
 namespace baton {
 
+class ReplicatedLog;
+
 /// The backend: an SQLite file, or a MySQL or MariaDB server. Any thread may call that may wait for a disk; each connection serves
 /// one at a time. SQLite has one connection, MySQL two: one for writers and transactions, one for reads outside of them. Every
 /// error is ErrorCode::Storage with the backend's name, what went wrong and a remedy in its text, and the engine's number in
@@ -61,6 +63,26 @@ public:
     /// process may be doing the same.
     Status alone(const std::function<Status()> &body);
 
+    /// From now on the replicated tables (storeimage.h) are written only within replay(); a table's function that is called elsewhere
+    /// commits itself to `log` instead. Before other threads use the backend; `log` outlives their last use.
+    void replicateBy(ReplicatedLog &log) { m_log = &log; }
+    bool isReplicated() const { return m_log != nullptr; }
+    /// Where the calling thread has to commit a change of those tables; null when it writes them itself.
+    ReplicatedLog *log() const { return isReplaying() ? nullptr : m_log; }
+    /// A transaction that runs an entry of the log. Not within another one.
+    Status replay(const std::function<Status()> &body);
+    /// The same, rolled back at its end; the number of rows that it would change.
+    Result<int> rehearse(const std::function<Status()> &body);
+    /// What nowSql() gives until the end of the replay.
+    void setReplayTime(Wall at) { m_replay->at = at; }
+    /// An expression: the time in microseconds since 1970, in whole seconds, by the clock that all processes on these tables share.
+    QString nowSql() const;
+    /// The bind for the id of a new row: NULL, so that the engine chooses. In a replay the next number, because MySQL's counters differ
+    /// from node to node.
+    Result<QVariant> nextId(const QString &table, const QString &column);
+    /// Whether the statement would break a key or another constraint, so that repeating it is useless.
+    bool breaksConstraint(const Error &error) const;
+
     Engine engine() const { return m_engine; }
     /// The file, or `host:port/database`.
     const QString &name() const { return m_name; }
@@ -98,7 +120,12 @@ private:
         std::unique_ptr<Connection> connection;
         std::recursive_mutex mutex;
     };
+    struct Replay {
+        Wall at{};
+        int rows = 0; ///< changed so far
+    };
     Database(Engine engine, const QString &name);
+    bool isReplaying() const { return isMyTransaction() && m_replay; }
     Status within(Begin how, const std::function<Status()> &body);
     Status attempt(Begin how, const std::function<Status()> &body);
     bool isMyTransaction() const { return m_transactionThread == std::this_thread::get_id(); }
@@ -113,9 +140,11 @@ private:
     std::atomic<std::thread::id> m_transactionThread{};
     Published<AuditOutputs> m_auditOutputs{std::make_shared<const AuditOutputs>()};
     Counters *m_counters = nullptr;
-    int m_lockSeconds = 30;      ///< how long alone() waits for others on MySQL
-    int m_transactions = 0;      ///< under m_writer's mutex
-    std::optional<Error> m_doom; ///< under m_writer's mutex
+    ReplicatedLog *m_log = nullptr;
+    std::optional<Replay> m_replay; ///< under m_writer's mutex
+    int m_lockSeconds = 30;         ///< how long alone() waits for others on MySQL
+    int m_transactions = 0;         ///< under m_writer's mutex
+    std::optional<Error> m_doom;    ///< under m_writer's mutex
 };
 
 } // namespace baton

@@ -68,9 +68,7 @@ static Status moveOverride(Database &database, const Decision &decision, const Q
 Result<Outcome> applyDiscover(Database &database, const Decision &decision)
 {
     BATON_TRY(key, keyOf(decision));
-    auto stub = std::make_shared<Server>();
-    stub->instance.key = key;
-    BATON_CHECK(InstanceTable(database).saveAll({stub}));
+    BATON_CHECK(InstanceTable(database).addStubs({key}));
     return applied();
 }
 

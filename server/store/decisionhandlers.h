@@ -18,6 +18,9 @@ struct DecisionRow {
 /// One row per kind, in the order of the enumeration.
 const QList<DecisionRow> &decisionRows();
 
+/// Applies the decision and records its uuid, or tells what became of it before. Inside the caller's transaction; errors as above.
+Result<Outcome> applyOnce(Database &database, const Decision &decision);
+
 // The handlers, by area.
 Result<Outcome> applyBeginDowntime(Database &database, const Decision &decision);
 Result<Outcome> applyEndDowntime(Database &database, const Decision &decision);

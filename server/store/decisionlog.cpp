@@ -5,6 +5,7 @@
 
 #include "server/store/decisionhandlers.h"
 #include "server/store/instancecolumns.h"
+#include "server/store/storecommands.h"
 
 #include <QJsonDocument>
 
@@ -102,24 +103,30 @@ Result<InstanceKey> keyOf(const Decision &decision)
     return key;
 }
 
+Result<Outcome> applyOnce(Database &database, const Decision &decision)
+{
+    BATON_TRY(before, earlier(database, decision.uuid));
+    if (before)
+        return *before;
+    BATON_TRY(outcome, decisionRows().at(int(decision.kind)).apply(database, decision));
+    BATON_CHECK(record(database, decision, outcome));
+    return outcome;
+}
+
 Outcome StoreDecisionLog::submit(const Decision &decision)
 {
     if (decision.uuid.isEmpty() || decision.schemaVersion > Decision::kSchemaVersion)
         return rejected(
             QStringLiteral("%1: made by a newer Baton, or without a uuid; install the newer program here too")
                 .arg(toString(decision.kind)));
+    if (ReplicatedLog *log = m_database.log())
+        return log->commit(storeCommand(StoreOperation::Decide, decision));
     Outcome outcome;
     bool isWritten = false; // all but the end of the transaction, whose answer may be lost
     const Status done = m_database.transaction([&]() -> Status {
         isWritten = false;
-        BATON_TRY(before, earlier(m_database, decision.uuid));
-        if (before) {
-            outcome = *before;
-            return Done{};
-        }
-        BATON_TRY(now, decisionRows().at(int(decision.kind)).apply(m_database, decision));
+        BATON_TRY(now, applyOnce(m_database, decision));
         outcome = now;
-        BATON_CHECK(record(m_database, decision, now));
         isWritten = true;
         return Done{};
     });
@@ -132,6 +139,8 @@ Outcome StoreDecisionLog::submit(const Decision &decision)
 
 Status StoreDecisionLog::purge(Wall before)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::PurgeDecisions, before));
     BATON_CHECK(m_database.write(QStringLiteral("delete from baton_command where at < ?"), {toMicroseconds(before)}));
     return Done{};
 }

@@ -7,6 +7,7 @@
 #include "model/time.h"
 #include "server/store/plantable.h"
 #include "server/store/recoverytable.h"
+#include "server/store/replicatedlog.h"
 
 #include <QJsonObject>
 #include <QString>
@@ -67,20 +68,6 @@ struct Decision {
     QJsonObject body;
 };
 
-/// What became of it. Unknown is not failed: submitting the same decision again is safe.
-struct Outcome {
-    enum class State {
-        Applied,  ///< it holds, now or since an earlier submission of the same uuid
-        Rejected, ///< it does not hold and will not: `message` says why
-        Unknown,  ///< the store did not say; `message` says what is known
-    };
-    State state = State::Unknown;
-    QString message;
-    QJsonObject result;  ///< what the kind returns; registration() reads WriteRecovery's
-    bool mayHold = true; ///< of Unknown: false when it was certainly not stored
-    bool applied() const { return state == State::Applied; }
-};
-
 /// Takes all decisions that other nodes must know. Order: store first, then the caller updates memory, then the event. submit() may
 /// wait for a disk (or, with raft, for a quorum): never call it on a thread that must not wait.
 class DecisionLog
@@ -90,8 +77,8 @@ public:
     virtual Outcome submit(const Decision &decision) = 0;
 };
 
-/// The log of a single node or a shared backend: the store alone. Each decision is applied in one transaction with the
-/// record of its uuid in `baton_command`. Any thread.
+/// Applies each decision in one transaction with the record of its uuid in `baton_command`. With raft it goes through the replicated log
+/// first, and every node does that. Any thread.
 class StoreDecisionLog final : public DecisionLog
 {
 public:

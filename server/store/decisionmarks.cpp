@@ -90,13 +90,18 @@ Result<Outcome> applyBeginMaintenance(Database &database, const Decision &decisi
         }));
     if (!why.isEmpty())
         return rejected(why);
+    BATON_TRY(id,
+              database.nextId(QStringLiteral("database_instance_maintenance"),
+                              QStringLiteral("database_instance_maintenance_id")));
     BATON_TRY(written,
-              database.write(QStringLiteral("insert into database_instance_maintenance (hostname, port, "
-                                            "maintenance_active, begin_timestamp, end_timestamp, owner, reason, "
-                                            "processing_node_hostname, processing_node_token, explicitly_bounded) "
-                                            "values (?, ?, 1, ?, ?, ?, ?, '', '', 1)"),
-                             {key.host, key.port, sqlTimeNotNull(span.begin), sqlTimeNotNull(span.end),
-                              sqlText(span.owner), sqlText(span.reason)}));
+              database.write(
+                  QStringLiteral(
+                      "insert into database_instance_maintenance (database_instance_maintenance_id, hostname, port, "
+                      "maintenance_active, begin_timestamp, end_timestamp, owner, reason, "
+                      "processing_node_hostname, processing_node_token, explicitly_bounded) "
+                      "values (?, ?, ?, 1, ?, ?, ?, ?, '', '', 1)"),
+                  {id, key.host, key.port, sqlTimeNotNull(span.begin), sqlTimeNotNull(span.end), sqlText(span.owner),
+                   sqlText(span.reason)}));
     return applied({{QStringLiteral("id"), written.lastId}});
 }
 

@@ -7,6 +7,7 @@
 #include "server/store/keyvaluetable.h"
 #include "server/store/maintenancetable.h"
 #include "server/store/pooltable.h"
+#include "server/store/storecommands.h"
 
 #include <array>
 
@@ -92,6 +93,8 @@ Result<StandingDecisions> DecisionTable::readAll(Wall now)
 
 Status DecisionTable::expire(Wall now, Duration candidateExpiry)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::ExpireMarks, now, candidateExpiry));
     return m_database.transaction([&]() -> Status {
         BATON_CHECK(m_database.write(QStringLiteral("delete from database_instance_downtime where end_timestamp <= ?"),
                                      {sqlTimeNotNull(now)}));
@@ -107,6 +110,8 @@ Status DecisionTable::expire(Wall now, Duration candidateExpiry)
 
 Status DecisionTable::rename(const InstanceKey &was, const InstanceKey &now, bool wasTwo)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::RenameServer, was, now, wasTwo));
     constexpr std::array kTables{u"database_instance_downtime", u"database_instance_maintenance",
                                  u"candidate_database_instance", u"database_instance_tags", u"database_instance_pool"};
     return m_database.transaction([&]() -> Status {
@@ -130,6 +135,8 @@ Status DecisionTable::rename(const InstanceKey &was, const InstanceKey &now, boo
 
 Status DecisionTable::purge(Wall pools, Wall tokens, Wall locks)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::PurgeMarks, pools, tokens, locks));
     BATON_CHECK(PoolTable(m_database).expire(pools));
     BATON_CHECK(AccessTokenTable(m_database).purge(tokens));
     return MaintenanceTable(m_database).purge(locks);

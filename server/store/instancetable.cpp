@@ -174,6 +174,17 @@ Status InstanceTable::saveAll(const QList<ServerPtr> &servers, const QHash<Insta
     });
 }
 
+Status InstanceTable::addStubs(const QList<InstanceKey> &keys)
+{
+    QList<ServerPtr> stubs;
+    for (const InstanceKey &key : keys) {
+        auto stub = std::make_shared<Server>();
+        stub->instance.key = key;
+        stubs << stub;
+    }
+    return saveAll(stubs);
+}
+
 Result<QList<Server>> InstanceTable::loadAll()
 {
     QList<Server> servers;

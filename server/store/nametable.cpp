@@ -3,6 +3,7 @@
 #include "server/store/nametable.h"
 
 #include "server/store/instancecolumns.h"
+#include "server/store/storecommands.h"
 
 #include <QHash>
 
@@ -114,6 +115,8 @@ Result<std::optional<QString>> NameTable::virtualName(const QString &host)
 
 Status NameTable::expireVirtualNames(Wall before)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::ExpireVirtualNames, before));
     BATON_CHECK(m_database.write(QStringLiteral("delete from hostname_unresolve where last_registered < ?"),
                                  {sqlTimeNotNull(before)}));
     return Done{};

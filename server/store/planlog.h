@@ -8,7 +8,7 @@
 namespace baton {
 
 /// Records what a running plan does. Every record also shows that the plan's process lives. Once another process has taken the plan
-/// over, each function is Forbidden, and nothing is recorded. It may wait for a disk, or for a quorum. Any thread.
+/// over, or a raft node has ceased to lead, each function is Forbidden. It may wait for a disk, or for a quorum. Any thread.
 class PlanLog
 {
 public:

@@ -4,12 +4,10 @@
 #include "server/store/plantable.h"
 
 #include "model/planning/changes.h"
-#include "model/planning/rejoining.h"
 #include "server/store/instancecolumns.h"
 #include "server/store/recoverycodec.h"
-#include "server/store/recoveryquestions.h"
 #include "server/store/recoverytable.h"
-#include "server/store/sqltext.h"
+#include "server/store/storecommands.h"
 
 #include <QJsonDocument>
 #include <array>
@@ -95,6 +93,12 @@ Error noPlan(const QString &uid)
     return {ErrorCode::NotFound, QStringLiteral("no plan is recorded for %1").arg(uid)};
 }
 
+/// Without a quorum a plan ends here, also past its point of no return: the next leader goes on with it at once.
+Status goOnAfter(ReplicatedLog &log, const StoreCommand &record)
+{
+    return statusOf(log.commitWhileLeading(record), ErrorCode::Forbidden);
+}
+
 } // namespace
 
 QString toString(PlanState state)
@@ -118,7 +122,7 @@ QString PlanTable::silentSince() const
 
 QString PlanTable::now() const
 {
-    return microsecondsNow(m_database.engine());
+    return m_database.nowSql();
 }
 
 Error PlanTable::taken(const QString &uid)
@@ -153,6 +157,8 @@ Status PlanTable::recorded(const QString &uid, const std::function<Status()> &bo
 
 Status PlanTable::stillOurs(const QString &uid)
 {
+    if (ReplicatedLog *log = m_database.log())
+        return goOnAfter(*log, storeCommand(StoreOperation::RenewPlan, m_owner, uid));
     const Status renewed = recorded(uid, [] { return Status(Done{}); });
     if (renewed.ok() || renewed.error().code != ErrorCode::Storage || !m_owner)
         return renewed;
@@ -264,18 +270,23 @@ Status PlanTable::hold(const QString &uid, const Plan &plan, Wall at)
     // One statement for all of them: a failover waits for this.
     QStringList rows;
     Binds binds;
+    BATON_TRY(id,
+              m_database.nextId(QStringLiteral("database_instance_maintenance"),
+                                QStringLiteral("database_instance_maintenance_id")));
     for (const InstanceKey &key : std::as_const(servers)) {
-        rows << QStringLiteral("(?, ?, 1, ?, ?, ?, ?, ?, ?, 0)");
-        binds << key.host << key.port << sqlTimeNotNull(at) << sqlTimeNotNull(at + kHeldAtMost)
+        rows << QStringLiteral("(?, ?, ?, 1, ?, ?, ?, ?, ?, ?, 0)");
+        binds << (id.isNull() ? id : QVariant(id.toLongLong() + rows.size() - 1)) << key.host << key.port
+              << sqlTimeNotNull(at) << sqlTimeNotNull(at + kHeldAtMost)
               << sqlText(plan.order.by.isEmpty() ? m_owner->host : plan.order.by) << sqlText(plan.summary)
               << m_owner->host << m_owner->token;
     }
-    BATON_CHECK(m_database.write(QStringLiteral("insert into database_instance_maintenance (hostname, port, "
-                                                "maintenance_active, begin_timestamp, end_timestamp, owner, reason, "
-                                                "processing_node_hostname, processing_node_token, explicitly_bounded) "
-                                                "values ")
-                                     + rows.join(QStringLiteral(", ")),
-                                 binds));
+    BATON_CHECK(m_database.write(
+        QStringLiteral("insert into database_instance_maintenance (database_instance_maintenance_id, hostname, port, "
+                       "maintenance_active, begin_timestamp, end_timestamp, owner, reason, "
+                       "processing_node_hostname, processing_node_token, explicitly_bounded) "
+                       "values ")
+            + rows.join(QStringLiteral(", ")),
+        binds));
     BATON_CHECK(m_database.write(
         QStringLiteral(
             "insert into baton_plan_server (maintenance_id, recovery_uid) select "
@@ -288,6 +299,9 @@ Status PlanTable::hold(const QString &uid, const Plan &plan, Wall at)
 
 Status PlanTable::savePlan(const QString &uid, const Plan &plan, Wall at, PlanState state, Holding holding)
 {
+    if (ReplicatedLog *log = m_database.log())
+        return statusOf(log->commit(storeCommand(StoreOperation::SavePlan, m_owner, uid, plan, at, toString(state),
+                                                 holding == Holding::Servers)));
     return m_database.transaction([&]() -> Status {
         BATON_TRY(revision, newestRevision(m_database, uid));
         if (revision > 0)
@@ -304,6 +318,8 @@ Status PlanTable::savePlan(const QString &uid, const Plan &plan, Wall at, PlanSt
 
 Status PlanTable::replacePlan(const QString &uid, const Plan &plan, Wall at)
 {
+    if (ReplicatedLog *log = m_database.log())
+        return goOnAfter(*log, storeCommand(StoreOperation::ReplacePlan, m_owner, uid, plan, at));
     return recorded(uid, [&]() -> Status {
         BATON_TRY(revision, newestRevision(m_database, uid));
         if (revision == 0)
@@ -339,110 +355,10 @@ Result<bool> PlanTable::isBeingPromoted(const InstanceKey &server)
     return found;
 }
 
-/// Whether `undo` reversed a move of `done`.
-static bool takesBack(const Plan &undo, const Plan &done)
-{
-    return std::any_of(undo.moves.cbegin(), undo.moves.cend(), [&done](const Move &back) {
-        return done.moves.contains(Move{back.server, back.to, back.from});
-    });
-}
-
-Result<Plan> PlanTable::lastMoveOf(const InstanceKey &server)
-{
-    std::optional<Plan> last;
-    QList<Plan> undone; // undo plans whose change is still to come: the newest plan is read first
-    BATON_CHECK(m_database.read(
-        QStringLiteral("select json from baton_plan where kind = 'change' and state = 'done' order by "
-                       "created_at desc limit 1000"),
-        {}, [&](const Row &row) {
-            if (last)
-                return;
-            Plan plan = planFromJson(jsonFrom(row.text(0))).valueOr({});
-            if (!isOrderedByPerson(plan))
-                return;
-            if (plan.order.command == kUndoCommand)
-                return undone.append(std::move(plan));
-            const auto back =
-                std::find_if(undone.begin(), undone.end(), [&plan](const Plan &undo) { return takesBack(undo, plan); });
-            if (back != undone.end()) {
-                undone.erase(back);
-                return;
-            }
-            const bool moved = std::any_of(plan.moves.cbegin(), plan.moves.cend(), [&](const Move &move) {
-                return move.from != move.to && (move.server == server || move.to == server || move.from == server);
-            });
-            if (moved)
-                last = std::move(plan);
-        }));
-    if (last)
-        return *last;
-    return Error{ErrorCode::NotFound,
-                 QStringLiteral("nobody has moved %1, or a server below it, with Baton").arg(server.toString()), 0};
-}
-
-Result<Promotion> PlanTable::promotionOver(const InstanceKey &master)
-{
-    BATON_TRY(recoveries, RecoveryQuestions(m_database).ofServer(master));
-    for (const Recovery &one : recoveries) {
-        if (one.oldMaster != master || !one.successful || !one.successor.isValid())
-            continue;
-        BATON_TRY(done, steps(one.uid));
-        return Promotion{one.successor, placeOfPromotion(done, one.successor)};
-    }
-    return Promotion();
-}
-
-Result<bool> PlanTable::wasAttachedSince(const InstanceKey &server, Wall since)
-{
-    BATON_TRY(rows,
-              m_database.read(QStringLiteral("select 1 from baton_step where target = ? and kind in (?, ?, ?) and "
-                                             "state = 'done' and started_at >= ?"),
-                              {sqlText(keyToText(server)), toString(StepKind::Attach), toString(StepKind::PointTo),
-                               toString(StepKind::Match), toMicroseconds(since)},
-                              [](const Row &) {}));
-    return rows > 0;
-}
-
-Result<std::optional<Wall>> PlanTable::lastPromotionOf(const InstanceKey &server)
-{
-    QList<std::pair<QString, Wall>> openings;
-    // In any state: the server takes writes before the step's end is recorded.
-    BATON_CHECK(m_database.read(
-        QStringLiteral("select recovery_uid, started_at from baton_step where target = ? and kind = ? order by "
-                       "started_at desc"),
-        {sqlText(keyToText(server)), toString(StepKind::SetWriteable)}, [&](const Row &row) {
-            openings.append({row.text(0), fromMicroseconds(row.number(1))});
-        }));
-    for (const auto &[uid, at] : std::as_const(openings)) {
-        BATON_TRY(by, plan(uid));
-        if (by.successor == server && by.oldMaster != server)
-            return std::optional(at);
-    }
-    return std::optional<Wall>();
-}
-
-Result<std::optional<Wall>> PlanTable::closedByHand(const InstanceKey &server)
-{
-    QString uid;
-    bool isClosed = false;
-    Wall at;
-    BATON_CHECK(m_database.read(
-        QStringLiteral("select recovery_uid, kind, ended_at from baton_step where target = ? and kind in (?, ?) and "
-                       "state = 'done' order by started_at desc limit 1"),
-        {sqlText(keyToText(server)), toString(StepKind::SetReadOnly), toString(StepKind::SetWriteable)},
-        [&](const Row &row) {
-            uid = row.text(0);
-            isClosed = row.text(1) == toString(StepKind::SetReadOnly);
-            at = fromMicroseconds(row.number(2));
-        }));
-    if (!isClosed)
-        return std::optional<Wall>();
-    BATON_TRY(by, plan(uid));
-    return by.order.command == kCloseCommand ? std::optional(at) : std::nullopt;
-}
-
 Status PlanTable::beginStep(const StepRecord &record)
 {
+    if (ReplicatedLog *log = m_database.log())
+        return goOnAfter(*log, storeCommand(StoreOperation::BeginStep, m_owner, record));
     return recorded(record.recoveryUid, [&]() -> Status {
         BATON_TRY(revision, newestRevision(m_database, record.recoveryUid));
         BATON_CHECK(
@@ -457,6 +373,8 @@ Status PlanTable::beginStep(const StepRecord &record)
 
 Status PlanTable::endStep(const StepRecord &record)
 {
+    if (ReplicatedLog *log = m_database.log())
+        return goOnAfter(*log, storeCommand(StoreOperation::EndStep, m_owner, record));
     // A step of an earlier revision may end after its plan was replaced: a checkpoint does.
     return recorded(record.recoveryUid, [&]() -> Status {
         qint64 seq = 0;
@@ -523,6 +441,11 @@ Result<bool> PlanTable::claimPlan(const QString &uid)
 {
     if (!m_owner)
         return true;
+    if (ReplicatedLog *log = m_database.log()) {
+        const Outcome claimed = log->commit(storeCommand(StoreOperation::ClaimPlan, m_owner, uid));
+        BATON_CHECK(statusOf(claimed));
+        return claimed.result[u"isOurs"].toBool();
+    }
     bool isOurs = false;
     const Status done = m_database.transaction([&]() -> Status {
         BATON_TRY(
@@ -555,6 +478,8 @@ Status PlanTable::freeServicesPlans()
 
 Status PlanTable::closePlan(const QString &uid, PlanState state, Wall at)
 {
+    if (ReplicatedLog *log = m_database.log())
+        return statusOf(log->commit(storeCommand(StoreOperation::ClosePlan, uid, toString(state), at)));
     return m_database.transaction([&]() -> Status {
         BATON_TRY(written,
                   m_database.write(QStringLiteral("update baton_plan set state = ?, closed_at = ? where recovery_uid = "

@@ -3,6 +3,8 @@
 
 #include "server/store/recoverytable.h"
 
+#include "server/store/storecommands.h"
+
 namespace baton {
 
 RecoveryClass recoveryClassOf(AnalysisCode code)
@@ -66,6 +68,8 @@ Result<QList<RecoveryAuditLine>> RecoveryTable::auditLines(const QString &uid)
 
 Status RecoveryTable::purge(Wall before)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::PurgeRecoveries, before));
     const Binds old = {sqlTimeNotNull(before)};
     return m_database.transaction([&]() -> Status {
         BATON_CHECK(

@@ -5,6 +5,7 @@
 
 #include "server/store/instancecolumns.h"
 #include "server/store/recoverycodec.h"
+#include "server/store/storecommands.h"
 
 namespace baton {
 namespace {
@@ -106,16 +107,18 @@ Result<DetectionOutcome> RecoveryTable::registerDetection(const Detection &d, Du
                                             "detection_id where hostname = ? and port = ? and in_active_period = 1 and "
                                             "end_active_period_unixtime = 0"),
                              server));
+        BATON_TRY(id, m_database.nextId(QStringLiteral("topology_failure_detection"), QStringLiteral("detection_id")));
         BATON_TRY(written,
                   m_database.write(
-                      QStringLiteral("insert into topology_failure_detection (hostname, port, in_active_period, "
-                                     "start_active_period, end_active_period_unixtime, processing_node_hostname, "
-                                     "processcing_node_token, analysis, cluster_name, cluster_alias, "
-                                     "count_affected_slaves, slave_hosts, is_actionable) values (?, ?, 1, ?, 0, ?, "
-                                     "?, ?, ?, ?, ?, ?, ?)"),
-                      Binds(server) << sqlTimeNotNull(d.at) << sqlText(d.nodeHost) << sqlText(d.nodeToken)
-                                    << toString(d.code) << sqlText(d.clusterName) << sqlText(d.clusterAlias)
-                                    << int(d.replicas.size()) << sqlText(keysToList(d.replicas)) << int(d.actionable)));
+                      QStringLiteral(
+                          "insert into topology_failure_detection (detection_id, hostname, port, in_active_period, "
+                          "start_active_period, end_active_period_unixtime, processing_node_hostname, "
+                          "processcing_node_token, analysis, cluster_name, cluster_alias, "
+                          "count_affected_slaves, slave_hosts, is_actionable) values (?, ?, ?, 1, ?, 0, ?, "
+                          "?, ?, ?, ?, ?, ?, ?)"),
+                      Binds{id} << server << sqlTimeNotNull(d.at) << sqlText(d.nodeHost) << sqlText(d.nodeToken)
+                                << toString(d.code) << sqlText(d.clusterName) << sqlText(d.clusterAlias)
+                                << int(d.replicas.size()) << sqlText(keysToList(d.replicas)) << int(d.actionable)));
         outcome = {written.lastId, true};
         return Done{};
     });
@@ -160,16 +163,17 @@ Result<qint64> RecoveryTable::insert(const Recovery &r)
                                         "hostname = ? and port = ? and in_active_period = 1 and "
                                         "end_active_period_unixtime = 0"),
                          {r.oldMaster.host, r.oldMaster.port}));
+    BATON_TRY(id, m_database.nextId(QStringLiteral("topology_recovery"), QStringLiteral("recovery_id")));
     BATON_TRY(written,
               m_database.write(
-                  QStringLiteral("insert into topology_recovery (hostname, port, in_active_period, "
+                  QStringLiteral("insert into topology_recovery (recovery_id, hostname, port, in_active_period, "
                                  "start_active_period, end_active_period_unixtime, "
                                  "processing_node_hostname, processcing_node_token, analysis, cluster_name, "
                                  "cluster_alias, count_affected_slaves, slave_hosts, last_detection_id, uid, "
                                  "is_successful, acknowledged, acknowledged_by, acknowledge_comment, "
-                                 "participating_instances, lost_slaves, all_errors) values (?, ?, 1, ?, 0, ?, ?, "
+                                 "participating_instances, lost_slaves, all_errors) values (?, ?, ?, 1, ?, 0, ?, ?, "
                                  "?, ?, ?, ?, ?, ?, ?, 0, 0, '', '', '', '', '')"),
-                  {r.oldMaster.host, r.oldMaster.port, sqlTimeNotNull(r.start), sqlText(r.nodeHost),
+                  {id, r.oldMaster.host, r.oldMaster.port, sqlTimeNotNull(r.start), sqlText(r.nodeHost),
                    sqlText(r.nodeToken), toString(r.code), sqlText(r.clusterName), sqlText(r.clusterAlias),
                    std::max(r.countReplicas, int(r.replicas.size())), sqlText(keysToList(r.replicas)), r.detectionId,
                    r.uid}));
@@ -253,6 +257,8 @@ Result<int> RecoveryTable::acknowledge(const AckScope &scope, const QString &by,
 
 Status RecoveryTable::expireBlocks(Duration recoveryBlock, Duration detectionBlock, Wall now)
 {
+    if (m_database.log())
+        return commitChore(m_database, storeCommand(StoreOperation::ExpireBlocks, recoveryBlock, detectionBlock, now));
     // A recovery without an end counts as abandoned after an hour at the earliest, and never while its plan is open.
     const Duration patience = std::max<Duration>(recoveryBlock, std::chrono::hours(1));
     return m_database.transaction([&]() -> Status {

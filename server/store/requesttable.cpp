@@ -4,7 +4,7 @@
 
 #include "model/planning/rejoining.h"
 #include "server/store/recoveryquestions.h"
-#include "server/store/sqltext.h"
+#include "server/store/storecommands.h"
 
 #include <QCryptographicHash>
 #include <QJsonDocument>
@@ -74,7 +74,7 @@ Result<std::optional<QString>> RequestTable::planOf(const ChangeRequest &request
     bool isRecent = false;
     BATON_CHECK(
         m_database.read(QStringLiteral("select result, message, at >= %1 - %2 from baton_command where uuid = ?")
-                            .arg(microsecondsNow(m_database.engine()))
+                            .arg(m_database.nowSql())
                             .arg(kRepeatedWithin.count()),
                         {rowOf(request)}, [&](const Row &row) {
                             uid = QJsonDocument::fromJson(row.text(0).toUtf8())[u"plan"].toString();
@@ -83,6 +83,13 @@ Result<std::optional<QString>> RequestTable::planOf(const ChangeRequest &request
                         }));
     if (!uid)
         return uid;
+    if (m_database.isReplicated()) {
+        BATON_TRY(plans,
+                  m_database.read(QStringLiteral("select 1 from baton_plan where recovery_uid = ?"), {*uid},
+                                  [](const Row &) {}));
+        if (plans == 0)
+            return std::optional<QString>();
+    }
     if (text != request.text)
         return Error{ErrorCode::InvalidArgument,
                      QStringLiteral("the id \"%1\" was given to another change already (%2); nothing is done. Make a "
@@ -95,7 +102,7 @@ Result<std::optional<QString>> RequestTable::planOf(const ChangeRequest &request
     BATON_CHECK(
         m_database.read(QStringLiteral("select state = 'open', coalesce(closed_at, 0) >= %1 - %2 from baton_plan "
                                        "where recovery_uid = ?")
-                            .arg(microsecondsNow(m_database.engine()))
+                            .arg(m_database.nowSql())
                             .arg(kRepeatedWithin.count()),
                         {*uid}, [&](const Row &row) {
                             isOpen = isOpen || row.flag(0);
@@ -113,32 +120,49 @@ Status RequestTable::begin(const ChangeRequest &request, const QString &uid, con
 {
     if (request.text.isEmpty())
         return save();
-    return m_database.transaction([&]() -> Status {
-        BATON_TRY(earlier, planOf(request));
-        if (earlier)
-            return Error{ErrorCode::Conflict, QStringLiteral("this was asked for already"), 0};
-        const QString row = rowOf(request);
-        BATON_CHECK(m_database.write(QStringLiteral("delete from baton_command where uuid = ?"), {row}));
-        BATON_CHECK(m_database.write(
-            QStringLiteral("insert into baton_command (uuid, kind, originator, at, state, message, result) values (?, "
-                           "'change', '', %1, 'asked', ?, ?)")
-                .arg(microsecondsNow(m_database.engine())),
-            {row, request.text, planText(uid)}));
+    const auto both = [&]() -> Status {
+        BATON_CHECK(note(request, uid));
         return save();
-    });
+    };
+    if (!m_database.log())
+        return m_database.transaction(both);
+    // These are two commands. Only the leader commits any, and a request whose plan never followed counts as new.
+    const std::lock_guard lock(m_beginning);
+    return both();
+}
+
+Status RequestTable::note(const ChangeRequest &request, const QString &uid)
+{
+    if (ReplicatedLog *log = m_database.log())
+        return statusOf(log->commit(storeCommand(StoreOperation::BeginRequest, request.text, request.id, uid)));
+    BATON_TRY(earlier, planOf(request));
+    if (earlier)
+        return Error{ErrorCode::Conflict, QStringLiteral("this was asked for already"), 0};
+    const QString row = rowOf(request);
+    BATON_CHECK(m_database.write(QStringLiteral("delete from baton_command where uuid = ?"), {row}));
+    BATON_CHECK(m_database.write(
+        QStringLiteral("insert into baton_command (uuid, kind, originator, at, state, message, result) values (?, "
+                       "'change', '', %1, 'asked', ?, ?)")
+            .arg(m_database.nowSql()),
+        {row, request.text, planText(uid)}));
+    return Done{};
 }
 
 Status RequestTable::end(const ChangeRequest &request)
 {
+    if (ReplicatedLog *log = m_database.log(); log && !request.text.isEmpty())
+        return statusOf(log->commit(storeCommand(StoreOperation::EndRequest, request.text, request.id)));
     if (!request.text.isEmpty())
-        BATON_CHECK(m_database.write(
-            QStringLiteral("update baton_command set at = %1 where uuid = ?").arg(microsecondsNow(m_database.engine())),
-            {rowOf(request)}));
+        BATON_CHECK(
+            m_database.write(QStringLiteral("update baton_command set at = %1 where uuid = ?").arg(m_database.nowSql()),
+                             {rowOf(request)}));
     return Done{};
 }
 
 Status RequestTable::release(const ChangeRequest &request, const QString &uid)
 {
+    if (ReplicatedLog *log = m_database.log(); log && !request.text.isEmpty())
+        return statusOf(log->commit(storeCommand(StoreOperation::ReleaseRequest, request.text, request.id, uid)));
     if (!request.text.isEmpty())
         BATON_CHECK(m_database.write(QStringLiteral("delete from baton_command where uuid = ? and result = ?"),
                                      {rowOf(request), planText(uid)}));

@@ -38,6 +38,8 @@ public:
     Result<std::optional<QString>> planOf(const ChangeRequest &request);
     /// Runs `save`, which records the plan `uid`, unless the request has a plan already: Conflict then.
     Status begin(const ChangeRequest &request, const QString &uid, const std::function<Status()> &save);
+    /// The first half of begin().
+    Status note(const ChangeRequest &request, const QString &uid);
     /// The change has ended just now.
     Status end(const ChangeRequest &request);
     /// The plan `uid` came to nothing, and the request may have another one.
@@ -52,6 +54,7 @@ private:
     Result<bool> isOvertaken(const QString &uid);
 
     Database &m_database;
+    std::mutex m_beginning;
 };
 
 } // namespace baton

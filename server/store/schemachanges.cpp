@@ -45,15 +45,6 @@ Result<QSet<QString>> names(Database &database, const QString &sqlite, const QSt
     return found;
 }
 
-Result<QSet<QString>> columnsOf(Database &database, const QString &table)
-{
-    return names(
-        database, QStringLiteral("select name from pragma_table_info(?)"),
-        QStringLiteral("select column_name from information_schema.columns where table_schema = database() and "
-                       "table_name = ?"),
-        table);
-}
-
 Result<QSet<QString>> indexesOf(Database &database, const QString &table)
 {
     return names(database, QStringLiteral("select name from pragma_index_list(?)"),
@@ -96,6 +87,15 @@ QString widened(QString definition)
 }
 
 } // namespace
+
+Result<QSet<QString>> columnsOf(Database &database, const QString &table)
+{
+    return names(
+        database, QStringLiteral("select name from pragma_table_info(?)"),
+        QStringLiteral("select column_name from information_schema.columns where table_schema = database() and "
+                       "table_name = ?"),
+        table);
+}
 
 QStringList wideningStatements()
 {

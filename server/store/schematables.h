@@ -5,6 +5,7 @@
 #include "server/store/database.h"
 
 #include <QList>
+#include <QSet>
 
 namespace baton {
 
@@ -41,6 +42,8 @@ Result<QStringList> missingOf(Database &database, const UpstreamTable &table);
 /// millions of rows, and writers wait while a table is copied.
 QStringList wideningStatements();
 Result<bool> tableExists(Database &database, const QString &table);
+/// In lower case.
+Result<QSet<QString>> columnsOf(Database &database, const QString &table);
 
 /// A table of ours, complete with its indexes, in each engine's words. Created only where it is missing.
 struct OwnTable {

@@ -9,8 +9,8 @@ baton_add_test(contract
     ${tables}/tst_instancetable.cpp ${tables}/tst_marktables.cpp ${tables}/tst_nodetable.cpp ${tables}/tst_plantable.cpp
     ${tables}/tst_recoverytable.cpp ${tables}/tst_registration.cpp ${tables}/tst_storedecisionlog.cpp
     ${tables}/tst_auditoutputs.cpp ${tables}/tst_coordinatestable.cpp ${tables}/tst_nametable.cpp
-    ${tables}/tst_storedrows.cpp ${tables}/tst_topologyhistory.cpp ${tables}/tst_writebehind.cpp
-  ALONE tst_annotations.cpp ${tables}/tst_recoverytable.cpp ${tables}/tst_storedecisionlog.cpp ${tables}/tst_marktables.cpp
+    ${tables}/tst_replicatedstore.cpp ${tables}/tst_storedrows.cpp ${tables}/tst_topologyhistory.cpp ${tables}/tst_writebehind.cpp
+  ALONE tst_annotations.cpp ${tables}/tst_replicatedstore.cpp ${tables}/tst_recoverytable.cpp ${tables}/tst_storedecisionlog.cpp ${tables}/tst_marktables.cpp
   LINK baton_store)
 target_compile_definitions(tst_contract PRIVATE BATON_TEST_EVERY_BACKEND
   BATON_TEST_DATA="tests/data")

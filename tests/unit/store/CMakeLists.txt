@@ -13,6 +13,7 @@ baton_add_test(unit/store
     tst_plantable.cpp tst_changeadmission.cpp
     tst_recoverytable.cpp
     tst_registration.cpp
+    tst_replicatedstore.cpp
     tst_requesttable.cpp
     tst_schema.cpp
     tst_sqltext.cpp
@@ -21,6 +22,6 @@ baton_add_test(unit/store
     tst_tlstable.cpp
     tst_topologyhistory.cpp
     tst_writebehind.cpp
-  ALONE tst_recoverytable.cpp tst_storedecisionlog.cpp
+  ALONE tst_recoverytable.cpp tst_replicatedstore.cpp tst_storedecisionlog.cpp
   LINK baton_store)
 target_compile_definitions(tst_unit_store PRIVATE BATON_TEST_DATA="tests/data")
