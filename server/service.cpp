@@ -92,6 +92,27 @@ Node thisNode(const ServiceOptions &options, const QString &backend)
     return self;
 }
 
+/// The node's place in a raft group; nothing for one that takes part in none. A node that only shows its backend, or only pretends, must not
+/// count for a quorum.
+Result<std::optional<RaftOptions>> raftGroup(const Settings &settings, const ServiceOptions &options,
+                                             Database &database)
+{
+    if (!options.discovery)
+        return std::optional<RaftOptions>();
+    if (!settings.raftEnabled || settings.policy.noop) {
+        if (const Status left = ReplicatedStore::leaveGroup(database); !left.ok())
+            logWarning(left.error().message);
+        return std::optional<RaftOptions>();
+    }
+    BATON_TRY(raft, raftOptions(settings, options.listens));
+    if (!raft.tls && !QHostAddress(raft.bind.host).isLoopback())
+        logWarning(
+            QStringLiteral(
+                "THE RAFT PORT IS OPEN TO EVERYBODY who reaches %1: without UseSSL the nodes prove nothing to each other. Set UseSSL and SSLCAFile, or close the port with a firewall.")
+                .arg(raft.bind.toString()));
+    return std::optional(raft);
+}
+
 void logStart(const Services &services, const Node &self, const ServiceOptions &options, bool noop)
 {
     logInfo(QStringLiteral("Baton %1 %2, backend %3%4")
@@ -139,7 +160,13 @@ int runService(const Settings &settings, const ServiceOptions &options)
     const bool locked = options.discovery && settings.usesSqlite() && lockBackend(settings.sqlite3DataFile);
     const Claims claims{locked, options.grabElection, options.discovery, effective.policy.noop};
 
-    Services services(effective, std::move(database).value(), self, claims);
+    const auto group = raftGroup(effective, options, *database.value());
+    if (!group.ok())
+        return fatal(group.error().message);
+    // What it wrote would reach no other node.
+    effective.readOnly = effective.readOnly || (settings.raftEnabled && !options.discovery);
+
+    Services services(effective, std::move(database).value(), self, claims, *group);
     const Wakeup stop([] { QCoreApplication::quit(); });
     stopHandle = &stop.handle();
     services.listens = options.listens;

@@ -1044,6 +1044,10 @@
             <translation>本节点不是领导节点；恢复由领导节点执行。</translation>
         </message>
         <message>
+            <source>The raft nodes have no quorum: %1.</source>
+            <translation>raft 节点未达到法定人数：%1。</translation>
+        </message>
+        <message>
             <source>The backend does not answer, so the recovery could not be recorded.</source>
             <translation>后端数据库没有应答，恢复将无法记录。</translation>
         </message>
@@ -1146,6 +1150,10 @@
         <message>
             <source>End the maintenance, or force the recovery.</source>
             <translation>解除维护锁定，或强制恢复。</translation>
+        </message>
+        <message>
+            <source>Start the other raft nodes, or mend the network to them.</source>
+            <translation>请启动其他 raft 节点，或修复通往它们的网络。</translation>
         </message>
         <message>
             <source>Restore the backend database.</source>

@@ -1044,6 +1044,10 @@
             <translation>本節點不是領導節點；復原由領導節點執行。</translation>
         </message>
         <message>
+            <source>The raft nodes have no quorum: %1.</source>
+            <translation>raft 節點未達法定人數：%1。</translation>
+        </message>
+        <message>
             <source>The backend does not answer, so the recovery could not be recorded.</source>
             <translation>後端資料庫沒有回應，復原將無法記錄。</translation>
         </message>
@@ -1146,6 +1150,10 @@
         <message>
             <source>End the maintenance, or force the recovery.</source>
             <translation>解除維護鎖定，或強制復原。</translation>
+        </message>
+        <message>
+            <source>Start the other raft nodes, or mend the network to them.</source>
+            <translation>請啟動其他 raft 節點，或修復通往它們的網路。</translation>
         </message>
         <message>
             <source>Restore the backend database.</source>

@@ -88,6 +88,8 @@ GateVerdict serviceGate(const Question &q)
     // This comes first: while the backend is away no lease is renewed, and it is not known which node leads.
     if (!q.context.backendAvailable)
         return closed(Gate::BackendUnavailable, say("backend-away"), say("restore-backend"));
+    if (!q.context.noQuorum.isEmpty())
+        return closed(Gate::NotLeader, say("no-quorum", {q.context.noQuorum}), say("restore-quorum"));
     if (!q.context.isLeader)
         return closed(Gate::NotLeader, say("not-leader"));
     if (q.context.globallyDisabled && !q.context.forced)

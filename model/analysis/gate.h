@@ -51,6 +51,7 @@ struct GateContext {
     QString blockingUid;
     Duration blockLeft = Duration::zero();
     Duration standsFor = Duration::max(); ///< how long the finding has been the same; unknown counts as long enough
+    QString noQuorum{};                   ///< of a raft node without one: why
 };
 
 /// The verdict for a cluster that is still in the block period of its last recovery.

@@ -5,7 +5,7 @@
 # Installs missing Debian packages. Nothing is asked of the network when nothing is missing.
 
 packages_build="g++ cmake ninja-build ccache pkg-config git qt6-base-dev qt6-httpserver-dev qt6-websockets-dev
-  libqt6sql6-mysql libqt6sql6-sqlite libmariadb-dev libssl-dev zlib1g-dev libgl-dev"
+  libqt6sql6-mysql libqt6sql6-sqlite libmariadb-dev libssl-dev zlib1g-dev libgl-dev libuv1-dev liblz4-dev"
 packages_console="qt6-declarative-dev qt6-declarative-dev-tools qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
   libqt6quickshapes6 qml6-module-qtqml qml6-module-qtqml-models qml6-module-qtqml-workerscript qml6-module-qtquick
   qml6-module-qtquick-controls qml6-module-qtquick-layouts qml6-module-qtquick-shapes qml6-module-qtquick-templates
@@ -55,6 +55,37 @@ need() {
     missing+=("${lacking[@]}")
   done
   [ ${#missing[@]} -eq 0 ] || install_packages "${missing[@]}"
+  case " $* " in *' build '*) need_libraft ;; esac
+}
+
+# Debian 12's own libraft can lose a committed entry; its backports have a later one. They are named in a list of this call's own, so that
+# the machine's sources stay as they are.
+need_libraft() {
+  local missing=(libraft-dev) codename mirror private status=0
+  ! pkg-config --atleast-version=0.17.1 raft 2>/dev/null || return 0
+  say "missing $(why_of build): libraft-dev, 0.17.1 or later"
+  codename=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
+  if [ "$codename" != bookworm ]; then
+    install_packages libraft-dev
+    return
+  fi
+  mirror=${BATON_DEBIAN_MIRROR:-$(apt-get update --print-uris | sed -nE "s|^'([^']*/debian)/?/dists/bookworm/InRelease'.*|\1|p" | head -n 1)}
+  [ -n "$mirror" ] || die "no Debian archive among apt's sources; name one in BATON_DEBIAN_MIRROR"
+  private=$(mktemp -d)
+  mkdir -p "$private/lists/partial"
+  chmod -R a+rX "$private"
+  printf 'deb %s %s main\n' "$mirror" bookworm "$mirror" bookworm-backports >"$private/sources.list"
+  cat >"$private/apt.conf" <<END
+Dir::Etc::SourceList "$private/sources.list";
+Dir::Etc::SourceParts "/dev/null";
+Dir::State::Lists "$private/lists";
+Dir::Cache::pkgcache "";
+Dir::Cache::srcpkgcache "";
+Acquire::Check-Valid-Until "false";
+END
+  (apt_config=$private/apt.conf install_packages libraft-dev/bookworm-backports libraft0/bookworm-backports) || status=$?
+  as_root rm -rf "$private"
+  [ $status -eq 0 ] || exit $status
 }
 
 as_root() {
@@ -67,6 +98,7 @@ as_root() {
   fi
 }
 
+# install_packages PACKAGE... (with `apt_config`, a file of further settings for apt).
 # Debian starts services on installation unless /usr/sbin/policy-rc.d says no. Ours is there only while we install.
 install_packages() {
   local policy=/usr/sbin/policy-rc.d status=0
@@ -78,8 +110,8 @@ install_packages() {
     # shellcheck disable=SC2064
     trap "as_root rm -f $policy" EXIT
   fi
-  as_root env DEBIAN_FRONTEND=noninteractive sh -c '
-    apt-get -q update >/dev/null && apt-get -q install --yes --no-install-recommends "$@"' apt "$@" >&2 || status=$?
+  as_root env DEBIAN_FRONTEND=noninteractive config="${apt_config:-/dev/null}" sh -c '
+    apt-get -c "$config" -q update >/dev/null && apt-get -c "$config" -q install --yes --no-install-recommends "$@"' apt "$@" >&2 || status=$?
   if [ $ours = yes ]; then
     as_root rm -f $policy
     trap - EXIT

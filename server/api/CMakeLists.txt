@@ -21,12 +21,14 @@ baton_add_library(baton_api
     markjson.cpp
     handlers_node.cpp
     handlers_metrics.cpp
+    handlers_raft.cpp
     handlers_record.cpp
     handlers_recovery.cpp
     handlers_replication.cpp
     handlers_service.cpp
     handlers_web.cpp
     httpservice.cpp
+    leaderproxy.cpp
     limitedlog.cpp
     listenertls.cpp
     openapi.cpp

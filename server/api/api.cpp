@@ -3,6 +3,7 @@
 #include "server/api/api.h"
 
 #include "model/instancekey.h"
+#include "server/api/leaderproxy.h"
 #include "server/api/reply.h"
 #include "server/api/sites.h"
 
@@ -87,9 +88,18 @@ void Api::handle(const HttpRequest &request, const Responder &responder)
     const Asked asked{request, std::move(*match), std::get<Caller>(std::move(identified))};
     if (auto reply = refusal(request, operation, asked.caller))
         return responder.answer(std::move(*reply));
-    if (operation.right == Right::Read)
+    if (!m_proxy || operation.where == Where::Here)
+        return authorize(asked, responder);
+    // Handing out an access token needs no right to write, and must not happen twice either.
+    const bool writes = operation.right == Right::Write || operation.id == OperationId::AccessToken;
+    m_proxy->route(request, writes, responder, [this, asked, responder] { authorize(asked, responder); });
+}
+
+void Api::authorize(const Asked &asked, const Responder &responder)
+{
+    if (asked.match.operation->right == Right::Read)
         return serve(asked, responder);
-    m_guard.mayWrite(request, asked.caller, [this, asked, responder](const Result<bool> &may) {
+    m_guard.mayWrite(asked.http, asked.caller, [this, asked, responder](const Result<bool> &may) {
         if (!may)
             responder.answer(errorReply(may.error()));
         else if (!may.value())

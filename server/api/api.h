@@ -14,6 +14,8 @@
 
 namespace baton {
 
+class LeaderProxy;
+
 /// A request whose operation is known.
 struct ApiRequest {
     const HttpRequest &http;
@@ -51,6 +53,8 @@ public:
     }
 
     void setRules(const ApiRules &rules) { m_rules = rules; }
+    /// From now on operations that belong to the leader go through `proxy`.
+    void routeBy(LeaderProxy &proxy) { m_proxy = &proxy; }
     void bind(OperationId id, ApiHandler handler) { m_handlers.insert_or_assign(id, std::move(handler)); }
     bool binds(OperationId id) const { return m_handlers.contains(id); }
 
@@ -64,11 +68,13 @@ private:
     struct Asked; ///< a request whose operation and caller are known, kept while the right to write is looked up
     std::optional<HttpReply> refusal(const HttpRequest &request, const Operation &operation,
                                      const Caller &caller) const;
+    void authorize(const Asked &asked, const Responder &responder);
     void serve(const Asked &asked, const Responder &responder) const;
 
     const Router m_router;
     ApiRules m_rules;
     AccessGuard &m_guard;
+    LeaderProxy *m_proxy = nullptr;
     std::unordered_map<OperationId, ApiHandler> m_handlers;
 };
 

@@ -49,6 +49,7 @@ void bindGroupMarkHandlers(Api &api, const HandlerParts &parts);
 void bindAcknowledgementHandlers(Api &api, const HandlerParts &parts);
 void bindChangeHandlers(Api &api, const HandlerParts &parts);
 void bindNodeHandlers(Api &api, const HandlerParts &parts);
+void bindRaftHandlers(Api &api, const HandlerParts &parts);
 void bindReplicationHandlers(Api &api, const HandlerParts &parts);
 void bindRecordHandlers(Api &api, const HandlerParts &parts);
 void bindServiceHandlers(Api &api, const HandlerParts &parts);
@@ -84,6 +85,14 @@ inline ApiHandler later(const HandlerParts &parts,
     return [parts, function](const ApiRequest &request, const Responder &responder) {
         function(parts, request, responder);
     };
+}
+
+/// A JSON text.
+inline QByteArray textJson(const QString &text)
+{
+    JsonWriter out;
+    out.text(text);
+    return out.take();
 }
 
 /// `[write(item), …]`

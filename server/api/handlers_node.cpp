@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/healthjson.h"
 #include "server/api/handlers.h"
+#include "server/ha/raftleadership.h"
 
 namespace baton {
 
@@ -24,10 +25,29 @@ static HealthStatus healthOf(const NodeFacts &node)
     return health;
 }
 
+static void addRaft(HealthStatus &health, const RaftLeadership &raft)
+{
+    const auto status = raft.status();
+    health.raftLeader = status->leader;
+    health.isRaftLeader = status->isLeader();
+    health.raftLeaderUri = status->leaderUrl;
+    health.raftAdvertise = status->name;
+    for (const Greeting &member : status->answering) {
+        if (status->isLeader() && member.isWell)
+            health.raftHealthyMembers << member.name;
+    }
+}
+
 static HttpReply health(const HandlerParts &parts)
 {
     const NodeFacts node = parts.node.node();
-    const QByteArray details = toJson(healthOf(node), parts.context().timeForm);
+    HealthStatus status = healthOf(node);
+    if (parts.ports.raft)
+        addRaft(status, *parts.ports.raft);
+    const QByteArray details = toJson(status, parts.context().timeForm);
+    if (node.healthy && !node.noQuorum.isEmpty())
+        return okReply(QStringLiteral("Application node is healthy, but has no raft quorum: %1").arg(node.noQuorum),
+                       details);
     if (node.healthy)
         return okReply(QStringLiteral("Application node is healthy"), details);
     return errorReply(QStringLiteral("Application node is unhealthy: %1").arg(node.why), 500, details);

@@ -65,13 +65,6 @@ void locate(const HandlerParts &parts, const ApiRequest &request, const Responde
         });
 }
 
-QByteArray textJson(const QString &text)
-{
-    JsonWriter out;
-    out.text(text);
-    return out.take();
-}
-
 void lastPseudoGtid(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
 {
     const auto server = named(parts, request, "host", "port");

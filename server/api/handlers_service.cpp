@@ -108,11 +108,6 @@ static void bindRefusals(Api &api)
     const auto refuse = [&api](OperationId id, const QString &sentence) {
         api.bind(id, atOnce([sentence](const ApiRequest &) { return errorReply(sentence); }));
     };
-    for (const OperationId id :
-         {OperationId::RaftAddPeer, OperationId::RaftRemovePeer, OperationId::RaftYield, OperationId::RaftYieldHint,
-          OperationId::RaftPeers, OperationId::RaftState, OperationId::RaftLeader, OperationId::RaftHealth,
-          OperationId::RaftStatus, OperationId::RaftSnapshot, OperationId::RaftFollowerHealthReport})
-        refuse(id, QStringLiteral("%1: not running with raft setup").arg(QString::fromUtf8(operation(id).name.data())));
     refuse(OperationId::ReloadClusterAlias,
            QStringLiteral("This is retired: cluster aliases are read every second. Use set-cluster-alias."));
     refuse(OperationId::Agents,

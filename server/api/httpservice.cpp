@@ -5,6 +5,7 @@
 #include "server/api/edge/httpedge.h"
 #include "server/api/feedsource.h"
 #include "server/api/handlers.h"
+#include "server/api/leaderproxy.h"
 #include "server/api/listenertls.h"
 #include "server/api/recoveryboard.h"
 #include "server/core/listenaddress.h"
@@ -35,13 +36,15 @@ struct HttpService::Parts {
                  fragments, fleetText, [this]() -> const WireContext & { return present(); }, ports.marking, work,
                  slowWork, ports, options, Router::normalisedPrefix(options.urlPrefix)});
         feed.onEvent([this](const Event &event) { return follow(event); });
+        if (ports.raft)
+            api.routeBy(proxy.emplace(*ports.raft, ports.node, ports.clock));
     }
 
     void bindAll(const HandlerParts &parts)
     {
         for (const auto bind :
              {bindMarkHandlers, bindGroupMarkHandlers, bindAcknowledgementHandlers, bindChangeHandlers,
-              bindClusterHandlers, bindInstanceHandlers, bindRecoveryHandlers, bindNodeHandlers,
+              bindClusterHandlers, bindInstanceHandlers, bindRecoveryHandlers, bindNodeHandlers, bindRaftHandlers,
               bindReplicationHandlers, bindRecordHandlers, bindServiceHandlers, bindMetricsHandlers, bindWebHandlers})
             bind(api, parts);
     }
@@ -137,6 +140,7 @@ struct HttpService::Parts {
     AccessGuard guard;
     CertificateGuard certificates{options.units, ports.clock};
     Api api;
+    std::optional<LeaderProxy> proxy;
     HttpEdge edge;
     ListenerTls tls{options.tls, edge, ports.clock};
 };

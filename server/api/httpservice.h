@@ -25,6 +25,7 @@ namespace baton {
 
 class Leadership;
 class Marking;
+class RaftLeadership;
 
 /// The settings of the HTTP service, already checked.
 struct HttpOptions {
@@ -63,6 +64,7 @@ struct HttpPorts {
     ConfigurationReload *reload = nullptr;
     RecoveryByHand *recovering = nullptr;
     ChangesByHand *changes = nullptr;
+    RaftLeadership *raft = nullptr;
 };
 
 /// The HTTP API and the feed on one port. Lives in the main thread and never blocks it; stops when destroyed.

@@ -277,8 +277,9 @@ void writeAudit(JsonWriter &out, const AuditLine &line)
 void writeNode(JsonWriter &out, const NodeFacts &node)
 {
     out.beginObject();
-    out.flag("healthy", node.healthy);
-    out.text("why", node.why);
+    const bool lacksQuorum = node.healthy && !node.noQuorum.isEmpty();
+    out.flag("healthy", node.healthy && !lacksQuorum);
+    out.text("why", lacksQuorum ? QStringLiteral("no raft quorum: ") + node.noQuorum : node.why);
     out.text("hostname", node.hostname);
     out.flag("isLeader", node.isLeader);
     out.text("leader", node.activeHostname);

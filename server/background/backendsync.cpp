@@ -63,6 +63,15 @@ void BackendSync::tick()
         m_pending = false;
 }
 
+void BackendSync::tickNow()
+{
+    if (!m_isTickWanted.exchange(true))
+        m_parts.store.post([this] {
+            m_isTickWanted = false;
+            conclude(run());
+        });
+}
+
 /// A backend that hangs blocks the store's thread until the read timeout. So it is reported here, long before that.
 void BackendSync::noteSilence()
 {
@@ -98,7 +107,8 @@ void BackendSync::tell(const NodeFacts &facts)
 {
     const NodeFacts before = *m_node.get();
     const bool changed = before.healthy != facts.healthy || before.why != facts.why;
-    if (changed || before.isLeader != facts.isLeader || before.globallyDisabled != facts.globallyDisabled) {
+    if (changed || before.isLeader != facts.isLeader || before.globallyDisabled != facts.globallyDisabled
+        || before.noQuorum != facts.noQuorum) {
         if (changed && !facts.healthy)
             logError(QStringLiteral("The backend is away: %1; no recovery begins until it is back.").arg(facts.why));
         else if (changed && !before.why.isEmpty())
@@ -201,8 +211,14 @@ Status BackendSync::followKeys()
     BATON_TRY(keys, m_parts.instances.keys());
     const QSet<InstanceKey> listed(keys.cbegin(), keys.cend());
     const FleetPtr fleet = m_parts.watch.fleet();
+    const bool isRaft = m_parts.leadership.state().isRaft;
     for (const InstanceKey &key : listed) {
-        if (!fleet->servers.contains(key) && !m_listed.contains(key) && key.isValid())
+        if (fleet->servers.contains(key) || m_listed.contains(key) || !key.isValid())
+            continue;
+        // The raft leader has seen it. It may be away just now, and this node may lead when it is back.
+        if (isRaft)
+            m_parts.watch.seed({key});
+        else
             m_parts.watch.discover(key, [](const Result<ServerPtr> &) {});
     }
     QList<InstanceKey> gone;
@@ -274,6 +290,7 @@ void BackendSync::conclude(const Status &status)
     standing.leaderUntil = nodes.leadsUntil;
     standing.backendAvailable = status.ok() && m_parts.store.state().available;
     standing.globallyDisabled = m_globallyDisabled;
+    standing.noQuorum = nodes.noQuorum;
     stand(standing);
 
     NodeFacts facts;
@@ -285,6 +302,8 @@ void BackendSync::conclude(const Status &status)
     facts.version = m_parts.self.version;
     facts.backend = m_parts.self.backend;
     facts.globallyDisabled = m_globallyDisabled;
+    facts.isRaft = nodes.isRaft;
+    facts.noQuorum = nodes.noQuorum;
     if (nodes.leader) {
         facts.activeHostname = nodes.leader->host;
         facts.activeToken = nodes.leader->token;

@@ -58,6 +58,8 @@ public:
     explicit BackendSync(BackendSyncParts parts);
     /// Requests a tick, unless the last one still waits for a slow backend. On the main thread.
     void tick();
+    /// One more tick, after the one that may be under way: the leader has changed. Any thread.
+    void tickNow();
     /// This node as the last tick found it.
     NodeFacts node() const override;
     /// Reads decisions at once instead of at the next tick, drops the servers that were forgotten, and returns
@@ -86,6 +88,7 @@ private:
     const BackendSyncParts m_parts;
     Published<BackendSyncRules> m_rules;
     std::atomic<bool> m_pending{false};
+    std::atomic<bool> m_isTickWanted{false};
     std::atomic<bool> m_globallyDisabled{false};
     std::mutex m_reading;  ///< an older reading must not replace a newer one
     Mono m_asked = kNever; ///< when the tick under way began; the ticking thread only

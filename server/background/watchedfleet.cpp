@@ -9,7 +9,9 @@ void WatchedFleet::keep(const Result<ServerPtr> &found, const std::function<void
     if (!found.ok())
         return done(found);
     const bool posted = m_store.post([this, found, done] {
-        const Status saved = m_instances.saveAll({found.value()});
+        Status saved = m_instances.saveAll({found.value()});
+        if (saved.ok() && m_share)
+            saved = m_share();
         done(saved.ok() ? found : Result<ServerPtr>(saved.error()));
     });
     if (!posted)

@@ -15,13 +15,15 @@ namespace baton {
 class WatchedFleet final : public FleetView, public Discovery
 {
 public:
+    /// `share` tells other nodes of the servers that were stored; on the store's thread.
     WatchedFleet(Watch &watch, const FailureMonitor &monitor, const ReadinessKeeper &readiness, WriteBehind &store,
-                 InstanceTable &instances)
+                 InstanceTable &instances, std::function<Status()> share = {})
         : m_watch(watch)
         , m_monitor(monitor)
         , m_readiness(readiness)
         , m_store(store)
         , m_instances(instances)
+        , m_share(std::move(share))
     {
     }
     FleetPtr fleet() const override { return m_watch.fleet(); }
@@ -41,6 +43,7 @@ private:
     const ReadinessKeeper &m_readiness;
     WriteBehind &m_store;
     InstanceTable &m_instances;
+    const std::function<Status()> m_share;
 };
 
 } // namespace baton

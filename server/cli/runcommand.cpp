@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/runcommand.h"
 
+#include "model/api/operation.h"
 #include "model/nearestword.h"
 #include "server/cli/checkflags.h"
 #include "server/cli/command.h"
@@ -90,14 +91,25 @@ static Status runOnStore(const CommandSpec &spec, const Arguments &arguments, co
     return Done{};
 }
 
+/// ` (/api/…)` for a command that has a route of its name.
+static QString routeOf(const CommandSpec *spec)
+{
+    for (const Operation &operation : operations()) {
+        if (spec && operation.name == spec->name)
+            return u" (%1)"_s.arg(QString::fromUtf8(operation.paths.front().data()));
+    }
+    return {};
+}
+
 /// Why this command cannot be run at all.
 static Status checkCommand(const CommandSpec *spec, const Arguments &arguments, const Settings &settings)
 {
     if (settings.raftEnabled && !arguments.ignoreRaftSetup) {
         return Error{
             ErrorCode::Forbidden,
-            u"RaftEnabled is set: commands go to the leader, through orchestrator-client or the HTTP API. "
-            "-ignore-raft-setup runs them on this node's backend all the same, which the other nodes do not see"_s};
+            u"RaftEnabled is set: commands go to the leader, through orchestrator-client or the HTTP API%1. "
+            "-ignore-raft-setup runs them on this node's backend all the same, which the other nodes do not see"_s.arg(
+                routeOf(spec))};
     }
     if (spec)
         return checkFlags(*spec, arguments);

@@ -208,6 +208,7 @@ const QList<ClientCommand> &clientCommands()
         {"readiness", "v2/readiness/{c?}", p::toldOfEach, "Which replica would take over if a master died now, and what keeps Baton from it", p::allReady},
         {"explain", "v2/explain/{a}|v2/explain/instance/{i}", p::told, "Why a server, or with -a a cluster, is or is not being recovered"},
         {"raft-leader", "raft-leader", p::text, "The raft leader"},
+        {"raft-leader-hostname", "status", p::raftLeaderHost, "The host name of the raft leader"},
         {"raft-health", "raft-health", p::text, "Whether this node is in the quorum"},
         {"raft-elect-leader", "raft-yield-hint/{H}", p::text, "Yield to another node"},
     });

@@ -118,6 +118,13 @@ Result<QStringList> text(const QJsonValue &payload, const ClientArguments &argum
     return json(payload, arguments);
 }
 
+Result<QStringList> raftLeaderHost(const QJsonValue &payload, const ClientArguments &arguments)
+{
+    if (payload[u"IsRaftLeader"].toBool())
+        return text(payload[u"Hostname"], arguments);
+    return Error{ErrorCode::Conflict, u"this node is not the raft leader; name all nodes in ORCHESTRATOR_API"_s};
+}
+
 Result<QStringList> json(const QJsonValue &payload, const ClientArguments &)
 {
     const QByteArray wrapped = QJsonDocument(QJsonArray{payload}).toJson(QJsonDocument::Compact);

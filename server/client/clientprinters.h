@@ -16,6 +16,8 @@ Result<QStringList> told(const QJsonValue &payload, const ClientArguments &argum
 Result<QStringList> toldOfEach(const QJsonValue &payload, const ClientArguments &arguments);
 /// Conflict when a cluster in the list is not ready for a failover.
 Status allReady(const QJsonValue &payload);
+/// Of a node's health: the host name of the raft leader, which has to be the node that answers.
+Result<QStringList> raftLeaderHost(const QJsonValue &payload, const ClientArguments &arguments);
 /// The answer as compact JSON.
 Result<QStringList> json(const QJsonValue &payload, const ClientArguments &arguments);
 /// A list of texts.

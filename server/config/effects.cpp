@@ -15,7 +15,6 @@ struct EffectRow {
     const char16_t *reason;
 };
 
-constexpr const char16_t *kRaftIsNot = u"raft is not there yet; RaftEnabled is refused at start";
 constexpr const char16_t *kPublishing =
     u"this version publishes no masters there: programs that read them keep the old one after a failover. Let a hook of yours write them "
     u"(PostMasterFailoverProcesses)";
@@ -27,12 +26,6 @@ constexpr const char16_t *kOrchestratorNeverUsed = u"orchestrator never used it"
 constexpr EffectRow kLacking[] = {
     {u"AgentsServerPort", Effect::Later, kAgentsAreNot},
     {u"TLSCacheTTLFactor", Effect::None, u"orchestrator never read it after its cache was made"},
-    {u"RaftEnabled", Effect::Later, kRaftIsNot},
-    {u"RaftBind", Effect::Later, kRaftIsNot},
-    {u"RaftAdvertise", Effect::Later, kRaftIsNot},
-    {u"RaftDataDir", Effect::Later, kRaftIsNot},
-    {u"DefaultRaftPort", Effect::Later, kRaftIsNot},
-    {u"RaftNodes", Effect::Later, kRaftIsNot},
     {u"ExpectFailureAnalysisConcensus", Effect::None,
      u"orchestrator never used it; here the replicas of a dead master must always agree"},
     {u"MySQLOrchestratorMaxPoolConnections", Effect::None,
@@ -59,8 +52,6 @@ constexpr EffectRow kLacking[] = {
     {u"AgentSSLCertFile", Effect::Later, kAgentsAreNot},
     {u"AgentSSLCAFile", Effect::Later, kAgentsAreNot},
     {u"AgentSSLValidOUs", Effect::Later, kAgentsAreNot},
-    {u"SSLSkipVerify", Effect::Later,
-     u"clients' certificates are always verified; it also applies to raft, which this version lacks"},
     {u"AgentPollMinutes", Effect::Later, kAgentsAreNot},
     {u"UnseenAgentForgetHours", Effect::Later, kAgentsAreNot},
     {u"StaleSeedFailMinutes", Effect::Later, kAgentsAreNot},
@@ -96,24 +87,6 @@ KeyEffect effectOf(const QString &key)
     return row ? KeyEffect{row->effect, QString::fromUtf16(row->reason)} : KeyEffect{};
 }
 
-QStringList refusedKeys(const Settings &settings)
-{
-    struct Switch {
-        const char16_t *key;
-        bool on;
-    };
-    const Switch switches[] = {
-        {u"RaftEnabled", settings.raftEnabled},
-    };
-    QStringList refused;
-    for (const Switch &one : switches) {
-        const QString key = QString::fromUtf16(one.key);
-        if (one.on && effectOf(key).effect != Effect::Works)
-            refused.append(key);
-    }
-    return refused;
-}
-
 QList<std::pair<QString, QString>> missedKeys(const Settings &settings)
 {
     struct Switch {
@@ -146,6 +119,8 @@ QString whyUnused(const QString &key, const Settings &settings)
 {
     if (key.startsWith(u"MySQLOrchestrator") && settings.usesSqlite())
         return QStringLiteral("BackendDB is sqlite");
+    if (key != u"RaftEnabled" && (key.startsWith(u"Raft") || key == u"DefaultRaftPort") && !settings.raftEnabled)
+        return QStringLiteral("RaftEnabled is not set");
     if (key == u"ProcessesShellCommand" && !hasHooks(settings))
         return QStringLiteral("there are no hooks");
     return {};

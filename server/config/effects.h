@@ -22,9 +22,6 @@ struct KeyEffect {
 
 /// `key` is a known key in its canonical spelling. An old name has the effect of its new one.
 KeyEffect effectOf(const QString &key);
-/// Keys that are on and ask for protection or a part that is not there: no service starts with them, because serving
-/// without would be worse.
-QStringList refusedKeys(const Settings &settings);
 /// Keys that are on and ask for a part that is not there, on which other systems may rely; each with advice, for a warning at every
 /// start.
 QList<std::pair<QString, QString>> missedKeys(const Settings &settings);

@@ -50,7 +50,8 @@ const QList<SettingRow> &serviceSettingRows()
         {u"RaftDataDir", &Settings::raftDataDir, u"Directory for raft log and snapshots", SettingUse::AtStart},
         {u"DefaultRaftPort", &Settings::defaultRaftPort, u"Port for raft addresses given without one",
          SettingUse::AtStart},
-        {u"RaftNodes", &Settings::raftNodes, u"Initial raft members", SettingUse::AtStart},
+        {u"RaftNodes", &Settings::raftNodes, u"The nodes of the raft group; none, or only this one: a group of one",
+         SettingUse::AtStart},
         {u"ExpectFailureAnalysisConcensus", &Settings::expectFailureAnalysisConcensus,
          u"Accepted for old files; has no effect", SettingUse::NoEffect},
         // The MySQL backend

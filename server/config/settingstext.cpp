@@ -172,12 +172,7 @@ static QStringList furtherProblems(const Draft &draft, const SupportCheck &suppo
 {
     const Settings &settings = draft.settings;
     QStringList problems;
-    for (const QString &key : refusedKeys(settings))
-        problems << settings.sentence(
-            key,
-            QStringLiteral("this version does not have it, and nothing starts with it; remove "
-                           "it, or let several nodes share one MySQL backend"));
-    const bool isWhole = problems.isEmpty() && draft.problems.isEmpty();
+    const bool isWhole = draft.problems.isEmpty();
     if (const Status supported = supports && isWhole ? supports(settings) : Status(Done{}); !supported.ok())
         problems << QStringLiteral("%1: %2").arg(namesOf(settings), supported.error().message);
     if (const QString wrong = settings.usesSqlite() ? writingProblem(settings.sqlite3DataFile) : QString();

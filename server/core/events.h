@@ -48,6 +48,8 @@ struct NodeFacts {
     };
     QList<Peer> available;         ///< HTTP nodes seen within 2 s, by host name
     bool globallyDisabled = false; ///< recoveries are switched off on all nodes, for all clusters
+    bool isRaft = false;
+    QString noQuorum; ///< with raft: why there is none; empty while there is one
 };
 
 /// What happened, as values: the code that publishes them need not know the API's feed or other subscribers. Publish an event only after

@@ -18,6 +18,8 @@ struct LeaderState {
     Mono leadsUntil = kNever;   ///< this node leads until then, unless that is renewed; kNever: it does not
     std::optional<Node> leader; ///< nothing while no node leads, or the leader cannot be known
     QList<Node> available;      ///< nodes heard lately, this one among them
+    bool isRaft = false;
+    QString noQuorum{}; ///< with raft: why there is none; empty while there is one
 
     bool leads(Mono now) const { return now < leadsUntil; }
 };

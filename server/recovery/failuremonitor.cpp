@@ -143,6 +143,7 @@ GateVerdict FailureMonitor::gateOf(const Finding &finding, const Known &known, M
     GateContext context;
     context.standsFor = isNew ? Duration::zero() : now - known.since.value(finding.key(), now);
     context.isLeader = leads(now);
+    context.noQuorum = m_standing.noQuorum;
     context.backendAvailable = m_standing.backendAvailable;
     context.globallyDisabled = m_standing.globallyDisabled;
     context.inProgress = m_busy.contains(scope);

@@ -31,6 +31,7 @@ struct Standing {
     Mono leaderUntil = kNever; ///< the lease ends then, whatever isLeader says
     bool backendAvailable = false;
     bool globallyDisabled = false;
+    QString noQuorum{}; ///< of a raft node without one: why
 };
 
 /// Analyses what has changed, keeps the findings with the reasons why nothing is done about them, and

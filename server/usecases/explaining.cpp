@@ -42,6 +42,9 @@ GateState leaderGate(const NodeFacts &node)
 {
     if (node.isLeader)
         return {Gate::NotLeader, true, {}, {}};
+    if (!node.noQuorum.isEmpty())
+        return {Gate::NotLeader, false, QStringLiteral("no raft quorum: %1").arg(node.noQuorum),
+                QStringLiteral("start the other raft nodes, or mend the network to them")};
     if (!node.healthy)
         return {Gate::NotLeader, false, QStringLiteral("which node leads is not known while the backend is away"),
                 QStringLiteral("restore the backend database")};

@@ -30,8 +30,8 @@ QList<Measure> measuresOf(const Metrics &metrics, const NodeFacts &node, Wall no
         {QStringLiteral("discoveries.recent_count"), metrics.discoveries.since(now - std::chrono::hours(1)).size()},
         {QStringLiteral("elect.is_elected"), node.isLeader},
         {QStringLiteral("health.is_healthy"), node.healthy},
-        {QStringLiteral("raft.is_healthy"), 0},
-        {QStringLiteral("raft.is_leader"), 0},
+        {QStringLiteral("raft.is_healthy"), node.isRaft && node.healthy && node.noQuorum.isEmpty()},
+        {QStringLiteral("raft.is_leader"), node.isRaft && node.isLeader},
         {QStringLiteral("recover.clusters_not_ready"), metrics.clustersNotReady.load()},
         {QStringLiteral("recover.pending"), pendingRecoveries(metrics.counters)},
     };

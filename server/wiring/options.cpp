@@ -5,9 +5,12 @@
 #include "server/config/listenercheck.h"
 #include "server/config/servertlscheck.h"
 #include "server/core/clock.h"
+#include "server/core/listenaddress.h"
 #include "server/discovery/oneserver.h"
+#include "server/store/instancecolumns.h"
 
 #include <QHostInfo>
+#include <QSslKey>
 #include <QSysInfo>
 #include <QUrl>
 
@@ -201,22 +204,57 @@ GraphiteOptions graphiteOptions(const Settings &settings, QString thisHost)
     return options;
 }
 
+/// The listener's certificate for both ends of a connection between nodes. Without SSLCAFile the system's authorities are believed.
+static Result<QSslConfiguration> raftTls(const Settings &settings)
+{
+    const TlsFiles files{settings.sslCertFile, settings.sslPrivateKeyFile, settings.sslCaFile,
+                         settings.sslKeyPassphrase};
+    const TlsReading reading = readTlsFiles(files, QDateTime::currentDateTimeUtc());
+    if (!reading.good())
+        return Error{ErrorCode::InvalidArgument,
+                     settings.sentence(keyOf(reading.problems.first().file), reading.problems.first().text)};
+    QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
+    tls.setProtocol(QSsl::TlsV1_2OrLater);
+    tls.setLocalCertificateChain(reading.configuration.localCertificateChain());
+    tls.setPrivateKey(reading.configuration.privateKey());
+    tls.setCaCertificates(files.authorities.isEmpty() ? QSslConfiguration::systemCaCertificates()
+                                                      : reading.configuration.caCertificates());
+    tls.setPeerVerifyMode(settings.sslSkipVerify ? QSslSocket::VerifyNone : QSslSocket::VerifyPeer);
+    return tls;
+}
+
+Result<RaftOptions> raftOptions(const Settings &settings, bool listens)
+{
+    RaftOptions options;
+    options.dataDir = settings.raftDataDir;
+    options.defaultPort = int(settings.defaultRaftPort);
+    const auto address = [&](const QString &key, const QString &text) -> Result<InstanceKey> {
+        const auto parsed = InstanceKey::parse(text, options.defaultPort);
+        return parsed.ok() ? parsed : Error{ErrorCode::InvalidArgument, settings.sentence(key, parsed.error().message)};
+    };
+    BATON_TRY(bind, address(QStringLiteral("RaftBind"), settings.raftBind));
+    options.bind = bind;
+    BATON_TRY(advertise, address(QStringLiteral("RaftAdvertise"), settings.raftAdvertise));
+    options.advertise = keyToText(advertise);
+    for (const QString &name : settings.raftNodes) {
+        BATON_TRY(node, address(QStringLiteral("RaftNodes"), name));
+        options.nodes << keyToText(node);
+    }
+    if (listens && !settings.httpAdvertise.isEmpty()) {
+        options.url = settings.httpAdvertise;
+    } else if (listens && settings.listenSocket.isEmpty()) {
+        BATON_TRY(place, ListenAddress::parse(settings.listenAddress));
+        options.url = QStringLiteral("%1://:%2").arg(settings.useSsl ? u"https" : u"http").arg(place.port);
+    }
+    if (settings.useSsl) {
+        BATON_TRY(tls, raftTls(settings));
+        options.tls = tls;
+    }
+    return options;
+}
+
 Status checkSupported(const Settings &settings)
 {
-    struct Missing {
-        bool asked;
-        const char *key;
-        const char *advice;
-    };
-    const Missing missing[] = {
-        {settings.raftEnabled, "RaftEnabled", "this version runs as a single node"},
-    };
-    for (const Missing &row : missing) {
-        if (row.asked)
-            return Error{ErrorCode::InvalidArgument,
-                         QStringLiteral("%1: %2").arg(QString::fromLatin1(row.key), QString::fromLatin1(row.advice)),
-                         0};
-    }
     if (const auto method = parseAccessMethod(settings.authenticationMethod); !method)
         return method.error();
     return checkAccess(httpOptions(settings).access);

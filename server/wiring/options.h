@@ -11,6 +11,7 @@
 #include "server/discovery/customqueryrunner.h"
 #include "server/discovery/hostnameresolver.h"
 #include "server/discovery/watch.h"
+#include "server/ha/raftstatus.h"
 #include "server/recovery/hooks.h"
 
 namespace baton {
@@ -33,8 +34,10 @@ HttpOptions httpOptions(const Settings &settings);
 /// `thisHost` is what `{hostname}` stands for.
 GraphiteOptions graphiteOptions(const Settings &settings, QString thisHost);
 
-/// Refuses settings that ask for protection or parts which this version does not have: serving without them would be worse than
-/// not serving.
+/// `listens`: the node has an HTTP API. Reads the certificates where UseSSL is set.
+Result<RaftOptions> raftOptions(const Settings &settings, bool listens);
+
+/// Refuses settings that ask for protection which cannot be given as they stand: serving without it would be worse than not serving.
 Status checkSupported(const Settings &settings);
 
 /// Asks one server once, now, for the command line. Blocks.

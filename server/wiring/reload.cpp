@@ -36,6 +36,8 @@ Result<QStringList> Services::applyReading(const ConfigurationReading &reading)
     settings.replace(std::move(taken.settings));
     if (reading.listener)
         http.renewCertificate(*reading.listener);
+    if (raft && reading.listener && reading.listener->good())
+        raft->renewCertificate(reading.listener->configuration);
     for (const QString &warning : settings.now().warnings)
         logWarning(warning);
     logInfo(QStringLiteral("The configuration was read again (%1): %2.")

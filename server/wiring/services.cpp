@@ -46,14 +46,18 @@ HttpOptions serviceOptions(HttpOptions options, const Database &database, Markin
 
 } // namespace
 
-Services::Services(const Settings &configured, std::unique_ptr<Database> backend, Node self, Claims claims)
+Services::Services(const Settings &configured, std::unique_ptr<Database> backend, Node self, Claims claims,
+                   std::optional<RaftOptions> group)
     : discovers(claims.discovers)
-    , ownsBackend(claims.ownsBackend)
+    , ownsBackend(claims.ownsBackend && !group)
     , settings(configured)
     , database(std::move(backend))
     , plans(*database, PlanOwner{self.host, self.token})
-    , leadership(*database, clock, self, claims,
-                 [this](Wall theirs, Wall asked) { return followBackend(theirs, asked); })
+    , raft(group ? std::make_unique<RaftLeadership>(std::move(*group), *database, clock, machineClock, self,
+                                                    [this] { backendSync.tickNow(); })
+                 : nullptr)
+    , lease(*database, clock, self, claims, [this](Wall theirs, Wall asked) { return followBackend(theirs, asked); })
+    , leadership(raft ? static_cast<Leadership &>(*raft) : lease)
     , questionLink(settings.of(questionLink, operationLink, tlsRequirements))
     , hostnameResolver(clock, settings.of(hostnameResolver, nameOptions),
                        [this](const InstanceKey &one, const InstanceKey &other) {
@@ -169,13 +173,13 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    .status;
            }},
           settings.of(semiSync, &Settings::policy))
-    , watched(watch, monitor, readiness, store, instances)
+    , watched(watch, monitor, readiness, store, instances, [this] { return raft ? raft->listServers() : Done{}; })
     , history(recoveries, plans)
     , servers(
           hostnameResolver, [this](const InstanceKey &key) { return std::make_unique<Link>(key, *questionLink.get()); },
           settings.of(servers, questionRules))
     , http({watched, watched, history, backendSync, clock, settings.now().policy, marking, &leadership, &records,
-            &servers, &hostnameResolver, &metrics, this, &dispatcher, &changes},
+            &servers, &hostnameResolver, &metrics, this, &dispatcher, &changes, raft.get()},
            serviceOptions(settings.of(http, httpOptions), *database, marking))
     , graphite(settings.of(graphite, graphiteOptions, self.host), clock,
                [this] { return measuresOf(metrics, backendSync.node(), clock.wall()); })
@@ -234,6 +238,8 @@ Status Services::start()
             server.observation = observationFromRecord(server.observation, clock.now(), clock.wall());
     }
     watch.start(known);
+    if (raft)
+        BATON_CHECK(raft->start());
     // Read now, so that the first API answer already shows the decisions; if the backend is slow, the next tick reads them.
     if (const Status followed = backendSync.catchUp({}); !followed.ok())
         logWarning(QStringLiteral("What was decided is not read yet: %1").arg(followed.error().message));
@@ -254,6 +260,9 @@ void Services::stop()
 {
     if (!std::exchange(running, false))
         return;
+    // Other nodes pass requests on to this one for as long as it leads. With a plan under way it leads until that has ended.
+    if (raft && raft->leads())
+        (void)raft->yieldTo({});
     http.stop();
     changes.stop();
     rejoiner.stop();
@@ -263,6 +272,8 @@ void Services::stop()
     graphite.stop();
     monitor.stop();
     dispatcher.stop();
+    if (raft)
+        raft->stop();
     if (listens)
         http.awaitAnswers(2s); // those of changes that have just ended
     watch.stop();

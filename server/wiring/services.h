@@ -25,6 +25,7 @@
 #include "server/core/sharedclock.h"
 #include "server/discovery/oneserver.h"
 #include "server/ha/backendlease.h"
+#include "server/ha/raftleadership.h"
 #include "server/service.h"
 #include "server/store/audittable.h"
 #include "server/store/tlstable.h"
@@ -46,8 +47,9 @@ struct QuestionLink : Published<LinkOptions> {
 
 /// The whole service. Members are built in this order, so that each can use those above it.
 struct Services final : public ConfigurationReload {
-    /// Takes an open, migrated backend.
-    Services(const Settings &configured, std::unique_ptr<Database> backend, Node self, Claims claims);
+    /// Takes an open, migrated backend. `group`: the node is a member of a raft group.
+    Services(const Settings &configured, std::unique_ptr<Database> backend, Node self, Claims claims,
+             std::optional<RaftOptions> group);
     ~Services() override;
     /// Begins to watch and to serve.
     Status start();
@@ -68,7 +70,9 @@ struct Services final : public ConfigurationReload {
     PlanTable plans;
     RequestTable requests{*database};
     PlanClaims planClaims;
-    BackendLease leadership;
+    const std::unique_ptr<RaftLeadership> raft; ///< null without raft
+    BackendLease lease;
+    Leadership &leadership;
     AuditTable audit{*database};
     NameTable names{*database};
     TlsTable tlsTable{*database};

@@ -11,6 +11,7 @@ import base64
 import functools
 import importlib.util
 import json
+import os
 import pathlib
 import re
 import socket
@@ -46,6 +47,9 @@ def at_home(settings: dict) -> dict:
     """The same settings for this machine alone."""
     home = settings | {"ListenAddress": "127.0.0.1:0", "BackendDB": "sqlite", "SQLite3DataFile": "store.sqlite3"}
     home |= {key: f"127.0.0.1:{listener().getsockname()[1]}" for key in ADDRESSES if settings.get(key)}
+    if settings.get("RaftEnabled"):  # a group of one, on a loopback address of this process's own
+        host = f"127.77.{os.getpid() >> 8 & 255}.{os.getpid() & 255}"
+        home |= {"RaftDataDir": "raft", "RaftBind": host, "RaftAdvertise": host, "RaftNodes": [host]}
     for end, file in FILES.items():
         home |= {key: file for key, value in settings.items() if key.endswith(end) and value}
     return home
@@ -90,5 +94,4 @@ def started(settings: dict, baton: str) -> list[str]:
 
 def published(file: pathlib.Path, baton: str) -> list[str]:
     settings = json.loads(file.read_text(encoding="utf-8"))
-    wrong = checked(file, baton)
-    return wrong if settings.get("RaftEnabled") else wrong + started(settings, baton)
+    return checked(file, baton) + started(settings, baton)

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/edge/bodyreader.h"
+#include "server/api/edge/forwarding.h"
 #include "server/api/edge/requesthead.h"
 #include "server/api/router.h"
 #include "tests/fuzz/fuzz.h"
@@ -81,6 +82,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     limits.maxHeaderBytes = 2048;
     limits.maxBodyBytes = 512;
     const QByteArray bytes = inputBytes(data, size);
+    const Result<HttpReply> reply = forwardedReply(bytes);
+    FUZZ_LAW(!reply.ok() || (reply->status >= 200 && bytes.endsWith("\r\n\r\n" + reply->body)));
     const HeadParse parse = parseHead(bytes, limits);
     if (const Refusal *refusal = std::get_if<Refusal>(&parse)) {
         FUZZ_LAW(refusal->status >= 400 && refusal->status < 600 && !refusal->why.isEmpty());

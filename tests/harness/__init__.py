@@ -14,5 +14,6 @@ from .api import Api, ApiError
 from .baton import Baton, BatonError
 from .blackhole import BlackHole
 from .feed import Feed
+from .raftgroup import RaftGroup
 
-__all__ = ["Api", "ApiError", "Baton", "BatonError", "BlackHole", "Feed"]
+__all__ = ["Api", "ApiError", "Baton", "BatonError", "BlackHole", "Feed", "RaftGroup"]

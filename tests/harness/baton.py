@@ -21,12 +21,13 @@ from .feed import Feed
 from .sanitizers import report_in
 
 SERVES = re.compile(r"serves on port (\d+)")
+_PORTS = random.sample(range(10_000, 20_000), 10_000)
 
 
-def _free_port() -> int:
-    """A port below those that the system gives to clients, so that Baton gets it again after a restart."""
+def free_port() -> int:
+    """A port below those that the system gives to clients, so that Baton gets it again after a restart. Never the same twice."""
     while True:
-        port = random.randrange(10_000, 20_000)
+        port = _PORTS.pop()
         with contextlib.suppress(OSError), socket.socket() as probe:
             probe.bind(("127.0.0.1", port))
             return port
@@ -45,11 +46,12 @@ class Baton:
 
     settings: keys of the configuration file, over the defaults of `defaults()`; None leaves a key out.
     folder: where configuration, store and log go (default: a new one in the sandbox's folder, removed with it).
+    site: the member of the sandbox in whose namespace it runs.
     """
 
     def __init__(self, sandbox=None, binary: str | None = None, settings: dict | None = None,
-                 folder: str | os.PathLike | None = None) -> None:
-        self.sandbox = sandbox
+                 folder: str | os.PathLike | None = None, site: str = "ctl") -> None:
+        self.sandbox, self.site = sandbox, site
         self.binary = binary or os.environ.get("BATON_BIN")
         if not self.binary:
             raise BatonError("which Baton? Set BATON_BIN, or give --baton")
@@ -83,11 +85,11 @@ class Baton:
             raise BatonError(f"Baton runs already (pid {self.pid})")
         self.settings |= overrides
         if self.settings["ListenAddress"] == "127.0.0.1:0":
-            self.settings["ListenAddress"] = f"127.0.0.1:{_free_port()}"
+            self.settings["ListenAddress"] = f"127.0.0.1:{free_port()}"
         self.write_config()
         began = self.log.stat().st_size if self.log.exists() else 0
         argv = self.command_line(arguments or [])
-        self.pid = process.spawn(self.sandbox.argv_in("ctl", argv) if self.sandbox else argv, self.log)
+        self.pid = process.spawn(self.sandbox.argv_in(self.site, argv) if self.sandbox else argv, self.log)
         self._await_port(began, seconds)
         self._await(lambda: self._answers(), seconds, "it does not answer")
         return self
@@ -164,9 +166,10 @@ class Baton:
         def told():
             return SERVES.search(self.log_text(began))
         port = int(self._await(told, seconds, "it does not say where it listens").group(1))
-        self.settings["ListenAddress"] = f"127.0.0.1:{port}"
+        host = "0.0.0.0" if self.settings["ListenAddress"].startswith("0.0.0.0:") else "127.0.0.1"
+        self.settings["ListenAddress"] = f"{host}:{port}"
         network = self.sandbox.network if self.sandbox else None
-        self.client = Api("127.0.0.1", port, network.namespace("ctl") if network else None)
+        self.client = Api("127.0.0.1", port, network.namespace(self.site) if network else None)
 
     # ---- asking ------------------------------------------------------------------------------------
     def get(self, path: str, timeout: float = 10):

@@ -25,10 +25,10 @@ from sandbox.flavours import FLAVOURS, USUAL, flavour
 from . import chaos, fleet, stage
 
 LANE = ("discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "crashing", "gates", "mistaking",
-        "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing",
+        "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing")
-CHAOS = ("parting", "flapping", "healing")
+CHAOS = ("parting", "flapping", "healing", "splitting")
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.

@@ -6,6 +6,7 @@ baton_add_library(baton_edge
     bodyreader.cpp
     checkedsocket.cpp
     compressor.cpp
+    forwarding.cpp
     httpconnection.cpp
     httpedge.cpp
     refusal.cpp

@@ -12,6 +12,7 @@ baton_add_test(unit/api
     tst_endpoints.cpp
     tst_feed.cpp
     tst_fleettext.cpp
+    tst_forwarding.cpp
     tst_httpservice.cpp tst_marks.cpp
     tst_recovering.cpp
     tst_requesthead.cpp

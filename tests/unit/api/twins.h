@@ -171,7 +171,9 @@ struct NodeTwin final : NodeView {
                     QStringLiteral("0.1.0"),
                     QStringLiteral("/tmp/baton.sqlite3"),
                     {},
-                    false};
+                    false,
+                    false,
+                    {}};
     NodeFacts node() const override { return facts; }
 };
 

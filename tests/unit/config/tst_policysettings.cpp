@@ -169,9 +169,6 @@ void TstPolicySettings::aFileIsChecked()
         checkFiles({written(folder, "{\"SQLite3DataFile\": \"" + folder.path().toUtf8() + "\"}")}, {});
     QVERIFY(!inFolder.good);
     QVERIFY2(inFolder.text.contains(u"is a folder; name a file in it"), qPrintable(inFolder.text));
-    const FileCheck refused = checkFiles({written(folder, "{\"RaftEnabled\": true, \"RaftDataDir\": \"/x\"}")}, {});
-    QVERIFY(!refused.good);
-    QVERIFY2(refused.text.contains(u"RaftEnabled: this version does not have it"), qPrintable(refused.text));
 }
 
 /// Mistakes of all kinds, so that the file has to be corrected only once.

@@ -130,6 +130,9 @@ private Q_SLOTS:
         row(
             "not leader", [](Request &r) { r.context.isLeader = false; }, "not-leader", "not-leader", "leader");
         row(
+            "no quorum", [](Request &r) { r.context.noQuorum = QStringLiteral("b is away"); }, "not-leader",
+            "not-leader", "no raft quorum: b is away");
+        row(
             "backend away", [](Request &r) { r.context.backendAvailable = false; }, "backend-unavailable",
             "backend-unavailable", "backend");
         row(

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/store/nodetable.h"
+#include "server/store/replicatedstore.h"
+
+namespace baton {
+
+/// What two raft nodes tell each other first on every connection, as one line of JSON each. Nodes also connect for this alone, every
+/// second.
+struct Greeting {
+    quint64 id = 0;    ///< random; new with each empty data directory
+    quint64 group = 0; ///< its founder's id; 0 while the node has no log
+    QString name;      ///< `host:port`, as the others reach it
+    QString url;       ///< of its HTTP API; empty without one
+    Node process;
+    StoreWeight weight;
+    QList<quint64> heard; ///< the ids of all of its RaftNodes and its own, sorted; empty while one does not answer
+    QStringList members;  ///< the names of its group's members
+    Wall time;            ///< by its machine's clock
+    bool isWell = true;   ///< its backend follows the log
+    quint64 streamTo = 0; ///< of the caller: the connection goes on with raft's messages to the node with this id
+    QString refusal;      ///< of the answer: why the connection ends here
+};
+
+QByteArray lineOf(const Greeting &greeting);
+/// Refused when the line is not from a Baton that speaks this protocol.
+Result<Greeting> greetingFrom(const QByteArray &line);
+
+} // namespace baton

@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/ha/raftapplier.h"
+#include "server/ha/raftengine.h"
+#include "server/ha/raftentries.h"
+#include "server/ha/raftfolder.h"
+#include "server/ha/raftnetwork.h"
+#include "server/ha/raftroster.h"
+#include "server/ha/raftstatus.h"
+
+#include <QTimer>
+
+class QSocketNotifier;
+
+namespace baton {
+
+/// Everything that the raft thread does: it greets the other nodes, founds or joins a group, turns the library's loop, and as the leader
+/// takes named nodes in. Lives in that thread, and never waits for the backend.
+class RaftLoop
+{
+public:
+    struct Parts {
+        const RaftOptions &options;
+        const Clock &machineClock;
+        Node self;
+        StoreWeight weight;
+        RaftFolder &folder;
+        RaftApplier &applier;
+        std::function<void(RaftStatus)> publish;
+    };
+    explicit RaftLoop(Parts parts);
+    ~RaftLoop();
+
+    /// Listens, and opens the log if there is one.
+    Status start();
+    /// Refused unless this node leads in that term.
+    Status propose(const RaftEntry &entry, quint64 term);
+    /// Greets that node from now on, and takes it in when it answers.
+    void invite(const QString &name);
+    /// Ends the invitation; why that node has not joined.
+    QString withdraw(const QString &name);
+    Status remove(const QString &name);
+    Status transferTo(const QString &name);
+    /// Returns the index that the snapshot will reach at least.
+    Result<quint64> takeSnapshot();
+    void renewTls(const QSslConfiguration &tls) { m_network.setTls(tls); }
+
+private:
+    /// The snapshot that is being made: its first entry is empty until the applier has taken the image.
+    using Snapshot = QList<IndexedEntry>;
+
+    Status startEngine(quint64 group, bool founds);
+    void turnSoon() { m_turn.start(0); }
+    void turn();
+    void publish();
+    void keepUp();
+    void greet(const QString &name);
+    void changeMembers();
+    Greeting greeting() const;
+    Greeting answer(const RaftNetwork::Caller &caller);
+    void dial(quint64 call, quint64 member, const QString &name);
+    void committed(quint64 index, QByteArrayView packed);
+    void restored(QByteArrayView packed);
+    const QByteArray &finishSnapshot();
+    Result<quint64> memberCalled(const QString &name) const;
+    Status requested(const char *error);
+
+    const Parts m_parts;
+    RaftRoster m_roster;
+    RaftEngine *m_engine = nullptr; ///< once the node has a log
+    RaftEngineState m_state{};
+    QString m_failure; ///< why the log could not be begun
+    QSet<QString> m_calling;
+    QHash<quint64, QString> m_urls;
+    QHash<QString, Duration> m_offsets; ///< of the clocks of the nodes that answer
+    Duration m_clockOffset{};
+    quint64 m_membersVersion = 0;
+    quint64 m_lastIndex = 0; ///< of the newest entry that the applier was given
+    quint64 m_snapshotIndex = 0;
+    std::optional<Snapshot> m_snapshot;
+    QByteArray m_packedSnapshot;
+    Mono m_nextGreetings = kNever;
+    Mono m_nextSnapshot;
+    QTimer m_turn;
+    QTimer m_keeping;
+    std::unique_ptr<QSocketNotifier> m_due;
+    LoopQueue m_images{[](const std::function<void()> &work) { work(); }};
+    RaftNetwork m_network;
+};
+
+} // namespace baton

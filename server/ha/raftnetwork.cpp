@@ -1,0 +1,252 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/ha/raftnetwork.h"
+
+#include <QLocalSocket>
+#include <QNetworkProxy>
+#include <QSslSocket>
+#include <QTcpServer>
+#include <QTimer>
+#include <netdb.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+namespace baton {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+constexpr auto kGreetingTime = 2s;
+constexpr qint64 kLongestGreeting = 16 * 1024;
+constexpr qint64 kStreamBuffer = 256 * 1024;
+/// Sockets of callers and of calls together. A group needs about five for each other node.
+constexpr qsizetype kMostSockets = 128;
+
+class Listener final : public QTcpServer
+{
+public:
+    explicit Listener(std::function<void(qintptr)> welcome) : m_welcome(std::move(welcome)) {}
+
+private:
+    void incomingConnection(qintptr descriptor) override { m_welcome(descriptor); }
+    const std::function<void(qintptr)> m_welcome;
+};
+
+void dismiss(QSslSocket *socket)
+{
+    socket->disconnect(socket);
+    socket->abort();
+    socket->deleteLater();
+}
+
+/// Ends a connection to a node that has vanished within seconds: the node may be back under another address.
+void noticeSilence(QSslSocket &socket)
+{
+    const auto set = [&socket](int level, int option, int value) {
+        (void)::setsockopt(int(socket.socketDescriptor()), level, option, &value, sizeof value);
+    };
+    set(IPPROTO_TCP, TCP_NODELAY, 1);
+    set(SOL_SOCKET, SO_KEEPALIVE, 1);
+    set(IPPROTO_TCP, TCP_KEEPIDLE, 2);
+    set(IPPROTO_TCP, TCP_KEEPINTVL, 1);
+    set(IPPROTO_TCP, TCP_USER_TIMEOUT, 3000);
+}
+
+/// Calls `done` once: with the first line, or with why none came. The socket has no handlers of its own then.
+void awaitLine(QSslSocket *socket, const std::function<void(const Result<QByteArray> &)> &done)
+{
+    auto *limit = new QTimer(socket);
+    const auto end = [socket, limit, done](const Result<QByteArray> &line) {
+        limit->stop();
+        socket->disconnect(limit);
+        done(line);
+    };
+    socket->setReadBufferSize(kStreamBuffer);
+    QObject::connect(socket, &QIODevice::readyRead, limit, [socket, end] {
+        if (socket->canReadLine() || socket->bytesAvailable() >= kLongestGreeting)
+            end(socket->readLine(kLongestGreeting));
+    });
+    QObject::connect(socket, &QAbstractSocket::errorOccurred, limit, [socket, end](QAbstractSocket::SocketError error) {
+        const bool isClosed = error == QAbstractSocket::RemoteHostClosedError;
+        end(Error{ErrorCode::Unreachable,
+                  isClosed ? u"it closed the connection: is it a Baton, with the same UseSSL and SSLCAFile?"_s
+                           : socket->errorString()});
+    });
+    QObject::connect(limit, &QTimer::timeout, limit, [end] {
+        end(Error{ErrorCode::Timeout, u"no answer within "_s + toHumanText(kGreetingTime)});
+    });
+    limit->setSingleShot(true);
+    limit->start(kGreetingTime);
+}
+
+void pump(QIODevice *from, QIODevice *to)
+{
+    const auto move = [from, to] {
+        while (from->bytesAvailable() > 0 && to->isWritable() && to->bytesToWrite() < kStreamBuffer)
+            to->write(from->read(kStreamBuffer));
+    };
+    QObject::connect(from, &QIODevice::readyRead, to, move);
+    QObject::connect(to, &QIODevice::bytesWritten, from, move);
+    move();
+}
+
+/// Returns one end of a socket pair whose other end is joined to `socket`, or -1. When either closes, both do.
+int bridge(QSslSocket *socket, const std::function<void()> &closed)
+{
+    int ends[2];
+    if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, ends) != 0) {
+        dismiss(socket);
+        return -1;
+    }
+    noticeSilence(*socket);
+    auto *local = new QLocalSocket(socket);
+    local->setSocketDescriptor(ends[0]);
+    local->setReadBufferSize(kStreamBuffer);
+    const auto end = [socket, local, closed] {
+        local->disconnect(socket);
+        dismiss(socket);
+        local->abort();
+        if (closed)
+            closed();
+    };
+    QObject::connect(socket, &QAbstractSocket::disconnected, socket, end);
+    QObject::connect(local, &QLocalSocket::disconnected, socket, end);
+    pump(socket, local);
+    pump(local, socket);
+    return ends[1];
+}
+
+bool isFor(const QSslCertificate &certificate, const QString &name)
+{
+    const Result<InstanceKey> address = InstanceKey::parse(name);
+    if (certificate.isNull() || !address.ok())
+        return false;
+    // The handshake has checked the chain; only the name is asked here.
+    const QList<QSslError> errors = QSslCertificate::verify({certificate}, address->host);
+    return std::none_of(errors.cbegin(), errors.cend(),
+                        [](const QSslError &error) { return error.error() == QSslError::HostNameMismatch; });
+}
+
+} // namespace
+
+Result<QList<QHostAddress>> addressesOf(const QString &host)
+{
+    addrinfo wanted{};
+    wanted.ai_socktype = SOCK_STREAM;
+    addrinfo *found = nullptr;
+    if (const int error = ::getaddrinfo(host.toUtf8().constData(), nullptr, &wanted, &found); error != 0)
+        return Error{ErrorCode::Unreachable, QString::fromLocal8Bit(::gai_strerror(error))};
+    QList<QHostAddress> addresses;
+    for (const addrinfo *one = found; one; one = one->ai_next)
+        addresses << QHostAddress(one->ai_addr);
+    ::freeaddrinfo(found);
+    // IPv4 first, as orchestrator's nodes listen.
+    std::stable_partition(addresses.begin(), addresses.end(),
+                          [](const QHostAddress &one) { return one.protocol() == QAbstractSocket::IPv4Protocol; });
+    return addresses;
+}
+
+struct RaftNetwork::Call {
+    InstanceKey address;
+    Greeting greeting;
+    Answered answered;
+    std::function<void()> closed;
+};
+
+RaftNetwork::RaftNetwork(std::optional<QSslConfiguration> tls, Answering answering, Accepted accepted)
+    : m_tls(std::move(tls))
+    , m_answering(std::move(answering))
+    , m_accepted(std::move(accepted))
+    , m_server(std::make_unique<Listener>([this](qintptr descriptor) { welcome(descriptor); }))
+{
+}
+
+RaftNetwork::~RaftNetwork()
+{
+    for (QObject *socket : m_server->findChildren<QObject *>())
+        socket->blockSignals(true);
+}
+
+Status RaftNetwork::listen(const InstanceKey &address)
+{
+    const Result<QList<QHostAddress>> found = addressesOf(address.host);
+    if (!found.ok())
+        return found.error().within(u"RaftBind: "_s + address.host);
+    if (m_server->listen(found->first(), quint16(address.port)))
+        return Done{};
+    return Error{ErrorCode::InvalidArgument,
+                 u"RaftBind: cannot listen on %1: %2; name an address of this machine, and a free port"_s.arg(
+                     address.toString(), m_server->errorString())};
+}
+
+void RaftNetwork::call(const QString &name, const Greeting &greeting, Answered answered, std::function<void()> closed)
+{
+    const InstanceKey address = InstanceKey::parse(name).valueOr({});
+    auto call = std::make_shared<Call>(Call{address, greeting, std::move(answered), std::move(closed)});
+    m_lookups.post([this, call = std::move(call), host = address.host]() mutable {
+        m_resolved.post([this, call = std::move(call), found = addressesOf(host)] {
+            found.ok() ? connectTo(call, *found) : call->answered(found.error(), -1);
+        });
+    });
+}
+
+void RaftNetwork::connectTo(const std::shared_ptr<Call> &call, QList<QHostAddress> addresses)
+{
+    const QString address = addresses.takeFirst().toString();
+    auto *socket = new QSslSocket(m_server.get());
+    socket->setProxy(QNetworkProxy::NoProxy);
+    awaitLine(socket, [this, call, socket, addresses](const Result<QByteArray> &line) {
+        Result<Greeting> answer = line.ok() ? greetingFrom(*line) : line.error();
+        if (answer.ok() && !answer->refusal.isEmpty())
+            answer = Error{ErrorCode::Refused, answer->refusal};
+        if (answer.ok() && call->greeting.streamTo != 0)
+            return call->answered(answer, bridge(socket, call->closed));
+        dismiss(socket);
+        line.ok() || addresses.isEmpty() ? call->answered(answer, -1) : connectTo(call, addresses);
+    });
+    const auto greet = [socket, call] { socket->write(lineOf(call->greeting)); };
+    QObject::connect(socket, &QSslSocket::encrypted, socket, greet);
+    if (m_tls) {
+        socket->setSslConfiguration(*m_tls);
+        return socket->connectToHostEncrypted(address, quint16(call->address.port), call->address.host);
+    }
+    QObject::connect(socket, &QAbstractSocket::connected, socket, greet);
+    socket->connectToHost(address, quint16(call->address.port));
+}
+
+void RaftNetwork::welcome(qintptr descriptor)
+{
+    if (m_server->children().size() >= kMostSockets)
+        return void(::close(int(descriptor)));
+    auto *socket = new QSslSocket(m_server.get());
+    socket->setSocketDescriptor(descriptor);
+    awaitLine(socket,
+              [this, socket](const Result<QByteArray> &line) { line.ok() ? answer(socket, *line) : dismiss(socket); });
+    if (!m_tls)
+        return;
+    socket->setSslConfiguration(*m_tls);
+    socket->startServerEncryption();
+}
+
+void RaftNetwork::answer(QSslSocket *socket, const QByteArray &line)
+{
+    const Result<Greeting> greeting = greetingFrom(line);
+    if (!greeting.ok())
+        return dismiss(socket);
+    Caller caller{*greeting, std::nullopt};
+    if (m_tls && m_tls->peerVerifyMode() == QSslSocket::VerifyPeer)
+        caller.isCertified = isFor(socket->peerCertificate(), greeting->name);
+    const Greeting own = m_answering(caller);
+    socket->write(lineOf(own));
+    if (greeting->streamTo != 0 && own.refusal.isEmpty()) {
+        if (const int stream = bridge(socket, {}); stream >= 0)
+            m_accepted(*greeting, stream);
+        return;
+    }
+    // The caller closes when it has read the answer.
+    awaitLine(socket, [socket](const Result<QByteArray> &) { dismiss(socket); });
+}
+
+} // namespace baton

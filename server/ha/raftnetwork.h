@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/instancekey.h"
+#include "server/core/wakeup.h"
+#include "server/core/workerpool.h"
+#include "server/ha/raftgreeting.h"
+
+#include <QHostAddress>
+#include <QSslConfiguration>
+
+class QSslSocket;
+class QTcpServer;
+
+namespace baton {
+
+/// The connections between raft nodes: names, TLS and greetings. A connection that goes on with raft's messages is handed over as one end
+/// of a socket pair, because the library speaks neither TLS nor IPv6. Lives in one thread with an event loop.
+class RaftNetwork
+{
+public:
+    /// A node that has connected and greeted.
+    struct Caller {
+        Greeting greeting;
+        /// Whether it has shown a certificate for the name that it gives; nothing where certificates are not checked.
+        std::optional<bool> isCertified;
+    };
+    /// Makes the answer. Unless that has a refusal, a stream that the caller wants is passed to `accepted`, which takes over the socket.
+    using Answering = std::function<Greeting(const Caller &)>;
+    using Accepted = std::function<void(const Greeting &caller, int socket)>;
+    /// `socket` is -1 but for a stream that the other node has taken.
+    using Answered = std::function<void(const Result<Greeting> &answer, int socket)>;
+
+    RaftNetwork(std::optional<QSslConfiguration> tls, Answering answering, Accepted accepted);
+    ~RaftNetwork();
+
+    /// Looks the host up, which may take a moment.
+    Status listen(const InstanceKey &address);
+    /// For connections to come.
+    void setTls(const QSslConfiguration &tls) { m_tls = tls; }
+    /// Looks the name up anew, connects and greets. `answered` is called once, later. `closed` is called when a stream has ended.
+    void call(const QString &name, const Greeting &greeting, Answered answered, std::function<void()> closed = {});
+
+private:
+    struct Call;
+    void connectTo(const std::shared_ptr<Call> &call, QList<QHostAddress> addresses);
+    void welcome(qintptr descriptor);
+    void answer(QSslSocket *socket, const QByteArray &line);
+
+    std::optional<QSslConfiguration> m_tls;
+    const Answering m_answering;
+    const Accepted m_accepted;
+    LoopQueue m_resolved{[](const std::function<void()> &work) { work(); }};
+    WorkerPool m_lookups{8, "raft-names"};
+    std::unique_ptr<QTcpServer> m_server; ///< the parent of all sockets
+};
+
+/// The addresses of a host, without Qt's cache, which keeps them for a minute. Blocks.
+Result<QList<QHostAddress>> addressesOf(const QString &host);
+
+} // namespace baton
