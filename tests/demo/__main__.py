@@ -3,15 +3,17 @@
 """./dev demo: real servers, a dead master, a new master; or, with --switch, a master that hands over."""
 
 import argparse
+import contextlib
 import os
 import signal
 import sys
 
-from harness import ApiError, Baton, BatonError
+from harness import ApiError, Baton, BatonError, RaftGroup
 from sandbox import Sandbox, SandboxError, now
 from sandbox.flavours import FLAVOURS, flavour
 
 from . import handover, keep
+from .group import GroupShow
 from .paper import Paper
 from .show import Show
 
@@ -26,6 +28,7 @@ def arguments() -> argparse.Namespace:
                         help="kill9: the process dies; hang: it stops answering; isolate: the network drops its packets "
                              "(needs root)")
     parser.add_argument("--switch", action="store_true", help="nothing fails: a replica is moved, and the master hands over")
+    parser.add_argument("--raft", action="store_true", help="three Batons joined by raft; their leader dies with the master")
     parser.add_argument("--nodes", type=int, default=4, metavar="N", help="how many servers (default: 4, at least 2)")
     parser.add_argument("--keep", action="store_true", help="leave everything running, and say how to look at it")
     parser.add_argument("--stop", action="store_true", help="end what an earlier --keep left running")
@@ -35,6 +38,8 @@ def arguments() -> argparse.Namespace:
         parser.error("a failover needs at least 2 servers")
     if options.switch and options.nodes < 3:
         parser.error("--switch needs at least 3 servers")
+    if options.raft and (options.switch or options.keep or options.fault == "isolate"):
+        parser.error("--raft goes with neither --switch, --keep nor --fault isolate")
     if not options.baton and not options.stop:
         parser.error("which Baton? --baton PROGRAM, or set BATON_BIN")
     return options
@@ -57,6 +62,9 @@ def play(options, paper: Paper) -> int:
                          baton=options.baton, say=progress)
     kept = False
     try:
+        if options.raft:
+            with contextlib.closing(RaftGroup(sandbox, options.baton, {})) as group:
+                return perform(options, paper, GroupShow(paper, sandbox, group, options.fault), now() - began)[0]
         baton = Baton(sandbox, options.baton, settings=handover.SETTINGS if options.switch else None)
         act, show = (hand_over, handover.Handover) if options.switch else (perform, Show)
         try:
