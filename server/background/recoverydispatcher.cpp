@@ -161,7 +161,9 @@ void RecoveryDispatcher::resume(const QList<UnfinishedPlan> &left)
             planner ? recoveryScope(planner->code, one.plan.oldMaster, one.plan.clusterName) : one.plan.clusterName;
         m_monitor->setBusy(scope, true);
         m_pool.post([this, one, scope] {
-            m_recoverer.resume(one);
+            // This process may have begun it, and lost its raft quorum just after it began to guard the old master.
+            if (m_recoverer.resume(one) && one.plan.successor.isValid())
+                replaced(one.plan.oldMaster, false);
             m_recoverer.release(one.uid);
             m_monitor->setBusy(scope, false);
         });

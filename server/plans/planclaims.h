@@ -37,13 +37,21 @@ class PlanClaim
 {
 public:
     PlanClaim(PlanClaims &claims, const QString &uid) : m_claims(claims), m_uid(uid) { m_claims.claim(uid); }
-    ~PlanClaim() { m_claims.release(m_uid); }
+    ~PlanClaim() { release(); }
     PlanClaim(const PlanClaim &) = delete;
     PlanClaim &operator=(const PlanClaim &) = delete;
+
+    /// Lets go early; a later claim of the same plan is not touched.
+    void release()
+    {
+        if (std::exchange(m_isHeld, false))
+            m_claims.release(m_uid);
+    }
 
 private:
     PlanClaims &m_claims;
     const QString m_uid;
+    bool m_isHeld = true;
 };
 
 } // namespace baton

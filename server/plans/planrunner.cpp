@@ -547,6 +547,11 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
     }
     if (!hasUndo)
         return;
+    // An undo is not recorded before it is made, and the plan may have become another process's since the last record.
+    if (m_handedOver || isTakenOver(m_records.plans.stillOurs(m_uid))) {
+        complete = false;
+        return;
+    }
     const StepOutcome outcome = undoStep(m_jobs, record.step, record.prior);
     if (was == StepState::Started)
         resumeOthers(record);

@@ -73,15 +73,15 @@ std::optional<PlanState> endWithoutSteps(const UnfinishedPlan &left)
 
 } // namespace
 
-void Recoverer::resume(const UnfinishedPlan &found)
+bool Recoverer::resume(const UnfinishedPlan &found)
 {
     const std::optional<UnfinishedPlan> claimed = claimUnfinished(m_parts.plans, found.uid);
     if (!claimed)
-        return;
+        return false;
     const UnfinishedPlan &left = *claimed;
     if (const std::optional<PlanState> state = endWithoutSteps(left)) {
         (void)m_parts.plans.closePlan(left.uid, *state, m_parts.clock.wall());
-        return;
+        return false;
     }
     const bool passed = isPastReturn(left);
     logWarning(QStringLiteral("A former process left \"%1\" unfinished; %2")
@@ -97,14 +97,15 @@ void Recoverer::resume(const UnfinishedPlan &found)
     PlanRunner runner(records(), jobs, settings()->policy, delegate);
     const Execution execution = passed ? runner.finish(left) : runner.undo(left);
     if (execution.handedOver)
-        return;
+        return false;
     if (execution.undone && hasRejoined(left))
         markLost(left.plan.order.server, settings()->policy, m_parts.nodeHost, m_parts.decisions, m_parts.clock.wall());
     if (left.plan.kind == kReceiverTestKind || left.recovery.uid.isEmpty()) {
         (void)m_parts.plans.closePlan(left.uid, stateAfter(execution), m_parts.clock.wall());
-        return;
+        return !passed;
     }
     settle(left.recovery, execution, finding);
+    return !passed;
 }
 
 } // namespace baton

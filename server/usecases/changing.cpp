@@ -335,14 +335,14 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
         const QString uid = plan->successor.isValid()
             ? newRecoveryUid(m_parts.clock.wall())
             : QStringLiteral("change:%1").arg(QUuid::createUuid().toString(QUuid::WithoutBraces));
-        const PlanClaim claim(m_parts.claims, uid);
+        PlanClaim claim(m_parts.claims, uid);
         const auto save = [&] { return m_parts.plans.savePlan(uid, *plan, m_parts.clock.wall()); };
         if (const Status saved = m_parts.requests.begin(request, uid, save); !saved.ok())
             return {nothingDone(saved.error())};
         // The stored plan keeps other changes away from these servers. Plan again, since one may have moved them just before.
         Result<Plan> again = planNow(jobs, plan->order, settings->policy);
         if (again.ok() && again->hash() == plan->hash() && again->stays == plan->stays) {
-            ChangeEnd end = run(jobs, uid, *again, settings->policy);
+            ChangeEnd end = run(jobs, claim, uid, *again, settings->policy);
             (void)m_parts.requests.end(request);
             return end;
         }
@@ -363,7 +363,8 @@ void TopologyChanges::stop()
     m_ended.wait(lock, [this] { return m_running == 0; });
 }
 
-ChangeEnd TopologyChanges::run(ServerJobs &jobs, const QString &uid, const Plan &plan, const Policy &policy)
+ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString &uid, const Plan &plan,
+                               const Policy &policy)
 {
     m_parts.events.publish(event::ChangeBegun{uid, plan});
     logInfo(QStringLiteral("%1 asks for \"%2\": %3").arg(plan.order.by, plan.order.toString(), plan.summary));
@@ -403,6 +404,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, const QString &uid, const Plan 
     if (!execution.handedOver)
         return end;
     jobs.endSessions(); // one may hold a lock that the other process waits for
+    claim.release();    // with raft this process may be the next leader, too
     return awaitEnd(uid).valueOr(end);
 }
 

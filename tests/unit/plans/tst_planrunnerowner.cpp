@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/memoryfleet.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/plans/stagehand.h"
 
@@ -10,7 +11,10 @@ namespace {
 
 /// Runs a plan as node1, until another process takes it for dead.
 struct Officer : Stagehand {
-    Officer() : Stagehand(PlanOwner{QStringLiteral("node1"), QStringLiteral("token1")}) {}
+    explicit Officer(const ServerJobs::Connect &connect = ServerJobs::connectLink)
+        : Stagehand(PlanOwner{QStringLiteral("node1"), QStringLiteral("token1")}, connect)
+    {
+    }
     void depose()
     {
         const Status silent = store.db().write(QStringLiteral("update baton_plan_owner set heartbeat = 0")).ok()
@@ -81,6 +85,33 @@ private Q_SLOTS:
         const Execution end = officer.execute(threeStages());
         QVERIFY(end.handedOver && !end.undone);
         QCOMPARE(officer.planState(), QStringLiteral("open"));
+    }
+
+    /// An undo that fails leaves no record that would tell.
+    void deposedBetweenTwoUndosItMakesNoSecond()
+    {
+        MemoryFleet servers{Flavor::MySQL};
+        servers.add(QStringLiteral("a"));
+        Officer officer([&servers](const InstanceKey &key, const LinkOptions &) { return servers.connect(key); });
+        QList<Stage> stages;
+        for (const char *host : {"b", "c"}) {
+            servers.add(QString::fromLatin1(host), QStringLiteral("a"));
+            Step stop = step(int(stages.size()) + 1, StepKind::StopReceiver);
+            stop.target = key(host);
+            stop.budget = 60s;
+            stages << stage({stop});
+        }
+        officer.questions.stillStands = [&]() -> Status {
+            servers.refuse(QStringLiteral("START "), 1);
+            servers.interrupt(1, [&](const MemoryServer &) -> std::optional<Error> {
+                officer.depose();
+                return std::nullopt;
+            });
+            return Error{ErrorCode::Conflict, QStringLiteral("the master is back"), 0};
+        };
+        const Execution end = officer.execute(planOf(stages << stage({hooksStep(3, "A")}, true)));
+        QVERIFY(end.handedOver && !end.undone);
+        QCOMPARE(servers.picture(), QStringLiteral("a* (b<a) (c<a)"));
     }
 
     void deposedAtTheCheckpointThePlanStaysAsItIs()
