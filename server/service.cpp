@@ -13,6 +13,7 @@
 
 #include <QCoreApplication>
 #include <QDateTime>
+#include <QEventLoop>
 #include <QSysInfo>
 #include <QTimer>
 #include <csignal>
@@ -125,6 +126,17 @@ void logStart(const Services &services, const Node &self, const ServiceOptions &
                                         : QString()));
 }
 
+/// With a plan under way the node leads on, and hands over when that has ended.
+void handOverLead(RaftLeadership &raft)
+{
+    if (!raft.leads() || !raft.yieldTo({}).ok())
+        return;
+    // Requests that other nodes have passed on meanwhile are on their way. Refused, they go to the next leader; cut off, they are in doubt.
+    QEventLoop loop;
+    QTimer::singleShot(250ms, &loop, &QEventLoop::quit);
+    loop.exec();
+}
+
 void serveUntilStopped(Services &services)
 {
     QTimer second;
@@ -134,6 +146,8 @@ void serveUntilStopped(Services &services)
         QCoreApplication::exec();
     logInfo(QStringLiteral("Stopping: what is under way is finished or taken back."));
     second.stop();
+    if (services.raft)
+        handOverLead(*services.raft);
     services.stop();
 }
 

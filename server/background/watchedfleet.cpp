@@ -11,7 +11,7 @@ void WatchedFleet::keep(const Result<ServerPtr> &found, const std::function<void
     const bool posted = m_store.post([this, found, done] {
         Status saved = m_instances.saveAll({found.value()});
         if (saved.ok() && m_share)
-            saved = m_share();
+            saved = m_share(found.value()->key());
         done(saved.ok() ? found : Result<ServerPtr>(saved.error()));
     });
     if (!posted)

@@ -15,9 +15,10 @@ namespace baton {
 class WatchedFleet final : public FleetView, public Discovery
 {
 public:
-    /// `share` tells other nodes of the servers that were stored; on the store's thread.
+    /// Tells other nodes of a server that was discovered and stored; on the store's thread.
+    using Share = std::function<Status(const InstanceKey &)>;
     WatchedFleet(Watch &watch, const FailureMonitor &monitor, const ReadinessKeeper &readiness, WriteBehind &store,
-                 InstanceTable &instances, std::function<Status()> share = {})
+                 InstanceTable &instances, Share share = {})
         : m_watch(watch)
         , m_monitor(monitor)
         , m_readiness(readiness)
@@ -43,7 +44,7 @@ private:
     const ReadinessKeeper &m_readiness;
     WriteBehind &m_store;
     InstanceTable &m_instances;
-    const std::function<Status()> m_share;
+    const Share m_share;
 };
 
 } // namespace baton

@@ -160,6 +160,12 @@ Outcome RaftLeadership::pulse(quint64 term)
     return outcome;
 }
 
+Status RaftLeadership::listServer(const InstanceKey &key)
+{
+    return statusOf(commit(storeCommand(StoreOperation::ListServers, QList{key}, QList<InstanceKey>())));
+}
+
+/// Commits which servers were discovered or forgotten here since the last call.
 Status RaftLeadership::listServers()
 {
     BATON_TRY(keys, InstanceTable(m_database).keys());

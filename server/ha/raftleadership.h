@@ -35,8 +35,8 @@ public:
     bool leads() const override { return state().leads(m_clock.now()); }
     Wall now() const override { return m_clock.wall(); }
 
-    /// Commits which servers were discovered or forgotten here since the last call. On the store's thread.
-    Status listServers();
+    /// Makes a server known to all nodes now; those that this node finds by itself follow with the next renew().
+    Status listServer(const InstanceKey &key);
 
     // What operators ask for. Any thread; they block. A name without a port gets DefaultRaftPort.
     /// Hands the lead to that member; to any that is well for an empty name. Refused while a plan runs.
@@ -65,6 +65,7 @@ private:
     };
     void noticeStatus();
     Status lead(quint64 term);
+    Status listServers();
     Outcome pulse(quint64 term);
     void watchOwnHealth();
     void followClock(const RaftStatus &status);

@@ -82,7 +82,11 @@ Result<Outcome> applyForget(Database &database, const Decision &decision)
 Result<Outcome> applyForgetCluster(Database &database, const Decision &decision)
 {
     BATON_TRY(name, clusterOf(decision));
-    BATON_TRY(rows, InstanceTable(database).forgetCluster(name));
+    // In the raft log it names its servers.
+    const bool isNamed = decision.body.contains(u"servers");
+    const QList<InstanceKey> servers = keysFromText(decision.body[u"servers"].toString());
+    BATON_CHECK(InstanceTable(database).forgetAll(servers));
+    BATON_TRY(rows, isNamed ? Result<int>(int(servers.size())) : InstanceTable(database).forgetCluster(name));
     if (rows == 0)
         return rejected(QStringLiteral("%1 is not a known cluster").arg(name));
     return applied({{QStringLiteral("forgotten"), rows}});

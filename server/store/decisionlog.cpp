@@ -41,6 +41,28 @@ Status record(Database &database, const Decision &decision, const Outcome &outco
     return Done{};
 }
 
+Outcome commitDecision(Database &database, ReplicatedLog &log, Decision decision)
+{
+    const Result<int> tried = database.rehearse([&]() -> Status {
+        // Each node names clusters by its own probes, and one may still call another cluster so.
+        if (decision.kind == DecisionKind::ForgetCluster) {
+            QList<InstanceKey> servers;
+            BATON_CHECK(
+                database.read(QStringLiteral("select hostname, port from database_instance where cluster_name = ?"),
+                              {decision.body[u"cluster"].toString()}, [&](const Row &row) {
+                                  servers.append({row.text(0), int(row.number(1))});
+                              }));
+            decision.body.insert(QStringLiteral("servers"), keysToList(servers));
+        }
+        BATON_CHECK(applyOnce(database, decision));
+        return Done{};
+    });
+    // Decisions hold what people typed. One that this backend fails at would stop every node's, for good, once it stood in the log.
+    if (!tried.ok() && tried.error().code == ErrorCode::Storage && !database.breaksConstraint(tried.error()))
+        return {Outcome::State::Unknown, tried.error().within(toString(decision.kind)).message, {}, false};
+    return log.commit(storeCommand(StoreOperation::Decide, decision));
+}
+
 } // namespace
 
 const QList<DecisionRow> &decisionRows()
@@ -120,7 +142,7 @@ Outcome StoreDecisionLog::submit(const Decision &decision)
             QStringLiteral("%1: made by a newer Baton, or without a uuid; install the newer program here too")
                 .arg(toString(decision.kind)));
     if (ReplicatedLog *log = m_database.log())
-        return log->commit(storeCommand(StoreOperation::Decide, decision));
+        return commitDecision(m_database, *log, decision);
     Outcome outcome;
     bool isWritten = false; // all but the end of the transaction, whose answer may be lost
     const Status done = m_database.transaction([&]() -> Status {

@@ -243,6 +243,15 @@ Status InstanceTable::forget(const InstanceKey &key)
     return Done{};
 }
 
+Status InstanceTable::forgetAll(const QList<InstanceKey> &keys)
+{
+    for (const InstanceKey &key : keys) {
+        if (const Status gone = forget(key); !gone.ok() && gone.error().code != ErrorCode::NotFound)
+            return gone;
+    }
+    return Done{};
+}
+
 Result<int> InstanceTable::forgetCluster(const QString &clusterName)
 {
     BATON_TRY(written,

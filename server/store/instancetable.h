@@ -35,6 +35,8 @@ public:
     Result<int> forgetCluster(const QString &clusterName);
     /// Deletes rows last seen before `before` (UnseenInstanceForgetHours), but those in `spared`; how many.
     Result<int> forgetUnseen(Wall before, const QSet<InstanceKey> &spared = {});
+    /// Forgets those of them that are known.
+    Status forgetAll(const QList<InstanceKey> &keys);
     /// Inserts a row with nothing but its name for each server that has none, so that it is discovered.
     Status addStubs(const QList<InstanceKey> &keys);
 

@@ -42,7 +42,8 @@ constexpr KnownError kKnown[] = {
     {1040, Kind::Busy},       {1203, Kind::Busy},     {1226, Kind::Busy},     {1047, Kind::Busy},
     {1213, Kind::Conflict},   {1205, Kind::Conflict}, {1020, Kind::Conflict}, {1264, Kind::Value},
     {1366, Kind::Value},      {1406, Kind::Value},    {1265, Kind::Value},    {1292, Kind::Value},
-    {1146, Kind::Schema},     {1054, Kind::Schema},
+    {1267, Kind::Value},      {1270, Kind::Value},    {1271, Kind::Value},    {3854, Kind::Value},
+    {3988, Kind::Value},      {1146, Kind::Schema},   {1054, Kind::Schema},
 };
 
 std::optional<Kind> kindOf(int number)

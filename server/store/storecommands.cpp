@@ -91,11 +91,7 @@ Result<Outcome> runListServers(const Call &call)
 {
     InstanceTable instances(call.database);
     BATON_CHECK(instances.addStubs(keysFromText(call.text(0))));
-    for (const InstanceKey &key : keysFromText(call.text(1))) {
-        if (const Status gone = instances.forget(key); !gone.ok() && gone.error().code != ErrorCode::NotFound)
-            return gone.error();
-    }
-    return applied();
+    return outcomeOf(instances.forgetAll(keysFromText(call.text(1))));
 }
 
 Result<Outcome> runSavePlan(const Call &call)

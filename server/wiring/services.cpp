@@ -173,7 +173,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    .status;
            }},
           settings.of(semiSync, &Settings::policy))
-    , watched(watch, monitor, readiness, store, instances, [this] { return raft ? raft->listServers() : Done{}; })
+    , watched(watch, monitor, readiness, store, instances,
+              [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
     , history(recoveries, plans)
     , servers(
           hostnameResolver, [this](const InstanceKey &key) { return std::make_unique<Link>(key, *questionLink.get()); },
@@ -260,9 +261,6 @@ void Services::stop()
 {
     if (!std::exchange(running, false))
         return;
-    // Other nodes pass requests on to this one for as long as it leads. With a plan under way it leads until that has ended.
-    if (raft && raft->leads())
-        (void)raft->yieldTo({});
     http.stop();
     changes.stop();
     rejoiner.stop();

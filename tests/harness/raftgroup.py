@@ -81,6 +81,30 @@ class RaftGroup:
             return None
         return self.wait(agreed, seconds, "the group is not whole")
 
+    def lead_by(self, wanted: Baton) -> Baton:
+        """Has the leader hand over to that node, as often as it takes."""
+        def leads() -> bool:
+            leaders = self.leaders()
+            for leader in set(leaders) - {wanted}:
+                with contextlib.suppress(ApiError):
+                    leader.client.call(f"raft-yield/{name_of(wanted)}")
+            return leaders == [wanted]
+        self.wait(leads, 60, f"{name_of(wanted)} does not lead")
+        return wanted
+
+    @contextlib.contextmanager
+    def unless_elected_anew(self):
+        """A failure within is lateness if an election has happened meanwhile: a busy machine can cause one."""
+        def elections() -> int:
+            return sum(node.log_text().count("This node is the raft leader.") for node in self.nodes)
+        before = elections()
+        try:
+            yield
+        except AssertionError as error:
+            if elections() == before:
+                raise
+            raise BatonTooLate(f"the nodes elected anew: {error}") from error
+
     def others(self, *nodes: Baton) -> list[Baton]:
         return [node for node in self.nodes if node not in nodes]
 

@@ -2,12 +2,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Three nodes joined by raft watch real servers: one of them recovers, whichever dies meanwhile, and none without a quorum."""
 
+import concurrent.futures
 import contextlib
 import pathlib
+import sqlite3
 import threading
 
 from harness import ApiError, Baton, RaftGroup
-from harness.raftgroup import name_of, stored, wipe
+from harness.raftgroup import stored, wipe
 from sandbox import process
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 
@@ -53,6 +55,9 @@ class Grouped(Failover):
         former, self.baton = self.baton, self.group.leader(among)
         return former
 
+    def successes(self) -> list[dict]:
+        return [one for one in self.baton.recoveries() if one["IsSuccessful"]]
+
     def replaced_without_loss(self, killed: float, writer) -> dict:
         recovery, successor = self.failed_over(killed, writer, 40)
         if self.acknowledging:
@@ -67,11 +72,11 @@ class Electing(Grouped):
         with self.sb.writer(rate=50) as writer:
             recovery = self.replaced_without_loss(self.sb.fault("n1", "kill9"), writer)
         self.assertEqual(self.settled().name, "n3")
-        self.assertEqual(sum("Recovering " in node.log_text() for node in self.group.nodes), 1)
+        self.assertEqual(sum(node.log_text().count("Recovered in ") for node in self.group.nodes), 1)
         self.group.assert_alike()
         self.baton.kill9()
         former = self.follow_leader()
-        self.assertEqual([(one["Id"], one["UID"]) for one in self.baton.recoveries()], [(recovery["Id"], recovery["UID"])])
+        self.assertEqual([(one["Id"], one["UID"]) for one in self.successes()], [(recovery["Id"], recovery["UID"])])
         self.group.others(self.baton, former)[0].api(f"ack-recovery/{recovery['Id']}?comment=seen")
         self.assertTrue(self.baton.recoveries()[0]["Acknowledged"])
         self.sb.fault("n1", "start")
@@ -85,7 +90,7 @@ class Electing(Grouped):
             self.replaced_without_loss(killed, writer)
         former.start()
         self.group.assert_alike()
-        self.assertEqual(len(former.recoveries()), 1)
+        self.assertEqual(len(self.successes()), 1)
 
     def test_without_a_quorum_nothing_is_recovered_and_the_node_says_so(self):
         away = self.group.others(self.baton)
@@ -124,8 +129,9 @@ class Electing(Grouped):
         wipe(late)
         for server in reversed(self.sb.nodes):
             self.sb.fault(server.name, "kill9")
-        self.group.start().api(f"raft-yield/{name_of(late)}")
-        self.group.wait(lambda: self.group.leaders() == [late] and len(late.get("all-instances") or []) == self.nodes, 30,
+        self.group.start()
+        self.group.lead_by(late)
+        self.group.wait(lambda: len(late.get("all-instances") or []) == self.nodes, 30,
                         "it does not know the servers that do not answer")
         for server in self.sb.nodes:
             self.sb.fault(server.name, "start")
@@ -183,7 +189,7 @@ class InterruptedFailover(Interrupted):
             self.group.wait(lambda: "Stopping here: " in former.log_text(size), 30, "the former leader stops")
             self.baton = self.group.whole()
             self.assertEqual(self.settled().name, successor.name)
-        self.assertEqual([one["IsSuccessful"] for one in self.baton.recoveries()], [True, False])
+        self.assertEqual((len(self.successes()), self.baton.recoveries()[-1]["IsSuccessful"]), (1, False))
         self.group.assert_alike()
 
 
@@ -216,6 +222,26 @@ class InterruptedSwitch(Interrupted):
         self.group.assert_alike()
 
 
+class InterruptedByNoQuorum(Interrupted):
+    hooks = "PreGracefulTakeoverProcesses"
+
+    def test_a_switch_that_loses_its_quorum_is_taken_back_when_the_same_node_leads_again(self):
+        hanging, dead = self.group.others(self.baton)
+        with concurrent.futures.ThreadPoolExecutor(1) as pool, \
+                contextlib.closing(sqlite3.connect(hanging.store, timeout=30, isolation_level=None)) as lock:
+            asked = pool.submit(self.baton.api, f"graceful-master-takeover-auto/{self.sb.master.address}", timeout=90)
+            self.wait(self.began.exists, 30, "the switch begins")
+            lock.execute("BEGIN IMMEDIATE")  # should that node be elected, it has to hand the lead back
+            hanging.suspend()
+            dead.kill9()
+            self.goes.touch()
+            self.wait(lambda: "Stopping here: " in self.baton.log_text(), 30, "the switch stops")
+            hanging.resume()
+            self.wait(lambda: not self.open_plans(), 40, "the plan is taken back")
+            self.assertIsInstance(asked.exception(), ApiError)
+        self.assertEqual(self.settled().name, "n1")
+
+
 class ElectingOnServers(Kept, Grouped):
     """Two nodes have a database on a server for their backend, and one has a file."""
 
@@ -243,9 +269,9 @@ class ElectingOnServers(Kept, Grouped):
 
     def test_backends_of_either_kind_hold_the_same_records(self):
         self.keeper.sql(f"ALTER TABLE {DATABASE}1.topology_recovery AUTO_INCREMENT = 70")
-        with contextlib.suppress(ApiError):
-            self.baton.api(f"raft-yield/{name_of(self.group.nodes[1])}")
-        self.baton = self.group.whole()
+        self.baton = self.group.lead_by(self.group.nodes[1])
+        with contextlib.suppress(ApiError):  # MySQL cannot compare this name with its column
+            self.baton.api("end-downtime/db%C3%A9/3306")
         with self.sb.writer(rate=50) as writer:
             recovery = self.replaced_without_loss(self.sb.fault("n1", "kill9"), writer)
         self.baton.api(f"ack-recovery/{recovery['Id']}?comment=seen")

@@ -6,7 +6,7 @@ import os
 import unittest
 
 from harness import ApiError
-from harness.raftgroup import name_of, stored
+from harness.raftgroup import stored
 
 from . import servers
 from .electing import Grouped
@@ -22,10 +22,7 @@ class Splitting(Grouped):
     lasts = 40
 
     def lead_at(self, site: str) -> None:
-        wanted = self.group.nodes[self.sites.index(site)]
-        self.baton.api(f"raft-yield/{name_of(wanted)}")
-        self.group.wait(lambda: self.group.leaders() == [wanted], 30, f"the node at {site} does not lead")
-        self.baton = wanted
+        self.baton = self.group.lead_by(self.group.nodes[self.sites.index(site)])
 
     def test_a_leader_that_is_cut_off_replaces_no_master_and_acknowledges_nothing(self):
         self.lead_at("n4")

@@ -222,6 +222,38 @@ private Q_SLOTS:
         QCOMPARE(log.leader.machine.weight().valueOr({}).index, 2u);
     }
 
+    void aDecisionThatTheBackendFailsAtStaysOutOfTheLog()
+    {
+        ListedLog log;
+        VERIFY_OK(log.db().write(u"alter table database_instance_tags rename to away"_s));
+        const Outcome outcome = log.decide(tagged("a"));
+        VERIFY_OK(log.db().write(u"alter table away rename to database_instance_tags"_s));
+        QVERIFY(outcome.state == Outcome::State::Unknown && !outcome.mayHold && log.entries.isEmpty());
+    }
+
+    /// MySQL cannot compare it with a column in ASCII; a leader on SQLite can.
+    void aNameInAnotherScriptDoesNotStopTheLog()
+    {
+        Member member;
+        const Decision end = decision::endDowntime(u"dba"_s, at(0), {u"db\u00e9"_s, 3306});
+        VERIFY_OK(member.machine.apply({1, 2, 1}, entryOf(storeCommand(StoreOperation::Decide, end), at(0))));
+    }
+
+    void aClusterIsForgottenAsTheLeaderKnowsIt()
+    {
+        ListedLog log;
+        Member follower;
+        for (Member *member : {&log.leader, &follower}) {
+            VERIFY_OK(InstanceTable(member->store.db()).addStubs({key("db1"), key("db2")}));
+            VERIFY_OK(
+                member->store.db().write(u"update database_instance set cluster_name = 'old' where hostname = ?"_s,
+                                         {member == &follower ? u"db2"_s : u"db1"_s}));
+        }
+        QVERIFY(log.decide(decision::forgetCluster(u"dba"_s, at(0), u"old"_s)).applied());
+        VERIFY_OK(log.replayOn(follower));
+        QVERIFY(InstanceTable(follower.store.db()).keys().valueOr({}) == QList{key("db2")});
+    }
+
     void whatANewerBatonWroteIsWaitedForAndNotLeftOut()
     {
         Member member;
