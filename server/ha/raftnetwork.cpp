@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/ha/raftnetwork.h"
 
+#include "server/core/tlsprobe.h"
+
 #include <QLocalSocket>
 #include <QNetworkProxy>
 #include <QSslSocket>
@@ -118,15 +120,12 @@ int bridge(QSslSocket *socket, const std::function<void()> &closed)
     return ends[1];
 }
 
+/// The handshake has checked the chain. Qt's own check of a name reads all of the system's authorities each time, which would hold up raft.
 bool isFor(const QSslCertificate &certificate, const QString &name)
 {
     const Result<InstanceKey> address = InstanceKey::parse(name);
-    if (certificate.isNull() || !address.ok())
-        return false;
-    // The handshake has checked the chain; only the name is asked here.
-    const QList<QSslError> errors = QSslCertificate::verify({certificate}, address->host);
-    return std::none_of(errors.cbegin(), errors.cend(),
-                        [](const QSslError &error) { return error.error() == QSslError::HostNameMismatch; });
+    auto *const shown = static_cast<x509_st *>(certificate.handle());
+    return shown && address.ok() && isCertificateFor(shown, address->host);
 }
 
 } // namespace
