@@ -17,7 +17,7 @@ import threading
 import time
 
 from harness import ApiError, Baton, BatonError, RaftGroup
-from harness.raftgroup import name_of, stored
+from harness.raftgroup import name_of
 from sandbox import CannotBeHad, Sandbox, SandboxError, now
 
 from ._report import beside, load, machine, parsed, parser, percentile, resident_megabytes, table, tell
@@ -86,8 +86,7 @@ def killed_together(options) -> tuple[float, int]:
             contextlib.closing(RaftGroup(sandbox, options.baton, {})) as group:
         leader = group.start()
         leader.discover("n1")
-        seen = "SELECT COUNT(*) FROM database_instance WHERE last_seen > '2000'"
-        group.wait(lambda: all(stored(node, seen) == [(3,)] for node in group.nodes), 30, "not every node probes")
+        group.await_probing(3)
         with sandbox.writer(rate=100) as writer:
             time.sleep(random.uniform(1, 2))
             leader.kill9()

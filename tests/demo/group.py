@@ -3,13 +3,11 @@
 """The demo with three Batons that are joined by raft: their leader dies together with the master."""
 
 from harness import Baton, RaftGroup
-from harness.raftgroup import name_of, stored
+from harness.raftgroup import name_of
 from sandbox import Sandbox, now
 
 from .paper import Paper, span
 from .show import Show
-
-SEEN = "SELECT COUNT(*) FROM database_instance WHERE last_seen > '2000'"
 
 
 class GroupShow(Show):
@@ -33,7 +31,7 @@ class GroupShow(Show):
         follower = self.group.others(self.baton)[0]
         follower.discover(seed.name)
         self.baton.wait_discovered("n1", servers)
-        self.group.wait(lambda: all(stored(node, SEEN) == [(servers,)] for node in self.group.nodes), 30, "not all probe")
+        self.group.await_probing(servers)
         paper.say(f"{self.called(follower)} is told of {seed.name} alone, and passes that on to the leader. Now each of the three "
                   f"probes all {servers} servers itself:")
         paper.block(self.baton.topology("n1"))

@@ -81,6 +81,11 @@ class RaftGroup:
             return None
         return self.wait(agreed, seconds, "the group is not whole")
 
+    def await_probing(self, servers: int) -> None:
+        """Waits until the SQLite store of each node has an answer of that many servers."""
+        seen = "SELECT COUNT(*) FROM database_instance WHERE last_seen > '2000'"
+        self.wait(lambda: all(stored(node, seen) == [(servers,)] for node in self.nodes), 30, "not every node probes every server")
+
     def lead_by(self, wanted: Baton) -> Baton:
         """Has the leader hand over to that node, as often as it takes."""
         def leads() -> bool:

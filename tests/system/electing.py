@@ -40,9 +40,7 @@ class Grouped(Failover):
         return {"SQLite3DataFile": str(node.store)}
 
     def await_all_watching(self) -> None:
-        seen = "SELECT COUNT(*) FROM database_instance WHERE last_seen > '2000'"
-        self.group.wait(lambda: all(stored(node, seen) == [(self.nodes,)] for node in self.group.nodes), 30,
-                        "not every node probes every server")
+        self.group.await_probing(self.nodes)
 
     def evidence(self) -> str:
         return f"{super().evidence()}\n{self.group.logs(40)}" if hasattr(self, "group") else super().evidence()
