@@ -132,15 +132,19 @@ class SeveralMasters(Failover):
         with servers.root_session(self.replica) as lock:
             lock("LOCK TABLES test_baton.locked WRITE")
             self.side.sql("INSERT INTO test_baton.locked VALUES (1)")
+            before = self.stops()
             asking = threading.Thread(target=self.asks, args=(f"skip-query/{self.replica.address.replace(':', '/')}",))
             asking.start()
-            self.wait(lambda: self.replica.sql("SELECT ID FROM information_schema.PROCESSLIST WHERE INFO = 'STOP SLAVE'"), 15,
-                      "Baton stops the other link, which waits for a lock")
+            self.wait(lambda: self.stops() == before + 2, 15, "Baton stops its own link, and then the one that waits for a lock")
             self.baton.kill9()
             asking.join(10)
         process.wait_until(lambda: not self.reads_from("side", self.side), 10, "the other link stands")
         self.baton.start()
         self.wait(lambda: self.reads_from("side", self.side), 30, "it goes on")
+
+    def stops(self) -> int:
+        """How many STOP SLAVE the replica has begun."""
+        return int(self.replica.sql("SHOW GLOBAL STATUS LIKE 'Com_stop_slave'")[0]["Value"])
 
     def asks(self, path: str) -> None:
         with contextlib.suppress(ApiError, BatonError):  # it dies

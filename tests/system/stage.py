@@ -59,6 +59,14 @@ class Scenario(unittest.TestCase):
     begins = True  # whether Baton is started before the test
     ends_otherwise = ""  # why there is no fleet that works when a test has passed; a test may set it for itself
 
+    def run(self, result=None):
+        self._result = result or self.defaultTestResult()
+        self._remarks_before = self._remarks()
+        return super().run(self._result)
+
+    def _remarks(self) -> int:
+        return len(self._result.failures) + len(self._result.errors) + len(self._result.skipped)
+
     def setUp(self) -> None:
         self.kind = flavour(self.flavor or OPTIONS.flavor)
         self.acknowledging = self.kind.semi_sync if self.semi_sync is None else self.semi_sync
@@ -74,7 +82,8 @@ class Scenario(unittest.TestCase):
             self.begin()
 
     def tearDown(self) -> None:
-        if self._outcome.success and not self.ends_otherwise:
+        """A test that was broken off leaves the faults that it had made, so only one that has passed is asked how it ends."""
+        if self._remarks() == self._remarks_before and not self.ends_otherwise:
             Ending(self.sb, self.baton).assert_well()
 
     def configured(self) -> dict:
