@@ -6,6 +6,7 @@
 #include "model/planning/rejoining.h"
 #include "server/store/keyvaluetable.h"
 #include "server/store/nodetable.h"
+#include "server/store/storecommands.h"
 
 #include <future>
 
@@ -25,6 +26,7 @@ Policy MemoryService::everywhere()
 namespace {
 
 constexpr Duration kRound = 1s; ///< of the service, when nothing happens
+constexpr Duration kElection = 2s;
 
 /// A connection of a process. Once that is killed, nothing gets through. An answer takes a moment, and a server that hangs takes all the
 /// time that it is given.
@@ -117,6 +119,9 @@ MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const Mem
         return std::make_unique<ProcessSession>(fleet.connect(key), std::chrono::seconds(options.readTimeoutSeconds),
                                                 killed);
     })
+    , m_self(world.group ? PlanOwner{u"node%1"_s.arg(world.processes % 3), u"token%1"_s.arg(world.processes++)}
+                         : PlanOwner{u"node"_s, u"token"_s})
+    , raft(world.group ? std::make_unique<MemoryGroup::Leader>(*world.group, store, clock, m_killed) : nullptr)
     , watch(
           clock, servers, world.hosts, [this] { return readMarks(); }, m_killed)
     , recoverer({clock,
@@ -131,13 +136,13 @@ MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const Mem
                  audit,
                  decisions,
                  events,
-                 u"node"_s,
-                 u"token"_s,
+                 m_self.host,
+                 m_self.token,
                  m_connect})
     , demotedMasters(clock, recoverer)
     , dispatcher(clock, recoverer, demotedMasters)
     , monitor(policy, {}, dispatcher, demotedMasters, events)
-    , changes({clock, pool, plans, requests, claims, audit, decisions, events, hooks, u"node"_s, u"token"_s,
+    , changes({clock, pool, plans, requests, claims, audit, decisions, events, hooks, m_self.host, m_self.token,
                [this] { return watch.fleet(); }, [this](const QList<InstanceKey> &keys) { watch.catchUp(keys); },
                [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
                [this](const InstanceKey &key) { recoverer.noteAsMaster(key); }, m_connect},
@@ -195,29 +200,18 @@ MemoryService::~MemoryService()
     clock.stride(50ms); // what still waits for something gives up soon
     monitor.stop();
     dispatcher.stop();
+    changes.stop();
     rejoiner.stop();
     stragglers.stop();
     refusedReceivers.stop();
     semiSync.stop();
-    changes.stop();
     pool.stop();
     clock.stride(0ms);
 }
 
 void MemoryService::kill()
 {
-    m_remains = std::make_unique<MemoryRemains>();
-    m_remains->store = m_remains->folder.filePath(u"left.sqlite3"_s);
-    const auto other = Database::open(store.file);
-    const auto copy = [&]() -> Status {
-        const QString log = u"-wal"_s; // with what is not in the file yet
-        const bool done = QFile::copy(store.file, m_remains->store)
-            && (!QFile::exists(store.file + log) || QFile::copy(store.file + log, m_remains->store + log));
-        return done ? Status(Done{}) : Status(Error{ErrorCode::Internal, u"cannot copy"_s});
-    };
-    if (!other.ok() || !(*other)->transaction(copy).ok()) // no other thread writes meanwhile
-        throw std::runtime_error("the store cannot be copied");
-    m_remains->fleet = watch.fleet();
+    m_remains = std::make_unique<MemoryRemains>(store, watch.fleet());
     *m_killed = true;
 }
 
@@ -234,6 +228,8 @@ void MemoryService::run()
     auto before = std::chrono::steady_clock::now();
     while (!m_ending && !isKilled()) {
         round();
+        if (raft && !isKilled() && raft->deposed() != kNever && clock.now() - raft->deposed() > kElection)
+            kill();
         if (VirtualTime::isPossible()) {
             events.awaitNext(kRound);
             VirtualTime::pass(20ms); // more may happen at once
@@ -247,6 +243,9 @@ void MemoryService::run()
             events.awaitNext(1ms);
         }
     }
+    if (raft
+        && isKilled()) // a change would wait for the next leader to end its plan, in a store that no longer follows the log
+        changes.stop();
 }
 
 FleetMarks MemoryService::readMarks()
@@ -255,15 +254,28 @@ FleetMarks MemoryService::readMarks()
     return {all.marks, all.clusterAlias, all.clusterDomain, all.aliasOverride, all.virtualNames, all.formerNames};
 }
 
+bool MemoryService::renewLead()
+{
+    if (!raft)
+        return NodeTable(store.db()).attemptElection(m_self.host, m_self.token, clock.wall()).valueOr(false);
+    if (clock.now() >= m_nextLead) {
+        m_nextLead = clock.now() + kRound;
+        (void)raft->commit(storeCommand(StoreOperation::Lead, m_self.host, m_self.token, clock.wall()));
+    }
+    return raft->leads();
+}
+
 void MemoryService::round()
 {
     Standing standing;
-    standing.isLeader = NodeTable(store.db()).attemptElection(u"node"_s, u"token"_s, clock.wall()).valueOr(false);
+    standing.isLeader = renewLead();
     standing.backendAvailable = true;
     standing.leaderUntil = clock.now() + 1h;
     monitor.setStanding(standing);
     watch.tick();
     dispatcher.tick();
+    if (raft && !standing.isLeader)
+        return;
     dispatcher.resume(plans.unfinished().valueOr({}));
     rejoiner.tick(true);
     stragglers.tick(true);

@@ -12,9 +12,9 @@
 #include "tests/support/bothflavors.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/handclock.h"
+#include "tests/support/memorygroup.h"
 #include "tests/support/servicewatch.h"
 #include "tests/support/virtualtime.h"
-#include "tests/unit/store/tempstore.h"
 
 namespace baton::test {
 
@@ -25,16 +25,11 @@ struct MemoryWorld {
     VirtualTime time; ///< moves the clock
     MemoryFleet servers;
     const QStringList hosts;
+    std::optional<MemoryGroup> group; ///< with raft; set before the first service is made
+    int processes = 0;                ///< services that have led that group
 };
 
-/// What a killed process leaves: a copy of its store, and what it knew of the fleet.
-struct MemoryRemains {
-    QTemporaryDir folder;
-    QString store;
-    FleetPtr fleet;
-};
-
-/// The parts of a service that see and act, on a real store. The node leads. A thread of its own does the part of BackendSync.
+/// The parts of a service that see and act, on a real store. The node leads; one that has lost its raft quorum ends a little later. A thread of its own does the part of BackendSync.
 class MemoryService
 {
 public:
@@ -78,16 +73,20 @@ public:
 private:
     void run();
     void round();
+    bool renewLead();
     FleetMarks readMarks();
 
     const std::shared_ptr<std::atomic<bool>> m_killed = std::make_shared<std::atomic<bool>>(false);
     std::unique_ptr<MemoryRemains> m_remains;
     const Policy m_policy;
     const ServerJobs::Connect m_connect;
+    const PlanOwner m_self;
+    Mono m_nextLead = kNever;
 
 public:
+    const std::unique_ptr<MemoryGroup::Leader> raft; ///< null without raft
     WorkerPool pool{16};
-    PlanTable plans{store.db(), PlanOwner{QStringLiteral("node"), QStringLiteral("token")}};
+    PlanTable plans{store.db(), m_self};
     RequestTable requests{store.db()};
     PlanClaims claims;
     RecoveryTable recoveries{store.db()};

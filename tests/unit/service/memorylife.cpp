@@ -47,6 +47,10 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         return found;
     };
     const auto always = [](const Life &, const Seen &) { return QStringList{QString()}; };
+    const auto withRaft = [](const Life &life, const Seen &) {
+        return life.m_world.group ? QStringList{QString()} : QStringList();
+    };
+    const auto besideAnother = [](const Life &, const Seen &) { return QStringList(); };
     using enum Act::Kind;
     static const QList<Act> all{
         {"switch", 12, &Life::switchTo, follower},
@@ -67,6 +71,9 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"errant", 2, &Life::errant, follower},
         {"later", 4, &Life::later, always, Alone},
         {"baton", 4, &Life::killBaton, always, Alone},
+        {"disk", 4, &Life::replaceDisk, withRaft, Alone},
+        {"depose", 0, &Life::depose, besideAnother},
+        {"doubt", 0, &Life::doubt, besideAnother},
     };
     return all;
 }
@@ -83,11 +90,13 @@ static QStringList hostsOf(quint32 seed)
     return QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s}.first(3 + seed % 3);
 }
 
-MemoryLife::MemoryLife(Flavor flavor, quint32 seed)
+MemoryLife::MemoryLife(Flavor flavor, quint32 seed, bool isRaft)
     : m_random(seed)
     , m_world(hostsOf(seed), flavor, seed)
     , m_policy(MemoryService::everywhere())
 {
+    if (isRaft)
+        m_world.group.emplace();
     m_policy.rejoinOldMaster = m_random.bounded(4) > 0;
     m_policy.recoverNonWriteableMaster = true;
     if (m_random.bounded(2) > 0)
@@ -162,6 +171,8 @@ QString MemoryLife::draw()
     const QString act = drawn(false);
     const int more = m_random.bounded(8);
     const bool isAlone = actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Alone;
+    if (m_world.group && !isAlone && (more == 2 || more == 3))
+        return u"%1 & %2 %3"_s.arg(act, more == 2 ? u"depose"_s : u"doubt"_s).arg(1 + m_random.bounded(30));
     if (more > 1 || isAlone || (more == 0 && seen.followers().size() < 3)) // two may be lost, and one has to be left
         return act;
     return more > 0 ? u"%1 & baton %2"_s.arg(act).arg(1 + m_random.bounded(300))
@@ -384,10 +395,30 @@ QString MemoryLife::killBaton(const QString &statement, const QString &)
     return {};
 }
 
+QString MemoryLife::depose(const QString &entry, const QString &)
+{
+    m_service->raft->loseQuorumAt(entry.toInt(), false);
+    return {};
+}
+
+QString MemoryLife::doubt(const QString &entry, const QString &)
+{
+    m_service->raft->loseQuorumAt(entry.toInt(), true);
+    return {};
+}
+
+QString MemoryLife::replaceDisk(const QString &, const QString &)
+{
+    m_world.group->replaceDisk();
+    return {};
+}
+
 void MemoryLife::startBaton()
 {
-    const std::unique_ptr<MemoryRemains> left = m_service->takeRemains();
+    std::unique_ptr<MemoryRemains> left = m_service->takeRemains();
     m_service.reset();
+    if (m_world.group)
+        left = m_world.group->elect(*left);
     m_service = std::make_unique<MemoryService>(m_world, m_policy, left.get());
 }
 
@@ -445,6 +476,11 @@ QString MemoryLife::rest()
             startBaton();
     }
     m_world.servers.interrupt(0, {});
+    if (m_service->raft) {
+        m_service->raft->loseQuorumAt(0, false);
+        if (const QStringList tables = m_service->raft->differences(); wrong.isEmpty() && !tables.isEmpty())
+            wrong << u"the stores of the raft nodes differ in %1"_s.arg(tables.join(u", "));
+    }
     if (wrong.isEmpty())
         settle();
     return wrong.join(u'\n');

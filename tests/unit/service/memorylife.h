@@ -10,12 +10,13 @@ namespace baton::test {
 
 /// A fleet in memory that goes through acts, each of which begins with what the one before has left. Like tests/year, which
 /// does this with real servers. An act is written as `kill a`, `relocate c b`, `switch b & 20 kill a` (20 ms later) or `switch b & baton 37`
-/// (Baton is killed before its 37th statement).
+/// (Baton is killed before its 37th statement). With raft another node leads then, and there is also `switch b & depose 5`: the leader loses
+/// its quorum at its 5th entry; with `doubt 5` the next leader has that entry all the same.
 class MemoryLife
 {
 public:
     /// The seed decides about the fleet and the acts.
-    MemoryLife(Flavor flavor, quint32 seed);
+    MemoryLife(Flavor flavor, quint32 seed, bool isRaft);
     /// An act that is possible now.
     QString draw();
     /// Carries it out, and lets the service come to rest. Returns what is not as it must be then; empty when all is well.
@@ -52,6 +53,9 @@ private:
     QString errant(const QString &server, const QString &);
     QString later(const QString &, const QString &);
     QString killBaton(const QString &statement, const QString &);
+    QString depose(const QString &entry, const QString &);
+    QString doubt(const QString &entry, const QString &);
+    QString replaceDisk(const QString &, const QString &);
     void joinSemiSync();
 
     void awaitReadiness();

@@ -25,8 +25,12 @@ QStringList MemoryLife::complaints()
             wrong << complaintsAbout(host, seen);
     }
     const auto open = m_service->plans.unfinished();
-    if (!open.ok() || !open->isEmpty())
-        wrong << u"plans are open"_s;
+    if (!open.ok())
+        wrong << open.error().message;
+    for (const UnfinishedPlan &one : open.valueOr({}))
+        wrong << u"a plan is open: "_s + one.plan.summary;
+    if (m_service->raft && !m_service->raft->leads())
+        wrong << u"no raft node leads"_s;
     return wrong + namesLeadToTheWriter(seen) + commitsWait(seen);
 }
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/core/log.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/memorylife.h"
 
@@ -8,7 +9,7 @@ using namespace baton::test;
 using namespace Qt::StringLiterals;
 
 /// Lives of fleets in memory. BATON_LIFE_SEED is the first seed, BATON_LIVES the number of lives, and BATON_ACTS that of the acts in each.
-/// BATON_LIFE='kill a; boot a' gives the acts.
+/// BATON_LIFE='kill a; boot a' gives the acts, and shows Baton's log. BATON_LIFE_NODES is 1, or 3 for raft; without it there are lives of both kinds.
 class TstLivesInMemory : public QObject
 {
     Q_OBJECT
@@ -18,22 +19,31 @@ private Q_SLOTS:
     void allIsWellAfterEachAct_data()
     {
         QTest::addColumn<int>("seed");
+        QTest::addColumn<int>("nodes");
+        const int nodes = qEnvironmentVariableIntValue("BATON_LIFE_NODES");
         const int first = std::max(1, qEnvironmentVariableIntValue("BATON_LIFE_SEED"));
         const int wanted = qEnvironmentVariableIntValue("BATON_LIVES");
         const int lives = wanted > 0 ? wanted : VirtualTime::isPossible() ? 6 : 2;
-        for (int seed = first; seed < first + lives; ++seed)
-            QTest::addRow("seed %d", seed) << seed;
+        for (int seed = first; seed < first + lives; ++seed) {
+            if (nodes != 3)
+                QTest::addRow("seed %d", seed) << seed << 1;
+            if (nodes == 3 || (nodes == 0 && seed < first + (lives + 1) / 2))
+                QTest::addRow("seed %d, raft", seed) << seed << 3;
+        }
     }
     void allIsWellAfterEachAct()
     {
         QFETCH(int, seed);
+        QFETCH(int, nodes);
         const QStringList given = qEnvironmentVariable("BATON_LIFE").split(u"; "_s, Qt::SkipEmptyParts);
         const int wanted = qEnvironmentVariableIntValue("BATON_ACTS");
         const qsizetype acts = !given.isEmpty() ? given.size()
             : wanted > 0                        ? wanted
             : VirtualTime::isPossible()         ? 30
                                                 : 8;
-        live(quint32(seed), acts, given);
+        if (!given.isEmpty())
+            setLogLevel(LogLevel::Info);
+        live(quint32(seed), nodes, acts, given);
     }
 
     /// Lives that have found a fault: a server stood alone for good, or semi-sync stayed off.
@@ -54,14 +64,14 @@ private Q_SLOTS:
         QFETCH(int, seed);
         QFETCH(QString, acts);
         const QStringList given = acts.split(u"; "_s);
-        live(quint32(seed), given.size(), given);
+        live(quint32(seed), 1, given.size(), given);
     }
 
 private:
     /// `given`: the acts; empty: as the seed draws them.
-    static void live(quint32 seed, qsizetype acts, const QStringList &given)
+    static void live(quint32 seed, int nodes, qsizetype acts, const QStringList &given)
     {
-        MemoryLife life(flavorOfRun(), seed);
+        MemoryLife life(flavorOfRun(), seed, nodes > 1);
         QStringList lived, pictures;
         while (lived.size() < acts) {
             lived << (given.isEmpty() ? life.draw() : given[lived.size()]);
@@ -71,8 +81,9 @@ private:
                 continue;
             QTest::qFail(qPrintable(wrong), __FILE__, __LINE__);
             // Not in that message, which Qt Test cuts off.
-            std::printf("again: BATON_LIFE_SEED=%u BATON_LIFE='%s'\n%s\n%s\n", seed, qPrintable(lived.join(u"; "_s)),
-                        qPrintable(pictures.mid(pictures.size() - 8).join(u'\n')), qPrintable(life.described()));
+            std::printf("again: BATON_LIFE_NODES=%d BATON_LIFE_SEED=%u BATON_LIFE='%s'\n%s\n%s\n", nodes, seed,
+                        qPrintable(lived.join(u"; "_s)), qPrintable(pictures.mid(pictures.size() - 8).join(u'\n')),
+                        qPrintable(life.described()));
             return;
         }
     }

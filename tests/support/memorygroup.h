@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/fleet.h"
+#include "server/store/replicatedstore.h"
+#include "tests/unit/store/tempstore.h"
+
+#include <deque>
+
+namespace baton::test {
+
+/// What a killed process leaves: a copy of its store, and what it knew of the fleet.
+struct MemoryRemains {
+    MemoryRemains(const TempStore &original, FleetPtr known);
+    QTemporaryDir folder;
+    QString store;
+    FleetPtr fleet;
+};
+
+/// The log of three raft nodes, and the stores of the two that follow. Elections and the network are left out: the test says when the leader
+/// changes. Thread-safe.
+class MemoryGroup
+{
+public:
+    /// The log as one process sees it, which leads until it is killed or loses its quorum.
+    class Leader final : public ReplicatedLog
+    {
+    public:
+        Leader(MemoryGroup &group, TempStore &store, const Clock &clock,
+               std::shared_ptr<const std::atomic<bool>> killed);
+        Outcome commit(const StoreCommand &command) override;
+        Outcome commitWhileLeading(const StoreCommand &command) override { return commit(command); }
+        bool leads() const override { return !*m_killed && m_deposed.load() == kNever; }
+        Wall now() const override { return m_clock.wall(); }
+
+        /// That entry, counted from now, is not confirmed, and no later one is taken; 0: none. `isStored`: the next leader has it.
+        void loseQuorumAt(int entry, bool isStored);
+        /// kNever while it has a quorum.
+        Mono deposed() const { return m_deposed; }
+        /// The tables in which a follower differs once it has caught up, with their last rows.
+        QStringList differences();
+
+    private:
+        MemoryGroup &m_group;
+        TempStore &m_store;
+        ReplicatedStore m_machine;
+        const Clock &m_clock;
+        const std::shared_ptr<const std::atomic<bool>> m_killed;
+        std::atomic<Mono> m_deposed{kNever};
+        int m_entriesLeft = 0; ///< under the group's mutex, as the next
+        bool m_isLastStored = false;
+    };
+
+    MemoryGroup();
+    /// The former leader becomes a follower. Returns the store of the next leader, which has caught up.
+    std::unique_ptr<MemoryRemains> elect(const MemoryRemains &former);
+    /// A follower gets an empty store, and a snapshot.
+    void replaceDisk();
+
+private:
+    struct Follower {
+        explicit Follower(const QString &left = {}) : store(left) {}
+        TempStore store;
+        ReplicatedStore machine{store.db(), store.folder.path()};
+    };
+    void catchUp(Follower &follower);
+
+    std::mutex m_mutex;
+    QByteArrayList m_entries;
+    std::deque<std::unique_ptr<Follower>> m_followers; ///< the first one leads next
+};
+
+} // namespace baton::test
