@@ -13,6 +13,7 @@ set(BATON_MODEL_DECISIONS
   analysis/structure.cpp
   analysis/testimony.cpp
   analysis/views.cpp
+  isolation.cpp
   readiness.cpp
   readonlyrights.cpp
   planning/candidates.cpp

@@ -207,6 +207,11 @@ QList<ServerPtr> ghostReplicas(const Cluster &cluster)
     return found;
 }
 
+bool hasStartedSince(const Server &server, Mono then)
+{
+    return server.observation.lastComplete - std::chrono::seconds(server.instance.uptimeSeconds) > then;
+}
+
 std::optional<qint64> greatestLag(const QList<ServerPtr> &servers)
 {
     if (servers.isEmpty())

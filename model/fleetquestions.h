@@ -50,6 +50,8 @@ bool isInOffice(const Server &server);
 /// Whether a server is a former master of its cluster and now replicates below the master that takes writes: then no other server gets
 /// what is written on it. False for co-masters, since both may be meant to take writes.
 bool hasHandedOver(const Cluster &cluster, const Server &server);
+/// By its uptime, which comes in whole seconds.
+bool hasStartedSince(const Server &server, Mono then);
 /// The greatest lag of these servers in seconds; an unknown lag counts as 0. std::nullopt for an empty list.
 std::optional<qint64> greatestLag(const QList<ServerPtr> &servers);
 

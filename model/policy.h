@@ -47,6 +47,7 @@ struct Policy {
     bool promoteOtherCoMaster = true;                ///< CoMasterRecoveryMustPromoteOtherCoMaster
     bool detachPromoted = false;                     ///< MasterFailoverDetachReplicaMasterHost and its synonym
     bool rejoinOldMaster = false;                    ///< RejoinOldMaster (Baton's own)
+    bool fenceOnIsolation = false;                   ///< FenceMasterOnIsolation (Baton's own), with raft
     bool hasHooksToRebuild = false;                  ///< RebuildOldMasterProcesses (Baton's own)
     bool hasHooksToFetch = false;                    ///< FetchFromOldMasterProcesses (Baton's own)
     Duration fetchTimeout = 10s;                     ///< FetchFromOldMasterSeconds (Baton's own)

@@ -3,6 +3,7 @@
 #include "model/readiness.h"
 
 #include "model/analysis/facts.h"
+#include "model/isolation.h"
 #include "model/planning/deadmaster.h"
 #include "model/readonlyrights.h"
 
@@ -53,7 +54,7 @@ Cluster withoutMaster(const Cluster &cluster, const ServerPtr &master, const Pol
     return view;
 }
 
-/// The finding of the master's death, with full proof.
+/// The finding of the master's death, with full proof that has stood long enough.
 Finding deathOf(const Cluster &cluster, const Server &master, const Policy &policy, Mono now)
 {
     Finding finding;
@@ -64,7 +65,7 @@ Finding deathOf(const Cluster &cluster, const Server &master, const Policy &poli
     finding.skippableDueToDowntime = finding.facts.isDowntimed;
     finding.skippableDueToMaintenance = finding.facts.inMaintenance;
     finding.evidence.verdict = EvidenceVerdict::MasterDead;
-    finding.evidence.standingSince = now - policy.failureConfirmation;
+    finding.evidence.standingSince = now - std::max(policy.failureConfirmation, kFenceWait);
     return finding;
 }
 
@@ -191,9 +192,24 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     judgeSuccessor(plan->successor, rehearsal.servers.value(plan->successor), readiness);
     const ServerPtr successor = cluster.find(plan->successor);
     const auto behind = std::chrono::seconds(successor ? successor->instance.lagSeconds.value_or(0) : 0);
-    readiness.expected = kNoticed + policy.failureConfirmation + behind;
-    readiness.worst = kHangNoticed + policy.failureConfirmation + longestUntilPromotion(*plan, policy);
+    const Duration longestWait =
+        std::max(policy.failureConfirmation, policy.fenceOnIsolation ? kFenceWait : Duration::zero());
+    const bool isNodeAway = policy.fenceOnIsolation && context.nodesHeard < now - 2 * kUnheardFor;
+    if (isNodeAway)
+        readiness.warnings << QStringLiteral(
+            "a raft node does not answer, so the failover waits for it (FenceMasterOnIsolation)");
+    readiness.expected = kNoticed + (isNodeAway ? longestWait : policy.failureConfirmation) + behind;
+    readiness.worst = kHangNoticed + longestWait + longestUntilPromotion(*plan, policy);
     return readiness;
+}
+
+bool isMasterProtected(const Cluster &cluster, bool globallyDisabled, const Policy &policy, Mono now)
+{
+    const ServerPtr master = cluster.master();
+    GateContext context;
+    context.globallyDisabled = globallyDisabled;
+    return master && !master->instance.group.isMember()
+        && admit(deathOf(cluster, *master, policy, now), context, policy, now).open();
 }
 
 QStringList accountsNeededAt(const Cluster &cluster, const Server &replica)

@@ -177,8 +177,7 @@ int runService(const Settings &settings, const ServiceOptions &options)
     const auto group = raftGroup(effective, options, *database.value());
     if (!group.ok())
         return fatal(group.error().message);
-    // What it wrote would reach no other node.
-    effective.readOnly = effective.readOnly || (settings.raftEnabled && !options.discovery);
+    effective.isOutsideRaft = settings.raftEnabled && !options.discovery;
 
     Services services(effective, std::move(database).value(), self, claims, *group);
     const Wakeup stop([] { QCoreApplication::quit(); });

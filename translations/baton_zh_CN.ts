@@ -1068,6 +1068,10 @@
             <translation>证据已成立 %1，FailureConfirmationMilliseconds 要求 %2。</translation>
         </message>
         <message>
+            <source>A raft node does not answer, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only.</source>
+            <translation>有 raft 节点没有应答，可能与 %1 一同被隔离；FenceMasterOnIsolation 给该节点 %2 将其设为只读。</translation>
+        </message>
+        <message>
             <source>This has been so for %1; Baton acts when it stays so for %2.</source>
             <translation>该状态已持续 %1；持续满 %2 后 Baton 才会处理。</translation>
         </message>

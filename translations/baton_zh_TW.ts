@@ -1068,6 +1068,10 @@
             <translation>證據已成立 %1，FailureConfirmationMilliseconds 要求 %2。</translation>
         </message>
         <message>
+            <source>A raft node does not answer, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only.</source>
+            <translation>有 raft 節點沒有回應，可能與 %1 一同被隔離；FenceMasterOnIsolation 給該節點 %2 將其設為唯讀。</translation>
+        </message>
+        <message>
             <source>This has been so for %1; Baton acts when it stays so for %2.</source>
             <translation>此狀態已持續 %1；持續滿 %2 後 Baton 才會處理。</translation>
         </message>

@@ -3,6 +3,7 @@
 #include "model/analysis/gate.h"
 
 #include "model/analysis/analyzer.h"
+#include "model/isolation.h"
 
 #include <algorithm>
 #include <array>
@@ -143,6 +144,16 @@ GateVerdict patienceGate(const Question &q)
                   patience - stands);
 }
 
+/// A raft node that does not answer may be cut off together with the master, and needs time to make it read-only.
+GateVerdict fenceGate(const Question &q)
+{
+    const Mono since = q.finding.evidence.standingSince;
+    if (!awaitsFence(q.finding, q.policy, q.now) || q.context.nodesHeard >= since)
+        return {};
+    return closed(Gate::Confirming, say("site-closes", {q.finding.key().toString(), toHumanText(kFenceWait)}), {},
+                  since + kFenceWait - q.now);
+}
+
 GateVerdict evidenceGate(const Question &q)
 {
     if (!needsEvidence(q))
@@ -158,7 +169,7 @@ GateVerdict evidenceGate(const Question &q)
     }
     const Mono ready = evidence.standingSince + q.policy.failureConfirmation;
     if (q.now >= ready)
-        return {};
+        return fenceGate(q);
     return closed(Gate::Confirming,
                   say("not-standing",
                       {toHumanText(std::max(q.now - evidence.standingSince, Duration::zero())),
@@ -239,6 +250,13 @@ GateVerdict blockedBy(const QString &uid, const QString &clusterName, Duration l
 {
     return closed(Gate::AntiFlapping, say("recovered-lately", {uid, clusterName, toHumanText(left)}),
                   say("acknowledge"), left);
+}
+
+bool awaitsFence(const Finding &finding, const Policy &policy, Mono now)
+{
+    const Evidence &evidence = finding.evidence;
+    return policy.fenceOnIsolation && finding.actionable && filtersFor(finding.code) == ClusterFilters::Masters
+        && evidence.verdict == EvidenceVerdict::MasterDead && now < evidence.standingSince + kFenceWait;
 }
 
 QList<GateVerdict> obstaclesTo(const Finding &finding, const GateContext &context, const Policy &policy, Mono now)

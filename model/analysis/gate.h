@@ -52,10 +52,14 @@ struct GateContext {
     Duration blockLeft = Duration::zero();
     Duration standsFor = Duration::max(); ///< how long the finding has been the same; unknown counts as long enough
     QString noQuorum{};                   ///< of a raft node without one: why
+    Mono nodesHeard = Mono::max(); ///< every raft node has answered since then; counts with FenceMasterOnIsolation
 };
 
 /// The verdict for a cluster that is still in the block period of its last recovery.
 GateVerdict blockedBy(const QString &uid, const QString &clusterName, Duration left);
+
+/// FenceMasterOnIsolation: whether the recovery waits, unless all raft nodes have answered since the evidence stands.
+bool awaitsFence(const Finding &finding, const Policy &policy, Mono now);
 
 /// May this finding be recovered now? First closed gate wins, in the order of the enum. Pure.
 GateVerdict admit(const Finding &finding, const GateContext &context, const Policy &policy, Mono now);

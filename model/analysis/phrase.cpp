@@ -30,6 +30,8 @@ constexpr std::array kRows{
     Row{u"not-named", u"%1 does not name cluster %2 (alias %3)"},
     Row{u"nobody-asked", u"no replica has been asked yet whether %1 is down"},
     Row{u"not-standing", u"the master has been found dead for %1; FailureConfirmationMilliseconds asks for %2"},
+    Row{u"site-closes",
+        u"a raft node does not answer, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only"},
     Row{u"no-witness-left", u"no replica could tell whether %1 is down: they are in downtime, stopped or away"},
     Row{u"settling", u"this has been so for %1; Baton acts when it stays so for %2"},
     Row{u"not-set", u"%1 is not set"},

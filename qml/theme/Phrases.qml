@@ -40,6 +40,7 @@ QtObject {
         case "not-named": return qsTr("%1 does not name the cluster %2 (alias %3).")
         case "nobody-asked": return qsTr("No replica has been asked yet whether %1 is down.")
         case "not-standing": return qsTr("The master has been found dead for %1; FailureConfirmationMilliseconds asks for %2.")
+        case "site-closes": return qsTr("A raft node does not answer, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only.")
         case "no-witness-left": return qsTr("No replica could tell whether %1 is down: they are in downtime, stopped or away.")
         case "settling": return qsTr("This has been so for %1; Baton acts when it stays so for %2.")
         case "not-set": return qsTr("%1 is not set.")

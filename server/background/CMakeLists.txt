@@ -9,6 +9,7 @@ baton_add_library(baton_background
     failovertrials.cpp
     fleetchangepublisher.cpp
     graphite.cpp
+    isolationfence.cpp
     maintenancejobs.cpp
     markfollower.cpp
     pseudogtidwriter.cpp

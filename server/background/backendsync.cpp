@@ -304,6 +304,7 @@ void BackendSync::conclude(const Status &status)
     facts.globallyDisabled = m_globallyDisabled;
     facts.isRaft = nodes.isRaft;
     facts.noQuorum = nodes.noQuorum;
+    facts.nodesHeard = nodes.nodesHeard;
     if (nodes.leader) {
         facts.activeHostname = nodes.leader->host;
         facts.activeToken = nodes.leader->token;

@@ -27,6 +27,7 @@ GateContext ReadinessKeeper::contextFor(const Cluster &cluster, const NodeFacts 
     GateContext context;
     context.isLeader = node.isLeader || !node.activeHostname.isEmpty();
     context.noQuorum = node.noQuorum;
+    context.nodesHeard = node.nodesHeard;
     context.globallyDisabled = node.globallyDisabled;
     heldUpBy(standing, cluster, m_policy.get()->recoveryBlock, m_clock.wall(), context);
     return context;

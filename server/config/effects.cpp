@@ -119,7 +119,8 @@ QString whyUnused(const QString &key, const Settings &settings)
 {
     if (key.startsWith(u"MySQLOrchestrator") && settings.usesSqlite())
         return QStringLiteral("BackendDB is sqlite");
-    if (key != u"RaftEnabled" && (key.startsWith(u"Raft") || key == u"DefaultRaftPort") && !settings.raftEnabled)
+    const bool needsRaft = key.startsWith(u"Raft") || key == u"DefaultRaftPort" || key == u"FenceMasterOnIsolation";
+    if (key != u"RaftEnabled" && needsRaft && !settings.raftEnabled)
         return QStringLiteral("RaftEnabled is not set");
     if (key == u"ProcessesShellCommand" && !hasHooks(settings))
         return QStringLiteral("there are no hooks");

@@ -57,6 +57,7 @@ void fillSwitches(const Settings &s, Policy &p)
     p.promoteOtherCoMaster = s.coMasterRecoveryMustPromoteOtherCoMaster;
     p.detachPromoted = s.masterFailoverDetachReplicaMasterHost;
     p.rejoinOldMaster = s.rejoinOldMaster;
+    p.fenceOnIsolation = s.fenceMasterOnIsolation && s.raftEnabled;
     p.recoverUnwritableAfter = std::chrono::seconds(s.recoverUnwritableMasterAfterSeconds);
     p.hasHooksToRebuild = !s.rebuildOldMasterProcesses.isEmpty();
     p.hasHooksToFetch = !s.fetchFromOldMasterProcesses.isEmpty();

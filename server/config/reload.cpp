@@ -23,7 +23,10 @@ Reloaded mergeReloaded(const Settings &running, const Settings &read)
             },
             row.member);
     }
-    result.settings.policy.noop = running.policy.noop; // a flag of this process, no key
+    // These follow from how the process was started.
+    result.settings.policy.noop = running.policy.noop;
+    result.settings.isOutsideRaft = running.isOutsideRaft;
+    result.settings.policy.fenceOnIsolation = read.fenceMasterOnIsolation && running.raftEnabled;
     return result;
 }
 

@@ -133,6 +133,8 @@ const QList<SettingRow> &recoverySettingRows()
          u"Hooks that give the successor what the dead master's binary logs still hold, before it takes writes"},
         {u"FetchFromOldMasterSeconds", &Settings::fetchFromOldMasterSeconds,
          u"The successor waits for them no longer than this", SettingUse::Live, 1},
+        {u"FenceMasterOnIsolation", &Settings::fenceMasterOnIsolation,
+         u"Raft nodes in the minority make the master on their side read-only before the majority replaces it"},
         {u"EveryAddressIsAServer", &Settings::everyAddressIsAServer,
          u"List one server that answers at several addresses as several; for load tests"},
         {u"RequirePostForWrites", &Settings::requirePostForWrites,

@@ -45,6 +45,7 @@ struct Settings {
     bool panicIfDifferentDatabaseDeploy = false;
 
     // Raft
+    bool isOutsideRaft = false; ///< no key: RaftEnabled with -discovery=false. A write would reach no other node
     bool raftEnabled = false;
     QString raftBind = QStringLiteral("127.0.0.1:10008");
     QString raftAdvertise;
@@ -206,6 +207,7 @@ struct Settings {
     qint64 fetchFromOldMasterSeconds = 10;
     bool recoverNonWriteableMaster = false;
     bool rejoinOldMaster = false;
+    bool fenceMasterOnIsolation = false;
     bool moveEventsToNewMaster = false;
     qint64 maxLostTransactions = -1;
     bool detectUnwritableMaster = false;

@@ -49,7 +49,8 @@ struct NodeFacts {
     QList<Peer> available;         ///< HTTP nodes seen within 2 s, by host name
     bool globallyDisabled = false; ///< recoveries are switched off on all nodes, for all clusters
     bool isRaft = false;
-    QString noQuorum; ///< with raft: why there is none; empty while there is one
+    QString noQuorum;              ///< with raft: why there is none; empty while there is one
+    Mono nodesHeard = Mono::max(); ///< every raft node has answered since then
 };
 
 /// What happened, as values: the code that publishes them need not know the API's feed or other subscribers. Publish an event only after

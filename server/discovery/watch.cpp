@@ -117,6 +117,11 @@ void Watch::probeSoon(const QList<InstanceKey> &keys)
     m_mail.post(ProbeRequest{keys});
 }
 
+void Watch::tickNow()
+{
+    settle([this] { m_nextTick = kNever; });
+}
+
 void Watch::seed(const QList<InstanceKey> &keys)
 {
     m_mail.post(SeedRequest{keys});

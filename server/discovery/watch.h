@@ -78,6 +78,8 @@ public:
     void show(const QList<Server> &recorded);
     /// Runs `done` on the watch's thread once fleet() shows all that was asked for before. Never after stop().
     void settle(std::function<void()> done);
+    /// The listeners get their next tick at once.
+    void tickNow();
     /// New credentials, pace and filters for what is asked from now on. The number of workers stays, and whether it asks.
     void reconfigure(WatchOptions options);
     /// Whether a server that answers can write.

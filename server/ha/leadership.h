@@ -19,7 +19,8 @@ struct LeaderState {
     std::optional<Node> leader; ///< nothing while no node leads, or the leader cannot be known
     QList<Node> available;      ///< nodes heard lately, this one among them
     bool isRaft = false;
-    QString noQuorum{}; ///< with raft: why there is none; empty while there is one
+    QString noQuorum{};            ///< with raft: why there is none; empty while there is one
+    Mono nodesHeard = Mono::max(); ///< every raft node has answered since then
 
     bool leads(Mono now) const { return now < leadsUntil; }
 };

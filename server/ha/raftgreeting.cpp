@@ -33,6 +33,7 @@ QByteArray lineOf(const Greeting &greeting)
                            {u"members"_s, QJsonArray::fromStringList(greeting.members)},
                            {u"time"_s, toMicroseconds(greeting.time)},
                            {u"isWell"_s, greeting.isWell},
+                           {u"closed"_s, toJson(greeting.closedMasters)},
                            {u"streamTo"_s, QString::number(greeting.streamTo)},
                            {u"refusal"_s, greeting.refusal}};
     return QJsonDocument(json).toJson(QJsonDocument::Compact) + '\n';
@@ -66,6 +67,7 @@ Result<Greeting> greetingFrom(const QByteArray &line)
     for (const QJsonValue &name : json[u"members"].toArray())
         greeting.members << name.toString();
     greeting.isWell = json[u"isWell"].toBool();
+    greeting.closedMasters = closedMastersFrom(json[u"closed"].toArray());
     greeting.streamTo = text(u"streamTo").toULongLong();
     greeting.refusal = text(u"refusal");
     return greeting;

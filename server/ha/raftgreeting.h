@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/isolation.h"
 #include "server/store/nodetable.h"
 #include "server/store/replicatedstore.h"
 
@@ -20,6 +21,7 @@ struct Greeting {
     QStringList members;  ///< the names of its group's members
     Wall time;            ///< by its machine's clock
     bool isWell = true;   ///< its backend follows the log
+    QList<ClosedMaster> closedMasters; ///< see IsolationFence
     quint64 streamTo = 0; ///< of the caller: the connection goes on with raft's messages to the node with this id
     QString refusal;      ///< of the answer: why the connection ends here
 };

@@ -97,6 +97,7 @@ LeaderState RaftLeadership::state() const
     LeaderState state;
     state.isRaft = true;
     state.noQuorum = now->noQuorum;
+    state.nodesHeard = now->allHeard;
     if (now->isLeader() && now->term == lease->term)
         state.leadsUntil = lease->until;
     for (const Greeting &member : now->answering) {
@@ -112,6 +113,14 @@ LeaderState RaftLeadership::state() const
     if (state.leader) // as orchestrator names it; nodes may share a host name
         state.leader->host = now->leader;
     return state;
+}
+
+Mono RaftLeadership::allHeard(Mono wanted, const std::function<void()> &heard)
+{
+    const Mono known = status()->allHeard;
+    if (known < wanted)
+        m_node.greetUnheard(wanted, heard);
+    return known;
 }
 
 QString RaftLeadership::whyNotLeading() const

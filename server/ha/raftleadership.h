@@ -52,6 +52,9 @@ public:
     std::shared_ptr<const RaftStatus> status() const { return m_node.status(); }
     const RaftOptions &options() const { return m_node.options(); }
     QString trouble() const { return m_node.trouble(); }
+    /// RaftStatus::allHeard. If that is before `wanted`, the nodes are greeted now, and `heard` is called on the raft thread if all answer.
+    Mono allHeard(Mono wanted, const std::function<void()> &heard);
+    void announce(const QList<ClosedMaster> &masters) { m_node.announce(masters); }
     /// Why this node takes no writes, and where they go.
     QString whyNotLeading() const;
     std::shared_ptr<const std::optional<QSslConfiguration>> tls() const { return m_tls.get(); }

@@ -29,6 +29,7 @@ RaftLoop &loopOf(void *self)
 
 RaftLoop::RaftLoop(Parts parts)
     : m_parts(std::move(parts))
+    , m_started(m_parts.machineClock.now())
     , m_nextSnapshot(m_parts.machineClock.now() + m_parts.options.snapshotEvery)
     , m_network(
           m_parts.options.tls, [this](const RaftNetwork::Caller &caller) { return answer(caller); },
@@ -157,9 +158,39 @@ void RaftLoop::publish()
         }
     }
     status.clockOffset = m_clockOffset;
+    const QList<Mono> heard = heardTimes();
+    status.majorityHeard = heard.at((heard.size() - 1) / 2);
+    // A cut that has just healed may have made the replicas testify against a master that lives.
+    const bool isSteady = m_missed == kNever || m_parts.machineClock.now() - m_missed >= kFenceWait;
+    const Mono allHeard = status.allHeard = isSteady ? heard.first() : kNever;
     status.membersVersion = m_membersVersion;
     status.snapshotIndex = m_snapshotIndex;
     m_parts.publish(std::move(status));
+    if (m_tellAllHeard && allHeard >= m_awaitedSince)
+        std::exchange(m_tellAllHeard, {})();
+}
+
+/// Of this node and of each other voter, the earliest first.
+QList<Mono> RaftLoop::heardTimes() const
+{
+    QList<Mono> times{m_parts.machineClock.now()};
+    for (const RaftMember &member : m_roster.members) {
+        if (member.votes && member.id != m_roster.id)
+            times << m_heard.value(m_roster.nameOf(member.id), m_started);
+    }
+    std::sort(times.begin(), times.end());
+    return times;
+}
+
+void RaftLoop::greetUnheard(Mono since, std::function<void()> heard)
+{
+    m_awaitedSince = since;
+    m_tellAllHeard = std::move(heard);
+    for (const QString &name : m_roster.toGreet()) {
+        if (m_heard.value(name) < since)
+            greet(name);
+    }
+    publish();
 }
 
 void RaftLoop::keepUp()
@@ -194,11 +225,16 @@ void RaftLoop::greet(const QString &name)
         m_calling.remove(name);
         m_roster.note(name, answer);
         const Duration took = m_parts.machineClock.now() - asked;
+        if ((!answer.ok() || took >= kUnheardFor / 2) && m_roster.memberNames().contains(name))
+            m_missed = m_parts.machineClock.now();
         if (!answer.ok() || answer->id == m_roster.id)
             return void(m_offsets.remove(name));
         m_urls.insert(answer->id, answer->url);
         if (took < 500ms)
             m_offsets.insert(name, answer->time + took / 2 - m_parts.machineClock.wall());
+        m_heard.insert(name, asked);
+        if (m_tellAllHeard)
+            publish();
     });
 }
 
@@ -239,6 +275,7 @@ Greeting RaftLoop::greeting() const
     own.members = m_roster.memberNames();
     own.time = own.process.lastSeen = m_parts.machineClock.wall();
     own.isWell = m_parts.applier.trouble().isEmpty();
+    own.closedMasters = m_closedMasters;
     return own;
 }
 

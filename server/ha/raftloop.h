@@ -45,6 +45,10 @@ public:
     Status transferTo(const QString &name);
     /// Returns the index that the snapshot will reach at least.
     Result<quint64> takeSnapshot();
+    /// Greets the nodes that have not answered since then. `heard` is called when all voters have, if that happens before the next call.
+    void greetUnheard(Mono since, std::function<void()> heard);
+    /// Names them in the greetings from now on.
+    void announce(const QList<ClosedMaster> &masters) { m_closedMasters = masters; }
     void renewTls(const QSslConfiguration &tls) { m_network.setTls(tls); }
 
 private:
@@ -55,6 +59,7 @@ private:
     void turnSoon() { m_turn.start(0); }
     void turn();
     void publish();
+    QList<Mono> heardTimes() const;
     void keepUp();
     void greet(const QString &name);
     void changeMembers();
@@ -73,6 +78,12 @@ private:
     RaftEngineState m_state{};
     QString m_failure; ///< why the log could not be begun
     QSet<QString> m_calling;
+    const Mono m_started;
+    QHash<QString, Mono> m_heard; ///< when the newest greeting that was answered was sent
+    Mono m_missed = kNever;       ///< when a member last failed to answer a greeting promptly
+    Mono m_awaitedSince = kNever; ///< see greetUnheard()
+    std::function<void()> m_tellAllHeard;
+    QList<ClosedMaster> m_closedMasters;
     QHash<quint64, QString> m_urls;
     QHash<QString, Duration> m_offsets; ///< of the clocks of the nodes that answer
     Duration m_clockOffset{};

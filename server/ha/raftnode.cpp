@@ -196,6 +196,16 @@ Status RaftNode::takeSnapshot()
     return Error{ErrorCode::Timeout, u"the snapshot was not taken in time. "_s + trouble()};
 }
 
+void RaftNode::greetUnheard(Mono since, const std::function<void()> &heard)
+{
+    post([since, heard](RaftLoop &loop) { loop.greetUnheard(since, heard); });
+}
+
+void RaftNode::announce(const QList<ClosedMaster> &masters)
+{
+    post([masters](RaftLoop &loop) { loop.announce(masters); });
+}
+
 void RaftNode::renewTls(const QSslConfiguration &tls)
 {
     post([tls](RaftLoop &loop) { loop.renewTls(tls); });

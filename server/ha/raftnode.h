@@ -40,7 +40,10 @@ public:
     Status transferTo(const QString &name);
 
     Status takeSnapshot();
-    /// For connections to come. Never waits.
+    // These never wait; see RaftLoop.
+    void greetUnheard(Mono since, const std::function<void()> &heard);
+    void announce(const QList<ClosedMaster> &masters);
+    /// For connections to come.
     void renewTls(const QSslConfiguration &tls);
 
 private:

@@ -35,8 +35,12 @@ struct RaftStatus {
     QString noQuorum;    ///< why the group decides nothing, as far as this node knows; empty while it does
     QStringList members; ///< sorted
     QStringList voters;
-    QList<Greeting> answering;  ///< the members that do, with this node, under the names in `members`
-    Duration clockOffset{};     ///< see agreedOffset()
+    QList<Greeting> answering; ///< the members that do, with this node, under the names in `members`
+    Duration clockOffset{};    ///< see agreedOffset()
+    /// More than half of the voters, this node among them, have answered a greeting that was sent since then; the start of this process
+    /// at the earliest.
+    Mono majorityHeard = kNever;
+    Mono allHeard = kNever;     ///< the same for all voters; kNever for kFenceWait after one has missed a greeting
     quint64 membersVersion = 0; ///< grows with each change of the members
     quint64 snapshotIndex = 0;  ///< of the newest snapshot that this process has taken
 

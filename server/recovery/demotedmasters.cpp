@@ -43,12 +43,6 @@ void DemotedMasters::look(const Cluster &cluster, bool isOurs, Mono now)
     }
 }
 
-/// By its uptime, which comes in whole seconds.
-static bool hasStartedSince(const Server &server, Mono then)
-{
-    return server.observation.lastComplete - std::chrono::seconds(server.instance.uptimeSeconds) > then;
-}
-
 /// Whether a server has to be made read-only; filters for recoveries do not matter. A server that was seen read-only
 /// or as a replica is left alone until it is away again or has been restarted: if it becomes writeable before that, an operator wants it so.
 DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Server &server, bool isOurs, Mono now)

@@ -36,13 +36,6 @@ QString divergenceText(Session &session, const Instance &demoted, const std::opt
              logsText(session, demoted, *own));
 }
 
-/// Also false when the server does not answer.
-bool saysReadOnly(Session &link)
-{
-    const Answer answer = link.ask(QStringLiteral("SELECT @@GLOBAL.read_only AS read_only"));
-    return !answer.error && !answer.sets.isEmpty() && answer.sets.first().flag(u"read_only");
-}
-
 /// A former co-master goes on replicating from its successor by itself. If it has
 /// transactions of its own, that is stopped, because it would mix two histories.
 QString stopMixing(Session &link, const Instance &demoted, const std::optional<Divergence> &own)

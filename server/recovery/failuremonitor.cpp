@@ -139,8 +139,10 @@ GateVerdict FailureMonitor::gateOf(const Finding &finding, const Known &known, M
     const bool isNew = !before || before->finding.code != finding.code;
     const QString scope = scopeOf(finding);
     const DemotedMasters::State demoted = m_demoted.stateOf(finding.key());
-    const std::lock_guard lock(m_mutex);
     GateContext context;
+    if (m_nodesHeard && awaitsFence(finding, *m_policy.get(), now))
+        context.nodesHeard = m_nodesHeard(finding.evidence.standingSince);
+    const std::lock_guard lock(m_mutex);
     context.standsFor = isNew ? Duration::zero() : now - known.since.value(finding.key(), now);
     context.isLeader = leads(now);
     context.noQuorum = m_standing.noQuorum;

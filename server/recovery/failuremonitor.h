@@ -48,6 +48,9 @@ public:
                       Mono now) override;
     void tick(const FleetPtr &fleet, Mono voidBefore, Mono now) override;
 
+    /// With raft, before the watch starts. `nodesHeard` returns GateContext::nodesHeard, and asks the nodes if that is before `wanted`;
+    /// it must not wait.
+    void askNodesBy(std::function<Mono(Mono wanted)> nodesHeard) { m_nodesHeard = std::move(nodesHeard); }
     /// Holds from the next analysis on.
     void reconfigure(const Policy &policy);
     void setStanding(const Standing &standing);
@@ -93,6 +96,7 @@ private:
     FailureActions &m_actions;
     DemotedMasters &m_demoted;
     EventSink &m_events;
+    std::function<Mono(Mono)> m_nodesHeard;
 
     QHash<QString, Known> m_known;
     Mono m_nextSweep = kNever;

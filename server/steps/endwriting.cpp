@@ -83,6 +83,12 @@ Status checkIsDemoted(Session &link, const Instance &demoted)
 
 } // namespace
 
+bool saysReadOnly(Session &link)
+{
+    const Answer answer = link.ask(QStringLiteral("SELECT @@GLOBAL.read_only AS read_only"));
+    return !answer.error && !answer.sets.isEmpty() && answer.sets.first().flag(u"read_only");
+}
+
 bool closesToAll(const ServerVersion &version)
 {
     return dialectFor(version).superReadOnly && version.isAtLeast(5, 7);

@@ -13,6 +13,9 @@ struct WritingEnded {
     bool changed = true; ///< it took writes, or might have
 };
 
+/// Also false when the server does not answer.
+bool saysReadOnly(Session &link);
+
 /// Whether super_read_only also stops accounts that may ignore read_only. (For its effect on
 /// the event scheduler up to MySQL 8.0.25 see wakeScheduler().)
 bool closesToAll(const ServerVersion &version);

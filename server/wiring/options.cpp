@@ -149,7 +149,7 @@ HttpOptions httpOptions(const Settings &settings)
     options.listenAddress = settings.listenAddress;
     options.urlPrefix = settings.urlPrefix;
     options.statusEndpoint = settings.statusEndpoint;
-    options.readOnly = settings.readOnly;
+    options.readOnly = settings.readOnly || settings.isOutsideRaft;
     options.instanceWriteBufferSize = settings.instanceWriteBufferSize;
     options.instanceFlushIntervalMilliseconds = settings.instanceFlushIntervalMilliseconds;
     options.requirePostForWrites = settings.requirePostForWrites;

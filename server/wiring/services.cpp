@@ -173,6 +173,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    .status;
            }},
           settings.of(semiSync, &Settings::policy))
+    , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
     , watched(watch, monitor, readiness, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
     , history(recoveries, plans)
@@ -196,6 +197,10 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     dispatcher.report(monitor);
     // The failure monitor comes first, so that a recovery does not wait until changes are written.
     watch.addListener(monitor);
+    if (raft) {
+        monitor.askNodesBy([this](Mono wanted) { return raft->allHeard(wanted, [this] { watch.tickNow(); }); });
+        watch.addListener(isolationFence);
+    }
     watch.addListener(changePublisher);
     if (discovers)
         watch.addListener(customQueries);
@@ -209,6 +214,27 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
 Services::~Services()
 {
     stop();
+}
+
+IsolationFence::Parts Services::isolationParts()
+{
+    return {
+        clock,
+        raft ? raft->options().dataDir + QStringLiteral("/baton-closed-masters.json") : QString(),
+        [this] { return raft->status(); },
+        [this](const QList<ClosedMaster> &masters) { raft->announce(masters); },
+        [this](const QList<InstanceKey> &keys) { watch.probeSoon(keys); },
+        [this] { return backendSync.node(); },
+        [this](const InstanceKey &key, int readTimeoutSeconds) {
+            LinkOptions options = *questionLink.get();
+            options.readTimeoutSeconds = readTimeoutSeconds;
+            return std::make_unique<Link>(key, options);
+        },
+        [this](const InstanceKey &master) { return recoverer.standsReplaced(master); },
+        [this](const InstanceKey &master) { return plans.closedByHand(master); },
+        [this](const InstanceKey &master) {
+            return changes.carryOut({QStringLiteral("set-writeable"), master, {}, {}, kBatonItself.toString()}).status;
+        }};
 }
 
 Duration Services::followBackend(Wall theirs, Wall asked)
@@ -267,6 +293,7 @@ void Services::stop()
     stragglers.stop();
     refusedReceivers.stop();
     semiSync.stop();
+    isolationFence.stop();
     graphite.stop();
     monitor.stop();
     dispatcher.stop();

@@ -6,6 +6,7 @@
 #include "server/background/backendsync.h"
 #include "server/background/eventmover.h"
 #include "server/background/fleetchangepublisher.h"
+#include "server/background/isolationfence.h"
 #include "server/background/maintenancejobs.h"
 #include "server/background/markfollower.h"
 #include "server/background/pseudogtidwriter.h"
@@ -110,6 +111,7 @@ struct Services final : public ConfigurationReload {
     Stragglers stragglers;
     RefusedReceivers refusedReceivers;
     SemiSyncKeeper semiSync;
+    IsolationFence isolationFence;
     WatchedFleet watched;
     StoreRecoveryHistory history;
     Records records{*database, clock};
@@ -121,6 +123,7 @@ struct Services final : public ConfigurationReload {
 
 private:
     Result<QStringList> applyReading(const ConfigurationReading &reading);
+    IsolationFence::Parts isolationParts();
     Duration followBackend(Wall theirs, Wall asked);
 
     ConfigurationReader configurationReader;

@@ -4,6 +4,7 @@ baton_add_test(unit/background
   SOURCES
     ../decisions/story.cpp
     ${PROJECT_SOURCE_DIR}/tests/support/memorydecisionlog.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorydecisionlogmarks.cpp
+    ${PROJECT_SOURCE_DIR}/tests/support/memorygroup.cpp
     tst_analysislog.cpp
     tst_attempts.cpp
     tst_backendsync.cpp
@@ -11,6 +12,7 @@ baton_add_test(unit/background
     tst_failovertrials.cpp
     tst_fleetchangepublisher.cpp
     tst_graphite.cpp
+    tst_isolationfence.cpp
     tst_maintenancejobs.cpp
     tst_markfollower.cpp
     tst_pseudogtidwriter.cpp

@@ -40,7 +40,7 @@ void TstSettings::everyUpstreamKeyHasARow()
         ++keys;
     }
     QCOMPARE(keys, 190);
-    QCOMPARE(settingRows().size(), 201); // and eleven of our own
+    QCOMPARE(settingRows().size(), 202); // and twelve of our own
 }
 
 void TstSettings::theDefaultsAreUpstreams()
