@@ -83,6 +83,7 @@ void MaintenanceJobs::tick(bool leads)
 Status MaintenanceJobs::run(bool leads)
 {
     BATON_CHECK(keepNames());
+    BATON_CHECK(repeatRenames(leads));
     if (leads)
         BATON_CHECK(keepStuckMasters());
     else
@@ -295,10 +296,24 @@ void MaintenanceJobs::renamed(const InstanceKey &was, const InstanceKey &now)
     m_parts.store.post([this, was, now, wasTwo] {
         if (const Status moved = DecisionTable(m_parts.database).rename(was, now, wasTwo); !moved)
             logWarning(moved.error().within(QStringLiteral("The marks of %1 stay there").arg(was.toString())).message);
+        if (m_parts.database.isReplicated())
+            m_renames.append({was, now, wasTwo, m_parts.clock.now() + 1h});
         const Status forgotten = InstanceTable(m_parts.database).forget(was);
         if (!forgotten.ok() && forgotten.error().code != ErrorCode::NotFound)
             logWarning(forgotten.error().message);
     });
+}
+
+/// Each raft node notices a new name once, and at its own time: perhaps while none of them leads. Without marks to move, a rename costs no
+/// entry in the log.
+Status MaintenanceJobs::repeatRenames(bool leads)
+{
+    const FleetPtr fleet = m_parts.watch.fleet();
+    m_renames.removeIf(
+        [&](const Rename &one) { return m_parts.clock.now() > one.until || fleet->servers.contains(one.was); });
+    for (const Rename &one : leads ? m_renames : QList<Rename>())
+        BATON_CHECK(DecisionTable(m_parts.database).rename(one.was, one.now, one.wasTwo));
+    return Done{};
 }
 
 } // namespace baton

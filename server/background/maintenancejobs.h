@@ -58,6 +58,7 @@ private:
     using Chore = Status (MaintenanceJobs::*)();
     Status run(bool leads);
     Status keepNames();
+    Status repeatRenames(bool leads);
     Status keepStuckMasters();
     Status moveOverrides();
     Status keepAliases();
@@ -84,6 +85,12 @@ private:
         Mono at = kNever;
     };
     QHash<InstanceKey, Registered> m_registered;
+    struct Rename {
+        InstanceKey was, now;
+        bool wasTwo = false;
+        Mono until = kNever;
+    };
+    QList<Rename> m_renames;              ///< with raft: the recent ones
     QHash<QString, QString> m_superseded; ///< clusters that were part of another one at the last poll
 };
 

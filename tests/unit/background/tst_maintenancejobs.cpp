@@ -6,6 +6,7 @@
 #include "tests/support/handclock.h"
 #include "tests/support/latch.h"
 #include "tests/support/memorydecisionlog.h"
+#include "tests/support/memorygroup.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 
@@ -334,6 +335,28 @@ private Q_SLOTS:
             QVERIFY(latch.wait());
             QCOMPARE(!node.watch.fleet()->servers.contains(keyOf(QStringLiteral("was"))), answers);
         }
+    }
+
+    void aRaftNodeThatComesToLeadMovesTheMarksOfAServerThatWasRenamedBefore()
+    {
+        MemoryGroup group;
+        Maintained node;
+        const auto isFollower = std::make_shared<std::atomic<bool>>(false);
+        MemoryGroup::Leader log(group, node.store, node.clock, isFollower);
+        const InstanceKey was = keyOf(QStringLiteral("was"));
+        const QString word = QStringLiteral("dba"),
+                      tagged = QStringLiteral("select hostname from database_instance_tags");
+        QVERIFY(StoreDecisionLog(node.store.db())
+                    .submit(decision::putTag(word, node.clock.wall(), was, word, word))
+                    .applied());
+        *isFollower = true;
+        node.maintenanceJobs.renamed(was, keyOf(QStringLiteral("now")));
+        QVERIFY(node.isWritten());
+        node.maintenanceJobs.tick(false);
+        QCOMPARE(node.store.value(tagged), u"was");
+        *isFollower = false;
+        node.maintenanceJobs.tick(true);
+        QCOMPARE(node.store.value(tagged), u"now");
     }
 
     void whereAnAddressLeadsIsKnownAfterARestart()
