@@ -345,7 +345,13 @@ Status submitMastersToKvStores(const CommandContext &context)
 
 Status accessToken(const CommandContext &context)
 {
-    BATON_TRY(token, CliMarks(context)->makeAccessToken(context.originator, randomToken));
+    CliMarks marks(context);
+    const bool isRaft = context.settings.raftEnabled;
+    BATON_TRY(token,
+              isRaft ? marks->makePendingAccessToken(context.originator, randomToken)
+                     : marks->makeAccessToken(context.originator, randomToken));
+    if (isRaft)
+        logWarning(QStringLiteral("With raft, a token can be used only if it was made on the leader (raft-leader)."));
     context.out << token << u'\n';
     return Done{};
 }

@@ -104,7 +104,9 @@ static QString routeOf(const CommandSpec *spec)
 /// Why this command cannot be run at all.
 static Status checkCommand(const CommandSpec *spec, const Arguments &arguments, const Settings &settings)
 {
-    if (settings.raftEnabled && !arguments.ignoreRaftSetup) {
+    // The token goes into the log when it is used.
+    const bool leavesBackendsAlike = arguments.command == u"access-token";
+    if (settings.raftEnabled && !arguments.ignoreRaftSetup && !leavesBackendsAlike) {
         return Error{
             ErrorCode::Forbidden,
             u"RaftEnabled is set: commands go to the leader, through orchestrator-client or the HTTP API%1. "

@@ -62,6 +62,32 @@ Status AccessTokenTable::hashSecrets()
         rows);
 }
 
+static const QString kPendingUnder = QStringLiteral("baton/pending-token/");
+
+Status AccessTokenTable::addPending(const QString &publicToken, const Pending &pending, Wall oldest)
+{
+    BATON_CHECK(m_database.write(QStringLiteral("delete from kv_store where store_key like ? and last_updated < ?"),
+                                 {kPendingUnder + u'%', sqlTimeNotNull(oldest)}));
+    BATON_CHECK(m_database.write(
+        QStringLiteral("insert into kv_store (store_key, store_value, last_updated) values (?, ?, ?)"),
+        {kPendingUnder + hashedSecret(publicToken), sqlText(pending.by), sqlTimeNotNull(pending.made)}));
+    return Done{};
+}
+
+Result<std::optional<AccessTokenTable::Pending>> AccessTokenTable::takePending(const QString &publicToken)
+{
+    const QString key = kPendingUnder + hashedSecret(publicToken);
+    std::optional<Pending> pending;
+    BATON_CHECK(m_database.read(QStringLiteral("select store_value, last_updated from kv_store where store_key = ?"),
+                                {key}, [&](const Row &row) {
+                                    pending = {row.text(0), row.time(1)};
+                                }));
+    if (!pending)
+        return pending;
+    BATON_TRY(deleted, m_database.write(QStringLiteral("delete from kv_store where store_key = ?"), {key}));
+    return deleted.rows > 0 ? pending : std::nullopt;
+}
+
 Status AccessTokenTable::purge(Wall before)
 {
     BATON_CHECK(m_database.write(QStringLiteral("delete from access_token where generated_at < ? and is_reentrant = 0"),

@@ -24,6 +24,16 @@ public:
     Result<bool> isValid(const QString &publicToken, const QString &secretToken, Wall oldest);
     /// Hashes secrets that are stored in plain text, except those of re-entrant tokens.
     Status hashSecrets();
+    /// A token that a command has made beside a raft node. A command cannot write to the log, so the token waits in this backend's
+    /// `kv_store` until its owner comes for it.
+    struct Pending {
+        QString by;
+        Wall made;
+    };
+    /// Also drops the pending tokens that were made before `oldest`.
+    Status addPending(const QString &publicToken, const Pending &pending, Wall oldest);
+    /// Removes it; nothing when there is none.
+    Result<std::optional<Pending>> takePending(const QString &publicToken);
     /// Deletes tokens generated before, but re-entrant ones.
     Status purge(Wall before);
 

@@ -376,9 +376,21 @@ Result<QString> Marking::makeAccessToken(const QString &by, const std::function<
     return publicToken;
 }
 
+Result<QString> Marking::makePendingAccessToken(const QString &by, const std::function<QString()> &random)
+{
+    const QString publicToken = random();
+    const Wall now = m_clock.wall();
+    BATON_CHECK(AccessTokenTable(m_database).addPending(publicToken, {by, now}, now - m_book.policy().tokenUse));
+    return publicToken;
+}
+
 Result<QString> Marking::acquireAccessToken(const QString &by, const QString &publicToken,
                                             const std::function<QString()> &random)
 {
+    BATON_TRY(pending, AccessTokenTable(m_database).takePending(publicToken));
+    if (pending)
+        BATON_CHECK(decide(decision::registerAccessToken(pending->by, pending->made, publicToken, random()),
+                           {{}, {}, QStringLiteral("by: %1").arg(pending->by)}));
     const QString secret = random();
     BATON_CHECK(decide(decision::acquireAccessToken(by, m_clock.wall(), publicToken, secret, m_book.policy().tokenUse),
                        {{}, {}, QStringLiteral("by: %1").arg(by)}, ErrorCode::Forbidden));

@@ -75,6 +75,8 @@ public:
 
     /// Makes a token with `random` (64 hexadecimal digits per call) and returns its public part.
     Result<QString> makeAccessToken(const QString &by, const std::function<QString()> &random);
+    /// The same beside a raft node: see AccessTokenTable::Pending.
+    Result<QString> makePendingAccessToken(const QString &by, const std::function<QString()> &random);
     /// Its secret part, made now: within AccessTokenUseExpirySeconds and once; Forbidden otherwise.
     Result<QString> acquireAccessToken(const QString &by, const QString &publicToken,
                                        const std::function<QString()> &random);

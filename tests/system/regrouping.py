@@ -8,6 +8,7 @@ import itertools
 import json
 import os
 import pathlib
+import signal
 import sqlite3
 import ssl
 import subprocess
@@ -308,6 +309,35 @@ class Asked(Trio):
             self.assertEqual([status(node, reader), status(node, wrong), status(node, dba, Origin="http://elsewhere.example")],
                              [500, 401, 403])
         self.assertEqual(stored(self.group.nodes[0], "SELECT DISTINCT originator FROM baton_command"), [("dba",)])
+
+    def test_a_token_that_was_made_on_the_leader_holds_when_another_node_leads(self):
+        for node in self.group.nodes:
+            node.settings["AuthenticationMethod"] = "token"
+        leader = self.group.start()
+
+        def answer(node: Baton, path: str, **fields: str) -> http.client.HTTPResponse:
+            with contextlib.closing(http.client.HTTPConnection("127.0.0.1", node.client.port, timeout=30)) as connection:
+                connection.request("GET", path, headers=fields)
+                return connection.getresponse()
+        with self.group.unless_elected_anew():
+            token = subprocess.run([leader.binary, f"--config={leader.config}", "-c", "access-token", "-owner", "ann"],
+                                   capture_output=True, text=True, timeout=60, check=True).stdout.strip()
+            cookies = [answer(node, f"/web/access-token?publicToken={token}").getheader("Set-Cookie")
+                       for node in self.group.others(leader)]
+            self.assertEqual([cookie is not None for cookie in cookies], [True, False])
+        leader.kill9()
+        for node in self.group.others(leader):
+            self.group.wait(lambda node=node: answer(node, "/api/tag/db1/3306/a/x", Cookie=cookies[0].split(";")[0]).status == 200, 30,
+                            "the token's owner may not write")
+            self.assertEqual(answer(node, "/api/tag/db1/3306/b/x").status, 500)
+
+    def test_a_node_without_discovery_takes_no_writes_after_a_reload_either(self):
+        node = self.group.nodes[0].start(arguments=["-discovery=false"])
+        os.kill(node.pid, signal.SIGHUP)
+        node.wait_for(lambda: "was read again" in node.log_text(), 30, "it reloads")
+        with self.assertRaisesRegex(ApiError, "Unauthorized|ReadOnly"):
+            node.api("tag/db1/3306/a/x")
+        self.assertEqual(stored(node, TAGS), [])
 
 
 class TlsBaton(Baton):
