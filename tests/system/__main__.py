@@ -26,6 +26,7 @@ from . import chaos, fleet, stage
 
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "crashing", "gates", "mistaking",
         "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
+        "migrating", "deploying",
         "migrating",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing")
