@@ -26,8 +26,7 @@ from . import chaos, fleet, stage
 
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "crashing", "gates", "mistaking",
         "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
-        "migrating", "deploying",
-        "migrating",
+        "migrating", "deploying", "enduring",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing")
 CHAOS = ("parting", "flapping", "healing", "splitting")
@@ -40,7 +39,7 @@ SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
                           "salvaging", "choking", "tending"),
-           "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing"),
+           "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring"),
            "mysql84": _BY_SERVER,
            "mysql80": _BY_SERVER,
            # Its words are what differs.
