@@ -21,8 +21,10 @@ QString roleText(RaftStatus::Role role)
 /// Why this node cannot take part in decisions; empty when it can.
 QString whyUnhealthy(const RaftLeadership &raft)
 {
-    const QString noQuorum = raft.status()->noQuorum;
-    return noQuorum.isEmpty() ? raft.trouble() : u"no raft quorum: "_s + noQuorum;
+    const auto status = raft.status();
+    if (!status->noQuorum.isEmpty())
+        return u"no raft quorum: "_s + status->noQuorum;
+    return status->voters.contains(status->name) ? raft.trouble() : u"this node is catching up, and has no vote yet"_s;
 }
 
 HttpReply raftHealth(const RaftLeadership &raft)

@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <raft.h>
 #include <raft/uv.h>
+#include <stddef.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -33,6 +34,8 @@ struct RaftEngine {
     struct raft raft;
     struct raft_change change;
     struct raft_transfer transfer;
+    /// The library's own; see appendEntries().
+    int (*append)(struct raft_io *, struct raft_io_append *, const struct raft_entry[], unsigned, raft_io_append_cb);
     raft_uv_accept_cb accept;
     raft_uv_transport_close_cb transportClosed;
     struct Call *calls;
@@ -192,6 +195,25 @@ void raftEngineNudge(struct RaftEngine *engine, uint64_t member, const char *nam
         raft_free(request);
 }
 
+// ---- the log ----
+
+/// When a follower receives a change of members among other entries, the library (0.22.1) notes it under the index of the first of them.
+/// It then never sees that change committed: as the leader it would refuse every further one, and its snapshots would have the members from
+/// before. The library appends the entries right after it has noted that, so the index is put right here.
+static int appendEntries(struct raft_io *io, struct raft_io_append *request, const struct raft_entry entries[],
+                         unsigned count, raft_io_append_cb done)
+{
+    struct RaftEngine *engine = (struct RaftEngine *)((char *)io - offsetof(struct RaftEngine, io));
+    struct raft *raft = &engine->raft;
+    const raft_index first = raft_last_index(raft) + 1 - count;
+    const bool isNotedAtFirst = raft->configuration_uncommitted_index == first;
+    for (unsigned number = 0; isNotedAtFirst && number < count; ++number) {
+        if (entries[number].type == RAFT_CHANGE)
+            raft->configuration_uncommitted_index = first + number;
+    }
+    return engine->append(io, request, entries, count, done);
+}
+
 // ---- beginning and end ----
 
 struct RaftEngine *raftEngineNew(struct RaftEngineHost host)
@@ -235,6 +257,8 @@ const char *raftEngineStart(struct RaftEngine *engine, const char *folder, uint6
     if ((status = raft_uv_init(&engine->io, &engine->loop, folder, &engine->transport)) != 0)
         return whyNotStarted(engine, status);
     engine->hasIo = true;
+    engine->append = engine->io.append;
+    engine->io.append = appendEntries;
     raft_uv_set_connect_retry_delay(&engine->io, kRedialMs);
     if ((status = raft_init(&engine->raft, &engine->io, &engine->machine, id, name)) != 0)
         return whyNotStarted(engine, status);

@@ -12,6 +12,7 @@ namespace {
 using namespace Qt::StringLiterals;
 
 constexpr auto kKeepUpEvery = 100ms;
+constexpr Duration kInvitedFor = 10min;
 /// An entry that cannot be read. It stops the applier with the advice to install a newer Baton: leaving it out would lose a decision.
 const QByteArray kUnreadable = "[\"unreadable\"]"_ba;
 
@@ -199,6 +200,7 @@ void RaftLoop::keepUp()
     const bool isSettled = m_state.leader != 0 && (m_state.isLeader || m_urls.contains(m_state.leader));
     if (now >= m_nextGreetings) {
         m_nextGreetings = now + (isSettled && m_roster.hasEnoughVoters() ? 1000ms : 200ms);
+        m_roster.invited.removeIf([&](const QString &name) { return now > m_invitedUntil.value(name); });
         const QStringList names = m_roster.toGreet();
         m_roster.heard.removeIf([&](const auto &one) { return !names.contains(one.key()); });
         m_offsets.removeIf([&](const auto &one) { return !names.contains(one.key()); });
@@ -378,15 +380,17 @@ void RaftLoop::invite(const QString &name)
 {
     if (!m_roster.invited.contains(name))
         m_roster.invited << name;
+    m_invitedUntil.insert(name, m_parts.machineClock.now() + kInvitedFor);
     greet(name);
 }
 
-QString RaftLoop::withdraw(const QString &name)
+QString RaftLoop::concludeInvitation(const QString &name)
 {
-    m_roster.invited.removeAll(name);
     const Greeting other = m_roster.heard.value(name);
     if (other.id == 0)
-        return m_roster.silent.value(name, u"it does not answer"_s);
+        return u"%1. It is taken in if it answers within %2, while this node leads"_s.arg(
+            m_roster.silent.value(name, u"it does not answer"_s), toHumanText(kInvitedFor));
+    m_roster.invited.removeAll(name);
     if (other.group != 0 && other.group != m_roster.group)
         return u"it belongs to another raft group. Name this group's nodes in its RaftNodes, remove baton-raft in its "
                "RaftDataDir and restart it"_s;

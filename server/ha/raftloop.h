@@ -37,10 +37,10 @@ public:
     Status start();
     /// Refused unless this node leads in that term.
     Status propose(const RaftEntry &entry, quint64 term);
-    /// Greets that node from now on, and takes it in when it answers.
+    /// Greets that node for ten minutes, and takes it in when it answers.
     void invite(const QString &name);
-    /// Ends the invitation; why that node has not joined.
-    QString withdraw(const QString &name);
+    /// Why that node has not joined. Ends the invitation, unless the node may yet be started.
+    QString concludeInvitation(const QString &name);
     Status remove(const QString &name);
     Status transferTo(const QString &name);
     /// Returns the index that the snapshot will reach at least.
@@ -78,6 +78,7 @@ private:
     RaftEngineState m_state{};
     QString m_failure; ///< why the log could not be begun
     QSet<QString> m_calling;
+    QHash<QString, Mono> m_invitedUntil;
     const Mono m_started;
     QHash<QString, Mono> m_heard; ///< when the newest greeting that was answered was sent
     Mono m_missed = kNever;       ///< when a member last failed to answer a greeting promptly

@@ -168,7 +168,7 @@ Status RaftNode::addMember(const QString &name)
 {
     post([name](RaftLoop &loop) { loop.invite(name); });
     const bool hasJoined = await([&name](const RaftStatus &now) { return now.voters.contains(name); }, kChangeTime);
-    BATON_TRY(why, ask<QString>([name](RaftLoop &loop) { return loop.withdraw(name); }));
+    BATON_TRY(why, ask<QString>([name](RaftLoop &loop) { return loop.concludeInvitation(name); }));
     return hasJoined ? Status(Done{}) : Status(Error{ErrorCode::Conflict, u"%1 has not joined: %2"_s.arg(name, why)});
 }
 

@@ -20,7 +20,8 @@ import tempfile
 from cryptography import x509
 from harness import Baton
 from harness.baton import free_port
-from harness.raftgroup import name_of, stored
+from harness.raftgroup import name_of, stored, wipe
+from sandbox import TooLate, process
 from support import certificates
 
 from .regrouping import TAGS, TlsBaton, Trio
@@ -100,6 +101,15 @@ class Operated(Trio):
         self.await_members(pods)
         self.assert_tags(["kept"])
 
+    def test_perconas_operator_adds_a_pod_before_it_runs(self):
+        first, second, _ = self.deploy("percona")
+        names = first.settings["RaftNodes"][:2]
+        self.tag(first.start(RaftNodes=names[:1], RaftEnabledSingleNode=True), "kept")
+        first.client.raw(f"raft-add-peer/{names[1]}", timeout=60)  # it asks once, and only logs the answer
+        second.start(RaftNodes=names)
+        self.await_members([first, second])
+        self.assert_tags(["kept"])
+
     def test_bitpokes_single_pod_has_no_raft_nodes_and_becomes_three(self):
         first, *later = pods = self.deploy("bitpoke")
         names = first.settings["RaftNodes"]
@@ -123,6 +133,24 @@ class Operated(Trio):
             pod.start()
         self.await_members(pods)
         self.group.wait(lambda: "kept=x" in (pods[0].get("tags/db1/3306") or []), 30, "a tag is lost")
+
+
+class Rolling(Trio):
+    def test_the_leader_may_lose_its_disk_as_soon_as_a_node_with_a_new_one_is_healthy(self):
+        def replace(node: Baton) -> None:
+            node.stop()
+            wipe(node)
+            node.start()
+            try:  # hardly a pause: the leader has to go right after the members have changed
+                process.wait_until(lambda: node.client.raw("raft-health")[0] == 200, 60, "", 0.001)
+            except TooLate as error:  # a second try may miss that moment, and would hide it
+                raise AssertionError(f"{name_of(node)} is never taken in\n{self.group.logs(10)}") from error
+        self.tag(self.group.start(), "kept")
+        for _ in range(5):
+            leader = self.group.whole()
+            replace(self.group.others(leader)[0])
+            replace(leader)
+        self.assert_tags(["kept"])
 
 
 class Forwarding(Trio):
