@@ -54,6 +54,8 @@ void Trace::collect(const QQuickItem &item, Seen &seen) const
         seen.verdict = item.property("text").toString();
     else if (name == u"takeoverBanner")
         seen.takeover = item.property("text").toString() + u' ' + item.property("note").toString();
+    else if (name == u"nodeBanner")
+        seen.node = item.property("text").toString();
     else if (name == u"dialogTitle")
         seen.dialog = item.property("text").toString();
     else if (const QVariant code = item.property("code"); name.endsWith(u"Error") && code.isValid())
@@ -75,6 +77,7 @@ QJsonObject Trace::drawn() const
         {QStringLiteral("problems"), m_console.session.problemCount()},
         {QStringLiteral("verdict"), seen.verdict},
         {QStringLiteral("takeover"), seen.takeover},
+        {QStringLiteral("node"), seen.node},
         {QStringLiteral("servers"), seen.servers},
         {QStringLiteral("clusters"), seen.clusters},
         {QStringLiteral("errors"), seen.errors},

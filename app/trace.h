@@ -34,6 +34,7 @@ private:
         QString dialog;    ///< the title of the one that is open
         QString verdict;   ///< the fleet's summary in the strip on top
         QString takeover;  ///< the text of the banner; empty without one
+        QString node;      ///< the text of the banner about the node; empty without one
     };
     void collect(const QQuickItem &item, Seen &seen) const;
     void touch(const QString &command, const QString &name, const QString &text);

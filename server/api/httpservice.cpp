@@ -137,6 +137,8 @@ struct HttpService::Parts {
     std::vector<std::unique_ptr<QWebSocket>> early;
     bool seeded = false;
     QTimer patience;
+    QTimer following;
+    bool ledAtLastLook = true;
     AccessGuard guard;
     CertificateGuard certificates{options.units, ports.clock};
     Api api;
@@ -189,6 +191,13 @@ Status HttpService::Parts::startFeed()
     patience.setSingleShot(true);
     QObject::connect(&patience, &QTimer::timeout, [this] { begin(); });
     patience.start(std::chrono::seconds(2));
+    // The recoveries of another node cause no events here.
+    QObject::connect(&following, &QTimer::timeout, [this] {
+        const bool leads = ports.node.node().isLeader;
+        if (!std::exchange(ledAtLastLook, leads) || !leads)
+            readRecord();
+    });
+    following.start(std::chrono::seconds(2));
     return Done{};
 }
 
@@ -221,6 +230,7 @@ EventSink &HttpService::events()
 
 void HttpService::stop()
 {
+    m_parts->following.stop();
     m_parts->edge.stop();
     m_parts->feed.closeAll();
 }

@@ -7,6 +7,7 @@ import tempfile
 
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from system import servers
+from system.electing import Grouped
 from system.stage import Scenario
 
 from . import OPTIONS
@@ -294,6 +295,20 @@ class Window(OnScreen):
         settings = "".join(path.read_text() for path in (self.folder / "settings").rglob("*.ini"))
         self.assertIn("user=ann", settings)
         self.assertNotIn("s3cret", settings)
+
+
+class AtAFollower(OnScreen, Grouped):
+    def test_a_raft_follower_shows_the_failover_and_says_when_it_has_no_quorum(self):
+        self.baton = self.group.others(self.baton)[0]
+        console = self.show()
+        console.wait(lambda seen: seen["session"] == LIVE and seen["verdict"] == "All is well", 30, "the fleet")
+        console.tell(f"open {self.sb.master.address}")
+        self.sb.fault("n1", "kill9")
+        console.wait(lambda seen: " took over from " in seen["takeover"], 40, "the banner of the failover")
+        for node in self.group.others(self.baton):
+            node.kill9()
+        console.wait(lambda seen: "no raft quorum" in seen["node"], 30, "the banner of the node")
+        console.shot("no-quorum")
 
 
 class FirstServer(OnScreen):
