@@ -3,6 +3,7 @@
 #include "model/planning/rejoining.h"
 #include "server/core/log.h"
 #include "server/recovery/recoverer.h"
+#include "server/steps/handover.h"
 
 #include <algorithm>
 
@@ -71,6 +72,16 @@ std::optional<PlanState> endWithoutSteps(const UnfinishedPlan &left)
     return std::nullopt;
 }
 
+/// The lock on the old master of a switch would keep it from replicating, or from taking writes again. A server that does not answer
+/// soon is passed over, because clients wait for the rest of the plan.
+void releaseOldMaster(ServerJobs &jobs, const InstanceKey &master, bool isReplaced)
+{
+    const auto release = [isReplaced](ServerJob &job) { return endForeignHold(job, isReplaced); };
+    if (jobs.with<bool>(master, 500ms, release).valueOr(false))
+        logWarning(QStringLiteral("The former process still had all tables of %1 locked; its session is ended.")
+                       .arg(master.toString()));
+}
+
 } // namespace
 
 bool Recoverer::resume(const UnfinishedPlan &found)
@@ -88,6 +99,8 @@ bool Recoverer::resume(const UnfinishedPlan &found)
                    .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("taking it back")));
     const Finding finding = findingOf(left.recovery, left.plan.oldMaster);
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
+    if (left.plan.isSwitch())
+        releaseOldMaster(jobs, left.plan.oldMaster, passed);
     Recovery recovery = left.recovery;
     recovery.uid = left.uid;
     if (passed)

@@ -13,6 +13,8 @@
 
 namespace baton {
 
+static constexpr QStringView kHoldName = u"'baton: holds writers'";
+
 bool isReadOnly(const Instance &instance, const Policy &policy)
 {
     return instance.readOnly && (instance.superReadOnly || !policy.useSuperReadOnly);
@@ -102,8 +104,11 @@ Status holdWriters(ServerJob &job)
         job.link.execute(QStringLiteral("SET SESSION wait_timeout = 30; ") + patience
                          + QStringLiteral("1; FLUSH TABLES WITH READ LOCK; ") + patience + QStringLiteral("DEFAULT"));
     job.holdsWriters = locked.ok();
-    if (locked.ok())
+    if (locked.ok()) {
+        // Tells endForeignHold() which session this is. Some versions of Galera refuse it.
+        (void)job.link.execute(QStringLiteral("DO GET_LOCK(%1, 0)").arg(kHoldName));
         return locked;
+    }
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
     return locked.error().within(QStringLiteral("a session that ignores read_only writes on %1 (%2)")
                                      .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)));
@@ -114,6 +119,23 @@ Status freeWriters(ServerJob &job)
     return std::exchange(job.holdsWriters, false)
         ? job.link.execute(QStringLiteral("UNLOCK TABLES; SET SESSION wait_timeout = DEFAULT"))
         : Status(Done{});
+}
+
+Result<bool> endForeignHold(ServerJob &job, bool turnsAway)
+{
+    BATON_CHECK(job.look());
+    if (!job.instance.version.isMariaDb())
+        return false;
+    const Answer answer = job.link.ask(QStringLiteral("SELECT IS_USED_LOCK(%1) AS holder").arg(kHoldName));
+    if (answer.error)
+        return *answer.error;
+    const qint64 holder = answer.sets.first().number(QStringLiteral("holder"), 0);
+    if (holder <= 0)
+        return false;
+    if (turnsAway)
+        (void)endWaitingWriters(job.link);
+    BATON_CHECK(job.link.execute(QStringLiteral("KILL %1").arg(holder)));
+    return true;
 }
 
 Result<QStringList> turnWritersAway(ServerJob &job, const Clock &clock)

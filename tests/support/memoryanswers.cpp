@@ -22,6 +22,7 @@ constexpr int kNoTable = 1146;
 constexpr int kUnknownVariable = 1193;
 constexpr int kNoSource = 1200;
 constexpr int kLockWaitTimeout = 1205;
+constexpr qint64 kLockHolder = 7777; ///< the session that has locked all tables
 const QString kCoordinator = u"6"_s; ///< the session of a parallel applier
 constexpr int kNoEvent = 1539;
 constexpr int kHasLogged = 1956;
@@ -514,6 +515,8 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
     const auto with = [](const char *pattern, const char *word) {
         return QString::fromLatin1(pattern).arg(QLatin1StringView(word));
     };
+    if (statement.startsWith(u"SELECT IS_USED_LOCK("))
+        return done(row({{u"holder"_s, server.isLocked ? QString::number(kLockHolder) : QString()}}));
     if (const auto m = matched(u"^SELECT (.*?) FROM (\\S+)"_s, statement); m.hasMatch())
         return selectFrom(server, m.captured(1), m.captured(2));
     if (const auto m = matched(u"^SELECT (.*)$"_s, statement); m.hasMatch())
@@ -563,6 +566,7 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
         if (server.privileged.contains(id))
             return refused(kNotOwner, u"You are not owner of thread %1"_s.arg(id));
         server.clients.erase(id);
+        server.isLocked = server.isLocked && id != kLockHolder;
         if (m.captured(1) == kCoordinator && std::exchange(server.link.lacksRest, false))
             server.stopReplication(false, true);
         return done();

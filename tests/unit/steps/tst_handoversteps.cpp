@@ -312,6 +312,17 @@ private Q_SLOTS:
         QCOMPARE(stage.fleet.write(u"a"_s, 1, true), int(isMariaDb));
     }
 
+    void theLockOfAnotherProcessIsEnded()
+    {
+        ServerStage stage;
+        ServerJob next({u"a"_s, 3306}, stage.fleet.connect({u"a"_s, 3306}));
+        QCOMPARE(endForeignHold(next, true).valueOr(true), false);
+        QVERIFY(stage.run(StepKind::SetReadOnly, u"a"_s, u"b"_s).status.ok());
+        const bool isMariaDb = flavorOfRun() == Flavor::MariaDB;
+        QCOMPARE(endForeignHold(next, true).valueOr(!isMariaDb), isMariaDb);
+        QVERIFY(!stage.fleet.state(u"a"_s).isLocked);
+    }
+
     /// Then it is not known whether all were turned away, and the lock must not stay.
     void aFormerMasterThatDoesNotTellItsSessionsIsReleased()
     {
