@@ -22,7 +22,7 @@ from harness import ApiError
 from sandbox import CannotBeHad, SandboxError, TooLate
 from sandbox.flavours import FLAVOURS, USUAL, flavour
 
-from . import chaos, fleet, stage
+from . import besetting, chaos, fleet, stage
 
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "crashing", "gates", "mistaking",
         "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
@@ -209,7 +209,7 @@ def main() -> int:
     else:
         tests = tests_of(modules, options.names, everything)
     if options.chaos:
-        tests += [test for test in chaos.cells(options.long)
+        tests += [test for test in chaos.cells(options.long) + besetting.cells(options.long)
                   if not options.names or any(word in sentence(test) for word in options.names)]
     counts = run(tests, options.jobs)
     if chaos.Chaos.results:

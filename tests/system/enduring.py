@@ -28,6 +28,12 @@ class MistimedBaton(Baton):
         return ["env", f"LD_PRELOAD={self.clock}", sanitizer, *super().command_line(arguments)]
 
 
+def mistime(node: Baton, ahead: int) -> None:
+    """From its next start, the node's clock is that many seconds ahead."""
+    node.__class__, node.clock = MistimedBaton, node.folder / f"clock{ahead}.so"
+    subprocess.run(["cc", "-shared", "-fPIC", f"-DAHEAD={ahead}", "-o", node.clock, WRONG_CLOCK], check=True)
+
+
 class Mistimed(electing.Grouped):
     same_everywhere = True
 
@@ -35,8 +41,7 @@ class Mistimed(electing.Grouped):
         """The first node starts anew with its clock that many seconds ahead, says so with these words, and leads."""
         node = self.group.nodes[0]
         node.stop()
-        node.__class__, node.clock = MistimedBaton, node.folder / f"clock{ahead}.so"
-        subprocess.run(["cc", "-shared", "-fPIC", f"-DAHEAD={ahead}", "-o", node.clock, WRONG_CLOCK], check=True)
+        mistime(node, ahead)
         self.group.start()
         self.group.wait(lambda: f"{words} that of the other raft nodes" in node.log_text(), 30, "it does not tell of its clock")
         self.baton = self.group.lead_by(node)
