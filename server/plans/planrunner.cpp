@@ -98,11 +98,13 @@ Execution PlanRunner::execute(const QString &uid, const Plan &plan)
     m_result = {};
     m_result.plan = plan;
     const Heartbeat heartbeat(m_records.plans, uid);
+    permitStatements();
     return concluded(walk(0));
 }
 
 Execution PlanRunner::concluded(bool successful)
 {
+    m_jobs.permitBy({});
     m_result.handedOver = m_handedOver;
     m_result.successful = successful && !m_handedOver;
     m_result.outage = outageOf(m_done);
@@ -116,6 +118,7 @@ Execution PlanRunner::finish(const UnfinishedPlan &left)
     m_result.plan = left.plan;
     m_result.pastNoReturn = true;
     const Heartbeat heartbeat(m_records.plans, left.uid);
+    permitStatements();
     int first = 0;
     while (first < left.plan.stages.size() && !left.plan.stages.at(first).pointOfNoReturn)
         ++first;
@@ -137,6 +140,7 @@ Execution PlanRunner::undo(const UnfinishedPlan &left)
     m_result.plan = left.plan;
     m_result.errors.append(QStringLiteral("the former process ended before the point of no return"));
     const Heartbeat heartbeat(m_records.plans, left.uid);
+    permitStatements();
     takeBack(left.steps);
     return concluded(false);
 }
@@ -369,33 +373,6 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
     return keepRecord(step);
 }
 
-/// Whether another process has taken the plan over. From then on nothing more is done here.
-bool PlanRunner::isTakenOver(const Status &recorded)
-{
-    if (recorded.ok() || recorded.error().code != ErrorCode::Forbidden)
-        return false;
-    if (!m_handedOver.exchange(true))
-        note(QStringLiteral("Stopping here: %1").arg(recorded.error().message));
-    return true;
-}
-
-/// Records that a step begins. If that took as long as PlanLog::kTrusted, it is recorded again:
-/// this process may have been suspended, and another one may have taken it for dead meanwhile.
-Status PlanRunner::recordBegin(const StepRecord &record)
-{
-    constexpr int kTries = 3;
-    for (int attempt = 0; attempt < kTries; ++attempt) {
-        const Mono asked = m_records.clock.now();
-        BATON_CHECK(m_records.plans.beginStep(record));
-        if (m_records.clock.now() - asked >= PlanLog::kTrusted)
-            continue;
-        m_oursUntil = asked + PlanLog::kTrusted;
-        return Done{};
-    }
-    return Error{ErrorCode::Storage, QStringLiteral("the backend takes longer for a record than a plan may be silent"),
-                 0};
-}
-
 /// Records that a step is about to start. Before the point of no return a step does not start if it cannot be
 /// recorded; after it, finishing matters more. If another process has taken the plan over, the step never starts.
 Status PlanRunner::begin(StepRecord &record)
@@ -491,26 +468,6 @@ void PlanRunner::leave(const Ended &failed)
             takeBackOne(*record, complete);
     }
     m_done.removeIf([&key](const StepRecord &record) { return record.step.target == key; });
-}
-
-/// Whether this process may still undo steps. If the backend does not answer, the newest
-/// record counts, for as long as no other process takes this one for dead.
-bool PlanRunner::mayTakeBack()
-{
-    if (m_handedOver)
-        return false;
-    const Status ours = m_records.plans.stillOurs(m_uid);
-    if (isTakenOver(ours))
-        return false;
-    if (ours.ok() || m_records.clock.now() < m_oursUntil.load())
-        return true;
-    m_handedOver = true;
-    m_result.errors.append(
-        QStringLiteral("nothing was taken back, because the plan may be another process's by now: %1; "
-                       "the node that leads when the backend is back does it")
-            .arg(ours.error().message));
-    logError(m_result.errors.last());
-    return false;
 }
 
 /// Takes back what was done, newest first. An old master whose successor did not take over may take writes again.

@@ -112,6 +112,7 @@ private:
         NewPlan, ///< the first one of a new plan, which holds what remains
         Stop,    ///< none: the plan ended before its goal
     };
+    void permitStatements();
     static bool didNothing(const Ended &one);
     bool walk(int firstStage);
     Next pass(int index);
@@ -152,11 +153,12 @@ private:
     QString m_uid;
     Execution m_result;
     std::atomic<bool> m_handedOver{false};
-    std::atomic<Mono> m_oursUntil{kNever}; ///< until when the newest record proves that the plan is ours
-    QList<StepRecord> m_done;              ///< of this execution and, after a restart, of the one before
-    int m_passedAt = -1;                   ///< the stage at which this execution passed the point of no return
-    bool m_isAnnounced = false;            ///< the delegate takes that point for passed
-    QSet<int> m_alreadyDone;               ///< ids of the newest revision that need not be repeated
+    /// When the newest record was sent. Shared with work on servers, which may outlast this object.
+    const std::shared_ptr<std::atomic<Mono>> m_recorded = std::make_shared<std::atomic<Mono>>(kNever);
+    QList<StepRecord> m_done;   ///< of this execution and, after a restart, of the one before
+    int m_passedAt = -1;        ///< the stage at which this execution passed the point of no return
+    bool m_isAnnounced = false; ///< the delegate takes that point for passed
+    QSet<int> m_alreadyDone;    ///< ids of the newest revision that need not be repeated
     Lessons m_lessons;
     QList<InstanceKey> m_unprepared; ///< servers that get no new master, because a step before that failed
 };

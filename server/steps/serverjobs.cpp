@@ -7,6 +7,13 @@
 
 namespace baton {
 
+Status PermittedSession::execute(const QString &statement)
+{
+    if (m_permit)
+        BATON_CHECK(m_permit());
+    return m_session->execute(statement);
+}
+
 Status ServerJob::look(Extent extent)
 {
     memory.extent = extent;
@@ -26,11 +33,16 @@ std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key)
 {
     const std::lock_guard lock(m_mutex);
     m_inUse << key;
-    if (auto job = m_free.take(key)) {
-        job->channel.reset();
-        return job;
-    }
-    return newJob(key);
+    const std::shared_ptr<ServerJob> job = m_free.contains(key) ? m_free.take(key) : newJob(key);
+    job->channel.reset();
+    job->link.permitBy(m_permit);
+    return job;
+}
+
+void ServerJobs::permitBy(PermittedSession::Permit permit)
+{
+    const std::lock_guard lock(m_mutex);
+    m_permit = std::move(permit);
 }
 
 std::shared_ptr<ServerJob> ServerJobs::newJob(const InstanceKey &key) const

@@ -13,10 +13,32 @@
 
 namespace baton {
 
+/// A session that asks for permission before each statement that it executes. Questions need none.
+class PermittedSession final : public Session
+{
+public:
+    using Permit = std::function<Status()>;
+    explicit PermittedSession(std::unique_ptr<Session> session) : m_session(std::move(session)) {}
+    /// Empty: everything is permitted.
+    void permitBy(Permit permit) { m_permit = std::move(permit); }
+
+    Answer ask(const QString &statements) override { return m_session->ask(statements); }
+    Status execute(const QString &statement) override;
+    std::optional<std::chrono::steady_clock::time_point> opened() const override { return m_session->opened(); }
+    Status open() override { return m_session->open(); }
+    void leaseAfterPause() override { m_session->leaseAfterPause(); }
+    void close() override { m_session->close(); }
+    bool isReachable(Duration patience) override { return m_session->isReachable(patience); }
+    std::function<void()> canceller() const override { return m_session->canceller(); }
+
+private:
+    const std::unique_ptr<Session> m_session;
+    Permit m_permit;
+};
+
 /// What works on one server at a time: its own connection, and what was learned of the server.
 struct ServerJob {
-    const std::unique_ptr<Session> connection;
-    Session &link;
+    PermittedSession link;
     ProbeMemory memory;
     Instance instance; ///< as last read over this connection
     /// For a server with several masters: the channel that the work is about; not set for the one
@@ -25,9 +47,7 @@ struct ServerJob {
     bool holdsWriters = false; ///< this connection has locked all tables: see holdWriters()
     /// The links' heartbeat periods by channel, in seconds, once read; an empty text where the server does not tell.
     QHash<QString, QString> heartbeatPeriods;
-    ServerJob(const InstanceKey &key, std::unique_ptr<Session> session)
-        : connection(std::move(session))
-        , link(*connection)
+    ServerJob(const InstanceKey &key, std::unique_ptr<Session> session) : link(std::move(session))
     {
         instance.key = key;
     }
@@ -90,6 +110,9 @@ public:
     /// Opens a connection for work that is about to come, unless there is one. Blocks. That work does not wait for it, and tells its errors.
     void connectAhead(const InstanceKey &key);
 
+    /// For work that begins from now on. `permit` is called on pool threads, also after the work was given up.
+    void permitBy(PermittedSession::Permit permit);
+
     /// Ends all connections that are not in use, and so releases the locks of their sessions.
     void endSessions();
 
@@ -121,6 +144,7 @@ private:
     const Connect m_connect;
     const Recall m_recall;
     std::mutex m_mutex;
+    PermittedSession::Permit m_permit;
     QHash<InstanceKey, std::shared_ptr<ServerJob>> m_free;
     QList<InstanceKey> m_inUse; ///< a server once for each of its connections that works
 };

@@ -25,6 +25,8 @@ public:
     virtual Status endStep(const StepRecord &step) = 0;
     /// Records that this process still runs the plan. Forbidden when another one has taken it over; Storage when that is not known.
     virtual Status stillOurs(const QString &uid) = 0;
+    /// With raft the next leader does not wait for kSilence, so a record proves only for a moment that the plan is this process's.
+    virtual bool isReplicated() const = 0;
     /// The newest promotion that replaced this master.
     virtual Result<Promotion> promotionOver(const InstanceKey &master) = 0;
 };

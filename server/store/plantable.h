@@ -63,6 +63,7 @@ public:
     Status beginStep(const StepRecord &step) override;
     Status endStep(const StepRecord &step) override;
     Status stillOurs(const QString &uid) override;
+    bool isReplicated() const override { return m_database.isReplicated(); }
     Result<Promotion> promotionOver(const InstanceKey &master) override;
     /// Ends it, and lets go of its servers.
     Status closePlan(const QString &uid, PlanState state, Wall at);

@@ -3,6 +3,7 @@
 # The plans run with the delegate of a recovery, which brings the hooks.
 baton_add_test(unit/plans
   SOURCES
+    ${PROJECT_SOURCE_DIR}/tests/support/memorygroup.cpp
     tst_planrunner.cpp
     tst_planrunnerafterwards.cpp
     tst_planrunnerowner.cpp

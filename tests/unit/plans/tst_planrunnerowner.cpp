@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memoryfleet.h"
+#include "tests/support/memorygroup.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/plans/stagehand.h"
 
@@ -112,6 +113,31 @@ private Q_SLOTS:
         const Execution end = officer.execute(planOf(stages << stage({hooksStep(3, "A")}, true)));
         QVERIFY(end.handedOver && !end.undone);
         QCOMPARE(servers.picture(), QStringLiteral("a* (b<a) (c<a)"));
+    }
+
+    void aRaftLeaderThatWasSuspendedWithinAStepSendsNoFurtherStatement()
+    {
+        for (const bool isDeposed : {false, true}) {
+            MemoryFleet servers{Flavor::MySQL};
+            servers.add(QStringLiteral("a"));
+            servers.add(QStringLiteral("b"), QStringLiteral("a"));
+            MemoryGroup group;
+            Officer officer([&servers](const InstanceKey &key, const LinkOptions &) { return servers.connect(key); });
+            const auto hasLostLead = std::make_shared<std::atomic<bool>>(false);
+            MemoryGroup::Leader log(group, officer.store, officer.clock, hasLostLead);
+            Step reset = step(1, StepKind::ResetReplication);
+            reset.target = key("b");
+            reset.budget = 60s;
+            servers.observe([&](const MemoryServer &server) {
+                if (!server.link.source.isValid() || server.link.receiver == MemoryServer::Thread::Running)
+                    return;
+                officer.clock.pass(3s);
+                *hasLostLead = isDeposed;
+            });
+            QCOMPARE(officer.execute(planOf({stage({reset})})).handedOver, isDeposed);
+            servers.observe({});
+            QCOMPARE(servers.picture(), isDeposed ? QStringLiteral("a* (b<a)") : QStringLiteral("a* b"));
+        }
     }
 
     void deposedAtTheCheckpointThePlanStaysAsItIs()

@@ -20,7 +20,12 @@ const InstanceKey kB{QStringLiteral("b"), 3306};
 struct Bench {
     HandClock clock;
     WorkerPool pool{4};
-    ServerJobs jobs{clock, pool, {}};
+    std::atomic<Link *> newest = nullptr;
+    ServerJobs jobs{clock, pool, {}, [this](const InstanceKey &key, const LinkOptions &options) {
+                        auto link = std::make_unique<Link>(key, options);
+                        newest = link.get();
+                        return link;
+                    }};
 
     quint32 markOf(const InstanceKey &key)
     {
@@ -112,14 +117,15 @@ private Q_SLOTS:
         {
             Bench b;
             QVERIFY(b.mark(kA, 7).ok());
-            const auto reply = b.jobs.with<int>(kA, 50ms, [&, near = fds[0]](ServerJob &job) -> Result<int> {
-                dynamic_cast<Link &>(job.link).breaker()->set(near);
-                char byte = 0;
-                // Nothing is ever written: only breaking the connection ends this.
-                if (::read(near, &byte, 1) == 0)
-                    broken.open();
-                return 1;
-            });
+            const auto reply =
+                b.jobs.with<int>(kA, 50ms, [&, link = b.newest.load(), near = fds[0]](ServerJob &) -> Result<int> {
+                    link->breaker()->set(near);
+                    char byte = 0;
+                    // Nothing is ever written: only breaking the connection ends this.
+                    if (::read(near, &byte, 1) == 0)
+                        broken.open();
+                    return 1;
+                });
             QVERIFY(!reply.ok());
             QCOMPARE(reply.error().code, ErrorCode::Timeout);
             QCOMPARE(reply.error().message, QStringLiteral("a:3306 did not answer within 50 ms"));
