@@ -177,13 +177,18 @@ lane_chaos() {
   python_lane system --chaos
 }
 
-# What draws a life is tested first; then a short one is lived, the same each time.
+# What draws a life is tested first; then two short ones are lived, the same each time: with one Baton, and with three.
 lane_year() {
-  local drawn=0
+  local before=0 left_out=0
   python_lane year.selftest
-  drawn=$passed
-  [ "$failed" -gt 0 ] || python_lane year --seed 40 --acts 14 --seconds 120 --shorten 0
-  passed=$((passed + drawn))
+  [ "$failed" -eq 0 ] || return 0
+  before=$passed
+  python_lane year --seed 40 --acts 14 --seconds 120 --shorten 0
+  if [ "$failed" -eq 0 ]; then
+    before=$((before + passed)) left_out=$skipped skipped=0
+    python_lane year --raft --seed 40 --seconds 60 --shorten 0 --replay 'kill-with-master; wipe 1; hang-leader; return; yield 1; blackout'
+  fi
+  passed=$((passed + before)) skipped=$((skipped + left_out))
 }
 
 # Builds what the lane needs in this shell's child, so that a failing build fails the lane and not the whole run.

@@ -4,17 +4,17 @@
 
 import dataclasses
 from collections.abc import Callable
-from typing import NamedTuple
+from functools import partial
+from typing import Any, NamedTuple
 
-from . import deeds, faults
-from .fleet import Fleet
+from . import deeds, faults, mishaps
 from .steps import AT_ONCE, AT_REST, BESIDE, Imagined
 
 
 class Act(NamedTuple):
     name: str  # as it is written in a life, with a number behind it where there is a choice
     often: int
-    do: Callable[[Fleet, int], None]
+    do: Callable[[Any, int], None]  # to a Fleet; those of RAFT_ACTS to a RaftFleet
     choices: int = 0
     possible: Callable[[Imagined], bool] = lambda fleet: True
     then: Callable[[Imagined], Imagined] = lambda fleet: fleet
@@ -78,4 +78,34 @@ ACTS = (
     Act("kill-baton", 4, faults.baton_killed),
     Act("restart-baton", 2, faults.baton_restarted),
 )
-BY_NAME = {act.name: act for act in ACTS}
+_HOLDS_LOCK = "the hung leader keeps its read lock on a MariaDB master, so the next one cannot attach that"
+_HALF_A_STEP = "a leader that goes on after its step's time stops a replica, and does not start it"
+
+# With --raft these are drawn, too. The number behind an act "in" a plan counts the steps before it.
+RAFT_ACTS = (
+    Act("kill-leader", 3, partial(mishaps.leader_alone, mishaps.killed)),
+    Act("hang-leader", 3, partial(mishaps.leader_alone, mishaps.hung)),
+    Act("blackout", 3, partial(mishaps.leader_alone, mishaps.all_killed)),
+    Act("kill-follower", 3, mishaps.follower_killed, 2),
+    Act("yield", 3, mishaps.yielded, 2),
+    Act("wipe", 4, mishaps.disk_replaced, 3),
+    Act("kill-with-master", 3, partial(mishaps.with_master, mishaps.killed), 0, _two_followers, _goes),
+    Act("hang-with-master", 3, partial(mishaps.with_master, mishaps.hung), 0, _two_followers, _goes),
+    Act("blackout-with-master", 2, partial(mishaps.with_master, mishaps.all_killed), 0, _two_followers, _goes),
+    Act("kill-in-failover", 3, partial(mishaps.in_failover, mishaps.killed), 10, _two_followers, _goes),
+    Act("hang-in-failover", 3, partial(mishaps.in_failover, mishaps.hung), 10, _two_followers, _goes),
+    Act("freeze-in-failover", 2, partial(mishaps.in_failover, mishaps.frozen), 10, _two_followers, _goes),
+    Act("blackout-in-failover", 2, partial(mishaps.in_failover, mishaps.all_killed), 10, _two_followers, _goes),
+    Act("kill-in-switch", 3, partial(mishaps.in_switch, mishaps.killed), 16, _follower, _changes),
+    Act("hang-in-switch", 3, partial(mishaps.in_switch, mishaps.hung), 16, _follower, _changes, _HOLDS_LOCK),
+    Act("freeze-in-switch", 2, partial(mishaps.in_switch, mishaps.frozen), 16, _follower, _changes, f"{_HOLDS_LOCK}; {_HALF_A_STEP}"),
+    Act("blackout-in-switch", 2, partial(mishaps.in_switch, mishaps.all_killed), 16, _follower, _changes),
+    Act("kill-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.killed), 4, _two_followers),
+    Act("hang-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.hung), 4, _two_followers),
+    Act("blackout-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.all_killed), 4, _two_followers),
+)
+BY_NAME = {act.name: act for act in ACTS + RAFT_ACTS}
+
+
+def acts_of(raft: bool) -> tuple[Act, ...]:
+    return ACTS + RAFT_ACTS if raft else ACTS

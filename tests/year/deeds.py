@@ -19,17 +19,20 @@ SWITCH = "graceful-master-takeover-auto"
 TICK = "EVENT test_baton.tick ON SCHEDULE EVERY 1 SECOND DO INSERT INTO test_baton.ticks VALUES (UUID_SHORT())"
 DOUBLINGS = 15  # of a table that takes a while to be copied
 SOON = 5  # seconds until threads that were started have connected
+UNTIL_KNOWN = 60  # seconds until the next raft leader has finished a change, or taken it back
 
 
 def promised(fleet: Fleet, wanted: Callable[[], bool], *arguments: str) -> Answer:
-    """Runs a command: it does what it says when it ends with 0, and otherwise everything is as it was."""
+    """Runs a command: it does what it says when it ends with 0, and otherwise everything is as it was. If it says that it does not know, either."""
     before = fleet.picture()
     answer = fleet.command(*arguments)
     if not fleet.alone:
         return answer
     if answer.code == 0 and not fleet.within(wanted, SOON):
         fleet.complain(4, f"{arguments[0]} ended with 0, and it is not so: {fleet.picture()}")
-    if answer.code != 0 and not fleet.within(lambda: fleet.picture() == before, SOON):
+    if answer.unknown and not fleet.within(lambda: fleet.picture() == before or wanted(), UNTIL_KNOWN):
+        fleet.complain(4, f"{arguments[0]} is neither done nor undone: {before} became {fleet.picture()}")
+    if answer.code != 0 and not answer.unknown and not fleet.within(lambda: fleet.picture() == before, SOON):
         fleet.complain(4, f"{arguments[0]} failed ({answer.said[-300:]}), and changed {before} into {fleet.picture()}")
     return answer
 
@@ -47,9 +50,9 @@ def unheard(fleet: Fleet, which: int) -> None:
     """The switch is made, its answer is lost, and the client asks again."""
     master, replica = fleet.master(), fleet.replica(which)
     fleet.changed = None
-    with Forgetter(fleet.baton.client.port, SWITCH) as network:
+    with Forgetter(fleet.active().client.port, SWITCH) as network:
         answer = fleet.command(SWITCH, "-i", master.address, "-d", replica.address, api=f"http://127.0.0.1:{network.port}")
-    if fleet.alone and fleet.writers() != [master if answer.code else replica]:
+    if fleet.alone and not answer.unknown and fleet.writers() != [master if answer.code else replica]:
         fleet.complain(4, f"{SWITCH}, whose first answer was lost, ended with {answer.code}: {answer.said[-300:]}; {fleet.picture()}")
 
 
@@ -58,7 +61,7 @@ def unheard_best(fleet: Fleet, _: int) -> None:
     fleet.master()
     fleet.changed = None
     before = len(fleet.ask("audit-recovery") or [])
-    with Forgetter(fleet.baton.client.port, SWITCH) as network:
+    with Forgetter(fleet.active().client.port, SWITCH) as network:
         answer = fleet.command(SWITCH, "-alias", ALIAS, api=f"http://127.0.0.1:{network.port}")
     made = len(fleet.ask("audit-recovery") or []) - before
     if fleet.alone and made > 1:
@@ -144,7 +147,7 @@ def own_password(fleet: Fleet, which: int) -> None:
     fleet.sql(fleet.master(), f"ALTER USER '{ACCOUNT}'@'%' IDENTIFIED BY '{secret}'")
     with fleet.at_baton:
         fleet.typed("MySQLTopologyPassword is changed, and Baton is restarted")
-        fleet.baton.restart(MySQLTopologyPassword=secret)
+        fleet.restart_batons(MySQLTopologyPassword=secret)
 
 
 def all_there(fleet: Fleet) -> None:

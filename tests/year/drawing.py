@@ -12,9 +12,10 @@ from .steps import AT_REST, Circumstances, Imagined, Life, Step
 Row = TypeVar("Row", Act, Joint)
 
 
-def circumstances(seed: int, flavor: str) -> Circumstances:
+def circumstances(seed: int, flavor: str, raft: bool = False) -> Circumstances:
     chance = random.Random(f"circumstances {seed}")
-    return Circumstances(flavor, chance.choice((3, 4, 4, 5)), chance.random() < 0.5, chance.random() < 0.5, chance.random() < 0.5)
+    drawn = Circumstances(flavor, chance.choice((3, 4, 4, 5)), chance.random() < 0.5, chance.random() < 0.5, chance.random() < 0.5)
+    return drawn._replace(raft=True, over_http=True) if raft else drawn  # raft refuses commands on the backend
 
 
 def held(rows: Sequence[Row]) -> list[Row]:

@@ -10,7 +10,7 @@ from sandbox import Node
 from sandbox.process import PATIENCE
 from system import servers
 
-from .fleet import Fleet, Impossible, now, passing_over_the_dead
+from .fleet import Answer, Fleet, Impossible, now, passing_over_the_dead
 
 TAKEOVER = 60  # seconds after which no replica will take over any more
 BY_ITSELF = 20  # seconds in which a server that can do so follows again
@@ -108,16 +108,18 @@ def downtime(fleet: Fleet, _: int) -> None:
 
 def baton_killed(fleet: Fleet, _: int) -> None:
     with fleet.at_baton:
+        baton = fleet.leader()
         fleet.typed("kill -9 BATON; baton http")
-        fleet.baton.kill9()
-        fleet.baton.start(60)
+        baton.kill9()
+        baton.start(60)
 
 
 def baton_restarted(fleet: Fleet, _: int) -> None:
     with fleet.at_baton:
+        baton = fleet.leader()
         fleet.typed("systemctl restart baton")
-        fleet.baton.stop(60)
-        fleet.baton.start(60)
+        baton.stop(60)
+        baton.start(60)
 
 
 # ---- and come back -------------------------------------------------------------------------------
@@ -158,7 +160,7 @@ def attach(fleet: Fleet, node: Node) -> None:
     fleet.changed = None  # undo would take back this rejoin
 
 
-def rebuild(fleet: Fleet, node: Node, *named: str) -> None:
+def rebuild(fleet: Fleet, node: Node, *named: str) -> Answer:
     """What it has alone is given up. A server that the clone plugin has copied ends, and is started."""
     with concurrent.futures.ThreadPoolExecutor(1) as people:
         asked = people.submit(fleet.command, "rebuild", "-i", node.address, *named)
@@ -168,6 +170,7 @@ def rebuild(fleet: Fleet, node: Node, *named: str) -> None:
                 fleet.fault(node, "start")
     if asked.result().code == 0 and not fleet.within(lambda: fleet.belongs(node, fleet.master()), BY_ITSELF):
         fleet.complain(4, f"rebuild ended with 0, and {node.name} does not follow: {servers.describe(node)}")
+    return asked.result()
 
 
 def errant(fleet: Fleet, which: int) -> None:

@@ -5,7 +5,6 @@
 import contextlib
 import dataclasses
 import itertools
-import pathlib
 import sqlite3
 import subprocess
 import threading
@@ -30,6 +29,8 @@ ALIAS = "shop"
 RATE = 50
 TRIES = 20  # of a command that fails for a reason that passes
 PASSING = ("try again when that has ended", "has not answered for")
+UNKNOWN = "did not say whether this was"
+MARKS = ("ack-all-recoveries", "begin-downtime", "end-downtime")  # twice is the same as once
 # Far from those of other sandboxes: servers that are away for long must not be taken for theirs.
 BASE_PORT = 28001
 
@@ -41,6 +42,11 @@ class Impossible(Exception):
 class Answer(NamedTuple):
     code: int
     said: str
+
+    @property
+    def unknown(self) -> bool:
+        """Whether it says that nobody knows if it was done."""
+        return self.code != 0 and UNKNOWN in self.said
 
 
 @dataclasses.dataclass(frozen=True)
@@ -57,6 +63,8 @@ class Complaint:
 class Fleet:
     """Everything is up when it is made with `with`, and gone afterwards."""
 
+    passing: tuple[str, ...] = PASSING
+
     def __init__(self, given: Circumstances, baton: str, name: str, strictly: bool = False) -> None:
         self.given, self.kind, self.strictly = given, flavour(given.flavor), strictly
         self.sb = Sandbox.up(name, flavor=given.flavor, nodes=given.servers, semi_sync=given.semi_sync, timeouts="tuned",
@@ -69,7 +77,8 @@ class Fleet:
         self.changed: tuple[Node, Node] | None = None  # the server of the last change that can be taken back, and where it was
         self.ledger = Ledger()
         self.alone = True  # whether no other act is under way
-        self.baton = Baton(self.sb, baton, self._settings())
+        self.batons = self._new_batons(baton)
+        self.baton = self.batons[0]
         self.at_baton = threading.Lock()  # held by the thread that ends Baton, until it runs again
         self.application = self.sb.writer(rate=RATE)
         self._notes = itertools.count(1)
@@ -88,8 +97,12 @@ class Fleet:
     def __exit__(self, *_: object) -> None:
         with contextlib.ExitStack() as stack:
             stack.callback(self.sb.down)
-            stack.callback(self.baton.stop_surely)
+            for baton in self.batons:
+                stack.callback(baton.stop_surely)
             stack.callback(self.application.stop)
+
+    def _new_batons(self, binary: str) -> list[Baton]:
+        return [Baton(self.sb, binary, self._settings())]
 
     def _settings(self) -> dict[str, Any]:
         settings: dict[str, Any] = {"RejoinOldMaster": self.given.rejoins, "RecoverNonWriteableMaster": True,
@@ -111,12 +124,34 @@ class Fleet:
                           f"INSERT INTO test_baton.account VALUES ('{REPLICATION_USER}', '{REPLICATION_PASSWORD}')",
                           f"GRANT SELECT ON test_baton.account TO '{ACCOUNT}'@'%'"):
             master.sql(statement)
+        self._start_watching()
+        self.application.start(60)
+        self.variables = {node.name: variables(node) for node in self.sb.nodes}
+
+    def _start_watching(self) -> None:
         self.baton.start()
         self.baton.discover("n1")
         self.baton.wait_discovered("n1", self.given.servers, 60)
-        self.baton.api(f"set-cluster-alias/{master.address}?alias={ALIAS}")
-        self.application.start(60)
-        self.variables = {node.name: variables(node) for node in self.sb.nodes}
+        self.baton.api(f"set-cluster-alias/{self.sb.master.address}?alias={ALIAS}")
+
+    # ---- Baton, of which there may be several ------------------------------------------------------
+    def active(self) -> Baton:
+        """The one to ask. It may be dead."""
+        return self.baton
+
+    def leader(self) -> Baton:
+        """The one that an act ends, while it holds `at_baton`."""
+        return self.baton
+
+    def restart_batons(self, **settings: Any) -> None:
+        self.baton.restart(**settings)
+
+    def acting(self) -> contextlib.AbstractContextManager[None]:
+        """What else goes on from the first act after a rest to the end of the last one."""
+        return contextlib.nullcontext()
+
+    def logs(self) -> str:
+        return f"The end of Baton's log:\n{process.tail(self.baton.log, 40)}"
 
     # ---- the roles, as the servers say them --------------------------------------------------------
     @property
@@ -180,7 +215,8 @@ class Fleet:
         """Runs a command as this fleet's people do, who try again when they are told to; `api`: by that endpoint."""
         answer = self.attempt(*arguments, api=api)
         for _ in range(TRIES):
-            if answer.code == 0 or not any(one in answer.said for one in PASSING):
+            passes = any(one in answer.said for one in self.passing) or (answer.unknown and arguments[0] in MARKS)
+            if answer.code == 0 or not passes:
                 break
             time.sleep(1)
             answer = self.attempt(*arguments, api=api)
@@ -188,7 +224,7 @@ class Fleet:
 
     def attempt(self, *arguments: str, api: str = "") -> Answer:
         """The same once, for what has to be thought over before it is tried again."""
-        endpoint = api or (f"http://{self.baton.settings['ListenAddress']}" if self.given.over_http else "")
+        endpoint = api or " ".join(f"http://{one.settings['ListenAddress']}" for one in self.batons if self.given.over_http)
         door = ["--api", endpoint] if endpoint else [f"--config={self.baton.config}"]
         argv = [self.baton.binary, *door, "-c", *arguments]
         shown = f"baton {'--api URL ' if endpoint else ''}-c {' '.join(arguments)}"
@@ -258,7 +294,7 @@ class Fleet:
     def ask(self, path: str) -> Any:
         """An answer of Baton's API, or None when there is none, for example because it was killed."""
         with contextlib.suppress(ApiError):
-            return self.baton.client.get(path) if self.baton.client else None
+            return client.get(path) if (client := self.active().client) else None
         return None
 
     def wait(self, condition: Callable[[], Any], seconds: float, what: str) -> Any:
@@ -291,8 +327,11 @@ class Fleet:
         return first
 
     def store(self, sql: str) -> list[tuple[Any, ...]]:
-        with contextlib.closing(sqlite3.connect(self.baton.store, timeout=10)) as connection:
+        with contextlib.closing(sqlite3.connect(self.active().store, timeout=10)) as connection:
             return connection.execute(sql).fetchall()
+
+    def open_plans(self) -> list[tuple[Any, ...]]:
+        return self.store("SELECT recovery_uid FROM baton_plan WHERE state = 'open'")
 
     def describe(self) -> str:
         """What the servers and Baton say now."""
@@ -302,7 +341,7 @@ class Fleet:
                 said.append(self.named(servers.describe(node)))
             except (pymysql.MySQLError, OSError) as error:
                 said.append(f"{node.name}: {error}")
-        return "\n".join([*said, "The end of Baton's log:", self.named(process.tail(pathlib.Path(self.baton.log), 40))])
+        return "\n".join([*said, self.named(self.logs())])
 
 
 def takes_writes(node: Node) -> bool:

@@ -7,6 +7,7 @@ import functools
 import itertools
 import math
 import os
+import sqlite3
 import time
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
@@ -17,6 +18,8 @@ from sandbox import Ack, SandboxError, TooLate
 
 from .acts import BY_NAME
 from .fleet import Complaint, Fleet, Impossible, Together
+from .group import RaftFleet
+from .groupquestions import GROUP_QUESTIONS
 from .questions import QUESTIONS
 from .steps import BESIDE, Circumstances, Life, Step, groups, written
 
@@ -40,13 +43,14 @@ def live(given: Circumstances, life: Life, baton: str, say: Callable[[str], None
          strictly: bool = False) -> Outcome:
     """Begins no other act after so many seconds. strictly: asks questions that are known to fail, too."""
     passed, skipped, lived, end = 0, 0, (), time.monotonic() + seconds
-    with Fleet(given, baton, f"year-{os.getpid()}-{next(_numbers)}", strictly) as fleet:
+    with (RaftFleet if given.raft else Fleet)(given, baton, f"year-{os.getpid()}-{next(_numbers)}", strictly) as fleet:
         for group in groups(life):
             began, typed = time.monotonic(), len(fleet.lines)
             if began > end:
                 break
             lived += group
-            left_out = carry_out(fleet, group)
+            with fleet.acting():
+                left_out = carry_out(fleet, group)
             complaints = at_rest(fleet)
             word = "FAILED" if complaints else "skipped" if left_out == len(group) else "ok"
             say(f"{word:7} Year: {written(group)} ({time.monotonic() - began:.1f} s)")
@@ -114,7 +118,7 @@ def at_rest(fleet: Fleet) -> list[Complaint]:
 
 def complaints(fleet: Fleet, acks: list[Ack]) -> Iterator[Complaint]:
     well = True
-    for question in QUESTIONS:
+    for question in QUESTIONS + (GROUP_QUESTIONS if fleet.given.raft else ()):
         if question.not_yet and not fleet.strictly:
             continue
         try:
@@ -125,5 +129,5 @@ def complaints(fleet: Fleet, acks: list[Ack]) -> Iterator[Complaint]:
             if well:
                 yield Complaint(question.number, str(error))
             return  # without one writer there is nothing else to ask
-        except (pymysql.MySQLError, OSError, ApiError) as error:
+        except (pymysql.MySQLError, sqlite3.Error, OSError, ApiError) as error:
             yield Complaint(question.number, f"{type(error).__name__}: {error}")

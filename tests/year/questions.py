@@ -21,7 +21,7 @@ SLOW = 30  # seconds after which a statement of Baton's is one that was forgotte
 class Question(NamedTuple):
     number: int
     must: str
-    ask: Callable[[Fleet, list[Ack]], Iterator[str]]  # what is not so
+    ask: Callable[[Any, list[Ack]], Iterator[str]]  # of a Fleet or a RaftFleet: what is not so
     not_yet: str = ""  # what Baton is known to do wrong: asked with --all only
 
 
@@ -93,7 +93,7 @@ def all_follow(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
 
 
 def nothing_is_left(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
-    if plans := fleet.store("SELECT recovery_uid FROM baton_plan WHERE state = 'open'"):
+    if plans := fleet.open_plans():
         yield f"plans are open: {plans}"
     if locks := fleet.ask("maintenance"):
         yield f"servers are in maintenance: {locks}"

@@ -2,13 +2,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`python3 -m year.selftest`: what a life is made of, without any server."""
 
+import contextlib
+import pathlib
+import sqlite3
 import sys
+import tempfile
 import unittest
 
+from harness import Baton
+from harness.raftgroup import ALIKE
 from sandbox import Ack
 
-from .acts import ACTS, BY_NAME, JOINTS
+from .acts import ACTS, BY_NAME, JOINTS, acts_of
 from .drawing import circumstances, draw, held
+from .group import Decision, RaftFleet
+from .groupquestions import decisions_kept, stores_alike
 from .ledger import Ledger
 from .shrinking import shortest
 from .steps import AT_ONCE, AT_REST, BESIDE, Imagined, Life, Step, groups, read, without, written
@@ -23,11 +31,18 @@ class Drawing(unittest.TestCase):
     def test_a_shorter_life_is_the_beginning_of_a_longer_one(self) -> None:
         self.assertEqual(draw(7, 50, 4), draw(7, 200, 4)[:50])
 
+    def test_without_raft_a_seed_keeps_its_life(self) -> None:
+        self.assertEqual(written(draw(40, 7, 4, acts_of(raft=False))), "purge; kill-baton; switch 3; kill-baton; switch 3; purge; unheard 3")
+
+    def test_with_raft_commands_go_over_http(self) -> None:
+        for seed in range(20):
+            self.assertEqual(circumstances(seed, "mariadb", raft=True), circumstances(seed, "mariadb")._replace(raft=True, over_http=True))
+
     def test_every_row_comes_up(self) -> None:
-        drawn = [step for seed in range(5) for step in draw(seed, 500, 4)]
+        drawn = [step for seed in range(30) for step in draw(seed, 500, 4, acts_of(raft=True))]
         self.assertEqual({step.act for step in drawn}, set(BY_NAME))
         self.assertEqual({step.joint for step in drawn}, {joint.sign for joint in JOINTS})
-        for act in ACTS:
+        for act in BY_NAME.values():
             numbers = {step.which for step in drawn if step.act == act.name}
             self.assertEqual(numbers, set(range(1, act.choices + 1)) if act.choices else {0}, act.name)
 
@@ -35,7 +50,7 @@ class Drawing(unittest.TestCase):
         for seed in range(50):
             for size in (2, 3, 5):
                 fleet = Imagined(size)
-                for step in draw(seed, 100, size):
+                for step in draw(seed, 100, size, acts_of(raft=seed % 2 == 0)):
                     self.assertTrue(BY_NAME[step.act].possible(fleet), f"{step} in {fleet}")
                     fleet = BY_NAME[step.act].then(fleet)
                     self.assertGreaterEqual(fleet.followers, 0 if size == 2 else 1, f"after {step}")
@@ -116,6 +131,37 @@ class Rows(unittest.TestCase):
     def test_only_the_last_moment_of_a_master_that_goes_is_forgiven(self) -> None:
         acks = [Ack(1, 0, 1.0, "n1"), Ack(2, 0, 9.5, "n1"), Ack(3, 0, 9.6, "n2")]
         self.assertEqual([ack.id for ack in Ledger().forgive(acks, [(10.0, "n1")])], [1, 3])
+
+
+class Stores(RaftFleet):
+    """Three nodes that never run, with nothing but their stores."""
+
+    def __init__(self, folder: pathlib.Path) -> None:
+        self.batons = [Baton(binary=sys.executable, folder=folder / name) for name in "abc"]
+        self.decided = []
+        for node in self.batons:
+            self.write(node, *(f"CREATE TABLE {table} (tag_name, hostname, port)" for table in (*ALIKE, "database_instance")))
+
+    def write(self, node: Baton, *statements: str) -> None:
+        with contextlib.closing(sqlite3.connect(node.store)) as connection:
+            connection.executescript(f"BEGIN; {'; '.join(statements)}; COMMIT")
+
+
+class Group(unittest.TestCase):
+    def setUp(self) -> None:
+        self.fleet = Stores(pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())))
+
+    def test_a_row_that_one_node_has_alone_is_noticed(self) -> None:
+        self.assertEqual(list(stores_alike(self.fleet, [])), [])
+        self.fleet.write(self.fleet.batons[2], "INSERT INTO baton_step (port) VALUES (1)")
+        self.assertRegex("".join(stores_alike(self.fleet, [])), "^b1 and b3 differ in 1 rows of .* baton_step")
+
+    def test_a_decision_is_missed_until_every_node_has_it(self) -> None:
+        self.fleet.decided.append(Decision("one", self.fleet.batons[1]))
+        for lacking, node in zip((3, 2, 1), self.fleet.batons):
+            self.assertEqual(len(list(decisions_kept(self.fleet, []))), lacking)
+            self.fleet.write(node, "INSERT INTO database_instance_tags (tag_name) VALUES ('one')")
+        self.assertEqual(list(decisions_kept(self.fleet, [])), [])
 
 
 if __name__ == "__main__":

@@ -32,10 +32,12 @@ class Circumstances(NamedTuple):
     semi_sync: bool
     rejoins: bool  # RejoinOldMaster
     over_http: bool  # whether people use the client, or commands on the backend
+    raft: bool = False  # three Batons instead of one
 
     def __str__(self) -> str:
         return (f"{self.servers} × {self.flavor}, {'semi-sync' if self.semi_sync else 'asynchronous'}, RejoinOldMaster "
-                f"{'on' if self.rejoins else 'off'}, commands {'over HTTP' if self.over_http else 'on the backend'}")
+                f"{'on' if self.rejoins else 'off'}, commands {'over HTTP' if self.over_http else 'on the backend'}"
+                f"{', three Batons with raft' if self.raft else ''}")
 
 
 @dataclasses.dataclass(frozen=True)
