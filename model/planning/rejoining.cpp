@@ -6,6 +6,7 @@
 #include "model/fedmasters.h"
 #include "model/planning/deadmaster.h"
 #include "model/planning/topologywalk.h"
+#include "model/planning/transactions.h"
 
 namespace baton {
 
@@ -143,6 +144,12 @@ Status rejoin(const Change &change)
     BATON_CHECK(checkMakesNoRing(change.fleet, former.key(), master->key()));
     BATON_CHECK(canReplicateFrom(former, *master, change.policy));
     BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
+    // MySQL would refuse it by itself.
+    if (const qint64 gone = master->instance.gtidLogStart ? goneFrom(master->instance, former.instance) : 0; gone > 0)
+        return cannotPlan(
+            QStringLiteral("%2 has purged %3 transactions that %1 lacks. Name a server that has them (-d), or copy it "
+                           "anew: rebuild -i %1")
+                .arg(name, master->key().toString(), QString::number(gone)));
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Stop writes"));

@@ -4,7 +4,38 @@
 
 #include "server/mysql/dialect.h"
 
+#include <QRegularExpression>
+
 namespace baton {
+
+/// The position before the first transaction in these logs; empty when that is not found. The logs of a MariaDB that was restored from a backup
+/// claim to hold everything. Without gtid_strict_mode it serves a replica that is behind the backup, and leaves out what is in between.
+static QString beforeFirstLogged(Session &session, const Instance &instance, const ResultSet &logs)
+{
+    constexpr int kHeadEvents = 6; // format, GTID list and checkpoints come before the first transaction
+    constexpr qsizetype kMostLogs = 5;
+    static const QRegularExpression kGtid(QStringLiteral("GTID ([0-9]+-[0-9]+)-([0-9]+)"));
+    for (qsizetype log = 0; log < logs.size(); ++log) {
+        if (log == kMostLogs)
+            return {};
+        const Answer head = session.ask(QStringLiteral("SHOW BINLOG EVENTS IN %1 LIMIT %2")
+                                            .arg(sqlQuoted(logs.text(QStringLiteral("Log_name"), log)))
+                                            .arg(kHeadEvents));
+        if (head.error)
+            return {};
+        const ResultSet &events = head.sets.first();
+        for (qsizetype row = 0; row < events.size(); ++row) {
+            if (events.text(QStringLiteral("Event_type"), row) != u"Gtid")
+                continue;
+            const QRegularExpressionMatch first = kGtid.match(events.text(QStringLiteral("Info"), row));
+            const quint64 sequence = first.captured(2).toULongLong();
+            return sequence > 1 ? QStringLiteral("%1-%2").arg(first.captured(1)).arg(sequence - 1) : QString();
+        }
+        if (events.size() == kHeadEvents)
+            return {};
+    }
+    return instance.gtidExecuted; // read before the logs were found empty
+}
 
 LogCoverage readLogCoverage(Session &session, const Instance &instance)
 {
@@ -23,8 +54,10 @@ LogCoverage readLogCoverage(Session &session, const Instance &instance)
         return coverage;
     const QString oldest = status.sets.last().text(QStringLiteral("Log_name"));
     const Answer start = session.ask(QStringLiteral("SELECT BINLOG_GTID_POS(%1, 4) AS start").arg(sqlQuoted(oldest)));
-    if (!start.error)
-        coverage.start = start.sets.first().text(QStringLiteral("start"));
+    if (start.error)
+        return coverage;
+    const QString claimed = start.sets.first().text(QStringLiteral("start"));
+    coverage.start = claimed.isEmpty() ? beforeFirstLogged(session, instance, status.sets.last()) : claimed;
     return coverage;
 }
 

@@ -43,6 +43,12 @@ Result<Look> ask(ServerJobs &jobs, const Server &server, Extent extent, Duration
                            });
 }
 
+LogCoverage askForLogs(ServerJobs &jobs, const InstanceKey &server)
+{
+    const auto read = [](ServerJob &job) -> Result<LogCoverage> { return readLogCoverage(job.link, job.instance); };
+    return jobs.with<LogCoverage>(server, kLogsBudget, read).valueOr({});
+}
+
 Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &before)
 {
     const Mono sent = jobs.clock().now();
@@ -52,6 +58,8 @@ Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &b
         return afterMissedDeadline(*before, sent, jobs.clock().now());
     Server after = afterProbe(*before, look->result, look->times);
     nameMaster(fleet, before->instance, after.instance);
+    if (look->result.complete && after.instance.version.isMariaDb()) // MySQL has told it as gtid_purged
+        after.instance.gtidLogStart = askForLogs(jobs, before->key()).start;
     return after;
 }
 
@@ -62,11 +70,7 @@ Result<Look> askForLogsToo(ServerJobs &jobs, const Server &server)
     if (!look.ok() || !look->result.complete)
         return look;
     Look complete = *look;
-    complete.logs = jobs.with<LogCoverage>(server.key(), kLogsBudget,
-                                           [](ServerJob &job) -> Result<LogCoverage> {
-                                               return readLogCoverage(job.link, job.instance);
-                                           })
-                        .valueOr({});
+    complete.logs = askForLogs(jobs, server.key());
     return complete;
 }
 

@@ -3,8 +3,10 @@
 """Which replica takes over, and that it has applied everything it received before it takes writes."""
 
 import contextlib
+import subprocess
 
 from sandbox.flavours.base import REPLICATION_USER
+from year import rebuilding
 
 from . import servers
 from .killing import Failover
@@ -40,6 +42,33 @@ class Choosing(Marked):
         for name in ("n2", "n3", "n4"):
             self.assertEqual(servers.source_of(self.sb.node(name)), self.sb.master.address)
             self.assertFalse(servers.writeable(self.sb.node(name)))
+
+
+class Restored(Marked):
+    """n2 was restored from a dump that is newer than what n3 has. MariaDB would let n3 follow it, and skip what is in between."""
+
+    flavors = ("mariadb", "mariadb118")
+
+    def test_a_replica_that_is_behind_the_dump_does_not_follow_it(self):
+        restored, behind = self.sb.node("n2"), self.sb.node("n3")
+        self.register("n2", "prefer")
+        with self.sb.writer(rate=50) as writer:
+            self.wait(lambda: servers.rows_of(behind), 30, "it has a row")
+            behind.sql("STOP SLAVE SQL_THREAD")
+            self.wait(lambda: len(writer.acks()) > len(servers.rows_of(behind)) + 5, 30, "it is behind")
+            restored.sql("STOP SLAVE")
+            subprocess.run([rebuilding.tool(self.sb), str(restored.port), str(self.sb.master.port)], check=True)
+            restored.sql("FLUSH BINARY LOGS; START SLAVE")
+            count = len(writer.acks())
+            self.wait(lambda: len(servers.rows_of(restored)) > count + 5, 30, "it replicates again")
+            said = self.said(1, "move-gtid", "-i", behind.address, "-d", restored.address)
+            self.assertRegex(said.stderr, "has purged [0-9]+ transactions")
+            self.sb.fault("n1", "kill9")
+            recovery = self.wait(lambda: self.successful("n1"), 40, "no recovery of n1 was successful")
+        self.assertEqual({fate[0]: fate[1] for fate in self.fates(recovery["UID"])},
+                         {restored.port: "promoted", behind.port: "lost", self.sb.node("n4").port: "reattached"})
+        behind.sql("STOP SLAVE; RESET SLAVE ALL")
+        self.assertRegex(self.said(1, "rejoin", "-i", behind.address, "-d", restored.address).stderr, "has purged [0-9]+ transactions")
 
 
 class Fetching(Marked):

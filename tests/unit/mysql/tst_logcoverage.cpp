@@ -61,6 +61,31 @@ private Q_SLOTS:
         QCOMPARE(readLogCoverage(session, server).start.value_or(QString()), u"0-1-99"_s);
         QVERIFY(session.asked().last().contains(u"'binlog.000003'"));
     }
+
+    void theLogsOfARestoredMariaDbBeginBeforeTheirFirstTransaction_data()
+    {
+        QTest::addColumn<QString>("first");
+        QTest::addColumn<QString>("start");
+        QTest::newRow("restored") << u"BEGIN GTID 0-7-501 cid=9"_s << u"0-7-500"_s;
+        QTest::newRow("there from the beginning") << u"GTID 0-7-1"_s << QString();
+        QTest::newRow("nothing logged yet") << QString() << u"0-7-900"_s;
+    }
+    void theLogsOfARestoredMariaDbBeginBeforeTheirFirstTransaction()
+    {
+        QFETCH(QString, first);
+        Instance server;
+        server.version = ServerVersion::parse(u"10.11.6-MariaDB"_s);
+        server.logBin = true;
+        server.gtidExecuted = u"0-7-900"_s;
+        const ResultSet empty = oneRow({{u"Event_type"_s, u"Gtid_list"_s}, {u"Info"_s, u"[]"_s}});
+        ScriptedSession session;
+        session.then({oneRow({{u"File"_s, u"b.2"_s}}), ResultSet({u"Log_name"_s}, {{u"b.1"_s}, {u"b.2"_s}})})
+            .then({oneRow({{u"start"_s, u""_s}})})
+            .then({empty})
+            .then({first.isEmpty() ? empty : oneRow({{u"Event_type"_s, u"Gtid"_s}, {u"Info"_s, first}})});
+        QTEST(readLogCoverage(session, server).start.value(), "start");
+        QVERIFY(session.allGiven());
+    }
 };
 
 BATON_TEST(TstLogCoverage)
