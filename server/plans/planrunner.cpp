@@ -117,6 +117,7 @@ Execution PlanRunner::finish(const UnfinishedPlan &left)
     m_result = {};
     m_result.plan = left.plan;
     m_result.pastNoReturn = true;
+    m_former = left.steps;
     const Heartbeat heartbeat(m_records.plans, left.uid);
     permitStatements();
     int first = 0;
@@ -283,7 +284,7 @@ QList<PlanRunner::Ended> PlanRunner::runStage(int index)
             || (pointsIt && m_unprepared.contains(step.target));
     });
     for (Step &step : steps)
-        step.starts = threadsToStart(step, m_done);
+        step.starts = threadsToStart(step, m_former + m_done);
     std::vector<Ended> ended(size_t(steps.size()));
     // A recovery runs all steps of a stage at once, because clients wait for it.
     const size_t most = m_result.plan.isChange() ? size_t(std::max<qint64>(1, m_policy.mostOperations)) : ended.size();

@@ -155,7 +155,8 @@ private:
     std::atomic<bool> m_handedOver{false};
     /// When the newest record was sent. Shared with work on servers, which may outlast this object.
     const std::shared_ptr<std::atomic<Mono>> m_recorded = std::make_shared<std::atomic<Mono>>(kNever);
-    QList<StepRecord> m_done;   ///< of this execution and, after a restart, of the one before
+    QList<StepRecord> m_former; ///< of the process that began the plan
+    QList<StepRecord> m_done;   ///< of this execution
     int m_passedAt = -1;        ///< the stage at which this execution passed the point of no return
     bool m_isAnnounced = false; ///< the delegate takes that point for passed
     QSet<int> m_alreadyDone;    ///< ids of the newest revision that need not be repeated

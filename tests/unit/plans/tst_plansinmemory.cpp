@@ -35,6 +35,30 @@ private Q_SLOTS:
         QCOMPARE(town.servers.picture(), u"a* b<a c<a d<a"_s);
     }
 
+    /// The plan may rest on a look at a replica that was just starting its threads.
+    void theNextProcessStartsTheThreadsThatTheFormerOneFoundRunning()
+    {
+        Town town;
+        Plan plan = planOf({town.one(StepKind::StopReceiver, "c"), town.one(StepKind::PointTo, "c", "b")});
+        plan.stages.last().pointOfNoReturn = true;
+        plan.stages.last().steps.first().starts = Threads::Receiver;
+        UnfinishedPlan left;
+        left.uid = town.hand.recovery.uid;
+        left.plan = plan;
+        left.steps = {StepRecord{left.uid,
+                                 0,
+                                 plan.stages.first().steps.first(),
+                                 StepState::Done,
+                                 {},
+                                 {},
+                                 {},
+                                 {},
+                                 {{u"receiver"_s, true}, {u"applier"_s, true}}}};
+        VERIFY_OK(town.hand.plans.savePlan(left.uid, plan, at(0)));
+        QVERIFY(town.hand.make().finish(left).successful);
+        QCOMPARE(town.servers.picture(), u"a* b<a c<b d<a"_s);
+    }
+
     /// Whichever statement is refused: a plan that says that it was taken back has left the servers as they were.
     void whatWasTakenBackIsAsItWas_data()
     {
