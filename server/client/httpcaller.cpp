@@ -62,7 +62,7 @@ HttpAnswer HttpCaller::ask(QUrl url, const QByteArray &verb, Duration timeout, R
         loop.exec();
     HttpAnswer answer;
     answer.status = reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
-    answer.body = reply->readAll();
+    answer.body = reply->isReadable() ? reply->readAll() : QByteArray();
     answer.warning = QString::fromUtf8(reply->rawHeader("Warning")).section(u'"', 1, 1);
     if (answer.status == 0)
         answer.trouble = untrusted.isEmpty()

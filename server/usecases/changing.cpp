@@ -20,7 +20,10 @@ namespace {
 
 QString failureText(const QStringList &errors, bool undone)
 {
-    return errors.join(QStringLiteral("; ")) + (undone ? QStringLiteral(". Everything was taken back") : QString());
+    const QString why = errors.isEmpty()
+        ? QStringLiteral("it was broken off; the log of the active node tells what is left to do")
+        : errors.join(QStringLiteral("; "));
+    return why + (undone ? QStringLiteral(". Everything was taken back") : QString());
 }
 
 /// A plan is stored before any server is touched: when storing fails, nothing was done.

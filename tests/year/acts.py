@@ -78,8 +78,6 @@ ACTS = (
     Act("kill-baton", 4, faults.baton_killed),
     Act("restart-baton", 2, faults.baton_restarted),
 )
-_HOLDS_LOCK = "the hung leader keeps its read lock on a MariaDB master, so the next one cannot attach that"
-_HALF_A_STEP = "a leader that goes on after its step's time stops a replica, and does not start it"
 
 # With --raft these are drawn, too. The number behind an act "in" a plan counts the steps before it.
 RAFT_ACTS = (
@@ -97,8 +95,8 @@ RAFT_ACTS = (
     Act("freeze-in-failover", 2, partial(mishaps.in_failover, mishaps.frozen), 10, _two_followers, _goes),
     Act("blackout-in-failover", 2, partial(mishaps.in_failover, mishaps.all_killed), 10, _two_followers, _goes),
     Act("kill-in-switch", 3, partial(mishaps.in_switch, mishaps.killed), 16, _follower, _changes),
-    Act("hang-in-switch", 3, partial(mishaps.in_switch, mishaps.hung), 16, _follower, _changes, _HOLDS_LOCK),
-    Act("freeze-in-switch", 2, partial(mishaps.in_switch, mishaps.frozen), 16, _follower, _changes, f"{_HOLDS_LOCK}; {_HALF_A_STEP}"),
+    Act("hang-in-switch", 3, partial(mishaps.in_switch, mishaps.hung), 16, _follower, _changes),
+    Act("freeze-in-switch", 2, partial(mishaps.in_switch, mishaps.frozen), 16, _follower, _changes),
     Act("blackout-in-switch", 2, partial(mishaps.in_switch, mishaps.all_killed), 16, _follower, _changes),
     Act("kill-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.killed), 4, _two_followers),
     Act("hang-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.hung), 4, _two_followers),
