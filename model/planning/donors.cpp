@@ -66,6 +66,15 @@ QList<Holding> holdingsOf(const QList<ServerPtr> &replicas, const Server *failed
     return all;
 }
 
+/// A MariaDB's logs may begin at a recent backup, so it matters that `one` applies what it has received before it fetches.
+static bool hasPurgedFor(const Holding &donor, const Holding &one)
+{
+    const Instance &instance = donor.server->instance;
+    if (!instance.gtidLogStart)
+        return goneFrom(instance, one.server->instance) > 0;
+    return !one.received.position.covers(MariaDbGtidPosition::parse(*instance.gtidLogStart).valueOr({}));
+}
+
 const Holding *donorFor(const Holding &one, const QList<Holding> &all, const Policy &policy,
                         const QHash<InstanceKey, QString> &unable)
 {
@@ -79,7 +88,7 @@ const Holding *donorFor(const Holding &one, const QList<Holding> &all, const Pol
         if (most == one.missing && (best ? !isHeldBack(*best) : !needsAny)) // usually after the first possible donor
             break;
         if (other.server == one.server || other.received.counting != one.received.counting || !handsOn(other)
-            || unable.contains(other.server->key()) || goneFrom(other.server->instance, one.server->instance) > 0
+            || unable.contains(other.server->key()) || hasPurgedFor(other, one)
             || !isAbleToFollow(*one.server, *other.server, policy))
             continue;
         const qint64 gives = countMissing(one.received, other.received);

@@ -186,7 +186,7 @@ lane_year() {
   python_lane year --seed 40 --acts 14 --seconds 120 --shorten 0
   if [ "$failed" -eq 0 ]; then
     before=$((before + passed)) left_out=$skipped skipped=0
-    python_lane year --raft --seed 40 --seconds 60 --shorten 0 --replay 'kill-with-master; wipe 1; hang-leader; return; yield 1; blackout'
+    python_lane year --raft --seed 40 --shorten 0 --replay 'kill-with-master; wipe 1; hang-leader; return; yield 1; blackout'
   fi
   passed=$((passed + before)) skipped=$((skipped + left_out))
 }

@@ -12,16 +12,25 @@ void PlanRunner::permitStatements()
 {
     if (!m_records.plans.isReplicated())
         return;
-    m_jobs.permitBy([&plans = m_records.plans, &clock = m_records.clock, uid = m_uid, recorded = m_recorded] {
+    m_jobs.permitBy([&plans = m_records.plans, &clock = m_records.clock, uid = m_uid, ownership = m_ownership] {
         constexpr Duration kProven = 700ms; // less than an election timeout
         const Mono asked = clock.now();
-        if (asked < recorded->load() + kProven)
+        if (asked < ownership->recorded.load() + kProven)
             return Status(Done{});
         const Status ours = plans.stillOurs(uid);
         if (ours.ok())
-            *recorded = asked;
+            ownership->recorded = asked;
+        else
+            ownership->isRefused = true;
         return ours;
     });
+}
+
+/// A step that was broken off has not failed: its plan stays open for the leader, even if that is this node again.
+void PlanRunner::noticeRefusal()
+{
+    if (m_ownership->isRefused)
+        isTakenOver(Error{ErrorCode::Forbidden, QStringLiteral("no majority has confirmed this raft leader in time")});
 }
 
 /// Whether another process has taken the plan over. From then on nothing more is done here.
@@ -44,7 +53,7 @@ Status PlanRunner::recordBegin(const StepRecord &record)
         BATON_CHECK(m_records.plans.beginStep(record));
         if (m_records.clock.now() - asked >= PlanLog::kTrusted)
             continue;
-        *m_recorded = asked;
+        m_ownership->recorded = asked;
         return Done{};
     }
     return Error{ErrorCode::Storage, QStringLiteral("the backend takes longer for a record than a plan may be silent"),
@@ -60,7 +69,7 @@ bool PlanRunner::mayTakeBack()
     const Status ours = m_records.plans.stillOurs(m_uid);
     if (isTakenOver(ours))
         return false;
-    if (ours.ok() || m_records.clock.now() < m_recorded->load() + PlanLog::kTrusted)
+    if (ours.ok() || m_records.clock.now() < m_ownership->recorded.load() + PlanLog::kTrusted)
         return true;
     m_handedOver = true;
     m_result.errors.append(

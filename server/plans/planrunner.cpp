@@ -105,6 +105,7 @@ Execution PlanRunner::execute(const QString &uid, const Plan &plan)
 Execution PlanRunner::concluded(bool successful)
 {
     m_jobs.permitBy({});
+    noticeRefusal();
     m_result.handedOver = m_handedOver;
     m_result.successful = successful && !m_handedOver;
     m_result.outage = outageOf(m_done);
@@ -305,6 +306,7 @@ PlanRunner::Ended PlanRunner::runOne(int stage, const Step &step)
     Ended ended;
     ended.record = StepRecord{m_uid, stage, step, StepState::Planned, m_records.clock.wall(), {}, {}, {}, {}};
     const StepOutcome outcome = carryOut(step, ended.record);
+    noticeRefusal();
     // If the server could not be reached, nothing was recorded yet: record the attempt now.
     if (ended.record.state == StepState::Planned)
         (void)begin(ended.record);

@@ -113,6 +113,7 @@ private:
         Stop,    ///< none: the plan ended before its goal
     };
     void permitStatements();
+    void noticeRefusal();
     static bool didNothing(const Ended &one);
     bool walk(int firstStage);
     Next pass(int index);
@@ -153,8 +154,12 @@ private:
     QString m_uid;
     Execution m_result;
     std::atomic<bool> m_handedOver{false};
-    /// When the newest record was sent. Shared with work on servers, which may outlast this object.
-    const std::shared_ptr<std::atomic<Mono>> m_recorded = std::make_shared<std::atomic<Mono>>(kNever);
+    /// Shared with work on servers, which may outlast this object.
+    struct Ownership {
+        std::atomic<Mono> recorded{kNever}; ///< when the newest record was sent
+        std::atomic<bool> isRefused{false}; ///< a statement was not permitted
+    };
+    const std::shared_ptr<Ownership> m_ownership = std::make_shared<Ownership>();
     QList<StepRecord> m_former; ///< of the process that began the plan
     QList<StepRecord> m_done;   ///< of this execution
     int m_passedAt = -1;        ///< the stage at which this execution passed the point of no return

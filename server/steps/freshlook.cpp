@@ -16,7 +16,7 @@ namespace {
 constexpr Duration kLookBudget = 1s;
 /// For a server that answered lately: it may only be busy, and a person waits for the plan.
 constexpr Duration kBusyBudget = 5s;
-constexpr Duration kLogsBudget = 200ms; ///< the server may wait for a lock; without an answer its logs are unknown
+constexpr Duration kLogsBudget = 500ms; ///< the server may wait for a lock; without an answer its logs are unknown
 
 /// Gives the master the name by which the fleet knows it: the replica may use another one.
 void nameMaster(const FleetSnapshot &fleet, const Instance &before, Instance &fresh)

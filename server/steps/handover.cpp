@@ -132,8 +132,10 @@ Result<bool> endForeignHold(ServerJob &job, bool turnsAway)
     const qint64 holder = answer.sets.first().number(QStringLiteral("holder"), 0);
     if (holder <= 0)
         return false;
-    if (turnsAway)
+    if (turnsAway) {
+        (void)endIdleWriters(job.link, job.instance.version);
         (void)endWaitingWriters(job.link);
+    }
     BATON_CHECK(job.link.execute(QStringLiteral("KILL %1").arg(holder)));
     return true;
 }

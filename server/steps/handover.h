@@ -26,7 +26,7 @@ Status holdWriters(ServerJob &job);
 /// Releases that lock, so that those accounts can write again.
 Status freeWriters(ServerJob &job);
 /// Ends the session in which another process holds that lock: one that hangs or is cut off would keep it for half a minute.
-/// `turnsAway`: the sessions that wait for it are ended first, since another server takes the writes. Returns whether there was one.
+/// `turnsAway`: the sessions that could write then are ended first, since another server takes the writes. Returns whether there was one.
 Result<bool> endForeignHold(ServerJob &job, bool turnsAway);
 /// For when another server takes the writes: ends all sessions that wait to write, until none has tried for so long that
 /// applications should have found their new master, and then releases that lock. Returns the names of those sessions.

@@ -10,9 +10,11 @@ import subprocess
 import threading
 import time
 
+from sandbox import TooLate
+
 
 class ScreenError(Exception):
-    """The screen or the console did not do in time what a test waited for."""
+    """The screen or the console did not do what a test waited for."""
 
 
 class Screen:
@@ -68,7 +70,7 @@ class Console:
         try:
             at, line = self._lines.get(timeout=max(0.0, deadline - time.monotonic()))
         except queue.Empty:
-            raise ScreenError(f"{what}: not within the time; what is seen is {json.dumps(self.seen)}") from None
+            raise TooLate(f"{what}: not within the time; what is seen is {json.dumps(self.seen)}") from None
         if line is None:
             raise ScreenError(f"{what}: the console ended: {(self.folder / 'console.log').read_text(errors='replace')}")
         if "session" in line:

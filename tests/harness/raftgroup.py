@@ -106,6 +106,7 @@ class RaftGroup:
         try:
             yield
         except AssertionError as error:
+            self.leader()  # an election may still be under way
             if elections() == before:
                 raise
             raise BatonTooLate(f"the nodes elected anew: {error}") from error

@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterator
 
 from harness import ApiError, Baton
 from harness.raftgroup import stored
+from sandbox import TooLate
 
 from . import servers
 from .electing import Interrupted
@@ -112,6 +113,8 @@ class Besetting(Interrupted):
             if deed:
                 doing = people.submit(deed)
                 self.group.wait(self.began.exists, 30, "the plan does not begin")
+            if self.group.leaders() != [leader]:
+                raise TooLate("the nodes have elected anew")
             with getattr(self, self.fault.replace(" ", "_"))(leader):
                 self.baton = self.group.leader(others, 60)
                 since, decided = leader.log.stat().st_size, len(tagger.acknowledged)

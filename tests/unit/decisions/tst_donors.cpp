@@ -79,6 +79,19 @@ private Q_SLOTS:
             QVERIFY(!donorFor(one, all, {}));
     }
 
+    void aRestoredMariaDbHandsOnWhatComesAfterTheSuccessorsRelayLog()
+    {
+        for (const int restoredAt : {990, 991}) {
+            FleetBuilder fleet;
+            fleet.master(QStringLiteral("m")).mariaDb(QStringLiteral("0-1-1000")).fails();
+            fleet.replica(QStringLiteral("slow")).mariaDb(QStringLiteral("0-1-400"), QStringLiteral("0-1-990"));
+            ServerBuilder &restored = fleet.replica(b).mariaDb(QStringLiteral("0-1-1000"), QStringLiteral("0-1-1000"));
+            restored.server().instance.gtidLogStart = QStringLiteral("0-1-%1").arg(restoredAt);
+            const QList<Holding> all = holdings(fleet);
+            QCOMPARE(donorFor(all.last(), all, {}) != nullptr, restoredAt == 990);
+        }
+    }
+
     void whatIsAppliedCanBeHandedOn()
     {
         FleetBuilder fleet;

@@ -140,6 +140,38 @@ private Q_SLOTS:
         }
     }
 
+    void aStepThatWasNotPermittedHasNotFailedThoughTheNodeLeadsAgain()
+    {
+        MemoryFleet servers{Flavor::MySQL};
+        servers.add(QStringLiteral("a"));
+        servers.add(QStringLiteral("b"), QStringLiteral("a"));
+        Officer officer([&servers](const InstanceKey &key, const LinkOptions &) { return servers.connect(key); });
+        MemoryGroup group;
+        MemoryGroup::Leader leader(group, officer.store, officer.clock, std::make_shared<std::atomic<bool>>(false));
+        struct NoRenewals final : ReplicatedLog {
+            explicit NoRenewals(ReplicatedLog &whole) : log(whole) {}
+            Outcome commit(const StoreCommand &command) override
+            {
+                return command.operation == StoreOperation::RenewPlan ? Outcome() : log.commit(command);
+            }
+            Outcome commitWhileLeading(const StoreCommand &command) override { return commit(command); }
+            bool leads() const override { return true; }
+            Wall now() const override { return log.now(); }
+            ReplicatedLog &log;
+        } stalling(leader);
+        officer.store.db().replicateBy(stalling);
+        Step reset = step(1, StepKind::ResetReplication);
+        reset.target = key("b");
+        reset.budget = 60s;
+        servers.observe([&](const MemoryServer &server) {
+            if (server.link.source.isValid() && server.link.receiver != MemoryServer::Thread::Running)
+                officer.clock.pass(1s);
+        });
+        QVERIFY(officer.execute(planOf({stage({reset})})).handedOver);
+        servers.observe({});
+        QCOMPARE(officer.steps(), QStringLiteral("reset-replication started"));
+    }
+
     void deposedAtTheCheckpointThePlanStaysAsItIs()
     {
         Officer officer;
