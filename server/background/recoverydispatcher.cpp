@@ -51,6 +51,7 @@ void RecoveryDispatcher::recover(const FindingView &view, const ClusterPtr &clus
 void RecoveryDispatcher::tick()
 {
     m_recoverer.closeIdle();
+    m_recoverer.noteMissedPromotions();
     QHash<QString, Finding> blocked;
     {
         const std::lock_guard lock(m_mutex);

@@ -32,7 +32,8 @@ public:
     void replaced(const InstanceKey &master, bool is);
     /// Finishes or undoes plans that another process left and that do not run here; their clusters are busy meanwhile.
     void resume(const QList<UnfinishedPlan> &left);
-    /// Once a second: frees clusters whose block period is over, or whose blocking recovery was acknowledged.
+    /// Once a second: frees clusters whose block period is over, or whose blocking recovery was acknowledged, and catches up with
+    /// promotions by other nodes.
     void tick();
     /// Waits for everything under way: what has not passed its point of no return is taken back.
     void stop();

@@ -100,6 +100,8 @@ public:
     /// Notes that a server has taken over from a master. Until its next answer the fleet shows it as a replica; it is to be replaced as a master
     /// if it dies before that.
     void noteAsMaster(const InstanceKey &successor) const;
+    /// The same for servers that another node has promoted, and that died before this one saw that. Reads the backend.
+    void noteMissedPromotions() const;
     /// Finishes or undoes a plan that a dead process left. The plan must have been claimed. True when it was taken back here.
     bool resume(const UnfinishedPlan &found);
     /// Claims a plan before it is executed; false when this process executes it already. release() ends the claim. Any thread.

@@ -84,6 +84,23 @@ void releaseOldMaster(ServerJobs &jobs, const InstanceKey &master, bool isReplac
 
 } // namespace
 
+void Recoverer::noteMissedPromotions() const
+{
+    constexpr Duration kRecent = 1h; // later, operators may have changed more than the records tell
+    constexpr Duration kClocksDiffer = 1s;
+    const Wall now = m_parts.clock.wall();
+    const FleetPtr fleet = m_parts.watch.fleet();
+    for (const ServerPtr &server : fleet->servers) {
+        const Observation &seen = server->observation;
+        if (seen.failingSince == kNever || !server->instance.isReplica() || now - seen.lastSeenWall > kRecent
+            || fleet->replicasOf(server->key()).isEmpty())
+            continue;
+        const auto at = m_parts.plans.becameMasterAt(server->key(), seen.lastSeenWall - kClocksDiffer).valueOr({});
+        if (at && !m_parts.plans.wasAttachedSince(server->key(), *at).valueOr(true))
+            noteAsMaster(server->key());
+    }
+}
+
 bool Recoverer::resume(const UnfinishedPlan &found)
 {
     const std::optional<UnfinishedPlan> claimed = claimUnfinished(m_parts.plans, found.uid);

@@ -78,6 +78,8 @@ public:
     Result<std::optional<Wall>> closedByHand(const InstanceKey &server);
     /// When the newest step began that made `server` writeable in place of another master; nothing when there is none.
     Result<std::optional<Wall>> lastPromotionOf(const InstanceKey &server);
+    /// When `server` last forgot its master as the successor in a plan, if that was after `since`.
+    Result<std::optional<Wall>> becameMasterAt(const InstanceKey &server, Wall since);
     /// Whether a step has attached `server` to a master since then. A replaced master that was is a replica again: attaching takes
     /// for granted that it has no transactions which its new master lacks.
     Result<bool> wasAttachedSince(const InstanceKey &server, Wall since);

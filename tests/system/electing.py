@@ -110,6 +110,20 @@ class Electing(Grouped):
             self.follow_leader()
             self.replaced_without_loss(killed, writer)
 
+    def test_a_node_that_never_saw_the_successor_as_a_master_replaces_it(self):
+        late = self.group.others(self.baton)[0]
+        late.suspend()
+        self.sb.fault("n1", "kill9")
+        successor = self.settled(40)
+        self.group.wait(lambda: self.successful("n1"), 30, "the recovery ends")
+        self.baton.api("disable-global-recoveries")
+        self.sb.fault(successor.name, "kill9")
+        late.resume()
+        self.baton = self.group.lead_by(late)
+        for path in ("ack-all-recoveries?comment=seen", "enable-global-recoveries"):
+            self.baton.api(path)
+        self.assertNotEqual(self.settled(40).name, successor.name)
+
     def test_a_server_that_is_forgotten_is_forgotten_by_all(self):
         self.group.others(self.baton)[0].api(f"forget-cluster/{self.sb.master.address}")
         self.group.wait(lambda: not any(stored(node, "SELECT 1 FROM database_instance") for node in self.group.nodes), 30,
