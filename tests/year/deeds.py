@@ -108,6 +108,10 @@ def undo(fleet: Fleet, _: int) -> None:
 def stop(fleet: Fleet, which: int) -> None:
     replica = fleet.replica(which)
     thread = ("", " IO_THREAD", " SQL_THREAD")[which % 3]
+    master = fleet.master()
+    others = [node for node in fleet.running if node is not replica and node.name not in fleet.stopped and fleet.above(node) is master]
+    if fleet.given.semi_sync and not others:
+        raise Impossible(f"commits would wait for {replica.name}")
     fleet.stopped.add(replica.name)
     fleet.sql(replica, f"STOP {fleet.kind.replica_word}{thread}")
 
