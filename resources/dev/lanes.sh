@@ -238,7 +238,7 @@ ctest_lane() {
 # counted COMMAND...: runs it, shows what it says, and takes the counts from its last line.
 counted() {
   local status=0 last
-  "$@" 2>&1 | tee "$log" >&2 || status=$?
+  "$@" 2>&1 | tee -a "$log" >&2 || status=$?
   if [ $status -eq $cannot_be_had ]; then
     why=$(tail -n 1 "$log")
     return 0

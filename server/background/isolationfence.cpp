@@ -144,8 +144,7 @@ void IsolationFence::announce(const FleetSnapshot &fleet)
             && waiting.size() < kMostAnnounced)
             waiting << closed.master;
     }
-    if (std::exchange(m_announced, waiting) != waiting || !waiting.isEmpty())
-        m_parts.announce(waiting);
+    m_parts.announce(waiting);
     if (!m_isSaved)
         m_attempts.begin({}, [this] { return save(); });
 }

@@ -64,7 +64,6 @@ private:
     // The watch's thread only.
     Mono m_nextProbes = kNever;
     QHash<InstanceKey, Mono> m_endangeredSince;
-    QList<ClosedMaster> m_announced;
 
     std::mutex m_saving;                             ///< an older list must not replace a newer one
     mutable std::mutex m_mutex;                      ///< guards what follows
