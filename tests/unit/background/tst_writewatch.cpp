@@ -83,8 +83,8 @@ class TstWriteWatch : public QObject
     Q_OBJECT
 
     struct Room {
+        Hindrance hindrance; ///< before the stage, whose pool may still run an abandoned job
         MasterStage stage;
-        Hindrance hindrance;
         std::function<void(Server &)> change{}; ///< of `a`
         std::mutex mutex;
         QString told{}; ///< last

@@ -46,9 +46,9 @@ private Q_SLOTS:
     void whoBecameFreeLastWorksFirst()
     {
         constexpr int kThreads = 8;
-        WorkerPool pool(kThreads);
-        Latch all;
+        Latch all; // outlives the pool, whose slowest thread may still be waking from it
         std::atomic<int> here{0};
+        WorkerPool pool(kThreads);
         for (int i = 0; i < kThreads; ++i) {
             pool.post([&] {
                 if (++here == kThreads)

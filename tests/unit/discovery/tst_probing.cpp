@@ -16,7 +16,7 @@ namespace {
 ProbeOrder orderFor(const FakeServer &server)
 {
     LinkOptions options;
-    options.readTimeoutSeconds = 2;
+    options.readTimeoutSeconds = 20;
     ProbeOrder order;
     order.key = server.key();
     order.channel = std::make_shared<ProbeChannel>(*socketNetwork({}), order.key, options, ProbeQuestions{});

@@ -220,7 +220,6 @@ private Q_SLOTS:
             c.link.applierError = u"Duplicate entry '7'"_s;
         });
         stage.fleet.write(u"a"_s, 1);
-        stage.budget = 2s;
         const StepOutcome aligned = stage.run(StepKind::Align, u"c"_s, u"b"_s);
         QVERIFY2(aligned.text.endsWith(u"has stopped: Duplicate entry '7'"), qPrintable(aligned.text));
     }
@@ -308,7 +307,7 @@ private Q_SLOTS:
             QCOMPARE(fetched.silent.host, gone);
         }
         ServerStage slow;
-        slow.budget = 20ms;
+        slow.clock.stride(1s); // the budget ends by this clock, long before the job would be abandoned
         slow.fleet.with(u"b"_s, [](MemoryServer &b) { b.locksTables = true; });
         slow.fleet.write(u"a"_s, 1);
         const StepOutcome drained = slow.run(StepKind::Drain, u"b"_s);

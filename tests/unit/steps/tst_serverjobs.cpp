@@ -117,15 +117,14 @@ private Q_SLOTS:
         {
             Bench b;
             QVERIFY(b.mark(kA, 7).ok());
-            const auto reply =
-                b.jobs.with<int>(kA, 50ms, [&, link = b.newest.load(), near = fds[0]](ServerJob &) -> Result<int> {
-                    link->breaker()->set(near);
-                    char byte = 0;
-                    // Nothing is ever written: only breaking the connection ends this.
-                    if (::read(near, &byte, 1) == 0)
-                        broken.open();
-                    return 1;
-                });
+            b.newest.load()->breaker()->set(fds[0]); // not in the job, which may begin after its budget has ended
+            const auto reply = b.jobs.with<int>(kA, 50ms, [&broken, near = fds[0]](ServerJob &) -> Result<int> {
+                char byte = 0;
+                // Nothing is ever written: only breaking the connection ends this.
+                if (::read(near, &byte, 1) == 0)
+                    broken.open();
+                return 1;
+            });
             QVERIFY(!reply.ok());
             QCOMPARE(reply.error().code, ErrorCode::Timeout);
             QCOMPARE(reply.error().message, QStringLiteral("a:3306 did not answer within 50 ms"));
