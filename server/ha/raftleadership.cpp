@@ -74,7 +74,11 @@ void RaftLeadership::noticeStatus()
 void RaftLeadership::watchOwnHealth()
 {
     nameThread("raft-health");
+    Mono looked = m_clock.now();
     while (!m_stopWatching.take(std::chrono::steady_clock::now() + 500ms) && !m_stopWatching.closed()) {
+        // A process that was suspended has not tried to store anything meanwhile.
+        if (const Mono before = std::exchange(looked, m_clock.now()); looked - before >= kUnwellAtMost / 2)
+            m_wellAt = looked;
         const auto now = status();
         if (!now->isLeader() || !now->noQuorum.isEmpty() || m_clock.now() - m_wellAt.load() < kUnwellAtMost)
             continue;
