@@ -126,6 +126,7 @@ struct Instance {
     std::optional<QString> gtidReplicaPos;
     /// MariaDB: the GTID position at which the oldest binary log begins (MySQL has gtidPurged). Only set where it was queried; not stored.
     std::optional<QString> gtidLogStart;
+    bool logsUnseen = false; ///< it was queried for that, and did not answer in time; not stored
     bool logsInPart = false; ///< binlog_do_db or binlog_ignore_db is set. Only known where it was queried; not stored
     QString gtidErrant;
     bool gtidStrict = false; ///< MariaDB's gtid_strict_mode

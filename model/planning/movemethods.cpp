@@ -65,7 +65,7 @@ QString gtidObstacle(const Server &replica, const Server &master, MethodsAllowed
             .arg(nameOf(master))
             .arg(gone)
             .arg(nameOf(replica));
-    return {};
+    return doubtAboutLogs(y, x);
 }
 
 /// Why a server cannot be brought to the same place as another one: its replication must run and not be far behind. Empty when it can.

@@ -150,6 +150,8 @@ Status rejoin(const Change &change)
             QStringLiteral("%2 has purged %3 transactions that %1 lacks. Name a server that has them (-d), or copy it "
                            "anew: rebuild -i %1")
                 .arg(name, master->key().toString(), QString::number(gone)));
+    if (const QString doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
+        return cannotPlan(doubt);
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Stop writes"));

@@ -267,6 +267,14 @@ qint64 goneFrom(const Instance &master, const Instance &replica)
         : 0;
 }
 
+QString doubtAboutLogs(const Instance &master, const Instance &replica)
+{
+    if (!master.logsUnseen || positionOf(replica.gtidExecuted).covers(positionOf(master.gtidExecuted)))
+        return {};
+    return QStringLiteral("%1 did not show its binary logs in time, which may lack what %2 needs; try again")
+        .arg(master.key.toString(), replica.key.toString());
+}
+
 bool leavesOutData(const Instance &instance)
 {
     return instance.replication.hasFilters || instance.logsInPart;

@@ -47,6 +47,8 @@ Received united(const Received &a, const Received &b);
 /// How many transactions that `replica` has not applied are purged from the binary logs of `master`: a replica that gets a new master
 /// continues after what it has applied, not received. 0 where that is not known.
 qint64 goneFrom(const Instance &master, const Instance &replica);
+/// Why it cannot be told whether the binary logs of `master` hold what `replica` lacks; empty when it can.
+QString doubtAboutLogs(const Instance &master, const Instance &replica);
 
 /// Whether filters, of its replication or of its binary log, keep a server from having or handing on everything that its master writes.
 bool leavesOutData(const Instance &instance);

@@ -43,10 +43,20 @@ Result<Look> ask(ServerJobs &jobs, const Server &server, Extent extent, Duration
                            });
 }
 
-LogCoverage askForLogs(ServerJobs &jobs, const InstanceKey &server)
+Result<LogCoverage> askForLogs(ServerJobs &jobs, const InstanceKey &server, Duration budget)
 {
     const auto read = [](ServerJob &job) -> Result<LogCoverage> { return readLogCoverage(job.link, job.instance); };
-    return jobs.with<LogCoverage>(server, kLogsBudget, read).valueOr({});
+    return jobs.with<LogCoverage>(server, budget, read);
+}
+
+/// For a MariaDB; MySQL has told it as gtid_purged.
+void addLogStart(ServerJobs &jobs, Instance &instance)
+{
+    // Commits that wait for an acknowledgement hold the lock that the question needs, and only a new replica may release them.
+    const bool commitsMayWait = instance.semiSync.masterStatus && !instance.readOnly;
+    const Result<LogCoverage> logs = askForLogs(jobs, instance.key, commitsMayWait ? kLogsBudget : kBusyBudget);
+    instance.gtidLogStart = logs.valueOr({}).start;
+    instance.logsUnseen = !logs.ok() && !commitsMayWait;
 }
 
 Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &before)
@@ -58,8 +68,8 @@ Server askedNow(ServerJobs &jobs, const FleetSnapshot &fleet, const ServerPtr &b
         return afterMissedDeadline(*before, sent, jobs.clock().now());
     Server after = afterProbe(*before, look->result, look->times);
     nameMaster(fleet, before->instance, after.instance);
-    if (look->result.complete && after.instance.version.isMariaDb()) // MySQL has told it as gtid_purged
-        after.instance.gtidLogStart = askForLogs(jobs, before->key()).start;
+    if (look->result.complete && after.instance.version.isMariaDb())
+        addLogStart(jobs, after.instance);
     return after;
 }
 
@@ -70,7 +80,7 @@ Result<Look> askForLogsToo(ServerJobs &jobs, const Server &server)
     if (!look.ok() || !look->result.complete)
         return look;
     Look complete = *look;
-    complete.logs = askForLogs(jobs, server.key());
+    complete.logs = askForLogs(jobs, server.key(), kLogsBudget).valueOr({});
     return complete;
 }
 

@@ -270,6 +270,13 @@ private Q_SLOTS:
                 fleet.find(u"a1"_s).gtids(upTo(30), upTo(40));
                 fleet.find(b).with([](Server &s) { s.instance.gtidPurged = upTo(50); });
             });
+        row("logs that were not shown", "relocate a1 b", "b:3306 did not show its binary logs in time",
+            [](FleetBuilder &fleet) {
+                for (const QString &host : {m, a, b})
+                    fleet.find(host).mariaDb(u"0-1-50"_s, u"0-1-50"_s);
+                fleet.find(u"a1"_s).mariaDb(u"0-1-30"_s, u"0-1-30"_s);
+                fleet.find(b).with([](Server &s) { s.instance.logsUnseen = true; });
+            });
         row("GTID off below", "relocate a1 b", "gtid: b:3306 has gtid_mode OFF",
             change("b", [](Server &s) { s.instance.gtidMode = u"OFF"_s; }));
         row("by coordinates, delayed", "relocate a1 m", "delayed by 3600 s on purpose", [](FleetBuilder &fleet) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/freshlook.h"
 #include "tests/support/fleetbuilder.h"
+#include "tests/support/latch.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/steps/serverstage.h"
 
@@ -73,6 +74,23 @@ private Q_SLOTS:
         stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.commit(); });
         stage.look(u"b"_s);
         QVERIFY(!stage.at(u"b"_s).instance.gtidErrant.isEmpty());
+    }
+
+    void logsThatAreNotShownAreInDoubt()
+    {
+        Latch looked;
+        Looking stage;
+        stage.between = [&looked](const QString &host, const QString &question, const std::function<Answer()> &server) {
+            if (host == u"b" && question.contains(u"SHOW BINARY LOGS"))
+                looked.wait();
+            return server();
+        };
+        stage.look(u"b"_s);
+        looked.open();
+        stage.pool.stop();
+        QVERIFY(stage.at(u"b"_s).observation.valid());
+        QCOMPARE(stage.at(u"b"_s).instance.logsUnseen, flavorOfRun() == Flavor::MariaDB);
+        QVERIFY(!stage.at(u"a"_s).instance.logsUnseen);
     }
 
     void eachServerIsAskedForItself()
