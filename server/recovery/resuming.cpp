@@ -56,12 +56,20 @@ bool isPastReturn(const UnfinishedPlan &left)
     });
 }
 
+/// Whether a server that was copied anew was found whole, so that it only remains to attach it.
+bool hasWholeCopy(const UnfinishedPlan &left)
+{
+    return std::any_of(left.steps.cbegin(), left.steps.cend(), [](const StepRecord &one) {
+        return one.step.kind == StepKind::AwaitCopy && one.state == StepState::Done;
+    });
+}
+
 /// How a plan ends that has no step to finish or to take back; the log tells what is left to an operator. Nothing for all other plans.
 std::optional<PlanState> endWithoutSteps(const UnfinishedPlan &left)
 {
     if (isComplete(left))
         return PlanState::Done;
-    if (isPastReturn(left) && left.plan.isChange() && !left.plan.successor.isValid()) {
+    if (isPastReturn(left) && left.plan.isChange() && !left.plan.successor.isValid() && !hasWholeCopy(left)) {
         // A copy goes on without Baton, or is broken off: that server is read-only and alone in any case.
         logWarning(
             QStringLiteral("A former process left \"%1\" unfinished. If %2 is a whole copy: rejoin -i %2; if not, "

@@ -83,6 +83,21 @@ private Q_SLOTS:
         }
     }
 
+    /// The former process had pointed it at its master, and had not started it.
+    void aCopyThatWasFoundWholeIsAttached()
+    {
+        Duty duty;
+        duty.servers.with(u"c"_s, [](MemoryServer &c) { c.stopReplication(true, true); });
+        Stage copy = one(1, StepKind::Clone, "c", "a"), attach = one(3, StepKind::Attach, "c", "a");
+        copy.pointOfNoReturn = true;
+        attach.steps.first().by = key("b");
+        attach.steps.first().budget = 20s;
+        const Plan plan = change({copy, one(2, StepKind::AwaitCopy, "c", "a"), attach});
+        VERIFY_OK(resume(duty, plan, {StepState::Done, StepState::Done, StepState::Started}));
+        QCOMPARE(duty.planState(), u"done"_s);
+        QCOMPARE(duty.servers.picture(), u"a* b<a c<a"_s);
+    }
+
     /// The new master may have taken writes, whatever step came last.
     void aRecoveryThatHadPromotedIsFinished()
     {
