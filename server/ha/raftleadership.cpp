@@ -227,7 +227,8 @@ Outcome RaftLeadership::commitWhileLeading(const StoreCommand &command)
 void RaftLeadership::followClock(const RaftStatus &status)
 {
     const Wall agreed = m_machineClock.wall() + status.clockOffset;
-    if (m_clock.follow(std::chrono::floor<std::chrono::seconds>(agreed), m_clock.wall()) != Duration::zero())
+    if (m_clock.follow(std::chrono::floor<std::chrono::seconds>(agreed), m_clock.wall()) != Duration::zero()
+        && std::chrono::abs(m_clock.ahead()) > 2s) // else it has just been set right
         logWarning(u"This machine's clock is %1 %2 that of the other raft nodes. Durations are counted by theirs; set "
                    "this one right (timedatectl)."_s.arg(toHumanText(std::chrono::abs(m_clock.ahead())),
                                                          m_clock.ahead() > 0s ? u"behind"_s : u"ahead of"_s));
