@@ -32,8 +32,10 @@ set(BATON_MODEL_VALUES
   logevent.cpp
   logmatching.cpp
   lostservers.cpp
+  notices.cpp
   placement.cpp
   policy.cpp
+  publishedmaster.cpp
   quotedtext.cpp
   recovery.cpp
   serverstatus.cpp

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Inside the server, includes run one way: core, config → store, mysql → discovery → ha → steps → plans
+# Inside the server, includes run one way: core, config → store, mysql → discovery, publishing → ha → steps → plans
 # → recovery → usecases → background, api, cli → main.
-foreach(room core config store mysql discovery ha steps plans recovery usecases background api cli client)
+foreach(room core config store mysql discovery publishing ha steps plans recovery usecases background api cli client)
   add_subdirectory(${room})
 endforeach()
 

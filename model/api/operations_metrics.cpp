@@ -49,6 +49,10 @@ std::vector<Operation> metricsRows()
          {"/debug/metrics"},
          {}, Packing::Bare, "object",
          "Counters and gauges of this node"},
+        {OperationId::PrometheusMetrics, "metrics", Right::Read, Where::Here,
+         {"/metrics"},
+         {}, Packing::Bare, "text",
+         "This node and the servers that it watches, for Prometheus"},
     };
 }
 // clang-format on

@@ -150,7 +150,7 @@ lane_compat_mysql97() { compat_on mysql97; }
 lane_unit_asan() { ctest_lane asan 'unit|contract'; }
 # Rooms whose tests start no thread (model, decisions, config, mysql, client, app) have nothing to race. The whole service on servers
 # in memory (service) takes minutes there, and what Qt's own libraries do with shared texts looks like races.
-readonly rooms_with_threads=(api background cli core discovery ha plans recovery steps store usecases wiring)
+readonly rooms_with_threads=(api background cli core discovery ha plans publishing recovery steps store usecases wiring)
 lane_unit_tsan() { only="^(contract|unit/($(IFS='|' && echo "${rooms_with_threads[*]}")))(/|\$)" ctest_lane tsan 'unit|contract'; }
 lane_qml() { ctest_lane dev qml; }
 lane_sandbox() { python_lane sandbox.selftest; }

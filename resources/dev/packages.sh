@@ -5,7 +5,8 @@
 # Installs missing Debian packages. Nothing is asked of the network when nothing is missing.
 
 packages_build="g++ cmake ninja-build ccache pkg-config git qt6-base-dev qt6-httpserver-dev qt6-websockets-dev
-  libqt6sql6-mysql libqt6sql6-sqlite libmariadb-dev libssl-dev zlib1g-dev libgl-dev libuv1-dev liblz4-dev"
+  libqt6sql6-mysql libqt6sql6-sqlite libmariadb-dev libssl-dev zlib1g-dev libgl-dev libuv1-dev liblz4-dev
+  libzookeeper-mt-dev prometheus-cpp-dev"
 packages_console="qt6-declarative-dev qt6-declarative-dev-tools qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools
   libqt6quickshapes6 qml6-module-qtqml qml6-module-qtqml-models qml6-module-qtqml-workerscript qml6-module-qtquick
   qml6-module-qtquick-controls qml6-module-qtquick-layouts qml6-module-qtquick-shapes qml6-module-qtquick-templates

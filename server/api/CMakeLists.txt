@@ -32,9 +32,12 @@ baton_add_library(baton_api
     limitedlog.cpp
     listenertls.cpp
     openapi.cpp
+    prometheustext.cpp
     recordjson.cpp
     recoveryboard.cpp
     reply.cpp
     router.cpp
     sites.cpp
   LINK baton_edge baton_ha baton_usecases)
+pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
+target_link_libraries(baton_api PRIVATE PkgConfig::PROMETHEUS)

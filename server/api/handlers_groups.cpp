@@ -156,6 +156,14 @@ static void heuristicPoolLag(const HandlerParts &parts, const ApiRequest &reques
     });
 }
 
+static HttpReply submittedReply(const QList<KeyValue> &pairs)
+{
+    const QString message = QStringLiteral("Submitted %1 key-value pairs").arg(pairs.size());
+    if (pairs.isEmpty())
+        return okReply(message);
+    return okReply(message, jsonList(pairs, [](JsonWriter &out, const KeyValue &pair) { write(out, pair); }));
+}
+
 static void submitMasters(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
 {
     QList<ClusterPtr> clusters = parts.clusters.all();
@@ -165,14 +173,10 @@ static void submitMasters(const HandlerParts &parts, const ApiRequest &request, 
             return responder.answer(errorReply(cluster.error()));
         clusters = {cluster.value()};
     }
-    answerFrom<QList<KeyValue>>(
-        parts, responder,
+    parts.slow.ask<QList<KeyValue>>(
         [&marking = parts.marking, by = decider(request), clusters] { return marking.submitMasters(by, clusters); },
-        [](const QList<KeyValue> &pairs) {
-            const QString message = QStringLiteral("Submitted %1 key-value pairs").arg(pairs.size());
-            if (pairs.isEmpty())
-                return okReply(message);
-            return okReply(message, jsonList(pairs, [](JsonWriter &out, const KeyValue &pair) { write(out, pair); }));
+        [responder](const Result<QList<KeyValue>> &pairs) {
+            responder.answer(pairs.ok() ? submittedReply(*pairs) : errorReply(pairs.error()));
         });
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/metricsjson.h"
 #include "server/api/handlers.h"
+#include "server/api/prometheustext.h"
 #include "server/usecases/measures.h"
 
 #include <QFile>
@@ -197,6 +198,20 @@ HttpReply debug(const HandlerParts &parts, bool metrics)
     return reply;
 }
 
+HttpReply forPrometheus(const HandlerParts &parts)
+{
+    const NodeFacts node = parts.node.node();
+    const PublishingView *view = parts.ports.publishing;
+    const auto &pending = parts.ports.pendingEvents;
+    HttpReply reply = textReply(
+        200,
+        prometheusText({node, measuresOf(*parts.ports.metrics, node, parts.context().wall), parts.fleet.fleet(),
+                        parts.fleet.findings({}), parts.fleet.readiness(),
+                        view ? view->publishing() : PublishingState(), pending ? pending() : QMap<QString, int>()}));
+    reply.contentType = "text/plain; version=0.0.4; charset=utf-8";
+    return reply;
+}
+
 template<typename Sample>
 void bindRing(Api &api, const HandlerParts &parts, OperationId rawId, OperationId aggregatedId,
               SampleRing<Sample> Metrics::*ring)
@@ -215,6 +230,7 @@ void bindMetricsHandlers(Api &api, const HandlerParts &parts)
     if (!parts.ports.metrics)
         return;
     api.bind(OperationId::DebugMetrics, atOnce([parts](const ApiRequest &) { return debug(parts, true); }));
+    api.bind(OperationId::PrometheusMetrics, atOnce([parts](const ApiRequest &) { return forPrometheus(parts); }));
     bindRing(api, parts, OperationId::DiscoveryMetrics, OperationId::DiscoveryMetricsAggregated, &Metrics::discoveries);
     bindRing(api, parts, OperationId::QueueMetrics, OperationId::QueueMetricsAggregated, &Metrics::queue);
     bindRing(api, parts, OperationId::BackendMetrics, OperationId::BackendMetricsAggregated, &Metrics::backend);

@@ -4,7 +4,12 @@
 #include "server/api/handlers.h"
 #include "server/ha/raftleadership.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
+
 namespace baton {
+
+using namespace Qt::StringLiterals;
 
 static HealthStatus healthOf(const NodeFacts &node)
 {
@@ -62,6 +67,39 @@ static HttpReply leaderCheck(const HandlerParts &parts, const ApiRequest &reques
     return jsonReply("\"Not leader\"", isNumber && asked >= 200 && asked <= 999 ? asked : 404);
 }
 
+/// `ok`, or 503 with the reason.
+static HttpReply probeReply(const QString &trouble)
+{
+    return trouble.isEmpty() ? textReply(200, "ok\n") : textReply(503, trouble.toUtf8() + '\n');
+}
+
+static QString whyNotReady(const NodeFacts &node)
+{
+    if (!node.healthy)
+        return QStringLiteral("unhealthy: %1").arg(node.why);
+    return node.noQuorum.isEmpty() ? QString() : QStringLiteral("no raft quorum: %1").arg(node.noQuorum);
+}
+
+static HttpReply publishedMasters(const PublishingState &state)
+{
+    QStringList names = state.entries.keys() + state.doubts.keys();
+    names.sort();
+    names.removeDuplicates();
+    QJsonArray masters, destinations;
+    for (const QString &name : std::as_const(names)) {
+        const PublishedMaster entry = state.entries.value(name);
+        const QJsonObject key{{u"host"_s, entry.master.host}, {u"port"_s, entry.master.port}};
+        masters << QJsonObject{{u"name"_s, name},
+                               {u"master"_s, entry.master.isValid() ? QJsonValue(key) : QJsonValue()},
+                               {u"generation"_s, entry.generation},
+                               {u"doubt"_s, state.doubts.value(name)}};
+    }
+    for (const DestinationState &one : state.destinations)
+        destinations << QJsonObject{{u"name"_s, one.name}, {u"pending"_s, one.pending}, {u"trouble"_s, one.trouble}};
+    const QJsonObject both{{u"masters"_s, masters}, {u"destinations"_s, destinations}};
+    return jsonReply(QJsonDocument(both).toJson(QJsonDocument::Compact));
+}
+
 void bindNodeHandlers(Api &api, const HandlerParts &parts)
 {
     for (const OperationId id : {OperationId::Ping, OperationId::LbCheck})
@@ -69,6 +107,15 @@ void bindNodeHandlers(Api &api, const HandlerParts &parts)
     for (const OperationId id : {OperationId::LeaderCheck, OperationId::RoutedLeaderCheck})
         api.bind(id, atOnce([parts](const ApiRequest &r) { return leaderCheck(parts, r); }));
     api.bind(OperationId::Health, atOnce([parts](const ApiRequest &) { return health(parts); }));
+    api.bind(OperationId::HealthLive, atOnce([](const ApiRequest &) { return probeReply({}); }));
+    api.bind(OperationId::HealthReady,
+             atOnce([parts](const ApiRequest &) { return probeReply(whyNotReady(parts.node.node())); }));
+    api.bind(OperationId::HealthLeader, atOnce([parts](const ApiRequest &) {
+                 return probeReply(parts.node.node().isLeader ? QString() : u"not the leader"_s);
+             }));
+    api.bind(OperationId::ListPublishedMasters, atOnce([view = parts.ports.publishing](const ApiRequest &) {
+                 return publishedMasters(view ? view->publishing() : PublishingState());
+             }));
 }
 
 } // namespace baton

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/fleetquestions.h"
 #include "model/json/recoveryjson.h"
 #include "server/api/handlers.h"
 #include "server/api/recordjson.h"
@@ -82,6 +83,39 @@ void recentlyPromoted(const HandlerParts &parts, const ApiRequest &request, cons
                      [key = key.value()](const Records &records) { return records.recentlyPromoted(key); });
 }
 
+template<typename Subject>
+void answerHistory(const HandlerParts &parts, const Subject &subject, const Responder &responder)
+{
+    const auto writeOne = [](JsonWriter &out, const Happening &one) {
+        out.beginObject();
+        out.text("at", toIsoText(one.at));
+        out.text("server", one.server);
+        out.text("what", one.what);
+        out.text("text", one.text);
+        out.endObject();
+    };
+    parts.work.ask<QList<Happening>>([records = parts.ports.records, subject] { return records->happenings(subject); },
+                                     [responder, writeOne](const Result<QList<Happening>> &found) {
+                                         responder.answer(found ? jsonReply(jsonList(*found, writeOne))
+                                                                : errorReply(found.error()));
+                                     });
+}
+
+void historyOfSubject(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
+{
+    if (request.has("clusterHint")) {
+        const auto cluster = parts.clusters.byHint(request.value("clusterHint"));
+        return cluster ? answerHistory(parts, **cluster, responder) : responder.answer(errorReply(cluster.error()));
+    }
+    const auto key = serverNamed(parts, request);
+    if (!key)
+        return responder.answer(errorReply(key.error()));
+    const FleetPtr fleet = parts.fleet.fleet();
+    if (!fleet->find(*key))
+        return responder.answer(errorReply(notDiscovered(*fleet, *key)));
+    answerHistory(parts, *key, responder);
+}
+
 HttpReply filters(const HandlerParts &parts)
 {
     const Policy &policy = parts.context().policy;
@@ -158,6 +192,7 @@ void bindRecordHandlers(Api &api, const HandlerParts &parts)
     api.bind(OperationId::AutomatedRecoveryFilters, atOnce([parts](const ApiRequest &) { return filters(parts); }));
     if (!parts.ports.records)
         return;
+    api.bind(OperationId::History, later(parts, historyOfSubject));
     api.bind(OperationId::Explain, later(parts, explainCluster));
     api.bind(OperationId::ExplainInstance, later(parts, explainServer));
     api.bind(OperationId::AuditFailureDetection, later(parts, detections));

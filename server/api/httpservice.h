@@ -65,6 +65,8 @@ struct HttpPorts {
     RecoveryByHand *recovering = nullptr;
     ChangesByHand *changes = nullptr;
     RaftLeadership *raft = nullptr;
+    const PublishingView *publishing = nullptr;
+    std::function<QMap<QString, int>()> pendingEvents{}; ///< by the name of the webhook
 };
 
 /// The HTTP API and the feed on one port. Lives in the main thread and never blocks it; stops when destroyed.

@@ -12,14 +12,18 @@ baton_add_library(baton_background
     isolationfence.cpp
     maintenancejobs.cpp
     markfollower.cpp
+    masterpublisher.cpp
+    notifier.cpp
     pseudogtidwriter.cpp
     readinesskeeper.cpp
     reasonkeeper.cpp
+    recordnotices.cpp
     recoverycount.cpp
     recoverydispatcher.cpp
     refusedreceivers.cpp
     rejoiner.cpp
     semisynckeeper.cpp
+    silentreplicalog.cpp
     stragglers.cpp
     tlsmemory.cpp
     watchedfleet.cpp

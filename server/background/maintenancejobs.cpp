@@ -110,6 +110,11 @@ Status MaintenanceJobs::run(bool leads)
 
 Status MaintenanceJobs::keepNames()
 {
+    QStringList hosts;
+    const FleetPtr fleet = m_parts.watch.fleet();
+    for (const ServerPtr &server : fleet->servers)
+        hosts << server->key().host;
+    m_parts.names.lookAfterAddresses(hosts);
     NameTable table(m_parts.database);
     BATON_CHECK(table.saveResolves(m_parts.names.takeLearned()));
     return table.saveAddresses(m_parts.names.takeAddresses(), m_parts.clock.wall());
@@ -222,14 +227,11 @@ Status MaintenanceJobs::recordCoordinates()
     CoordinatesTable table(m_parts.database);
     const Wall now = m_parts.clock.wall();
     QList<ServerPtr> seen;
-    QStringList hosts;
     const FleetPtr fleet = m_parts.watch.fleet();
     for (const ServerPtr &server : fleet->servers) {
-        hosts << server->key().host;
         if (server->observation.valid())
             seen << server;
     }
-    m_parts.names.lookAfterAddresses(hosts);
     BATON_CHECK(table.record(seen, now));
     return table.purge(now - kKeepCoordinates);
 }

@@ -20,6 +20,7 @@ baton_add_library(baton_cli
     flags.cpp
     frontdoor.cpp
     help.cpp
+    hookscommand.cpp
     manual.cpp
     owncommands.cpp
     plantext.cpp

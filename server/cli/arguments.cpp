@@ -71,8 +71,13 @@ Result<bool> store(Arguments &into, const FlagSpec &spec, const FlagWord &flag, 
     }
     if (!flag.hasValue && !next)
         return Error{ErrorCode::InvalidArgument, u"flag needs a value: -%1"_s.arg(flag.name)};
-    QString &text = into.*(std::get<QString Arguments::*>(spec.member));
     const QString &value = flag.hasValue ? flag.value : *next;
+    if (flag.name == u"c" && (value.contains(u'/') || value.endsWith(u".json"))) {
+        into.config = value;
+        into.hasConfigAsCommand = true;
+        return !flag.hasValue;
+    }
+    QString &text = into.*(std::get<QString Arguments::*>(spec.member));
     // These flags name servers or a cluster, so two different values are a mistake. Of other flags the last one counts, so that a
     // wrapper script's defaults can be overridden.
     static const QStringList naming{u"i"_s, u"s"_s, u"d"_s, u"alias"_s};
@@ -120,6 +125,9 @@ Result<Arguments> parseArguments(const QStringList &words)
         at += tookNext ? 1 : 0;
     }
     arguments.positional << words.mid(at);
+    const bool meansService = arguments.hasConfigAsCommand || arguments.given.contains(u"http");
+    if (meansService && arguments.positional.isEmpty() && arguments.command.isEmpty())
+        arguments.positional << u"http"_s;
     return arguments;
 }
 

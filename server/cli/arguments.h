@@ -33,6 +33,7 @@ struct Arguments {
     QString user = QStringLiteral("baton");
     QString host = QStringLiteral("%");
     QString confirm;
+    QString http;
     bool dryRun = false;
     bool strict = false;
     bool discovery = true;
@@ -49,9 +50,10 @@ struct Arguments {
     bool skipContinuousRegistration = false;
     bool enableDatabaseUpdate = false;
     bool ignoreRaftSetup = false;
-    bool help = false;      ///< -h or -help was met
-    QStringList given;      ///< names of the flags with a text, empty ones too
-    QStringList positional; ///< from the first word that is no flag
+    bool hasConfigAsCommand = false; ///< `config` was given by -c
+    bool help = false;               ///< -h or -help was met
+    QStringList given;               ///< names of the flags with a text, empty ones too
+    QStringList positional;          ///< from the first word that is no flag
 };
 
 /// One flag: its name, where it goes, what it means.

@@ -11,7 +11,9 @@ const QList<FlagSpec> &flagSpecs()
     using A = Arguments;
     static const QList<FlagSpec> specs{
         {"config", &A::config, "configuration file; when given it is the only one read"},
-        {"c", &A::command, "command, see `help`"},
+        {"c", &A::command,
+         "command, see `help`; a path or a name that ends in .json is taken as -config, and alone runs the service"},
+        {"http", &A::http, "run the service at this port, or host:port, in place of ListenAddress"},
         {"i", &A::instance, "instance, host[:port]; commas or blanks separate several"},
         {"s", &A::sibling, "sibling instance, host[:port]; a synonym of -d"},
         {"d", &A::destination, "destination instance, host[:port]; a synonym of -s"},

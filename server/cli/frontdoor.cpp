@@ -4,10 +4,12 @@
 
 #include "model/nearestword.h"
 #include "server/cli/help.h"
+#include "server/cli/hookscommand.h"
 #include "server/cli/owncommands.h"
 #include "server/cli/runcommand.h"
 #include "server/config/settings.h"
 #include "server/config/slowreading.h"
+#include "server/core/listenaddress.h"
 #include "server/core/log.h"
 #include "server/core/systemlog.h"
 
@@ -63,6 +65,14 @@ Result<Settings> settingsFor(const Arguments &arguments)
     BATON_TRY(settings, loadSettings(files, QProcessEnvironment::systemEnvironment()));
     if (arguments.enableDatabaseUpdate)
         settings.skipOrchestratorDatabaseUpdate = false;
+    if (arguments.given.contains(u"http")) {
+        // A port alone does not widen who can connect.
+        const QString host = settings.listenAddress.left(settings.listenAddress.lastIndexOf(u':'));
+        settings.listenAddress = arguments.http.contains(u':') ? arguments.http : host + u':' + arguments.http;
+        settings.listenSocket.clear();
+        if (const auto place = ListenAddress::parse(settings.listenAddress); !place.ok())
+            return Error{ErrorCode::InvalidArgument, u"-http is a port or host:port, not '%1'"_s.arg(arguments.http)};
+    }
     settings.policy.noop = settings.policy.noop || arguments.noop;
     return settings;
 }
@@ -74,7 +84,8 @@ Status checkWords(const Arguments &arguments)
     const QString first = words.value(0);
     if ((first == u"http" || first == u"serve" || first == u"cli") && words.size() > 1)
         return Error{ErrorCode::InvalidArgument, u"%1 is followed by flags, not by '%2'"_s.arg(first, words.at(1))};
-    static const QStringList known{u"http"_s, u"serve"_s, u"cli"_s, u"help"_s, u"grants"_s, u"config"_s, u"version"_s};
+    static const QStringList known{u"http"_s,   u"serve"_s,  u"cli"_s,   u"help"_s,
+                                   u"grants"_s, u"config"_s, u"hooks"_s, u"version"_s};
     if (first.isEmpty() || known.contains(first))
         return Done{};
     if (findCommand(first))
@@ -84,7 +95,7 @@ Status checkWords(const Arguments &arguments)
     return Error{ErrorCode::InvalidArgument, u"There is nothing called '%1'%2"_s.arg(first, didYouMean(first, known))};
 }
 
-/// `cli`, `http` and `help` are the words that upstream knows; the command may also be given without any.
+/// `cli` and `http` are words that upstream knows; the command may also be given without any.
 int dispatch(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)
 {
     const QString word = arguments.positional.value(0);
@@ -93,8 +104,8 @@ int dispatch(const Arguments &arguments, const Settings &settings, const Streams
             return fatal(u"this program was built without the service"_s);
         return ports.serve(settings, arguments);
     }
-    if (word == u"help")
-        return runHelp(arguments.command.isEmpty() ? arguments.positional.value(1) : arguments.command, streams);
+    if (word == u"hooks")
+        return runHooks(arguments.positional.mid(1), settings, streams);
     if (arguments.command.isEmpty()) {
         streams.out << promptText();
         return kExitDone;
@@ -133,6 +144,8 @@ int runBaton(const QStringList &words, const Streams &streams, const CliPorts &p
     setLevel(arguments, false);
     if (const std::optional<int> done = runOwnCommand(arguments, streams, ports))
         return *done;
+    if (arguments.positional.value(0) == u"help") // also for users who may not read the configuration
+        return runHelp(arguments.command.isEmpty() ? arguments.positional.value(1) : arguments.command, streams);
     const Result<Settings> settings = settingsFor(arguments);
     if (!settings)
         return fatal(settings.error().message);

@@ -24,6 +24,7 @@ QString promptText()
            "  baton help [COMMAND]                list the commands, or explain one\n"
            "  baton grants FLAVOUR                the rights Baton's own account needs\n"
            "  baton config --print-sample | --explain [KEY] | --check [FILE...]\n"
+           "  baton [-config FILE] hooks [--try LIST]\n"
            "  baton version\n"_s;
 }
 
@@ -55,6 +56,9 @@ static QString ownTopic(const QString &topic)
         return u"  Prints the SQL that creates Baton's own account with its rights, each with its reason.\n"
                "  baton grants FLAVOUR [-user NAME] [-host HOSTS], FLAVOUR one of %1\n"_s.arg(
                    grantFlavors().join(u", "_s));
+    if (topic == u"hooks")
+        return u"  Lists the configured hooks. With --try LIST it really runs the commands of that list, with sample values\n"
+               "  and BATON_TRIAL=1; root runs them as the user baton. Exit code 1 when one fails.\n"_s;
     if (topic == u"config")
         return u"  --print-sample: every key at its default; --explain [KEY]; --check [FILE...]: reads them as the service would.\n"_s;
     return {};
@@ -74,7 +78,8 @@ int runHelp(const QString &topic, const Streams &streams)
     streams.out << topic << u":\n"_s << own;
     const CommandSpec *spec = findCommand(topic);
     if (!spec && own.isEmpty()) {
-        const QStringList topics = QStringList{u"http"_s, u"serve"_s, u"grants"_s, u"config"_s} + commandNames();
+        const QStringList topics =
+            QStringList{u"http"_s, u"serve"_s, u"grants"_s, u"config"_s, u"hooks"_s} + commandNames();
         streams.err << u"There is no command '%1'%2 (`baton help` lists all)\n"_s.arg(topic, didYouMean(topic, topics));
     }
     if (spec) {

@@ -206,6 +206,7 @@ const QList<ClientCommand> &clientCommands()
         {"check-global-recoveries", "check-global-recoveries", p::text, "Whether they are"},
         {"replication-analysis", "replication-analysis", p::analysis, "What is wrong, and where"},
         {"readiness", "v2/readiness/{c?}", p::toldOfEach, "Which replica would take over if a master died now, and what keeps Baton from it", p::allReady},
+        {"history", "v2/history/{a}|v2/history/instance/{i}", p::happenings, "What was done to a server, or with -a in a cluster"},
         {"explain", "v2/explain/{a}|v2/explain/instance/{i}", p::told, "Why a server, or with -a a cluster, is or is not being recovered"},
         {"raft-leader", "raft-leader", p::text, "The raft leader"},
         {"raft-leader-hostname", "status", p::raftLeaderHost, "The host name of the raft leader"},

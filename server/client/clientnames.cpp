@@ -32,7 +32,6 @@ const QStringList &backendCommands()
                                    u"find-binlog-entry"_s,
                                    u"get-candidate-replica"_s,
                                    u"get-cluster-heuristic-lag"_s,
-                                   u"history"_s,
                                    u"internal-suggest-promoted-replacement"_s,
                                    u"last-executed-relay-entry"_s,
                                    u"master-pos-wait"_s,

@@ -291,6 +291,16 @@ Result<QStringList> promotionRules(const QJsonValue &payload, const ClientArgume
     });
 }
 
+Result<QStringList> happenings(const QJsonValue &payload, const ClientArguments &)
+{
+    return textsOf(payload, [](const QJsonValue &value) {
+        QStringList cells{value[u"at"].toString().left(19).replace(u'T', u' ')};
+        for (const QStringView name : {u"server", u"what", u"text"})
+            cells << printable(value[name].toString());
+        return QStringList(cells.join(u'\t'));
+    });
+}
+
 Result<QStringList> keyValues(const QJsonValue &payload, const ClientArguments &)
 {
     return each(payload, [](const QJsonValue &value) {

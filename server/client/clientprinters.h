@@ -52,6 +52,8 @@ Result<QStringList> dominantDataCenter(const QJsonValue &payload, const ClientAr
 /// `host:port rule` of each.
 Result<QStringList> promotionRules(const QJsonValue &payload, const ClientArguments &arguments);
 Result<QStringList> keyValues(const QJsonValue &payload, const ClientArguments &arguments);
+/// Time, server, what and text, separated by tabs.
+Result<QStringList> happenings(const QJsonValue &payload, const ClientArguments &arguments);
 /// The server that a recovery promoted.
 Result<QStringList> successor(const QJsonValue &payload, const ClientArguments &arguments);
 Result<QStringList> analysis(const QJsonValue &payload, const ClientArguments &arguments);

@@ -8,6 +8,7 @@
 #include "server/config/settingsrows.h"
 #include "server/config/shownvalue.h"
 #include "server/config/sqlitefile.h"
+#include "server/core/listenaddress.h"
 
 #include <QRegularExpression>
 #include <QUrl>
@@ -18,7 +19,20 @@ namespace {
 
 #define KEY(name) QStringLiteral(name)
 
-/// A credentials file sets user and password; `${NAME}` in a password is the environment's value.
+/// `${NAME}` in a password is the environment's value.
+void expandPassword(Draft &draft, const QString &passwordKey, QString &password, const QProcessEnvironment &environment)
+{
+    const qsizetype open = password.indexOf(u"${");
+    const qsizetype close = password.lastIndexOf(u'}');
+    if (open < 0 || close <= open + 2)
+        return;
+    const QString name = password.mid(open + 2, close - open - 2);
+    if (!environment.contains(name))
+        draft.warn(passwordKey, QStringLiteral("the environment has no %1; the password is empty").arg(name));
+    password = environment.value(name);
+}
+
+/// A credentials file sets user and password.
 void takeCredentials(Draft &draft, const char *prefix, const QString &file, QString &user, QString &password,
                      const QProcessEnvironment &environment)
 {
@@ -35,14 +49,7 @@ void takeCredentials(Draft &draft, const char *prefix, const QString &file, QStr
             user = read->user;
         password = read->password;
     }
-    const qsizetype open = password.indexOf(u"${");
-    const qsizetype close = password.lastIndexOf(u'}');
-    if (open < 0 || close <= open + 2)
-        return;
-    const QString name = password.mid(open + 2, close - open - 2);
-    if (!environment.contains(name))
-        draft.warn(passwordKey, QStringLiteral("the environment has no %1; the password is empty").arg(name));
-    password = environment.value(name);
+    expandPassword(draft, passwordKey, password, environment);
 }
 
 /// What happens when the two names of a setting have different values.
@@ -252,6 +259,67 @@ void adjustInterfaces(Draft &draft)
     s.consulMaxKvsPerTransaction = std::clamp<qint64>(s.consulMaxKvsPerTransaction, 5, 64);
 }
 
+/// `values`: what `key` gives for each cluster. They become part of commands, so nothing but `form` may pass.
+void checkProxyValues(Draft &draft, const QString &key, const QMap<QString, QString> &values, const QString &form,
+                      const QString &example)
+{
+    const QRegularExpression good(QRegularExpression::anchoredPattern(form));
+    for (const auto &[name, value] : values.asKeyValueRange()) {
+        if (!good.match(value).hasMatch())
+            draft.problem(key,
+                          QStringLiteral("expected a value such as \"%1\" for %2, found \"%3\"")
+                              .arg(example, shownValue(name), shownValue(value)));
+        else if (const QString first = values.key(value); first != name)
+            draft.problem(key,
+                          QStringLiteral("%1 and %2 both have \"%3\"; each cluster needs its own")
+                              .arg(shownValue(first), shownValue(name), value));
+    }
+}
+
+void adjustPublishing(Draft &draft, const QProcessEnvironment &environment)
+{
+    Settings &s = draft.settings;
+    expandPassword(draft, KEY("EtcdPassword"), s.etcdPassword, environment);
+    expandPassword(draft, KEY("ProxySQLAdminPassword"), s.proxySqlAdminPassword, environment);
+    if (s.consulAclToken.isEmpty() && !s.consulAddress.isEmpty()) // as with every client of Consul
+        s.consulAclToken = environment.value(KEY("CONSUL_HTTP_TOKEN"));
+    checkProxyValues(draft, KEY("ProxySQLWriterHostgroups"), s.proxySqlWriterHostgroups, KEY("0|[1-9][0-9]{0,8}"),
+                     KEY("10"));
+    checkProxyValues(draft, KEY("HAProxyWriterServers"), s.haProxyWriterServers, KEY("[\\w.:-]+/[\\w.:-]+"),
+                     KEY("backend/server"));
+    const auto needBoth = [&draft](const QString &one, bool hasOne, const QString &other, bool hasOther) {
+        if (hasOne != hasOther)
+            draft.problem(hasOne ? one : other, QStringLiteral("needs %1, too").arg(hasOne ? other : one));
+    };
+    needBoth(KEY("ProxySQLAdminAddresses"), !s.proxySqlAdminAddresses.isEmpty(), KEY("ProxySQLWriterHostgroups"),
+             !s.proxySqlWriterHostgroups.isEmpty());
+    needBoth(KEY("HAProxyRuntimeSockets"), !s.haProxyRuntimeSockets.isEmpty(), KEY("HAProxyWriterServers"),
+             !s.haProxyWriterServers.isEmpty());
+    for (const QString &socket : std::as_const(s.haProxyRuntimeSockets)) {
+        if (!socket.startsWith(u'/') && !InstanceKey::parse(socket, 0).valueOr({}).isValid())
+            draft.problem(KEY("HAProxyRuntimeSockets"),
+                          QStringLiteral("expected a path that begins with /, or host:port, found \"%1\"")
+                              .arg(shownValue(socket)));
+    }
+    if (!s.haProxyAgentAddress.isEmpty() && !ListenAddress::parse(s.haProxyAgentAddress).ok())
+        draft.problem(
+            KEY("HAProxyAgentAddress"),
+            QStringLiteral("expected host:port or :port, found \"%1\"").arg(shownValue(s.haProxyAgentAddress)));
+}
+
+void adjustWebhooks(Draft &draft, const QProcessEnvironment &environment)
+{
+    Settings &s = draft.settings;
+    expandPassword(draft, KEY("WebhookSecret"), s.webhookSecret, environment);
+    s.webhookUrls.removeDuplicates();
+    for (qsizetype at = 0; at < s.webhookUrls.size(); ++at) {
+        const QUrl url(s.webhookUrls.at(at));
+        if (url.host().isEmpty()
+            || (url.scheme() != u"http" && url.scheme() != u"https")) // not shown: it may be a secret
+            draft.problem(KEY("WebhookURLs"), QStringLiteral("number %1 is no URL with http or https").arg(at + 1));
+    }
+}
+
 void adjustPseudoGtid(Draft &draft)
 {
     Settings &s = draft.settings;
@@ -280,6 +348,8 @@ void adjust(Draft &draft, const QProcessEnvironment &environment)
     mergeNames(draft);
     checkPromotion(draft);
     adjustInterfaces(draft);
+    adjustPublishing(draft, environment);
+    adjustWebhooks(draft, environment);
     chooseBackend(draft, environment);
     checkBackend(draft);
     adjustPseudoGtid(draft);

@@ -79,8 +79,11 @@ QString wordProblem(const SettingRow &row, const ValueRule &rule, const QString 
 
 QString placeProblem(const SettingRow &row, const ValueRule &rule, const QString &text)
 {
-    const Place place = parsePlace(text);
-    const bool good = place.valid && !place.host.isEmpty() && (place.port || rule.kind == ValueKind::Hosts);
+    static const QRegularExpression url(QStringLiteral("^\\s*https?://([^/@]+)(/\\S*)?\\s*$"));
+    const QString authority = rule.kind == ValueKind::Urls ? url.match(text).captured(1) : QString();
+    const Place place = parsePlace(authority.isEmpty() ? text : authority);
+    const bool needsPort = rule.kind == ValueKind::Urls && authority.isEmpty();
+    const bool good = place.valid && !place.host.isEmpty() && (place.port || !needsPort);
     return good ? QString() : QStringLiteral("expected %1, found \"%2\"").arg(rangeText(row), shownValue(text));
 }
 
@@ -111,7 +114,7 @@ QString textProblem(const SettingRow &row, const ValueRule &rule, const QString 
 {
     switch (rule.kind) {
     case ValueKind::Words: return wordProblem(row, rule, text);
-    case ValueKind::HostAndPort:
+    case ValueKind::Urls:
     case ValueKind::Hosts:
         if (shownValue(text) != text) // it holds a password, which may have commas
             return placeProblem(row, rule, text);

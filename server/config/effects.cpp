@@ -15,11 +15,8 @@ struct EffectRow {
     const char16_t *reason;
 };
 
-constexpr const char16_t *kPublishing =
-    u"this version publishes no masters there: programs that read them keep the old one after a failover. Let a hook of yours write them "
-    u"(PostMasterFailoverProcesses)";
 constexpr const char16_t *kAgentsAreNot = u"agents are not there yet";
-constexpr const char16_t *kMastersAreNot = u"masters are not published in Consul or ZooKeeper yet";
+constexpr const char16_t *kOneTransaction = u"the keys of a cluster are always written in one transaction of their own";
 constexpr const char16_t *kOrchestratorNeverUsed = u"orchestrator never used it";
 
 /// Only keys that lack an effect; every other works.
@@ -61,13 +58,8 @@ constexpr EffectRow kLacking[] = {
      u"what a successor has received is always applied before it is promoted"},
     {u"PostponeReplicaRecoveryOnLagMinutes", Effect::None,
      u"no recovery waits for a replica that lags: all get their new master at the same time"},
-    {u"ConsulAddress", Effect::Later, kMastersAreNot},
-    {u"ConsulScheme", Effect::Later, kMastersAreNot},
-    {u"ConsulAclToken", Effect::Later, kMastersAreNot},
-    {u"ConsulCrossDataCenterDistribution", Effect::Later, kMastersAreNot},
-    {u"ConsulKVStoreProvider", Effect::Later, kMastersAreNot},
-    {u"ConsulMaxKVsPerTransaction", Effect::Later, kMastersAreNot},
-    {u"ZkAddress", Effect::Later, kMastersAreNot},
+    {u"ConsulKVStoreProvider", Effect::None, kOneTransaction},
+    {u"ConsulMaxKVsPerTransaction", Effect::None, kOneTransaction},
     {u"WebMessage", Effect::None, u"Baton serves no web pages"},
 };
 
@@ -95,8 +87,6 @@ QList<std::pair<QString, QString>> missedKeys(const Settings &settings)
         const char16_t *advice;
     };
     const Switch switches[] = {
-        {u"ConsulAddress", !settings.consulAddress.isEmpty(), kPublishing},
-        {u"ZkAddress", !settings.zkAddress.isEmpty(), kPublishing},
         {u"ServeAgentsHttp", settings.serveAgentsHttp, u"this version serves no agents; remove the key"},
     };
     QList<std::pair<QString, QString>> missed;

@@ -142,7 +142,7 @@ private:
                         + (QStringView(m_text).sliced(m_at).startsWith(u"...") ? QStringLiteral("; take the '...' out")
                                                                                : QString()));
         BATON_TRY(name, string({}));
-        static const QRegularExpression secret(QStringLiteral("password|passphrase|secret|token|credential"),
+        static const QRegularExpression secret(QStringLiteral("password|passphrase|secret|token|credential|webhookurl"),
                                                QRegularExpression::CaseInsensitiveOption);
         m_isSecret = name.text.contains(secret);
         if (!take(u':'))

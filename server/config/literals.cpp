@@ -16,7 +16,8 @@ static bool namesAFile(const QString &key)
 /// Whether adjust() has replaced `${NAME}` by the environment's value.
 static bool isExpanded(const QString &key)
 {
-    return key == u"MySQLTopologyPassword" || key == u"MySQLOrchestratorPassword";
+    return key == u"MySQLTopologyPassword" || key == u"MySQLOrchestratorPassword" || key == u"EtcdPassword"
+        || key == u"ProxySQLAdminPassword" || key == u"WebhookSecret";
 }
 
 QString literalNote(const QString &path)

@@ -231,7 +231,11 @@ void Draft::problem(const QString &key, const QString &text)
 
 void Draft::wrongValue(const QString &key, const QString &text)
 {
-    if (effectOf(key).effect == Effect::Works)
+    // Released versions start with these; a store that cannot be reached is reported while the service runs.
+    const bool isOfAStore = key.startsWith(u"Consul") || key == u"ZkAddress";
+    if (effectOf(key).effect == Effect::Works && isOfAStore)
+        warn(key, text);
+    else if (effectOf(key).effect == Effect::Works)
         problem(key, text);
     else if (!isMissed(key, settings)) // checkCompany() has a warning for those, which says more
         warn(key, text + QStringLiteral("; it is ignored, as the key has no effect"));

@@ -256,6 +256,23 @@ struct Settings {
     // Baton's own
     qint64 failureConfirmationMilliseconds = 0;
     bool everyAddressIsAServer = false;
+    QStringList hookHiddenVariables;
+    QString etcdAddress;
+    QString etcdUser;
+    QString etcdPassword;
+    QString kvSslCaFile;
+    QString kvSslCertFile;
+    QString kvSslPrivateKeyFile;
+    QStringList proxySqlAdminAddresses;
+    QString proxySqlAdminUser;
+    QString proxySqlAdminPassword;
+    QMap<QString, QString> proxySqlWriterHostgroups;
+    QString haProxyAgentAddress;
+    QStringList haProxyRuntimeSockets;
+    QMap<QString, QString> haProxyWriterServers;
+    QStringList webhookUrls;
+    QString webhookSecret;
+    QString webhookSslCaFile;
 
     // What reading found out
     Policy policy;                       ///< what decisions read, checked

@@ -134,7 +134,7 @@ QString valueText(const SettingRow &row, const Settings &settings)
         QString operator()(QMap<QString, QString> Settings::*member) const { return mapText(settings.*member); }
     };
     const QString text = std::visit(Printer{settings}, row.member);
-    return row.secret && text != u"\"\"" ? QStringLiteral("\"***\"") : text;
+    return row.secret && text != u"\"\"" && text != u"[]" ? QStringLiteral("\"***\"") : text;
 }
 
 } // namespace baton

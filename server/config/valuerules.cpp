@@ -74,10 +74,12 @@ constexpr ValueRule kRules[] = {
     {u"MaxConcurrentReplicaOperations", K::Range, 1, kMany},
     // Others
     {u"GraphiteAddr", K::Hosts},
-    {u"ConsulAddress", K::HostAndPort},
+    {u"ConsulAddress", K::Urls},
     {u"ConsulScheme", K::Words, 0, 0, u"http,https"},
     {u"ConsulKVStoreProvider", K::Words, 0, 0, u"consul,consul-txn,consul_txn"},
     {u"ZkAddress", K::Hosts},
+    {u"EtcdAddress", K::Urls},
+    {u"ProxySQLAdminAddresses", K::Hosts},
 };
 
 } // namespace
@@ -113,7 +115,7 @@ QString rangeText(const SettingRow &row)
                                    : QStringLiteral("%1 to %2").arg(rule->least).arg(rule->most);
     case K::Words: return wordsText(*rule);
     case K::ListenAddress: return QStringLiteral("host:port or :port");
-    case K::HostAndPort: return QStringLiteral("host:port, or empty");
+    case K::Urls: return QStringLiteral("host:port, or a URL with http or https");
     case K::Hosts:
     case K::Servers: return QStringLiteral("host or host:port");
     case K::Path: return QStringLiteral("a path that begins with /");

@@ -12,7 +12,7 @@ enum class ValueKind {
     Range,          ///< a number from `least` to `most`
     Words,          ///< one of `words` in any case; a space at their front stands for the empty text
     ListenAddress,  ///< `host:port` or `:port`
-    HostAndPort,    ///< `host:port`, or empty
+    Urls,           ///< `host:port`, or a URL with http or https; several with commas
     Hosts,          ///< `host` or `host:port`, also several: an array, or a text with commas
     Servers,        ///< as Hosts, and IPv6 addresses without brackets
     Path,           ///< a text that begins with `/`

@@ -89,7 +89,8 @@ struct RecoveryPlanned {
 }; ///< the plan was made again at its checkpoint
 struct RecoveryStep {
     StepRecord step;
-}; ///< before a step starts and after it ended
+    InstanceKey replaces{}; ///< when the step has made its target take writes in place of a master: that master
+};                          ///< before a step starts and after it ended
 struct RecoveryEnded {
     Recovery recovery;
 };

@@ -23,6 +23,8 @@ bool PlanRunner::acceptsWritesAllTheSame(const QList<Ended> &ended)
     if (!writeable.ok() || !*writeable)
         return false;
     note(QStringLiteral("%1 accepts writes all the same").arg(successor.toString()));
+    const StepRecord &record = ended.first().record;
+    m_records.events.publish(event::RecoveryStep{record, replacedBy(record.step)});
     return true;
 }
 

@@ -127,6 +127,9 @@ Execution PlanRunner::finish(const UnfinishedPlan &left)
     for (const StepRecord &record : left.steps) {
         if (record.state == StepState::Done && stageOf(left.plan, record) >= first)
             m_alreadyDone.insert(record.step.id);
+        // The former process may have ended before applications were told.
+        if (record.state == StepState::Done && replacedBy(record.step).isValid())
+            m_records.events.publish(event::RecoveryStep{record, replacedBy(record.step)});
         if (record.state == StepState::Started)
             resumeOthers(record);
     }
@@ -404,7 +407,16 @@ void PlanRunner::end(StepRecord &record, const StepOutcome &outcome)
     if (const Status recorded = m_records.plans.endStep(record); !recorded.ok() && !isTakenOver(recorded))
         logError(
             QStringLiteral("Cannot record the end of step %1: %2").arg(record.step.id).arg(recorded.error().message));
-    m_records.events.publish(event::RecoveryStep{record});
+    m_records.events.publish(
+        event::RecoveryStep{record, outcome.status.ok() ? replacedBy(record.step) : InstanceKey{}});
+}
+
+/// The master in whose place the step lets its target take writes; invalid for every other step.
+InstanceKey PlanRunner::replacedBy(const Step &step) const
+{
+    const Plan &plan = m_result.plan;
+    const bool promotes = step.kind == StepKind::SetWriteable && step.target == plan.successor;
+    return promotes && plan.successor != plan.oldMaster ? plan.oldMaster : InstanceKey{};
 }
 
 /// Takes in the results of a stage; false when a step that matters failed.

@@ -139,6 +139,7 @@ private:
     void forgetAgain(const StepRecord &failed);
     Execution concluded(bool successful);
     void end(StepRecord &record, const StepOutcome &outcome);
+    InstanceKey replacedBy(const Step &step) const;
     bool absorb(const QList<Ended> &ended);
     void readSuccessor();
     static bool isPromotion(const QList<Ended> &ended);

@@ -139,9 +139,14 @@ Waited waitFor(QProcess &process, std::chrono::milliseconds limit, const std::fu
     }
 }
 
-void prepareHook(QProcess &process, const QHash<QString, QString> &variables)
+void prepareHook(QProcess &process, const QHash<QString, QString> &variables, const QStringList &hidden)
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const QString &pattern : hidden) {
+        for (const QString &name :
+             environment.keys().filter(QRegularExpression::fromWildcard(pattern, Qt::CaseSensitive)))
+            environment.remove(name);
+    }
     environment.remove(QLatin1String(kKeyPassphraseVariable)); // a secret of the listener's
     for (auto it = variables.cbegin(); it != variables.cend(); ++it)
         environment.insert(it.key(), it.value());
@@ -174,12 +179,44 @@ Status resultOfHook(QProcess &process, const QString &command, const HookRunner:
                  process.exitCode()};
 }
 
+/// What the hooks of a list would be told in a failover of a cluster that does not exist.
+HookFacts trialFacts(const QString &list)
+{
+    const InstanceKey failed{QStringLiteral("old-master.invalid"), 3306};
+    const InstanceKey successor{QStringLiteral("new-master.invalid"), 3306};
+    HookFacts told;
+    Facts &facts = told.finding.facts;
+    facts.key = failed;
+    facts.isMaster = list != u"PostIntermediateMasterFailoverProcesses";
+    facts.clusterName = failed.toString();
+    facts.clusterAlias = QStringLiteral("trial");
+    facts.clusterDomain = QStringLiteral("trial.invalid");
+    facts.replicas = {successor};
+    facts.countReplicas = 1;
+    told.finding.code = facts.isMaster ? AnalysisCode::DeadMaster : AnalysisCode::DeadIntermediateMaster;
+    told.finding.description = QStringLiteral("This is a trial; no server has failed");
+    told.recovery.uid = QStringLiteral("trial");
+    told.nodeHost = QSysInfo::machineHostName();
+    if (list.contains(u"Graceful"))
+        told.command = QStringLiteral("graceful-master-takeover");
+    const bool isUndecided =
+        list.startsWith(u"On") || list == u"PreFailoverProcesses" || list.contains(u"Unsuccessful");
+    if (!isUndecided)
+        told.recovery.successor = successor;
+    if (list == kRebuildHooks)
+        told.donor = successor;
+    if (list == kFetchHooks)
+        told.failedLog = {QStringLiteral("binlog.000001"), 4};
+    return told;
+}
+
 } // namespace
 
 HookSettings hookSettings(const Settings &settings)
 {
     HookSettings hooks;
     hooks.shell = settings.processesShellCommand;
+    hooks.hiddenVariables = settings.hookHiddenVariables;
     hooks.lists = {
         {QStringLiteral("OnFailureDetectionProcesses"), settings.onFailureDetectionProcesses},
         {QStringLiteral("PreGracefulTakeoverProcesses"), settings.preGracefulTakeoverProcesses},
@@ -238,12 +275,32 @@ void HookRunner::runAfterTakeMaster(const InstanceKey &successor, const Instance
 {
     const QString list = QStringLiteral("PostTakeMasterProcesses");
     const auto settings = m_settings.get();
+    for (const QString &hook : settings->lists.value(list))
+        (void)runNoted(*settings, list, callAfterTakeMaster(hook, successor, demoted), note);
+}
+
+HookRunner::Call HookRunner::callAfterTakeMaster(const QString &hook, const InstanceKey &successor,
+                                                 const InstanceKey &demoted)
+{
     const QStringList servers{successor.toString(), demoted.toString()};
+    return {hook,
+            {{QStringLiteral("ORC_SUCCESSOR_HOST"), servers[0]}, {QStringLiteral("ORC_FAILED_HOST"), servers[1]}},
+            servers};
+}
+
+int HookRunner::tryOut(const QString &list, const Note &note) const
+{
+    const auto settings = m_settings.get();
+    const HookFacts facts = trialFacts(list);
+    int failed = 0;
     for (const QString &hook : settings->lists.value(list)) {
-        const QHash<QString, QString> environment{{QStringLiteral("ORC_SUCCESSOR_HOST"), servers[0]},
-                                                  {QStringLiteral("ORC_FAILED_HOST"), servers[1]}};
-        (void)runNoted(*settings, list, {hook, environment, servers}, note);
+        Call call = list == u"PostTakeMasterProcesses"
+            ? callAfterTakeMaster(hook, facts.recovery.successor, facts.finding.key())
+            : Call{substitutePlaceholders(hook, facts), hookEnvironment(facts)};
+        call.environment.insert(QStringLiteral("BATON_TRIAL"), QStringLiteral("1"));
+        failed += !runNoted(*settings, list, call, note).ok();
     }
+    return failed;
 }
 
 Status HookRunner::runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note)
@@ -285,7 +342,7 @@ Status HookRunner::runOne(const HookSettings &settings, const Call &call, const 
         return Error{ErrorCode::Internal,
                      QStringLiteral("cannot write the hook's file %1: %2").arg(file.fileName(), file.errorString()), 0};
     QProcess process;
-    prepareHook(process, call.environment);
+    prepareHook(process, call.environment, settings.hiddenVariables);
     const QStringList script = QStringList{file.fileName()} + call.arguments;
     if (background)
         return startInBackground(process, settings.shell, script);

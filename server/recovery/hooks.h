@@ -19,6 +19,7 @@ struct HookSettings {
     QHash<QString, QStringList> lists;
     QString shell = QStringLiteral("bash"); ///< ProcessesShellCommand
     std::chrono::seconds timeout{60};       ///< a hook that runs longer is ended
+    QStringList hiddenVariables{};          ///< HookHiddenVariables
 };
 
 HookSettings hookSettings(const Settings &settings);
@@ -67,6 +68,9 @@ public:
                const HookPatience &patience = {}) const;
     /// PostTakeMasterProcesses: they get both servers as arguments and in two variables, and no placeholders.
     void runAfterTakeMaster(const InstanceKey &successor, const InstanceKey &demoted, const Note &note) const;
+    /// Runs every command of a list with sample values, about servers that cannot exist, and with BATON_TRIAL=1. Gives the number of those
+    /// that failed.
+    int tryOut(const QString &list, const Note &note) const;
     bool hasHooks(const QString &list) const { return !m_settings.get()->lists.value(list).isEmpty(); }
 
 private:
@@ -77,6 +81,7 @@ private:
         QStringList arguments{};
         HookPatience patience{};
     };
+    static Call callAfterTakeMaster(const QString &hook, const InstanceKey &successor, const InstanceKey &demoted);
     static Status runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note);
     static Status runOne(const HookSettings &settings, const Call &call, const Note &note);
     Published<HookSettings> m_settings;

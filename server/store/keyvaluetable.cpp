@@ -3,7 +3,13 @@
 
 #include "server/store/keyvaluetable.h"
 
+#include <QCryptographicHash>
+#include <QJsonDocument>
+
 namespace baton {
+
+/// Before a hash of the name, which may be longer than a key and is not always ASCII.
+constexpr QStringView kMastersUnder = u"baton/masters/";
 
 Result<std::optional<QString>> KeyValueTable::value(const QString &key)
 {
@@ -11,6 +17,46 @@ Result<std::optional<QString>> KeyValueTable::value(const QString &key)
     BATON_CHECK(m_database.read(QStringLiteral("select store_value from kv_store where store_key = ?"),
                                 {m_database.asciiText(key)}, [&](const Row &row) { value = row.text(0); }));
     return value;
+}
+
+Result<QHash<QString, QString>> KeyValueTable::valuesUnder(const QString &prefix)
+{
+    QHash<QString, QString> values;
+    BATON_CHECK(m_database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),
+                                {prefix + u'%'},
+                                [&values](const Row &row) { values.insert(row.text(0), row.text(1)); }));
+    return values;
+}
+
+Result<PublishedMasters> KeyValueTable::masters()
+{
+    BATON_TRY(values, valuesUnder(kMastersUnder.toString()));
+    PublishedMasters entries;
+    for (const QString &text : std::as_const(values)) {
+        const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8());
+        const PublishedMaster entry{json[u"name"].toString(),
+                                    {json[u"host"].toString(), json[u"port"].toInt()},
+                                    json[u"generation"].toInteger(),
+                                    json[u"ipv4"].toString(),
+                                    json[u"ipv6"].toString()};
+        if (entry.master.isValid())
+            entries.insert(entry.name, entry);
+    }
+    return entries;
+}
+
+QList<KeyValue> KeyValueTable::rowsOf(const QString &prefix, const PublishedMaster &entry)
+{
+    QList<KeyValue> rows;
+    for (const auto &[key, text] : keysOf(prefix + entry.name, entry))
+        rows << KeyValue{key, text};
+    const QJsonObject json{
+        {QStringLiteral("name"), entry.name},        {QStringLiteral("host"), entry.master.host},
+        {QStringLiteral("port"), entry.master.port}, {QStringLiteral("generation"), entry.generation},
+        {QStringLiteral("ipv4"), entry.ipv4},        {QStringLiteral("ipv6"), entry.ipv6}};
+    const QByteArray hash = QCryptographicHash::hash(entry.name.toUtf8(), QCryptographicHash::Sha256).toHex();
+    return rows << KeyValue{kMastersUnder.toString() + QString::fromLatin1(hash),
+                            QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact))};
 }
 
 Result<KeyValueTable::Addresses> KeyValueTable::addressesOf(const QString &host)

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/publishedmaster.h"
 #include "server/store/database.h"
+#include "server/store/decisionlog.h"
 
 #include <QStringList>
 
@@ -24,6 +26,14 @@ class KeyValueTable
 public:
     explicit KeyValueTable(Database &database) : m_database(database) {}
     Result<std::optional<QString>> value(const QString &key);
+
+    /// By key. `prefix` has neither `%` nor `_`.
+    Result<QHash<QString, QString>> valuesUnder(const QString &prefix);
+
+    /// What applications are told.
+    Result<PublishedMasters> masters();
+    /// The rows that record one of them: orchestrator's keys below `prefix`, and last the one that masters() reads.
+    static QList<KeyValue> rowsOf(const QString &prefix, const PublishedMaster &entry);
 
     struct Addresses {
         QString ipv4, ipv6; ///< empty when not recorded

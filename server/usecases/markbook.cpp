@@ -4,6 +4,7 @@
 
 #include "model/serverstatus.h"
 #include "server/config/settings.h"
+#include "server/publishing/destinations.h"
 #include "server/store/accesstokentable.h"
 #include "server/store/instancetable.h"
 #include "server/store/tagtable.h"
@@ -20,6 +21,7 @@ MarkingPolicy markingPolicy(const Settings &settings)
     policy.poolExpiry = std::chrono::minutes(settings.instancePoolExpiryMinutes);
     policy.fuzzyPoolHosts = settings.supportFuzzyPoolHostnames;
     policy.defaultPort = int(settings.defaultInstancePort);
+    policy.destinations = destinationsOf(settings);
     policy.keyValuePrefix = settings.kvClusterMasterPrefix;
     if (!policy.keyValuePrefix.endsWith(u'/'))
         policy.keyValuePrefix += u'/';

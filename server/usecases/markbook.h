@@ -5,6 +5,7 @@
 #include "model/fleet.h"
 #include "model/tag.h"
 #include "server/core/mailbox.h"
+#include "server/publishing/destination.h"
 #include "server/store/attributetable.h"
 #include "server/store/audittable.h"
 #include "server/store/blockedtable.h"
@@ -25,8 +26,9 @@ struct MarkingPolicy {
     bool fuzzyPoolHosts = true;                               ///< SupportFuzzyPoolHostnames
     int defaultPort = 3306;                                   ///< DefaultInstancePort
     QString keyValuePrefix = QStringLiteral("mysql/master/"); ///< KVClusterMasterPrefix, ends with a slash
-    Duration tokenUse = std::chrono::seconds(60);             ///< AccessTokenUseExpirySeconds
-    Duration tokenExpiry = std::chrono::minutes(1440);        ///< AccessTokenExpiryMinutes
+    QList<DestinationSpec> destinations{};
+    Duration tokenUse = std::chrono::seconds(60);      ///< AccessTokenUseExpirySeconds
+    Duration tokenExpiry = std::chrono::minutes(1440); ///< AccessTokenExpiryMinutes
 };
 MarkingPolicy markingPolicy(const Settings &settings);
 

@@ -3,6 +3,7 @@
 #include "server/usecases/marking.h"
 
 #include "server/core/log.h"
+#include "server/publishing/destinations.h"
 #include "server/store/accesstokentable.h"
 #include "server/store/instancecolumns.h"
 #include "server/store/keyvaluetable.h"
@@ -296,35 +297,48 @@ Result<InstanceKey> Marking::recordDomainWriter(const QString &by, const Cluster
     return writer;
 }
 
-Result<QList<KeyValue>> Marking::entriesOf(const Cluster &cluster) const
+Result<std::optional<PublishedMaster>> Marking::entryOf(const Cluster &cluster, const PublishedMasters &recorded) const
 {
     const ServerPtr master = cluster.master();
-    if (!master || master->instance.readOnly || (master->depth > 0 && !master->isCoMaster))
-        return QList<KeyValue>{};
-    const InstanceKey &key = master->key();
-    BATON_TRY(addresses, KeyValueTable(m_database).addressesOf(key.host));
-    const QString base = m_book.policy().keyValuePrefix + (cluster.alias.isEmpty() ? cluster.name : cluster.alias);
-    return QList<KeyValue>{{base, key.toString()},
-                           {base + QStringLiteral("/hostname"), key.host},
-                           {base + QStringLiteral("/port"), QString::number(key.port)},
-                           {base + QStringLiteral("/ipv4"), addresses.ipv4},
-                           {base + QStringLiteral("/ipv6"), addresses.ipv6}};
+    const bool writes = master && !master->instance.readOnly && (master->depth == 0 || master->isCoMaster);
+    if (!writes || !cluster.successorCluster.isEmpty() || isLostInRecovery(master->marks))
+        return std::optional<PublishedMaster>();
+    const QString name = cluster.alias.isEmpty() ? cluster.name : cluster.alias;
+    const PublishedMaster before = recorded.value(name);
+    // In the middle of a failover the cluster still shows its old master, by an answer that is older than the entry.
+    const bool isNewer = nextGeneration(0, master->observation.lastSeenWall) > before.generation;
+    if (before.master.isValid() && (before.master == master->key() || !isNewer))
+        return std::optional(before);
+    BATON_TRY(addresses, KeyValueTable(m_database).addressesOf(master->key().host));
+    return std::optional(PublishedMaster{name, master->key(), nextGeneration(before.generation, m_clock.wall()),
+                                         addresses.ipv4, addresses.ipv6});
 }
 
 Result<QList<KeyValue>> Marking::submitMasters(const QString &by, const QList<ClusterPtr> &clusters)
 {
-    QList<KeyValue> entries;
+    const MarkingPolicy policy = m_book.policy();
+    BATON_TRY(recorded, KeyValueTable(m_database).masters());
+    QList<PublishedMaster> entries;
+    QList<KeyValue> rows, shown;
     QStringList names;
     for (const ClusterPtr &cluster : clusters) {
-        BATON_TRY(own, entriesOf(*cluster));
-        if (!own.isEmpty())
-            names.append(cluster->name);
-        entries += own;
+        BATON_TRY(entry, entryOf(*cluster, recorded));
+        if (!entry)
+            continue;
+        const QList<KeyValue> own = KeyValueTable::rowsOf(policy.keyValuePrefix, *entry);
+        // A successor may have been published a moment ago, and proxies keep no generation that would protect it.
+        if (const ServerPtr master = cluster->find(entry->master); master && master->observation.valid())
+            entries << *entry;
+        names << cluster->name;
+        rows << own;
+        shown << own.first(own.size() - 1);
     }
-    if (!entries.isEmpty())
-        BATON_CHECK(decide(decision::putKeyValues(by, m_clock.wall(), entries),
-                           {{}, {}, QStringLiteral("masters of %1, by: %2").arg(names.join(u", "), by)}));
-    return entries;
+    if (rows.isEmpty())
+        return shown;
+    BATON_CHECK(decide(decision::putKeyValues(by, m_clock.wall(), rows),
+                       {{}, {}, QStringLiteral("masters of %1, by: %2").arg(names.join(u", "), by)}));
+    BATON_CHECK(deliverOnce(policy.destinations, policy.keyValuePrefix, entries));
+    return shown;
 }
 
 Result<int> Marking::acknowledge(const QString &by, const AckScope &scope, const QString &comment)

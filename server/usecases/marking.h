@@ -59,7 +59,8 @@ public:
     /// Records the cluster's writable master as the writer of its domain, and returns it. NotFound without a domain or
     /// without exactly one writable master.
     Result<InstanceKey> recordDomainWriter(const QString &by, const Cluster &cluster);
-    /// Writes the entries of these clusters' writable masters into the internal key-value store, and returns them.
+    /// Records these clusters' writable masters, writes them to every store and proxy, and returns their keys. An error names the
+    /// destinations that have failed; the others have them.
     Result<QList<KeyValue>> submitMasters(const QString &by, const QList<ClusterPtr> &clusters);
 
     /// How many were acknowledged; a comment is required.
@@ -91,7 +92,7 @@ private:
                                ErrorCode ifRejected = ErrorCode::Conflict);
     AuditEntry audit(const Decision &decision, const About &about);
     Result<Downtime> span(const QString &owner, const QString &reason, Duration duration) const;
-    Result<QList<KeyValue>> entriesOf(const Cluster &cluster) const;
+    Result<std::optional<PublishedMaster>> entryOf(const Cluster &cluster, const PublishedMasters &recorded) const;
 
     Database &m_database;
     DecisionLog &m_log;

@@ -7,6 +7,7 @@
 #include "model/recovery.h"
 #include "model/result.h"
 #include "server/core/events.h"
+#include "server/publishing/destinationsync.h"
 #include "server/store/recoverytable.h"
 #include "server/store/requesttable.h"
 
@@ -116,6 +117,21 @@ public:
     /// On the main thread, as is `done`, which comes later. `extraFile`, if any, is read after the known files, this time only.
     /// Gives the files read; on an error nothing has changed. What is in force only after a restart is logged.
     virtual void reload(const QString &extraFile, std::function<void(const Result<QStringList> &)> done) = 0;
+};
+
+struct PublishingState {
+    PublishedMasters entries;
+    QMap<QString, QString>
+        doubts; ///< by name: why it stays as it is, with or without an entry. Only the leader has them
+    QList<DestinationState> destinations;
+};
+
+/// What applications are told, and how far that has got. Callable from any thread, never waits.
+class PublishingView
+{
+public:
+    virtual ~PublishingView() = default;
+    virtual PublishingState publishing() const = 0;
 };
 
 /// This node and its peers. Callable from any thread, never waits.

@@ -5,6 +5,7 @@
 #include "server/store/recoveryquestions.h"
 #include "server/store/topologyhistory.h"
 #include "server/usecases/explaining.h"
+#include "server/usecases/happenings.h"
 
 namespace baton {
 
@@ -25,6 +26,12 @@ public:
     Result<QList<AnalysisHistory>> analysisChangelog() const;
     /// What is recorded of the server or cluster that is explained.
     Result<StandingHistory> historyOf(const Explanation &told, const RecoveryBlock &block) const;
+    /// Of a server's key, or of a cluster.
+    template<typename Subject>
+    Result<QList<Happening>> happenings(const Subject &subject) const
+    {
+        return happeningsOf(m_database, subject);
+    }
     Result<QList<BinlogPlace>> equivalents(const BinlogPlace &place) const;
 
     /// How many servers were copied into the history of topologies.

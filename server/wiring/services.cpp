@@ -6,6 +6,7 @@
 #include "model/planning/rejoining.h"
 #include "server/core/log.h"
 #include "server/core/randomtoken.h"
+#include "server/publishing/destinations.h"
 #include "server/store/keyvaluetable.h"
 #include "server/usecases/marking.h"
 
@@ -21,6 +22,11 @@ Duration milliseconds(qint64 count)
 Duration analysesKept(const Settings &settings)
 {
     return std::chrono::hours(settings.unseenInstanceForgetHours);
+}
+
+qint64 mostReaderLag(const Settings &settings)
+{
+    return settings.policy.reasonableLagSeconds;
 }
 
 void configureMetrics(const Settings &settings, Metrics &metrics)
@@ -116,6 +122,11 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                        stragglers.tick(leads);
                        refusedReceivers.tick(leads);
                        semiSync.tick(leads);
+                       if (discovers)
+                           silentReplicas.tick(*watch.fleet(), clock.now());
+                       if (publishes)
+                           publisher.tick(leads);
+                       notifier.tick(leads, leadership.state().noQuorum);
                    }})
     , follower(backendSync, watch, events)
     , marking(*database, decisionLog, clock, settings.of(marking, markingPolicy),
@@ -174,6 +185,17 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
            }},
           settings.of(semiSync, &Settings::policy))
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
+    , publisher(publisherParts(self.host), destinationsOf(settings.now()),
+                settings.of(publisher, &Settings::kvClusterMasterPrefix))
+    , haProxyAgent(int(settings.now().defaultInstancePort),
+                   [this](const QString &cluster, const InstanceKey &server) {
+                       // Without a quorum this node's backend misses what the others decide.
+                       return leadership.state().noQuorum.isEmpty() ? publisher.isMaster(cluster, server)
+                                                                    : std::nullopt;
+                   })
+    , notifier({clock, *database, decisionLog, self.host, [this] { return watch.fleet(); },
+                [this] { return leadership.state().leads(clock.now()); }},
+               webhooksOf(settings.now(), clock), settings.of(notifier, mostReaderLag))
     , watched(watch, monitor, readiness, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
     , history(recoveries, plans)
@@ -181,10 +203,12 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
           hostnameResolver, [this](const InstanceKey &key) { return std::make_unique<Link>(key, *questionLink.get()); },
           settings.of(servers, questionRules))
     , http({watched, watched, history, backendSync, clock, settings.now().policy, marking, &leadership, &records,
-            &servers, &hostnameResolver, &metrics, this, &dispatcher, &changes, raft.get()},
+            &servers, &hostnameResolver, &metrics, this, &dispatcher, &changes, raft.get(), &publisher,
+            [this] { return notifier.pending(); }},
            serviceOptions(settings.of(http, httpOptions), *database, marking))
     , graphite(settings.of(graphite, graphiteOptions, self.host), clock,
                [this] { return measuresOf(metrics, backendSync.node(), clock.wall()); })
+    , publishes(discovers && !settings.now().policy.noop)
 {
     database->countInto(metrics.counters);
     settings.follow([this](const Settings &now) {
@@ -209,6 +233,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     if (discovers)
         events.subscribe(analyses);
     events.subscribe(recoveryCount);
+    events.subscribe(publisher);
 }
 
 Services::~Services()
@@ -237,10 +262,22 @@ IsolationFence::Parts Services::isolationParts()
         }};
 }
 
+MasterPublisher::Parts Services::publisherParts(const QString &nodeHost)
+{
+    return {clock,
+            *database,
+            decisionLog,
+            nodeHost,
+            [this] { return watch.fleet(); },
+            [this] { return leadership.state().leads(clock.now()); },
+            [this](const QList<InstanceKey> &keys) { watch.probeSoon(keys); },
+            [this] { backendSync.tickNow(); }};
+}
+
 Duration Services::followBackend(Wall theirs, Wall asked)
 {
     const Duration jump = clock.follow(theirs, asked);
-    if (jump != Duration::zero())
+    if (jump != Duration::zero() && std::chrono::abs(clock.ahead()) > 2s) // else it has just been set right
         logWarning(
             QStringLiteral("This machine's clock is %1 %2 the backend's. Durations are counted by the backend's; set "
                            "this one right (timedatectl), because logs and certificates go by it.")
@@ -260,6 +297,10 @@ Status Services::start()
     running = true;
     if (listens)
         BATON_CHECK(http.listen());
+    if (const QString address = settings.now().haProxyAgentAddress; !address.isEmpty()) {
+        if (const Status bound = haProxyAgent.listen(address); !bound.ok())
+            return bound.error().within(QStringLiteral("HAProxyAgentAddress"));
+    }
     if (!discovers) {
         for (Server &server : known)
             server.observation = observationFromRecord(server.observation, clock.now(), clock.wall());
@@ -297,6 +338,7 @@ void Services::stop()
     graphite.stop();
     monitor.stop();
     dispatcher.stop();
+    publisher.stop();
     if (raft)
         raft->stop();
     if (listens)
@@ -313,6 +355,7 @@ void Services::stop()
     store.stop();
     events.unsubscribe(http.events());
     events.unsubscribe(analyses);
+    events.unsubscribe(publisher);
 }
 
 } // namespace baton

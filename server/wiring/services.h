@@ -9,6 +9,8 @@
 #include "server/background/isolationfence.h"
 #include "server/background/maintenancejobs.h"
 #include "server/background/markfollower.h"
+#include "server/background/masterpublisher.h"
+#include "server/background/notifier.h"
 #include "server/background/pseudogtidwriter.h"
 #include "server/background/reasonkeeper.h"
 #include "server/background/recoverycount.h"
@@ -16,6 +18,7 @@
 #include "server/background/refusedreceivers.h"
 #include "server/background/rejoiner.h"
 #include "server/background/semisynckeeper.h"
+#include "server/background/silentreplicalog.h"
 #include "server/background/stragglers.h"
 #include "server/background/tlsmemory.h"
 #include "server/background/watchedfleet.h"
@@ -27,6 +30,7 @@
 #include "server/discovery/oneserver.h"
 #include "server/ha/backendlease.h"
 #include "server/ha/raftleadership.h"
+#include "server/publishing/haproxyagent.h"
 #include "server/service.h"
 #include "server/store/audittable.h"
 #include "server/store/tlstable.h"
@@ -112,18 +116,24 @@ struct Services final : public ConfigurationReload {
     RefusedReceivers refusedReceivers;
     SemiSyncKeeper semiSync;
     IsolationFence isolationFence;
+    SilentReplicaLog silentReplicas;
+    MasterPublisher publisher;
+    HaProxyAgent haProxyAgent;
+    Notifier notifier;
     WatchedFleet watched;
     StoreRecoveryHistory history;
     Records records{*database, clock};
     ServerQuestions servers;
     HttpService http;
     Graphite graphite;
-    bool listens = true; ///< false: no HTTP API. Set before start().
+    const bool publishes; ///< it asks servers, and is not in shadow mode
+    bool listens = true;  ///< false: no HTTP API. Set before start().
     bool running = false;
 
 private:
     Result<QStringList> applyReading(const ConfigurationReading &reading);
     IsolationFence::Parts isolationParts();
+    MasterPublisher::Parts publisherParts(const QString &nodeHost);
     Duration followBackend(Wall theirs, Wall asked);
 
     ConfigurationReader configurationReader;

@@ -7,7 +7,7 @@ import re
 from .sources import Problem, Source
 
 # Inside the server a room may include rooms of a lower rank, never its equals.
-RANKS = {"core": 0, "config": 1, "store": 2, "mysql": 2, "discovery": 3, "ha": 4, "steps": 5, "plans": 6,
+RANKS = {"core": 0, "config": 1, "store": 2, "mysql": 2, "discovery": 3, "publishing": 3, "ha": 4, "steps": 5, "plans": 6,
          "recovery": 7, "usecases": 8, "background": 9, "api": 9, "cli": 9, "client": 9, "main": 10}
 INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 SYSTEM_INCLUDE = re.compile(r"^\s*#\s*include\s+<([^>]+)>")

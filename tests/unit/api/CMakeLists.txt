@@ -18,7 +18,7 @@ baton_add_test(unit/api
     tst_requesthead.cpp
     tst_router.cpp
     tst_routes.cpp
-    tst_records.cpp
+    tst_prometheustext.cpp tst_records.cpp
     tst_service.cpp
     tst_tlsedge.cpp
     tst_tlsservice.cpp

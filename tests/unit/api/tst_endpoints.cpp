@@ -229,6 +229,24 @@ private Q_SLOTS:
         QCOMPARE(fixture.get("/api/_ping").body, "\"OK\"");
     }
 
+    void probesOfOrchestrationSystems()
+    {
+        ServiceFixture fixture;
+        const auto statuses = [&fixture] {
+            return QList{fixture.get("/health/live").status, fixture.get("/health/ready").status,
+                         fixture.get("/health/leader").status};
+        };
+        QCOMPARE(statuses(), (QList{200, 200, 200}));
+        fixture.node.facts.isLeader = false;
+        QCOMPARE(statuses(), (QList{200, 200, 503}));
+        fixture.node.facts.noQuorum = QStringLiteral("1 of 3 answer");
+        QCOMPARE(statuses(), (QList{200, 503, 503}));
+        QCOMPARE(fixture.get("/health/ready").body, "no raft quorum: 1 of 3 answer\n");
+        fixture.node.facts.healthy = false;
+        fixture.node.facts.why = QStringLiteral("the backend is away");
+        QCOMPARE(fixture.get("/health/ready").body, "unhealthy: the backend is away\n");
+    }
+
     void showsAChangeAtOnce()
     {
         ServiceFixture fixture;

@@ -15,6 +15,8 @@ baton_add_test(unit/background
     tst_isolationfence.cpp
     tst_maintenancejobs.cpp
     tst_markfollower.cpp
+    tst_masterpublisher.cpp
+    tst_notifier.cpp
     tst_pseudogtidwriter.cpp
     tst_readinesskeeper.cpp
     tst_reasonkeeper.cpp
@@ -22,6 +24,7 @@ baton_add_test(unit/background
     tst_refusedreceivers.cpp
     tst_rejoiner.cpp
     tst_semisynckeeper.cpp
+    tst_silentreplicalog.cpp
     tst_stragglers.cpp
     tst_tlsmemory.cpp
     tst_visiblechange.cpp

@@ -28,6 +28,7 @@ class TstFrontDoor : public QObject
     QString m_config;
     SystemClock m_clock;
     int m_served = 0;
+    QString m_listenAddress;
     bool m_discovery = false;
     Result<Server> m_answer = Error{ErrorCode::Unreachable, u"connection refused"_s, 2003};
 
@@ -43,7 +44,8 @@ class TstFrontDoor : public QObject
         {
             QTextStream out(&run.out);
             QTextStream err(&run.err);
-            const CliPorts ports{[this](const Settings &, const Arguments &arguments) {
+            const CliPorts ports{[this](const Settings &settings, const Arguments &arguments) {
+                                     m_listenAddress = settings.listenAddress;
                                      ++m_served;
                                      m_discovery = arguments.discovery;
                                      return 42;
@@ -82,6 +84,37 @@ private Q_SLOTS:
         const QByteArray store = m_folder.filePath(u"store.sqlite3"_s).toUtf8();
         m_config = written(u"conf.json"_s, "{\"BackendDB\": \"sqlite\", \"SQLite3DataFile\": \"" + store + "\"}");
         m_served = 0;
+    }
+
+    void theServiceStartsAsUsersNotesHaveIt()
+    {
+        QCOMPARE(run({u"-c"_s, m_config}).exit, 42);
+        QCOMPARE(run({u"-c"_s, m_config, u"-http"_s, u"3001"_s}).exit, 42);
+        QCOMPARE(m_listenAddress, u"127.0.0.1:3001"_s);
+        QCOMPARE(command({u"-http"_s, u"127.0.0.1:3002"_s, u"http"_s}).exit, 42);
+        QCOMPARE(m_listenAddress, u"127.0.0.1:3002"_s);
+        QCOMPARE(command({u"-http"_s, u"70000"_s}).fatal, QStringList{u"-http is a port or host:port, not '70000'"_s});
+        QCOMPARE(run({u"-c"_s, u"clusters"_s, u"-c"_s, m_config}).exit, 0);
+        QCOMPARE(m_served, 3);
+    }
+
+    void hooksAreListed()
+    {
+        m_config = written(
+            u"hooks.json"_s,
+            "{\"BackendDB\": \"sqlite\", \"SQLite3DataFile\": \":memory:\", \"PreFailoverProcesses\": [\"true\"]}");
+        QCOMPARE(command({u"hooks"_s}).out, u"PreFailoverProcesses: true\n"_s);
+        QCOMPARE(command({u"hooks"_s, u"--try=postfailoverprocesses"_s}).out,
+                 u"PostFailoverProcesses has no commands.\n"_s);
+        const Run misspelt = command({u"hooks"_s, u"--try"_s, u"PreFailoverProcess"_s});
+        QCOMPARE(misspelt.exit, 2);
+        QVERIFY2(misspelt.err.contains(u"PreFailoverProcesses"), qPrintable(misspelt.err));
+        QCOMPARE(command({u"hooks"_s, u"--try"_s}).exit, 2);
+    }
+
+    void helpNeedsNoConfiguration()
+    {
+        QCOMPARE(run({u"-config"_s, m_folder.filePath(u"none.json"_s), u"help"_s, u"hooks"_s}).exit, 0);
     }
 
     void debugIsFollowed_data()

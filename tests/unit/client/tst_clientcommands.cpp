@@ -144,6 +144,8 @@ private Q_SLOTS:
         row("delay-replication", "30", u"30"_s);
         row("forget", "null", QString());
         row("instance", kRunning, u"db2:3306"_s);
+        row("history", j("[{'at':'2026-03-01T12:00:00.000Z','server':'db1:3306','what':'recovery','text':'a b'}]"),
+            u"2026-03-01 12:00:00\tdb1:3306\trecovery\ta b"_s);
         row("discover", j("{'Hostname':'db2','Port':3306}"), u"db2:3306"_s);
         row("which-master", kRunning, u"db1:3306"_s);
         row("which-master", kStopped, QString());
@@ -216,7 +218,7 @@ private Q_SLOTS:
 
     void saysWhyThereIsNoSuchCommand()
     {
-        QVERIFY(unknownCommand(u"history"_s).message.endsWith(u"baton -config FILE -c history"_s));
+        QVERIFY(unknownCommand(u"rematch"_s).message.endsWith(u"baton -config FILE -c rematch"_s));
         QVERIFY(unknownCommand(u"topolgy"_s).message.contains(u"did you mean topology?"_s));
         QVERIFY(unknownCommand(u"dance"_s).message.contains(u"\"dance\""_s));
     }

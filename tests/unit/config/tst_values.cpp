@@ -80,6 +80,14 @@ void TstValues::badValues_data()
     row("\"MySQLTopologyUseMutualTLS\": true, \"MySQLTopologySSLCAFile\": \"/no\"", "\"/no\" is not a file");
     row("\"AuthenticationMethod\": \"basic\"", "must be set when AuthenticationMethod is basic");
     row("\"AuthenticationMethod\": \"proxy\", \"AuthUserHeader\": \"\"", "must name a header");
+    row("\"WebhookURLs\": [\"https://a/b\", \"a/b\"]", "number 2 is no URL with http or https");
+    row("\"EtcdAddress\": \"https://e1:2379,e2\"", "a URL with http or https, found \"e2\"");
+    row("\"ProxySQLAdminAddresses\": [\"p1\"]", "needs ProxySQLWriterHostgroups, too");
+    row("\"ProxySQLWriterHostgroups\": {\"shop\": \"1 OR 1\"}", "expected a value such as \"10\" for shop");
+    row("\"ProxySQLWriterHostgroups\": {\"a\": \"1\", \"b\": \"1\"}", "a and b both have \"1\"");
+    row("\"HAProxyWriterServers\": {\"shop\": \"a/b; disable\"}", "expected a value such as \"backend/server\"");
+    row("\"HAProxyRuntimeSockets\": [\"haproxy.sock\"]", "expected a path that begins with /, or host:port");
+    row("\"HAProxyAgentAddress\": \"a b\"", "expected host:port or :port");
 }
 
 void TstValues::badValues()
@@ -102,11 +110,11 @@ void TstValues::doubtfulValues_data()
     };
     row("\"AgentsServerPort\": \"\"", "it is ignored, as the key has no effect");
     row("\"AgentsServerPort\": 3001", "it is ignored, as the key has no effect");
-    row("\"ConsulAddress\": \"http://127.0.0.1:8500\"", "this version publishes no masters there");
+    row("\"ConsulAddress\": \"unix:///run/consul\"", "expected host:port, or a URL with http or https");
     row("\"ConsulScheme\": \"\"", "expected http or https, found \"\"");
     row("\"DefaultRaftPort\": 0", "expected a whole number, 1 to 65535, found 0");
     row("\"RaftNodes\": [\"a\", \"b c\"]", "expected host or host:port, found \"b c\"");
-    row("\"ZkAddress\": \"zk1:2181,zk2:x\"", "this version publishes no masters there");
+    row("\"ZkAddress\": \"zk1:2181,zk2:x\"", "expected host or host:port, found \"zk2:x\"");
     row("\"GraphiteAddr\": \"graphite\"", "without a GraphitePath nothing is written");
     row("\"GraphiteAddr\": \"http://graphite:2003\", \"GraphitePath\": \"\"",
         "without a GraphitePath nothing is written");

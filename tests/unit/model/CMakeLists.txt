@@ -21,10 +21,12 @@ baton_add_test(unit/model
     tst_lostservers.cpp
     tst_mariadbgtid.cpp
     tst_multisource.cpp
+    tst_notices.cpp
     tst_oddtexts.cpp
     tst_placement.cpp
     tst_policy.cpp
     tst_printable.cpp
+    tst_publishedmaster.cpp
     tst_serverstatus.cpp
     tst_serverversion.cpp
     tst_simpleduration.cpp

@@ -56,6 +56,32 @@ private Q_SLOTS:
         QVERIFY2(hooks.notes.at(1).startsWith(kList + QStringLiteral(": done after ")), qPrintable(hooks.notes.at(1)));
     }
 
+    void hiddenVariablesAreKeptFromThem()
+    {
+        Hooks hooks;
+        for (const char *name : {"HOOK_DB_PASSWORD", "HOOK_TOKEN", "HOOK_TOKENS"})
+            qputenv(name, "x");
+        hooks.settings.hiddenVariables = {QStringLiteral("*PASSWORD*"), QStringLiteral("HOOK_TOKEN")};
+        QVERIFY(hooks.run({QStringLiteral("env | grep ^HOOK_ > ") + hooks.out()}, true).ok());
+        QCOMPARE(hooks.written(), QStringLiteral("HOOK_TOKENS=x\n"));
+        Settings settings;
+        settings.hookHiddenVariables = hooks.settings.hiddenVariables;
+        QCOMPARE(hookSettings(settings).hiddenVariables, hooks.settings.hiddenVariables);
+    }
+
+    void aTrialRunsAllOfThemWithSampleValues()
+    {
+        Hooks hooks;
+        const QString told = QStringLiteral("echo $BATON_TRIAL {failedHost} $ORC_SUCCESSOR_HOST $1 >> ") + hooks.out();
+        for (const auto list : {u"PreFailoverProcesses", u"PostFailoverProcesses", u"PostTakeMasterProcesses"}) {
+            hooks.settings.lists.insert(QString::fromUtf16(list), {QStringLiteral("exit 3"), told});
+            QCOMPARE(HookRunner(hooks.settings).tryOut(QString::fromUtf16(list), [](const QString &) {}), 1);
+        }
+        QCOMPARE(hooks.written(),
+                 QStringLiteral("1 old-master.invalid\n1 old-master.invalid new-master.invalid\n"
+                                "1 {failedHost} new-master.invalid:3306 new-master.invalid:3306\n"));
+    }
+
     void seeTheirValuesInTheEnvironment()
     {
         Hooks hooks;

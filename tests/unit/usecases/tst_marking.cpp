@@ -9,6 +9,7 @@
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
 #include "tests/support/memorydecisionlog.h"
+#include "tests/support/memorykeyvalues.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 
@@ -284,6 +285,28 @@ private Q_SLOTS:
         cluster.servers.first() = std::make_shared<const Server>(closed);
         QCOMPARE(entries(), 0);
         QCOMPARE(b.marking.recordDomainWriter(kMe, cluster).error().code, ErrorCode::NotFound);
+    }
+
+    /// A cron job may submit in the middle of a failover.
+    void anOlderAnswerDoesNotChangeThePublishedMaster()
+    {
+        MemoryKeyValues store;
+        Bench b;
+        MarkingPolicy policy;
+        policy.destinations = {store.destination()};
+        b.marking.reconfigure(policy);
+        const auto submitted = [&](const QString &master, Duration age) {
+            FleetBuilder servers;
+            servers.master(master).server().observation.lastSeenWall = b.clock.wall() - age;
+            const bool done = b.marking.submitMasters(kMe, {std::make_shared<const Cluster>(servers.cluster())}).ok();
+            b.clock.pass(10s);
+            return done ? store.value(QStringLiteral("mysql/master/main/hostname")) : QString();
+        };
+        QCOMPARE(submitted(QStringLiteral("new"), 0s), QStringLiteral("new"));
+        QCOMPARE(submitted(QStringLiteral("old"), 11s), QStringLiteral("new"));
+        QCOMPARE(submitted(QStringLiteral("next"), 1s), QStringLiteral("next"));
+        store.isAway = true;
+        QCOMPARE(submitted(QStringLiteral("next"), 1s), QString());
     }
 
     /// Each of two masters has some of the writes; and a replica whose master is unknown is none.

@@ -1,0 +1,262 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/masterpublisher.h"
+
+#include "server/core/log.h"
+#include "server/store/keyvaluetable.h"
+
+namespace baton {
+
+/// While a cluster is being discovered, its alias is not known yet, and a replica may look like its master.
+constexpr Duration kNewcomerWait = 3s, kNamelessWait = 12s;
+/// A failover goes on past its point of no return even when the lead ends with the backend; so does the news of it, for so long.
+constexpr Duration kPromotionIsNews = 10s;
+/// A node that has not read the entries for so long may have missed a change.
+constexpr Duration kEntriesTrusted = 3s;
+
+MasterPublisher::MasterPublisher(Parts parts, const QList<DestinationSpec> &destinations, QString prefix)
+    : m_parts(std::move(parts))
+    , m_prefix(std::move(prefix))
+{
+    for (const DestinationSpec &spec : destinations)
+        m_destinations.push_back(std::make_unique<DestinationSync>(spec, [this] { return mayDeliver(); }));
+}
+
+bool MasterPublisher::mayDeliver() const
+{
+    return m_parts.leads() || std::chrono::abs(m_parts.clock.wall() - m_promoted.load()) < kPromotionIsNews;
+}
+
+void MasterPublisher::publish(Event event)
+{
+    const auto *step = std::get_if<event::RecoveryStep>(&event);
+    if (!step || !step->replaces.isValid())
+        return;
+    {
+        const std::lock_guard lock(m_mutex);
+        for (const QString &name : m_entries.keys()) {
+            // By the step's own time: a process that was suspended since must not outrank later failovers.
+            if (m_entries[name].value.master == step->replaces)
+                change(name, step->step.step.target, step->step.started);
+        }
+        m_promoted = step->step.started;
+        deliver();
+    }
+    m_parts.tickSoon();
+}
+
+void MasterPublisher::change(const QString &name, const InstanceKey &master, Wall decided)
+{
+    Entry &entry = m_entries[name];
+    if (entry.value.master != master)
+        logInfo(QStringLiteral("The published master of %1 is %2.").arg(name, master.toString()));
+    const HostAddresses addresses = m_addresses.value(master.host);
+    entry = {{name, master, nextGeneration(entry.value.generation, decided), addresses.ipv4, addresses.ipv6},
+             m_parts.clock.now(),
+             true,
+             false};
+}
+
+void MasterPublisher::tick(bool leads)
+{
+    // Taken before all evidence, so that what a suspended process decides afterwards is older than what others did meanwhile.
+    const Wall decided = m_parts.clock.wall();
+    const Mono asked = m_parts.clock.now();
+    const Result<PublishedMasters> recorded = KeyValueTable(m_parts.database).masters();
+    if (!recorded.ok())
+        return; // BackendSync reports a backend that is away
+    readAddresses();
+    {
+        const std::lock_guard lock(m_mutex);
+        m_read = asked;
+        adopt(*recorded, leads);
+        if (leads && m_parts.leads()) {
+            followFleet(*m_parts.fleet(), decided);
+            followAddresses(decided);
+        } else {
+            m_doubts.clear();
+            m_newcomers.clear();
+            for (Entry &entry : m_entries)
+                entry.isConfirmed = false;
+        }
+        deliver();
+    }
+    record(leads);
+}
+
+void MasterPublisher::readAddresses()
+{
+    if (m_parts.clock.now() < m_addressesDue)
+        return;
+    const Result<QList<HostAddresses>> all = NameTable(m_parts.database).addresses();
+    if (!all.ok())
+        return;
+    m_addressesDue = m_parts.clock.now() + kNewcomerWait;
+    const std::lock_guard lock(m_mutex);
+    m_addresses.clear();
+    for (const HostAddresses &one : *all)
+        m_addresses.insert(one.host, one);
+}
+
+void MasterPublisher::adopt(const PublishedMasters &recorded, bool leads)
+{
+    QList<InstanceKey> unseen;
+    for (const PublishedMaster &value : recorded) {
+        Entry &entry = m_entries[value.name];
+        if (value.generation < entry.value.generation || value == entry.value)
+            continue;
+        if (entry.since != kNever && entry.value.master != value.master)
+            unseen << value.master << entry.value.master;
+        entry = {value, m_parts.clock.now(), false, true};
+    }
+    for (Entry &entry : m_entries) {
+        if (leads)
+            entry.isRecorded = recorded.value(entry.value.name) == entry.value;
+    }
+    if (leads && !unseen.isEmpty())
+        m_parts.probeSoon(unseen);
+}
+
+void MasterPublisher::followFleet(const FleetSnapshot &fleet, Wall decided)
+{
+    const WriterClaims claims(fleet);
+    Findings found;
+    // Every name follows the cluster that it leads into, also one that the cluster no longer has.
+    for (const QString &name : m_entries.keys()) {
+        if (const ClusterPtr home = fleet.clusterOf(fleet.keyOf(m_entries[name].value.master)))
+            followName(claims, *home, name, decided, found);
+    }
+    found.doubts.clear();
+    for (const ClusterPtr &cluster : fleet.clusters) {
+        followName(claims, *cluster, cluster->alias.isEmpty() ? cluster->name : cluster->alias, decided, found);
+        // Applications know a cluster without an alias by the name of an earlier master.
+        for (const QString &name : cluster->formerNames) {
+            if (m_entries.contains(name))
+                followName(claims, *cluster, name, decided, found);
+        }
+    }
+    m_newcomers = found.newcomers;
+    for (Entry &entry : m_entries)
+        entry.isConfirmed =
+            fleet.find(entry.value.master) && (entry.isConfirmed || claims.isWriter(entry.value.master));
+    noteDoubts(found.doubts);
+}
+
+void MasterPublisher::followName(const WriterClaims &claims, const Cluster &cluster, const QString &name, Wall decided,
+                                 Findings &found)
+{
+    const Entry entry = m_entries.value(name);
+    const WriterClaims::Verdict verdict = claims.judge(cluster, entry.value.master, entry.since);
+    if (!verdict.doubt.isEmpty())
+        found.doubts.insert(name, verdict.doubt);
+    if (!verdict.writer.isValid())
+        return;
+    const Mono now = m_parts.clock.now();
+    const Newcomer before = m_newcomers.value(name);
+    const Mono since = before.writer == verdict.writer ? before.since : now;
+    if (!entry.value.master.isValid() && now - since < (name == cluster.name ? kNamelessWait : kNewcomerWait))
+        found.newcomers.insert(name, {verdict.writer, since});
+    else
+        change(name, verdict.writer, decided);
+}
+
+/// A master may get another address under the same name.
+void MasterPublisher::followAddresses(Wall decided)
+{
+    for (Entry &entry : m_entries) {
+        const auto known = m_addresses.constFind(entry.value.master.host);
+        if (!entry.isConfirmed || known == m_addresses.cend()
+            || (known->ipv4 == entry.value.ipv4 && known->ipv6 == entry.value.ipv6))
+            continue;
+        entry.value.ipv4 = known->ipv4;
+        entry.value.ipv6 = known->ipv6;
+        entry.value.generation = nextGeneration(entry.value.generation, decided);
+        entry.isRecorded = false;
+    }
+}
+
+void MasterPublisher::noteDoubts(const QMap<QString, QString> &doubts)
+{
+    for (const auto &[name, doubt] : doubts.asKeyValueRange()) {
+        // Without destinations, the analysis says all that matters of two writers.
+        if (m_doubts.value(name) != doubt && !m_destinations.empty())
+            logWarning(QStringLiteral("The published master of %1 is left as it is, because %2. Make the wrong one "
+                                      "read-only, or publish the right one: submit-masters-to-kv-stores.")
+                           .arg(name, doubt));
+    }
+    m_doubts = doubts;
+}
+
+void MasterPublisher::deliver()
+{
+    WantedMasters wanted{m_prefix, {}};
+    for (const Entry &entry : std::as_const(m_entries)) {
+        if (entry.isConfirmed)
+            wanted.entries.insert(entry.value.name, entry.value);
+    }
+    if (wanted == m_wanted)
+        return;
+    m_wanted = wanted;
+    const auto shared = std::make_shared<const WantedMasters>(std::move(wanted));
+    for (const auto &destination : m_destinations)
+        destination->want(shared);
+}
+
+void MasterPublisher::record(bool leads)
+{
+    QList<KeyValue> pairs;
+    {
+        const std::lock_guard lock(m_mutex);
+        // If this fails, the leader finds the entry missing at its next tick, or finds the new master in the fleet.
+        for (Entry &entry : m_entries) {
+            if (!std::exchange(entry.isRecorded, true))
+                pairs << KeyValueTable::rowsOf(m_prefix, entry.value);
+        }
+    }
+    if (pairs.isEmpty())
+        return;
+    const Outcome outcome =
+        m_parts.decisions.submit(decision::putKeyValues(m_parts.nodeHost, m_parts.clock.wall(), pairs));
+    const QString trouble = outcome.applied() ? QString() : outcome.message;
+    if (std::exchange(m_recordTrouble, trouble) != trouble && !trouble.isEmpty() && leads)
+        logWarning(QStringLiteral("The published masters cannot be recorded: %1").arg(trouble));
+}
+
+void MasterPublisher::reconfigure(const QString &prefix)
+{
+    const std::lock_guard lock(m_mutex);
+    m_prefix = prefix;
+}
+
+void MasterPublisher::stop()
+{
+    decltype(m_destinations) ending; // after the lock is released
+    const std::lock_guard lock(m_mutex);
+    ending.swap(m_destinations);
+    for (const auto &destination : ending)
+        destination->finish();
+}
+
+PublishingState MasterPublisher::publishing() const
+{
+    const std::lock_guard lock(m_mutex);
+    PublishingState state{{}, m_doubts, {}};
+    for (const Entry &entry : m_entries)
+        state.entries.insert(entry.value.name, entry.value);
+    if (!m_parts.leads()) // a follower does not know how they are
+        return state;
+    for (const auto &destination : m_destinations)
+        state.destinations << destination->states();
+    return state;
+}
+
+std::optional<bool> MasterPublisher::isMaster(const QString &name, const InstanceKey &server) const
+{
+    const FleetPtr fleet = m_parts.fleet();
+    const std::lock_guard lock(m_mutex);
+    if (!m_entries.contains(name) || (m_parts.clock.now() - m_read > kEntriesTrusted && !mayDeliver()))
+        return std::nullopt;
+    return fleet->keyOf(m_entries[name].value.master) == fleet->keyOf(server);
+}
+
+} // namespace baton

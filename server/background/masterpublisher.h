@@ -1,0 +1,91 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/core/events.h"
+#include "server/publishing/destinationsync.h"
+#include "server/store/decisionlog.h"
+#include "server/store/nametable.h"
+#include "server/usecases/ports.h"
+
+namespace baton {
+
+class Database;
+
+/// Decides which master each cluster's name leads to, records that in the backend, and lets stores and proxies follow. A promotion counts
+/// at once; every other change is found in the fleet by the leader.
+class MasterPublisher final : public EventSink, public PublishingView
+{
+public:
+    /// Callable from any thread, without waiting.
+    struct Parts {
+        const Clock &clock;
+        Database &database;
+        DecisionLog &decisions;
+        QString nodeHost;
+        std::function<FleetPtr()> fleet;
+        std::function<bool()> leads;
+        std::function<void(const QList<InstanceKey> &)> probeSoon;
+        std::function<void()> tickSoon;
+    };
+    /// `prefix`: KVClusterMasterPrefix.
+    MasterPublisher(Parts parts, const QList<DestinationSpec> &destinations, QString prefix);
+
+    void publish(Event event) override;
+    /// Once a second, on the store's thread.
+    void tick(bool leads);
+    /// Any thread, as are all that follow.
+    void reconfigure(const QString &prefix);
+    /// Gives the destinations what they lack, as far as they answer, and nothing afterwards.
+    void stop();
+
+    PublishingState publishing() const override;
+    /// For HAProxy's agent check: whether the name leads to that server. Nothing for a name without an entry, and while this node may have
+    /// missed a change.
+    std::optional<bool> isMaster(const QString &name, const InstanceKey &server) const;
+
+private:
+    struct Entry {
+        PublishedMaster value;
+        Mono since = kNever;      ///< when this node learnt of it
+        bool isConfirmed = false; ///< its master was promoted here, or seen to take writes: only then is it delivered
+        bool isRecorded = false;  ///< the backend has it, as far as this node has to see to that
+    };
+    /// A writer whose cluster has no entry yet.
+    struct Newcomer {
+        InstanceKey writer;
+        Mono since = kNever;
+    };
+    /// Of one look at the fleet.
+    struct Findings {
+        QMap<QString, QString> doubts;
+        QHash<QString, Newcomer> newcomers;
+    };
+    bool mayDeliver() const;
+    void change(const QString &name, const InstanceKey &master, Wall decided);
+    void adopt(const PublishedMasters &recorded, bool leads);
+    void followFleet(const FleetSnapshot &fleet, Wall decided);
+    void followName(const WriterClaims &claims, const Cluster &cluster, const QString &name, Wall decided,
+                    Findings &found);
+    void followAddresses(Wall decided);
+    void noteDoubts(const QMap<QString, QString> &doubts);
+    void deliver();
+    void readAddresses();
+    void record(bool leads);
+
+    const Parts m_parts;
+    Mono m_addressesDue = kNever; ///< used by tick() alone, as is the next one
+    QString m_recordTrouble;
+    std::atomic<Wall> m_promoted{}; ///< when the step of the newest promotion by this process began
+    mutable std::mutex m_mutex;     ///< guards what follows; never held while the backend is asked
+    QString m_prefix;
+    QMap<QString, Entry> m_entries;
+    QHash<QString, Newcomer> m_newcomers;
+    QHash<QString, HostAddresses> m_addresses;
+    QMap<QString, QString> m_doubts;
+    Mono m_read = kNever; ///< when the backend's entries were last asked for with success
+    WantedMasters m_wanted;
+    std::vector<std::unique_ptr<DestinationSync>> m_destinations;
+};
+
+} // namespace baton

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/publishedmaster.h"
+
+#include <functional>
+#include <memory>
+
+namespace baton {
+
+/// For each request to a store or a proxy.
+constexpr std::chrono::seconds kDestinationTimeout{2};
+
+/// Whether an error of a destination would be the same for every entry.
+inline bool isAway(const Error &error)
+{
+    return error.code == ErrorCode::Unreachable || error.code == ErrorCode::Timeout;
+}
+
+struct DestinationSpec;
+
+/// A store or a proxy that is told of masters. Made, used and destroyed on one thread; every function may block.
+class Destination
+{
+public:
+    virtual ~Destination() = default;
+    /// Makes the destination say this, unless it does already, and reads it back. `prefix`: KVClusterMasterPrefix.
+    /// Errors hold no secret.
+    virtual Status deliver(const QString &prefix, const PublishedMaster &entry) = 0;
+    /// Further destinations that only this one knows of: Consul's data centres.
+    virtual Result<QList<DestinationSpec>> branches();
+};
+
+/// A configured destination.
+struct DestinationSpec {
+    QString name;     ///< for people: `Consul at 127.0.0.1:8500`
+    Duration recheck; ///< after this time an entry is read again, and repaired
+    std::function<std::unique_ptr<Destination>()> open;
+};
+
+inline Result<QList<DestinationSpec>> Destination::branches()
+{
+    return QList<DestinationSpec>();
+}
+
+} // namespace baton

@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/publishing/destinations.h"
+
+#include "server/config/settings.h"
+#include "server/publishing/consul.h"
+#include "server/publishing/etcd.h"
+#include "server/publishing/haproxy.h"
+#include "server/publishing/jsonendpoint.h"
+#include "server/publishing/proxysql.h"
+#include "server/publishing/zookeeper.h"
+
+#include <future>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+static QStringList itemsOf(const QString &list)
+{
+    return QString(list).replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
+}
+
+static QList<DestinationSpec> storesOf(const Settings &settings)
+{
+    QList<DestinationSpec> specs;
+    const TlsFiles tls{settings.kvSslCertFile, settings.kvSslPrivateKeyFile, settings.kvSslCaFile,
+                       settings.sslKeyPassphrase};
+    if (!settings.consulAddress.isEmpty())
+        specs << consulDestination({endpointUrl(settings.consulAddress, settings.consulScheme.toLower()),
+                                    settings.consulAclToken, tls, settings.consulCrossDataCenterDistribution});
+    QStringList ensemble = itemsOf(settings.zkAddress);
+    for (QString &member : ensemble)
+        member += member.section(u']', -1).contains(u':') ? QString() : u":2181"_s;
+    if (!ensemble.isEmpty())
+        specs << zooKeeperDestination(ensemble);
+    EtcdOptions etcd{{}, settings.etcdUser, settings.etcdPassword, tls};
+    for (const QString &member : itemsOf(settings.etcdAddress))
+        etcd.members << endpointUrl(member, u"http"_s);
+    if (!etcd.members.isEmpty())
+        specs << etcdDestination(etcd);
+    return specs;
+}
+
+QList<DestinationSpec> destinationsOf(const Settings &settings)
+{
+    constexpr int kAdminPort = 6032;
+    if (settings.policy.noop)
+        return {};
+    QList<DestinationSpec> specs = storesOf(settings);
+    QMap<QString, int> hostgroups;
+    for (const auto &[name, number] : settings.proxySqlWriterHostgroups.asKeyValueRange())
+        hostgroups.insert(name, number.toInt());
+    for (const QString &address : settings.proxySqlAdminAddresses)
+        specs << proxySqlDestination({InstanceKey::parse(address, kAdminPort).valueOr({}), settings.proxySqlAdminUser,
+                                      settings.proxySqlAdminPassword, hostgroups});
+    for (const QString &socket : settings.haProxyRuntimeSockets)
+        specs << haProxyDestination({socket, settings.haProxyWriterServers});
+    return specs;
+}
+
+QList<WebhookSpec> webhooksOf(const Settings &settings, const Clock &clock)
+{
+    QList<WebhookSpec> specs;
+    for (const QString &url : settings.policy.noop ? QStringList() : settings.webhookUrls)
+        specs << httpWebhook(int(specs.size()) + 1, QUrl(url), settings.webhookSecret, settings.webhookSslCaFile,
+                             clock);
+    return specs;
+}
+
+static Status deliverTo(const DestinationSpec &spec, const QString &prefix, const QList<PublishedMaster> &entries)
+{
+    const std::unique_ptr<Destination> destination = spec.open();
+    QStringList errors;
+    for (const PublishedMaster &entry : entries) {
+        const Status done = destination->deliver(prefix, entry);
+        if (done.ok())
+            continue;
+        errors << u"%1 did not take %2: %3"_s.arg(spec.name, entry.name, done.error().message);
+        if (isAway(done.error()))
+            return Error{ErrorCode::Unreachable, errors.join(u"; ")};
+    }
+    const Result<QList<DestinationSpec>> branches = destination->branches();
+    const Status further = branches.ok() ? deliverOnce(*branches, prefix, entries) : branches.error().within(spec.name);
+    if (!further.ok())
+        errors << further.error().message;
+    return errors.isEmpty() ? Status(Done{}) : Error{ErrorCode::Refused, errors.join(u"; ")};
+}
+
+Status deliverOnce(const QList<DestinationSpec> &specs, const QString &prefix, const QList<PublishedMaster> &entries)
+{
+    std::vector<std::future<Status>> deliveries;
+    for (const DestinationSpec &spec : specs)
+        deliveries.push_back(std::async(std::launch::async, deliverTo, spec, prefix, entries));
+    QStringList errors;
+    for (std::future<Status> &delivery : deliveries) {
+        if (const Status done = delivery.get(); !done.ok())
+            errors << done.error().message;
+    }
+    return errors.isEmpty() ? Status(Done{}) : Error{ErrorCode::Unreachable, errors.join(u"; ")};
+}
+
+} // namespace baton

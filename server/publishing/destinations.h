@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/publishing/destination.h"
+#include "server/publishing/webhook.h"
+
+namespace baton {
+
+struct Settings;
+
+/// The configured stores and proxies; none in shadow mode.
+QList<DestinationSpec> destinationsOf(const Settings &settings);
+
+/// The configured webhooks; none in shadow mode.
+QList<WebhookSpec> webhooksOf(const Settings &settings, const Clock &clock);
+
+/// Delivers the entries to all of them and their branches in parallel, and waits. The error names each one that has failed.
+Status deliverOnce(const QList<DestinationSpec> &specs, const QString &prefix, const QList<PublishedMaster> &entries);
+
+} // namespace baton

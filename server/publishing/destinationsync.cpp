@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/publishing/destinationsync.h"
+
+#include "server/core/log.h"
+#include "server/core/process.h"
+
+namespace baton {
+
+DestinationSync::DestinationSync(DestinationSpec spec, std::function<bool()> leads, Duration retry)
+    : m_spec(std::move(spec))
+    , m_leads(std::move(leads))
+    , m_retry(retry)
+    , m_state(std::make_shared<const DestinationState>(DestinationState{m_spec.name}))
+    , m_thread([this] { run(); })
+{
+}
+
+DestinationSync::~DestinationSync()
+{
+    finish();
+    m_thread.join();
+}
+
+void DestinationSync::finish()
+{
+    const std::lock_guard lock(m_mutex);
+    m_wake.close();
+    for (const auto &[name, branch] : m_branches)
+        branch->finish();
+}
+
+void DestinationSync::want(const std::shared_ptr<const WantedMasters> &wanted)
+{
+    const std::lock_guard lock(m_mutex);
+    m_wanted.set(wanted);
+    m_wake.post({});
+    for (const auto &[name, branch] : m_branches)
+        branch->want(wanted);
+}
+
+QList<DestinationState> DestinationSync::states() const
+{
+    QList<DestinationState> all{*m_state.get()};
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[name, branch] : m_branches)
+        all << branch->states();
+    return all;
+}
+
+void DestinationSync::run()
+{
+    nameThread("publish");
+    const std::unique_ptr<Destination> destination = m_spec.open();
+    for (bool isLast = false; !isLast;) {
+        m_wake.take(Steady::now() + m_retry);
+        isLast = m_wake.closed();
+        const auto wanted = m_wanted.get();
+        Status reached = deliverDue(*destination, wanted);
+        if (reached.ok() && !isLast && !wanted->entries.isEmpty())
+            reached = followBranches(*destination);
+        report(*wanted, reached);
+    }
+}
+
+bool DestinationSync::wasTried(const WantedMasters &wanted, const PublishedMaster &entry) const
+{
+    const auto last = m_attempts.constFind(entry.name);
+    return last != m_attempts.cend() && last->entry == entry && last->prefix == wanted.prefix;
+}
+
+/// The newest change comes first, and a still newer one ends the round: a failover never waits behind other entries. The error is that of
+/// a destination that is away.
+Status DestinationSync::deliverDue(Destination &destination, const std::shared_ptr<const WantedMasters> &wanted)
+{
+    m_attempts.removeIf([&wanted](const auto &one) { return !wanted->entries.contains(one.key()); });
+    QList<PublishedMaster> due;
+    for (const PublishedMaster &entry : wanted->entries) {
+        if (!wasTried(*wanted, entry) || (m_attempts[entry.name].again <= Steady::now() && !m_wake.closed()))
+            due << entry;
+    }
+    std::sort(due.begin(), due.end(), [](const auto &a, const auto &b) { return a.generation > b.generation; });
+    for (const PublishedMaster &entry : std::as_const(due)) {
+        if (m_wanted.get() != wanted || !m_leads())
+            break;
+        const Status done = destination.deliver(wanted->prefix, entry);
+        if (!done.ok() && isAway(done.error())) {
+            m_attempts.clear(); // it may come back empty
+            return done;
+        }
+        const QString trouble = done.ok() ? QString() : done.error().within(entry.name).message;
+        m_attempts.insert(entry.name,
+                          {wanted->prefix, entry, Steady::now() + (done.ok() ? m_spec.recheck : m_retry), trouble});
+    }
+    return Done{};
+}
+
+Status DestinationSync::followBranches(Destination &destination)
+{
+    if (Steady::now() < m_branchesDue)
+        return Done{};
+    BATON_TRY(specs, destination.branches());
+    m_branchesDue = Steady::now() + m_spec.recheck;
+    decltype(m_branches) gone; // ended after the lock is released
+    const std::lock_guard lock(m_mutex);
+    gone.swap(m_branches);
+    for (const DestinationSpec &spec : std::as_const(specs)) {
+        std::unique_ptr<DestinationSync> &branch = m_branches[spec.name];
+        branch = gone.contains(spec.name) ? std::move(gone[spec.name])
+                                          : std::make_unique<DestinationSync>(spec, m_leads, m_retry);
+        branch->want(m_wanted.get());
+    }
+    return Done{};
+}
+
+void DestinationSync::report(const WantedMasters &wanted, const Status &reached)
+{
+    const QString before = m_state.get()->trouble;
+    DestinationState state{m_spec.name, 0, reached.ok() ? QString() : reached.error().message};
+    for (const PublishedMaster &entry : wanted.entries) {
+        const QString trouble = m_attempts.value(entry.name).trouble;
+        state.pending += !wasTried(wanted, entry) || !trouble.isEmpty();
+        if (state.trouble.isEmpty())
+            state.trouble = trouble;
+    }
+    if (state.trouble.isEmpty() && state.pending > 0) // the round was broken off
+        state.trouble = before;
+    if (state.trouble != before && !state.trouble.isEmpty())
+        logError(QStringLiteral("%1 may lead applications to a wrong master; Baton keeps trying: %2.")
+                     .arg(m_spec.name, state.trouble));
+    else if (state.trouble != before && !wanted.entries.isEmpty())
+        logWarning(QStringLiteral("%1 has all masters again.").arg(m_spec.name));
+    m_state.set(std::make_shared<const DestinationState>(std::move(state)));
+}
+
+} // namespace baton

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/core/mailbox.h"
+#include "server/publishing/destination.h"
+
+#include <map>
+#include <thread>
+
+namespace baton {
+
+/// What all destinations are to say.
+struct WantedMasters {
+    QString prefix; ///< KVClusterMasterPrefix
+    PublishedMasters entries;
+    friend bool operator==(const WantedMasters &, const WantedMasters &) = default;
+};
+
+struct DestinationState {
+    QString name;
+    int pending = 0;   ///< entries that it is not known to have
+    QString trouble{}; ///< why; empty while nothing has failed
+};
+
+/// Keeps one destination and its branches up to date, each on a thread of its own, so that one that is away holds up nothing else. Any
+/// thread; only the destructor waits.
+class DestinationSync
+{
+public:
+    /// `leads` is asked on those threads before each delivery. `retry`: the pause after a failure.
+    DestinationSync(DestinationSpec spec, std::function<bool()> leads, Duration retry = 1s);
+    /// Tries once more to deliver what has changed.
+    ~DestinationSync();
+    Q_DISABLE_COPY_MOVE(DestinationSync)
+
+    /// Replaces what was wanted before: a destination that was away gets only the newest values.
+    void want(const std::shared_ptr<const WantedMasters> &wanted);
+    /// Begins what the destructor waits for, so that several can end at the same time.
+    void finish();
+    /// Its own, then those of its branches.
+    QList<DestinationState> states() const;
+
+private:
+    using Steady = std::chrono::steady_clock;
+    /// The last delivery of an entry.
+    struct Attempt {
+        QString prefix;
+        PublishedMaster entry;
+        Steady::time_point again;
+        QString trouble;
+    };
+    void run();
+    Status deliverDue(Destination &destination, const std::shared_ptr<const WantedMasters> &wanted);
+    bool wasTried(const WantedMasters &wanted, const PublishedMaster &entry) const;
+    Status followBranches(Destination &destination);
+    void report(const WantedMasters &wanted, const Status &reached);
+
+    const DestinationSpec m_spec;
+    const std::function<bool()> m_leads;
+    const Duration m_retry;
+    Published<WantedMasters> m_wanted{std::make_shared<const WantedMasters>()};
+    Published<DestinationState> m_state;
+    Mailbox<Done> m_wake;
+    QHash<QString, Attempt> m_attempts; ///< by name; used by the thread alone, as is the next one
+    Steady::time_point m_branchesDue;
+    mutable std::mutex m_mutex; ///< guards m_branches
+    std::map<QString, std::unique_ptr<DestinationSync>> m_branches;
+    std::thread m_thread;
+};
+
+} // namespace baton

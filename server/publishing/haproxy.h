@@ -1,0 +1,17 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/publishing/destination.h"
+
+namespace baton {
+
+struct HaProxyOptions {
+    QString socket;                       ///< of its runtime API: a path, or `host:port`
+    QMap<QString, QString> writerServers; ///< `backend/server` by the name of the cluster; others are left alone
+};
+
+/// One HAProxy, in which one server of a backend has the master's address.
+DestinationSpec haProxyDestination(const HaProxyOptions &options);
+
+} // namespace baton

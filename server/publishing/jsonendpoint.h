@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/result.h"
+#include "model/time.h"
+#include "server/core/tlsfiles.h"
+
+#include <QJsonDocument>
+#include <QNetworkAccessManager>
+#include <QUrl>
+
+namespace baton {
+
+/// `host:port` or a URL, as a URL without a slash at its end; `scheme` is for the first form.
+QUrl endpointUrl(const QString &address, const QString &scheme);
+
+/// Sends JSON to an HTTP server and waits for its answer, on the thread that made it. Certificates are always verified, and neither
+/// proxies nor redirections are followed, because requests carry secrets.
+class JsonEndpoint
+{
+public:
+    /// `tls` is configured by the keys that begin with `keys` and `SSL`; the files are read for each request, so that renewed ones count.
+    JsonEndpoint(QString keys, TlsFiles tls, Duration timeout);
+
+    struct Reply {
+        int status = 0;
+        QJsonDocument json;
+        QString text; ///< the beginning of the body, for messages
+        /// The error that a status other than the expected ones stands for.
+        Error error() const;
+    };
+    /// One with an empty value is not sent. No value shows in a Reply.
+    using Headers = QList<std::pair<QByteArray, QString>>;
+    /// A null `body` is not sent. Unreachable without an answer.
+    Result<Reply> ask(const QByteArray &verb, const QUrl &url, const Headers &headers, const QJsonDocument &body = {});
+
+private:
+    Result<QSslConfiguration> clientTls() const;
+    Status awaitAnswer(QNetworkReply &reply) const;
+
+    const QString m_keys;
+    const TlsFiles m_tls;
+    const Duration m_timeout;
+    QNetworkAccessManager m_network;
+};
+
+} // namespace baton

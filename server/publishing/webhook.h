@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/result.h"
+#include "model/time.h"
+#include "server/core/mailbox.h"
+
+#include <QJsonObject>
+#include <QUrl>
+#include <map>
+#include <thread>
+
+namespace baton {
+
+/// The value of the header `webhook-signature`, as the Standard Webhooks specification has it. A secret that begins with `whsec_` is
+/// Base64 after that.
+QByteArray webhookSignature(const QString &secret, const QString &id, qint64 seconds, const QByteArray &body);
+
+/// Sends one event and waits for the answer. Made, used and destroyed on one thread.
+using WebhookCall = std::function<Status(const QJsonObject &event)>;
+
+struct WebhookSpec {
+    QString name;     ///< for people; the URL may be a secret
+    QString identity; ///< the same for the same URL, in every process
+    std::function<WebhookCall()> open;
+};
+
+/// `number`: its place in WebhookURLs, from 1. `clock` outlives what it opens.
+WebhookSpec httpWebhook(int number, const QUrl &url, const QString &secret, const QString &authorities,
+                        const Clock &clock);
+
+/// Sends events to one webhook in their order, each until it is accepted, on a thread of its own. Any thread; only the destructor waits,
+/// for a call that is under way.
+class WebhookSender
+{
+public:
+    /// So many events are kept for a webhook that is away; then the oldest ones are dropped.
+    static constexpr qint64 kMostKept = 5000;
+
+    /// `leads` is asked before each numbered event. Pauses after failures double, from `firstPause` to 300 times that.
+    WebhookSender(WebhookSpec spec, std::function<bool()> leads, Duration firstPause = 1s);
+    ~WebhookSender();
+    Q_DISABLE_COPY_MOVE(WebhookSender)
+
+    const WebhookSpec &spec() const { return m_spec; }
+    /// Drops all numbered events; those up to `accepted` count as sent.
+    void restartAfter(qint64 accepted);
+    /// An event with a `sequence` above all before; or one without, which is sent before those, whether this node leads or not.
+    void add(const QJsonObject &event);
+    /// The number of the newest event that needs no more sending.
+    qint64 accepted() const;
+    qsizetype pending() const;
+
+private:
+    void run();
+    std::optional<QJsonObject> next() const;
+    void noteAccepted(const QJsonObject &event);
+
+    const WebhookSpec m_spec;
+    const std::function<bool()> m_leads;
+    const Duration m_firstPause;
+    mutable std::mutex m_mutex; ///< guards the next four
+    std::map<qint64, QJsonObject> m_numbered;
+    std::deque<QJsonObject> m_own;
+    qint64 m_accepted = 0;
+    bool m_isDropping = false;
+    Mailbox<Done> m_wake;
+    std::thread m_thread;
+};
+
+} // namespace baton

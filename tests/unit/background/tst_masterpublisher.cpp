@@ -1,0 +1,203 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/masterpublisher.h"
+#include "server/store/keyvaluetable.h"
+#include "tests/support/fleetbuilder.h"
+#include "tests/support/handclock.h"
+#include "tests/support/loglines.h"
+#include "tests/support/memorykeyvalues.h"
+#include "tests/support/testmain.h"
+#include "tests/unit/store/tempstore.h"
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// The cluster `main`, in which `b` replicates from `a` at first.
+class TstMasterPublisher : public QObject
+{
+    Q_OBJECT
+
+    static constexpr int kPatience = 30'000;
+
+    /// What nodes share.
+    struct Site {
+        HandClock clock;
+        TempStore backend;
+        StoreDecisionLog decisions{backend.db()};
+        MemoryKeyValues store;
+        FleetPtr fleet;
+
+        Site() { see(u"a"_s, u"b"_s); }
+        /// Both answer now.
+        void see(const QString &master, const QString &replica, bool bothWrite = false)
+        {
+            FleetBuilder servers;
+            for (ServerBuilder *one : {&servers.master(master), &servers.replica(replica)}) {
+                one->server().observation.lastSent = one->server().observation.lastComplete = clock.now();
+                one->server().isCoMaster = bothWrite;
+            }
+            servers.find(replica).server().instance.readOnly = !bothWrite;
+            fleet = std::make_shared<const FleetSnapshot>(snapshotOf(servers.cluster()));
+        }
+        QString recorded() { return KeyValueTable(backend.db()).value(u"m/main"_s).valueOr({}).value_or(QString()); }
+        QString stored() const { return store.value(u"m/main"_s); }
+    };
+
+    struct Node {
+        Site &site;
+        std::atomic<bool> leads = true;
+        MasterPublisher publisher{{site.clock, site.backend.db(), site.decisions, u"node"_s,
+                                   [this] { return site.fleet; }, [this] { return leads.load(); },
+                                   [](const QList<InstanceKey> &) {}, [] {}},
+                                  {site.store.destination()},
+                                  u"m/"_s};
+
+        void tick(int seconds = 1)
+        {
+            for (int second = 0; second < seconds; ++second) {
+                site.clock.pass(1s);
+                publisher.tick(leads);
+            }
+        }
+        void promote(const QString &successor, const QString &old, Wall started)
+        {
+            StepRecord step;
+            step.step.target = keyOf(successor);
+            step.started = started;
+            publisher.publish(event::RecoveryStep{step, keyOf(old)});
+        }
+    };
+
+private Q_SLOTS:
+    void aNewClusterIsPublishedOnceItStands()
+    {
+        Site site;
+        Node node{site};
+        node.tick(3);
+        QCOMPARE(site.recorded(), QString());
+        QCOMPARE(node.publisher.isMaster(u"main"_s, keyOf(u"a"_s)), std::optional<bool>());
+        node.tick();
+        QCOMPARE(site.recorded(), u"a:3306"_s);
+        QCOMPARE(node.publisher.isMaster(u"main"_s, keyOf(u"a"_s)), std::optional(true));
+        QCOMPARE(node.publisher.isMaster(u"main"_s, keyOf(u"b"_s)), std::optional(false));
+        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"a:3306"_s, kPatience);
+        node.tick(100);
+        node.publisher.stop();
+        QCOMPARE(site.store.written().size(), 6);
+    }
+
+    void aPromotionNeedsNeitherTheFleetNorTheBackend()
+    {
+        Site site;
+        Node node{site};
+        node.tick(4);
+        node.leads = false; // its lease has ended with the backend
+        node.promote(u"b"_s, u"a"_s, site.clock.wall());
+        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"b:3306"_s, kPatience);
+        node.leads = true;
+        QCOMPARE(site.recorded(), u"a:3306"_s);
+        node.tick(10); // the fleet still shows `a` as the writer
+        QCOMPARE(site.recorded(), u"b:3306"_s);
+        QCOMPARE(node.publisher.isMaster(u"main"_s, keyOf(u"a"_s)), std::optional(false));
+    }
+
+    void aSwitchByOtherHandsIsFollowed()
+    {
+        Site site;
+        Node node{site};
+        node.tick(4);
+        site.see(u"b"_s, u"a"_s);
+        node.tick();
+        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"b:3306"_s, kPatience);
+    }
+
+    void aNameThatTheClusterNoLongerHasFollowsItsMaster()
+    {
+        Site site;
+        Node node{site};
+        node.tick(4);
+        site.see(u"b"_s, u"a"_s);
+        Cluster renamed = **site.fleet->clusters.cbegin();
+        renamed.alias = u"shop"_s;
+        site.fleet = std::make_shared<const FleetSnapshot>(snapshotOf(renamed));
+        node.tick();
+        QCOMPARE(site.recorded(), u"b:3306"_s);
+    }
+
+    void twoWritersAreToldOnceAndChangeNothing()
+    {
+        const LogLines log;
+        Site site;
+        Node node{site};
+        node.tick(4);
+        site.see(u"b"_s, u"a"_s, true);
+        node.tick(5);
+        QCOMPARE(site.recorded(), u"a:3306"_s);
+        QCOMPARE(node.publisher.publishing().doubts.keys(), QStringList{u"main"_s});
+        QCOMPARE(log.with(u"both a:3306 and b:3306 may take writes"_s), 1);
+    }
+
+    void aNodeThatWakesUpDoesNotUndoALaterFailover()
+    {
+        const LogLines log;
+        Site site;
+        Node suspended{site}, next{site};
+        suspended.tick(4);
+        const Wall started = site.clock.wall();
+        next.tick(5);
+        site.see(u"c"_s, u"a"_s);
+        next.tick();
+        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"c:3306"_s, kPatience);
+        suspended.promote(u"b"_s, u"a"_s, started);
+        suspended.publisher.stop();
+        QCOMPARE(site.stored(), u"c:3306"_s);
+    }
+
+    void aFollowerWritesToNoStoreButAnswersProxies()
+    {
+        Site site;
+        Node leader{site}, follower{site};
+        follower.leads = false;
+        leader.tick(4);
+        leader.publisher.stop();
+        follower.tick();
+        follower.promote(u"b"_s, u"a"_s, site.clock.wall() - 1min); // it was suspended meanwhile
+        follower.tick();
+        follower.publisher.stop();
+        QCOMPARE(site.stored(), u"a:3306"_s);
+        QCOMPARE(site.recorded(), u"b:3306"_s);
+        QCOMPARE(follower.publisher.isMaster(u"main"_s, keyOf(u"b"_s)), std::optional(true));
+        site.clock.pass(4s); // its backend does not answer
+        QCOMPARE(follower.publisher.isMaster(u"main"_s, keyOf(u"b"_s)), std::optional<bool>());
+    }
+
+    /// Its predecessor may have published a successor, and died before it recorded that.
+    void aNewLeaderDeliversNoMasterThatTakesNoWrites()
+    {
+        Site site;
+        Node first{site}, second{site};
+        first.tick(4);
+        first.publisher.stop();
+        site.store.put(u"m/main"_s, u"b:3306"_s);
+        FleetBuilder servers;
+        servers.master(u"a"_s).fails();
+        site.fleet = std::make_shared<const FleetSnapshot>(snapshotOf(servers.cluster()));
+        second.tick(5);
+        second.publisher.stop();
+        QCOMPARE(site.stored(), u"b:3306"_s);
+    }
+
+    void aNewAddressOfTheMasterIsPublished()
+    {
+        Site site;
+        Node node{site};
+        node.tick(4);
+        QVERIFY(NameTable(site.backend.db()).saveAddresses({{u"a"_s, u"10.0.0.7"_s, {}}}, site.clock.wall()).ok());
+        node.tick(4);
+        QTRY_COMPARE_WITH_TIMEOUT(site.store.value(u"m/main/ipv4"_s), u"10.0.0.7"_s, kPatience);
+    }
+};
+
+BATON_TEST(TstMasterPublisher)
+#include "tst_masterpublisher.moc"

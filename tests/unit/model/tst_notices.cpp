@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/notices.h"
+#include "tests/support/fleetbuilder.h"
+#include "tests/support/testmain.h"
+
+#include <QRandomGenerator>
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+class TstServerNotices : public QObject
+{
+    Q_OBJECT
+
+    /// `a` and `b` replicate from `m`.
+    struct Watched {
+        FleetBuilder servers;
+        ServerBuilder &m = servers.master(u"m"_s), &a = servers.replica(u"a"_s), &b = servers.replica(u"b"_s);
+        ServerNotices notices;
+        ToldServers told;
+        Mono now = at(0s);
+
+        /// The notices of so many seconds: `replica.lost a unreachable out`.
+        QStringList after(int seconds)
+        {
+            QStringList lines;
+            for (int second = 0; second < seconds; ++second) {
+                now += 1s;
+                for (const Notice &one : notices.look(snapshotOf(servers.cluster()), 10, now, {}, told))
+                    lines << u"%1 %2 %3 %4"_s
+                                 .arg(one.type, one.data[u"server"].toString().section(u':', 0, 0),
+                                      one.data[u"reason"].toString(),
+                                      one.data[u"takeOut"].toBool() ? u"out"_s : QString())
+                                 .simplified();
+            }
+            return lines;
+        }
+    };
+    static void answers(Server &server) { server.observation.contact = Contact::Answered; }
+
+private Q_SLOTS:
+    void eachChangeIsToldOnce()
+    {
+        Watched fleet;
+        QCOMPARE(fleet.after(30), QStringList());
+        fleet.a.fails();
+        QCOMPARE(fleet.after(5), QStringList());
+        QCOMPARE(fleet.after(30), QStringList{u"replica.lost a unreachable out"_s});
+        fleet.a.with(answers).downtimed();
+        QCOMPARE(fleet.after(15), QStringList{u"downtime.begun a backup"_s});
+        fleet.a.server().marks.downtime.reset();
+        QCOMPARE(fleet.after(30), (QStringList{u"downtime.ended a"_s, u"replica.returned a"_s}));
+    }
+
+    void aReplicaThatComesAndGoesStaysLost()
+    {
+        Watched fleet;
+        QStringList all;
+        for (int round = 0; round < 5; ++round) {
+            fleet.a.server().instance.lagSeconds = 11;
+            all << fleet.after(8);
+            fleet.a.server().instance.lagSeconds = 0;
+            all << fleet.after(8);
+        }
+        QCOMPARE(all, QStringList{u"replica.lost a lagging out"_s});
+    }
+
+    void neitherADeadMasterNorADelayLosesAReplica()
+    {
+        Watched fleet;
+        fleet.m.fails();
+        fleet.a.threads(ThreadState::Stopped, ThreadState::Running);
+        fleet.b.server().instance.lagSeconds = fleet.b.server().instance.replication.sqlDelay = 3600;
+        QCOMPARE(fleet.after(30), QStringList());
+        fleet.m.with(answers);
+        QCOMPARE(fleet.after(30), QStringList{u"replica.lost a not-replicating out"_s});
+    }
+
+    void theLastReaderIsTakenOutOnlyWhenAnotherIsBack()
+    {
+        Watched fleet;
+        fleet.a.fails();
+        fleet.after(10);
+        fleet.b.fails();
+        QCOMPARE(fleet.after(30), QStringList{u"replica.lost b unreachable"_s});
+        fleet.a.with(answers);
+        QCOMPARE(fleet.after(30), (QStringList{u"replica.returned a"_s, u"replica.lost b unreachable out"_s}));
+    }
+
+    void whateverHappensOneReaderStaysIn()
+    {
+        QRandomGenerator dice(27);
+        Watched fleet;
+        QSet<QString> out;
+        for (int act = 0; act < 500; ++act) {
+            ServerBuilder &one = dice.bounded(2) ? fleet.a : fleet.b;
+            dice.bounded(2) ? one.fails() : one.with(answers);
+            for (const QString &line : fleet.after(dice.bounded(25))) {
+                if (line.endsWith(u" out"))
+                    out.insert(line.section(u' ', 1, 1));
+                else if (line.startsWith(u"replica.returned"))
+                    out.remove(line.section(u' ', 1, 1));
+                QVERIFY2(out.size() < 2, qPrintable(line));
+            }
+        }
+    }
+};
+
+BATON_TEST(TstServerNotices)
+#include "tst_notices.moc"

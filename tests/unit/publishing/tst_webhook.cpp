@@ -1,0 +1,62 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/loglines.h"
+#include "tests/support/memorywebhook.h"
+#include "tests/support/testmain.h"
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+class TstWebhook : public QObject
+{
+    Q_OBJECT
+
+    static constexpr int kPatience = 30'000;
+    static QJsonObject numbered(qint64 sequence) { return {{u"sequence"_s, sequence}, {u"type"_s, u"x"_s}}; }
+
+private Q_SLOTS:
+    /// The expected values are those of Python's hmac.
+    void theSignatureCoversIdTimeAndBody()
+    {
+        QCOMPARE(webhookSignature(u"sesame"_s, u"id"_s, 1772366400, "{}"),
+                 "v1,BtsnNE9xI5tSwwmVP+SmZQ3qnfMwGhau8hetUuh7EyQ=");
+        QCOMPARE(webhookSignature(u"whsec_c2VzYW1l"_s, u"id"_s, 1772366400, "{}"),
+                 "v1,BtsnNE9xI5tSwwmVP+SmZQ3qnfMwGhau8hetUuh7EyQ=");
+    }
+
+    void eventsWaitInOrderUntilTheyAreAccepted()
+    {
+        const LogLines log;
+        MemoryWebhook webhook;
+        webhook.isAway = true;
+        WebhookSender sender(
+            webhook.spec(), [] { return true; }, 1ms);
+        for (const int sequence : {1, 2, 3})
+            sender.add(numbered(sequence));
+        QTRY_VERIFY_WITH_TIMEOUT(webhook.refused >= 3, kPatience);
+        QCOMPARE(sender.pending(), 3);
+        webhook.isAway = false;
+        QTRY_COMPARE_WITH_TIMEOUT(sender.accepted(), 3, kPatience);
+        QCOMPARE(webhook.lines(), (QStringList{u"1 x"_s, u"2 x"_s, u"3 x"_s}));
+        QCOMPARE(log.all().size(), 2);
+    }
+
+    void aFollowerSendsOnlyItsOwnAndKeepsTheNewest()
+    {
+        const LogLines log;
+        MemoryWebhook webhook;
+        WebhookSender sender(
+            webhook.spec(), [] { return false; }, 1ms);
+        for (int sequence = 1; sequence <= WebhookSender::kMostKept + 2; ++sequence)
+            sender.add(numbered(sequence));
+        sender.add({{u"type"_s, u"own"_s}});
+        QTRY_COMPARE_WITH_TIMEOUT(sender.pending(), WebhookSender::kMostKept, kPatience);
+        QCOMPARE(webhook.lines(), QStringList{u"0 own"_s});
+        QCOMPARE(sender.accepted(), 2);
+        QCOMPARE(log.with(u"the oldest ones are dropped"_s), 1);
+    }
+};
+
+BATON_TEST(TstWebhook)
+#include "tst_webhook.moc"
