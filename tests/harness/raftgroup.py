@@ -150,5 +150,5 @@ def wipe(node: Baton, log: bool = True, store: bool = True) -> None:
     """Removes the raft log, the store, or both of a node that does not run."""
     if log:
         shutil.rmtree(pathlib.Path(node.settings["RaftDataDir"]))
-    for path in node.folder.glob("baton.sqlite*") if store else ():
+    for path in node.store.parent.glob(f"{node.store.name}*") if store else ():
         path.unlink()

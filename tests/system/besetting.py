@@ -6,17 +6,16 @@ import concurrent.futures
 import contextlib
 import itertools
 import os
-import subprocess
 import unittest
 from collections.abc import Callable, Iterator
 
-from harness import ApiError, Baton
+from harness import ApiError, Baton, smalldisk
 from harness.raftgroup import stored
+from harness.wrongclock import TOLD, mistime
 from sandbox import TooLate
 
 from . import servers
 from .electing import Interrupted
-from .enduring import mistime
 from .regrouping import TAGS, Tagger
 
 # The leader is at `ctl`, where no server is.
@@ -40,8 +39,7 @@ class Besetting(Interrupted):
             mistime(node, 600)
         if number == 0 and self.fault == "with a full disk":
             self.disk = self.small_disk(64)
-            node.store = self.disk / "baton.sqlite"
-            node.settings["RaftDataDir"] = str(self.disk / "raft")
+            smalldisk.keep_on(self.disk, node)
         return super().backend_of(node, number)
 
     # ---- what befalls the leader, for as long as the block lasts -----------------------------------
@@ -68,16 +66,12 @@ class Besetting(Interrupted):
     @contextlib.contextmanager
     def with_a_wrong_clock(self, leader: Baton) -> Iterator[None]:
         """It has led with that clock, and the next leader has to go on from what it has recorded."""
-        self.group.wait(lambda: "that of the other raft nodes" in leader.log_text(), 30, "it does not tell of its clock")
+        self.group.wait(lambda: TOLD in leader.log_text(), 30, "it does not tell of its clock")
         with self.killed(leader):
             yield
 
-    @contextlib.contextmanager
-    def with_a_full_disk(self, _: Baton) -> Iterator[None]:
-        filler = self.disk / "filler"
-        subprocess.run(["dd", "if=/dev/zero", f"of={filler}", "bs=4096"], capture_output=True, check=False)
-        yield
-        filler.unlink()
+    def with_a_full_disk(self, _: Baton) -> contextlib.AbstractContextManager[None]:
+        return smalldisk.filled(self.disk)
 
     @contextlib.contextmanager
     def killed_with_all(self, leader: Baton) -> Iterator[None]:

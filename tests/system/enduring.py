@@ -3,35 +3,13 @@
 """A raft leader whose clock is wrong, one that dies amid a rebuild, and a group on MySQL."""
 
 import concurrent.futures
-import os
-import pathlib
-import subprocess
 import time
 
-from harness import Baton
 from harness.raftgroup import stored
+from harness.wrongclock import TOLD, mistime
 from year import rebuilding
 
 from . import electing, servers
-
-WRONG_CLOCK = pathlib.Path(__file__).parents[1] / "data/raft/wrongclock.c"
-
-
-class MistimedBaton(Baton):
-    """Runs with `clock`, a library that shifts the time of day."""
-
-    clock: pathlib.Path
-
-    def command_line(self, arguments: list[str]) -> list[str]:
-        # AddressSanitizer wants to be the first library.
-        sanitizer = f"ASAN_OPTIONS={os.environ.get('ASAN_OPTIONS', '')}:verify_asan_link_order=0"
-        return ["env", f"LD_PRELOAD={self.clock}", sanitizer, *super().command_line(arguments)]
-
-
-def mistime(node: Baton, ahead: int) -> None:
-    """From its next start, the node's clock is that many seconds ahead."""
-    node.__class__, node.clock = MistimedBaton, node.folder / f"clock{ahead}.so"
-    subprocess.run(["cc", "-shared", "-fPIC", f"-DAHEAD={ahead}", "-o", node.clock, WRONG_CLOCK], check=True)
 
 
 class Mistimed(electing.Grouped):
@@ -43,7 +21,7 @@ class Mistimed(electing.Grouped):
         node.stop()
         mistime(node, ahead)
         self.group.start()
-        self.group.wait(lambda: f"{words} that of the other raft nodes" in node.log_text(), 30, "it does not tell of its clock")
+        self.group.wait(lambda: f"{words} {TOLD}" in node.log_text(), 30, "it does not tell of its clock")
         self.baton = self.group.lead_by(node)
         self.baton.wait_discovered("n1", self.nodes)
 

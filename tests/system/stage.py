@@ -13,7 +13,7 @@ import threading
 import time
 import unittest
 
-from harness import ApiError, Baton
+from harness import ApiError, Baton, smalldisk
 from sandbox import Sandbox, TooLate, process
 from sandbox.flavours import FLAVOURS, flavour
 
@@ -105,14 +105,10 @@ class Scenario(unittest.TestCase):
 
     def small_disk(self, megabytes: int) -> pathlib.Path:
         """A file system of its own in the sandbox's folder, to be filled."""
-        folder = pathlib.Path(self.sb.folder) / "small"
-        folder.mkdir()
-        mount = ["mount", "-t", "tmpfs", "-o", f"size={megabytes}m", "baton-test", str(folder)]
-        done = subprocess.run(mount, capture_output=True, text=True, check=False)
-        if done.returncode:
-            self.skipTest(f"no file system can be mounted here: {done.stderr.strip()}")
-        self.addCleanup(subprocess.run, ["umount", "--lazy", str(folder)], check=False)
-        return folder
+        try:
+            return self.enterContext(smalldisk.mounted(pathlib.Path(self.sb.folder) / "small", megabytes))
+        except smalldisk.CannotMount as error:
+            raise unittest.SkipTest(str(error)) from error
 
     def evidence(self) -> str:
         """What helps to understand a failure; asked before anything is taken away."""

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from . import deeds, faults, mishaps
-from .steps import AT_ONCE, AT_REST, BESIDE, Imagined
+from .steps import AT_ONCE, AT_REST, BESIDE, CLOCKS, DISKS, RELAYS, Imagined, Life
 
 
 class Act(NamedTuple):
@@ -19,6 +19,7 @@ class Act(NamedTuple):
     possible: Callable[[Imagined], bool] = lambda fleet: True
     then: Callable[[Imagined], Imagined] = lambda fleet: fleet
     not_yet: str = ""  # what Baton is known to do wrong after it: drawn with --all only
+    needs: str = ""  # what the raft nodes must be fitted with
 
 
 class Joint(NamedTuple):
@@ -84,7 +85,7 @@ RAFT_ACTS = (
     Act("kill-leader", 3, partial(mishaps.leader_alone, mishaps.killed)),
     Act("hang-leader", 3, partial(mishaps.leader_alone, mishaps.hung)),
     Act("blackout", 3, partial(mishaps.leader_alone, mishaps.all_killed)),
-    Act("kill-follower", 3, mishaps.follower_killed, 2),
+    Act("kill-follower", 3, partial(mishaps.follower_alone, mishaps.killed), 2),
     Act("yield", 3, mishaps.yielded, 2),
     Act("wipe", 4, mishaps.disk_replaced, 3),
     Act("kill-with-master", 3, partial(mishaps.with_master, mishaps.killed), 0, _two_followers, _goes),
@@ -101,9 +102,30 @@ RAFT_ACTS = (
     Act("kill-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.killed), 4, _two_followers),
     Act("hang-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.hung), 4, _two_followers),
     Act("blackout-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.all_killed), 4, _two_followers),
+    Act("isolate-leader", 3, partial(mishaps.leader_alone, mishaps.isolated), needs=RELAYS),
+    Act("isolate-with-master", 2, partial(mishaps.with_master, mishaps.isolated), 0, _two_followers, _goes, needs=RELAYS),
+    Act("isolate-in-failover", 3, partial(mishaps.in_failover, mishaps.isolated), 10, _two_followers, _goes, needs=RELAYS),
+    Act("isolate-in-switch", 3, partial(mishaps.in_switch, mishaps.isolated), 16, _follower, _changes, needs=RELAYS),
+    Act("isolate-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.isolated), 4, _two_followers, needs=RELAYS),
+    Act("mistime-leader", 3, partial(mishaps.either_way, mishaps.leader_alone), 2, needs=CLOCKS),
+    Act("mistime-follower", 2, partial(mishaps.either_way, mishaps.follower_alone), 2, needs=CLOCKS),
+    Act("mistime-with-master", 2, partial(mishaps.either_way, mishaps.with_master), 2, _two_followers, _goes, needs=CLOCKS),
+    Act("mistime-in-failover", 3, partial(mishaps.either_way, mishaps.in_failover), 10, _two_followers, _goes, needs=CLOCKS),
+    Act("mistime-in-switch", 3, partial(mishaps.either_way, mishaps.in_switch), 16, _follower, _changes, needs=CLOCKS),
+    Act("mistime-in-rebuild", 2, partial(mishaps.either_way, mishaps.in_rebuild), 4, _two_followers, needs=CLOCKS),
+    Act("fill-leader", 3, partial(mishaps.leader_alone, mishaps.out_of_space), needs=DISKS),
+    Act("fill-with-master", 2, partial(mishaps.with_master, mishaps.out_of_space), 0, _two_followers, _goes, needs=DISKS),
+    Act("fill-in-failover", 3, partial(mishaps.in_failover, mishaps.out_of_space), 10, _two_followers, _goes, needs=DISKS),
+    Act("fill-in-switch", 3, partial(mishaps.in_switch, mishaps.out_of_space), 16, _follower, _changes, needs=DISKS),
+    Act("fill-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.out_of_space), 4, _two_followers, needs=DISKS),
 )
 BY_NAME = {act.name: act for act in ACTS + RAFT_ACTS}
 
 
 def acts_of(raft: bool) -> tuple[Act, ...]:
     return ACTS + RAFT_ACTS if raft else ACTS
+
+
+def fittings_for(life: Life) -> frozenset[str]:
+    """No more than its acts need: the other lives have plain nodes."""
+    return frozenset(BY_NAME[step.act].needs for step in life) - {""}

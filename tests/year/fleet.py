@@ -77,6 +77,8 @@ class Fleet:
         self.changed: tuple[Node, Node] | None = None  # the server of the last change that can be taken back, and where it was
         self.ledger = Ledger()
         self.alone = True  # whether no other act is under way
+        self.lacking: dict[str, str] = {}  # fittings that cannot be had here, and why
+        self.fitted = contextlib.ExitStack()  # takes the others away, when no Baton runs any more
         self.batons = self._new_batons(baton)
         self.baton = self.batons[0]
         self.at_baton = threading.Lock()  # held by the thread that ends Baton, until it runs again
@@ -97,6 +99,7 @@ class Fleet:
     def __exit__(self, *_: object) -> None:
         with contextlib.ExitStack() as stack:
             stack.callback(self.sb.down)
+            stack.callback(self.fitted.close)
             for baton in self.batons:
                 stack.callback(baton.stop_surely)
             stack.callback(self.application.stop)

@@ -5,16 +5,21 @@
 import concurrent.futures
 import contextlib
 import itertools
+import shutil
 import threading
 from collections.abc import Iterator
 from typing import Any, NamedTuple
 
-from harness import ApiError, Baton, RaftGroup
+from harness import ApiError, Baton, RaftGroup, smalldisk
 from harness.raftgroup import name_of
+from harness.relays import Relays
+from harness.wrongclock import mistime
 
 from .fleet import ALIAS, PASSING, Fleet
+from .steps import CLOCKS, DISKS, RELAYS
 
 PAUSE = 0.2  # seconds between two decisions through one node
+DISK = 64  # megabytes
 TAG = "decision-"
 
 
@@ -33,6 +38,8 @@ class RaftFleet(Fleet):
     def __init__(self, *arguments: Any) -> None:
         super().__init__(*arguments)
         self.hung: set[Baton] = set()
+        self.mistimed: set[Baton] = set()
+        self.relays = Relays()
         self.decided: list[Decision] = []
         self._numbers = itertools.count(1)
 
@@ -40,8 +47,27 @@ class RaftFleet(Fleet):
         self.group = RaftGroup(self.sb, binary, self._settings())
         return self.group.nodes
 
+    def _fit(self) -> None:
+        """Before the nodes start. What cannot be had is noted in `lacking`."""
+        if RELAYS in self.given.fittings:
+            self.fitted.callback(self.relays.close)
+            for node in self.batons:
+                node.settings |= self.relays.before(node.settings)
+            self.group.name_all()
+        if CLOCKS in self.given.fittings and not shutil.which("cc"):
+            self.lacking[CLOCKS] = "a wrong clock needs a C compiler, cc"
+        elif CLOCKS in self.given.fittings:
+            for node in self.batons:
+                mistime(node, 0)
+        try:
+            for node in self.batons if DISKS in self.given.fittings else ():
+                smalldisk.keep_on(self.fitted.enter_context(smalldisk.mounted(node.folder / "disk", DISK)), node)
+        except smalldisk.CannotMount as error:
+            self.lacking[DISKS] = str(error)
+
     def _start_watching(self) -> None:
         """Asks again where an election comes in between."""
+        self._fit()
         self.baton, first = self.group.start(), self.sb.master.address
 
         def told(path: str) -> bool:

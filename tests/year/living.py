@@ -16,7 +16,7 @@ import pymysql
 from harness import ApiError, BatonError
 from sandbox import Ack, SandboxError, TooLate
 
-from .acts import BY_NAME
+from .acts import BY_NAME, fittings_for
 from .fleet import Complaint, Fleet, Impossible, Together
 from .group import RaftFleet
 from .groupquestions import GROUP_QUESTIONS
@@ -43,7 +43,10 @@ def live(given: Circumstances, life: Life, baton: str, say: Callable[[str], None
          strictly: bool = False) -> Outcome:
     """Begins no other act after so many seconds. strictly: asks questions that are known to fail, too."""
     passed, skipped, lived, end = 0, 0, (), time.monotonic() + seconds
+    given = given._replace(fittings=fittings_for(life))
     with (RaftFleet if given.raft else Fleet)(given, baton, f"year-{os.getpid()}-{next(_numbers)}", strictly) as fleet:
+        for line in left_out_of(life, fleet.lacking):
+            say(line)
         for group in groups(life):
             began, typed = time.monotonic(), len(fleet.lines)
             if began > end:
@@ -63,12 +66,25 @@ def live(given: Circumstances, life: Life, baton: str, say: Callable[[str], None
     return Outcome(passed, skipped, lived)
 
 
+def left_out_of(life: Life, lacking: dict[str, str]) -> Iterator[str]:
+    """Names the acts that this machine does not allow."""
+    for fitting, why in lacking.items():
+        yield f"left out: {', '.join(sorted({step.act for step in life if BY_NAME[step.act].needs == fitting}))}: {why}"
+
+
+def do(fleet: Fleet, step: Step) -> None:
+    act = BY_NAME[step.act]
+    if act.needs in fleet.lacking:
+        raise Impossible(f"{act.name} is left out: {fleet.lacking[act.needs]}")
+    act.do(fleet, step.which)
+
+
 def carry_out(fleet: Fleet, group: Life) -> int:
     """Those that belong together begin together; returns how many were impossible."""
     impossible = 0
     fleet.alone, fleet.complaints = len(group) == 1, []
     for together in side_by_side(group):
-        found = Together([functools.partial(BY_NAME[step.act].do, fleet, step.which) for step in together])
+        found = Together([functools.partial(do, fleet, step) for step in together])
         for error in found.errors:
             if isinstance(error, Impossible) or (isinstance(error, pymysql.OperationalError) and not fleet.alone):
                 # Perhaps another act ends that server just now.

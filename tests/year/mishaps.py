@@ -4,12 +4,14 @@
 
 import concurrent.futures
 import contextlib
+import functools
 import re
 import time
 from collections.abc import Callable, Iterator
 
-from harness import Baton
-from harness.raftgroup import wipe
+from harness import Baton, smalldisk
+from harness.raftgroup import name_of, stored, wipe
+from harness.wrongclock import TOLD, mistime
 from sandbox import process
 
 from . import deeds, faults
@@ -18,8 +20,12 @@ from .group import RaftFleet
 
 GOES_ON = 60  # seconds in which the others must decide again
 FROZEN = 7  # seconds
+WRONG = 600  # seconds by which a clock is off
+NOTICES = 30  # seconds in which a node must know what has befallen it
 # In a log: a step that has ended, or a hook that begins.
 STEP = re.compile(r"INFO (?:Recovery \d+: )?([a-z-]+ \S+: .*s\)|\w+: running: .*)$", re.MULTILINE)
+# In a log: which way the clock is off by minutes, or nothing if by less.
+CLOCK = re.compile(rf"clock is (?:\d+ min.* (ahead of|behind)|.*) {TOLD}")
 
 Mishap = Callable[[RaftFleet, Baton], contextlib.AbstractContextManager[None]]
 
@@ -72,15 +78,70 @@ def all_killed(fleet: RaftFleet, last: Baton) -> Iterator[None]:
         yield
 
 
+@contextlib.contextmanager
+def isolated(fleet: RaftFleet, node: Baton) -> Iterator[None]:
+    """From the other nodes. It still reaches the servers, and people still reach it."""
+    with fleet.relays.cut(name_of(node)):
+        fleet.typed(f"{fleet.called(node)} is cut off from the other nodes")
+        yield
+        steps_down(fleet, node)
+        fleet.typed(f"{fleet.called(node)} reaches the other nodes again")
+
+
+@contextlib.contextmanager
+def out_of_space(fleet: RaftFleet, node: Baton) -> Iterator[None]:
+    # SQLite would go on for a while in the room that its write-ahead log has already.
+    stored(node, "PRAGMA wal_checkpoint(TRUNCATE)")
+    with smalldisk.filled(node.store.parent):
+        fleet.typed(f"the disk of {fleet.called(node)} is full")
+        yield
+        steps_down(fleet, node)
+        fleet.typed(f"the disk of {fleet.called(node)} has room again")
+
+
+@contextlib.contextmanager
+def mistimed(ahead: int, fleet: RaftFleet, node: Baton) -> Iterator[None]:
+    """Its clock jumps while it runs, and jumps back. A leader may go on leading."""
+    def told() -> bool:
+        """An earlier line counts, too: the node says nothing new if its clock was right only for a moment."""
+        return CLOCK.findall(node.log_text())[-1:] == ["ahead of" if ahead > 0 else "behind"]
+    mistime(node, ahead)
+    fleet.mistimed.add(node)
+    fleet.typed(f"the clock of {fleet.called(node)} jumps by {ahead:+} s")
+    try:
+        yield
+        fleet.group.wait(told, NOTICES, f"{fleet.called(node)} does not tell of its clock")
+        goes_on(fleet, node)
+    finally:
+        fleet.typed(f"the clock of {fleet.called(node)} is right again")
+        mistime(node, 0)
+        fleet.mistimed.discard(node)
+
+
+def either_way(moment: Callable[[Mishap, RaftFleet, int], None], fleet: RaftFleet, which: int) -> None:
+    """A wrong clock at that moment: ahead with an odd number, behind with an even one."""
+    moment(functools.partial(mistimed, WRONG if which % 2 else -WRONG), fleet, which)
+
+
 def start(fleet: RaftFleet, node: Baton) -> None:
     fleet.typed(f"{fleet.called(node)}: baton http")
     node.start(60)
 
 
+def may_lead(fleet: RaftFleet, node: Baton, befallen: Baton) -> bool:
+    return node is not befallen or node in fleet.mistimed
+
+
 def goes_on(fleet: RaftFleet, without: Baton) -> None:
-    """Waits until the other nodes have acknowledged a decision."""
-    if not fleet.within(lambda: any(fleet.decide(node) for node in fleet.leaders()), GOES_ON):
+    """Waits until the other nodes have acknowledged a decision; that one, too, if only its clock is wrong."""
+    if not fleet.within(lambda: any(fleet.decide(node) for node in fleet.leaders() if may_lead(fleet, node, without)), GOES_ON):
         fleet.complain(8, f"without {fleet.called(without)} the others decided nothing within {GOES_ON} s")
+
+
+def steps_down(fleet: RaftFleet, node: Baton) -> None:
+    """A node that runs on and can store nothing must not lead beside the next one."""
+    if not fleet.within(lambda: node not in fleet.leaders(), NOTICES):
+        fleet.complain(8, f"{fleet.called(node)} can store nothing, and still says after {NOTICES} s that it leads")
 
 
 # ---- alone ---------------------------------------------------------------------------------------
@@ -89,8 +150,8 @@ def leader_alone(mishap: Mishap, fleet: RaftFleet, _: int) -> None:
         goes_on(fleet, leader)
 
 
-def follower_killed(fleet: RaftFleet, which: int) -> None:
-    with fleet.at_baton, killed(fleet, follower := fleet.group.others(fleet.leader())[which % 2]):
+def follower_alone(mishap: Mishap, fleet: RaftFleet, which: int) -> None:
+    with fleet.at_baton, mishap(fleet, follower := fleet.group.others(fleet.leader())[which % 2]):
         goes_on(fleet, follower)
 
 
@@ -148,7 +209,7 @@ def in_rebuild(mishap: Mishap, fleet: RaftFleet, which: int) -> None:
 def amid(mishap: Mishap, fleet: RaftFleet, steps: int, deed: Callable[[], None]) -> None:
     """It befalls the leader when that has logged so many steps of the deed, or at the deed's end if there are fewer.
 
-    The leader stays away until the others have ended its plan.
+    It lasts until the plan is ended: by the others, unless the leader may go on.
     """
     with fleet.at_baton, concurrent.futures.ThreadPoolExecutor(1) as people:
         leader = fleet.leader()
@@ -160,7 +221,7 @@ def amid(mishap: Mishap, fleet: RaftFleet, steps: int, deed: Callable[[], None])
         with mishap(fleet, leader):
             fleet.typed(f"(after {fleet.named((STEP.findall(leader.log_text(size)) or ['no step'])[-1])[:100]})")
             goes_on(fleet, leader)
-            ended = fleet.within(lambda: fleet.active() is not leader and not fleet.open_plans(), GOES_ON)
+            ended = fleet.within(lambda: may_lead(fleet, fleet.active(), leader) and not fleet.open_plans(), GOES_ON)
             if fleet.alone and not ended:
                 fleet.complain(7, f"without {fleet.called(leader)} plans stay open: {fleet.open_plans()}")
         doing.result()

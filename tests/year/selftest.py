@@ -4,6 +4,8 @@
 
 import contextlib
 import pathlib
+import select
+import socket
 import sqlite3
 import sys
 import tempfile
@@ -11,15 +13,18 @@ import unittest
 
 from harness import Baton
 from harness.raftgroup import ALIKE
+from harness.relays import Relays
 from sandbox import Ack
 
-from .acts import ACTS, BY_NAME, JOINTS, acts_of
+from .acts import ACTS, BY_NAME, JOINTS, acts_of, fittings_for
 from .drawing import circumstances, draw, held
+from .fleet import Impossible
 from .group import Decision, RaftFleet
 from .groupquestions import decisions_kept, stores_alike
 from .ledger import Ledger
+from .living import do, left_out_of
 from .shrinking import shortest
-from .steps import AT_ONCE, AT_REST, BESIDE, Imagined, Life, Step, groups, read, without, written
+from .steps import AT_ONCE, AT_REST, BESIDE, CLOCKS, DISKS, RELAYS, Imagined, Life, Step, groups, read, without, written
 
 
 class Drawing(unittest.TestCase):
@@ -58,6 +63,45 @@ class Drawing(unittest.TestCase):
     def test_what_is_known_to_fail_is_drawn_only_when_wanted(self) -> None:
         rows = [ACTS[0], ACTS[1]._replace(not_yet="why")]
         self.assertEqual({step.act for step in draw(1, 100, 4, held(rows))}, {ACTS[0].name})
+
+
+class Fittings(unittest.TestCase):
+    def test_each_comes_alone_and_amid_every_plan(self) -> None:
+        for word, fitting in (("isolate", RELAYS), ("mistime", CLOCKS), ("fill", DISKS)):
+            for moment in ("leader", "with-master", "in-failover", "in-switch", "in-rebuild"):
+                self.assertEqual(BY_NAME[f"{word}-{moment}"].needs, fitting)
+
+    def test_nodes_get_only_what_their_life_needs(self) -> None:
+        self.assertEqual(fittings_for(read("kill-with-master; wipe 1; hang-leader; return; yield 1; blackout", BY_NAME)), set())
+        self.assertEqual(fittings_for(read("fill-leader; kill; isolate-in-switch 3", BY_NAME)), {DISKS, RELAYS})
+
+    def test_what_this_machine_does_not_allow_is_named(self) -> None:
+        life = read("fill-leader; isolate-leader; fill-in-switch 3; fill-leader", BY_NAME)
+        fleet = RaftFleet.__new__(RaftFleet)
+        fleet.lacking = {DISKS: "no right"}
+        self.assertEqual(list(left_out_of(life, fleet.lacking)), ["left out: fill-in-switch, fill-leader: no right"])
+        with self.assertRaisesRegex(Impossible, "fill-leader is left out: no right"):
+            do(fleet, life[0])
+
+    def test_a_cut_holds_back_what_a_node_sends_and_gets_and_nothing_else(self) -> None:
+        relays, node = self.enterContext(contextlib.closing(Relays())), self.enterContext(socket.create_server(("127.0.0.1", 0)))
+        own = f"127.0.0.1:{node.getsockname()[1]}"
+        name = relays.before({"RaftBind": own, "ListenAddress": own})["RaftAdvertise"]
+        caller = self.enterContext(socket.create_connection(("127.0.0.1", int(name.split(":")[1])), 30))
+        caller.sendall(b'{"name": "caller"}\n')
+        node.settimeout(30)
+        called = self.enterContext(node.accept()[0])
+        called.settimeout(30)
+        self.assertIn(b"caller", called.recv(100))
+        for cut in ("caller", name):
+            with relays.cut(cut):
+                caller.sendall(b"there")
+                called.sendall(b"back")
+                self.assertEqual(select.select([caller, called], [], [], 0.05)[0], [])
+            self.assertEqual((called.recv(100), caller.recv(100)), (b"there", b"back"))
+        with relays.cut("a third"):
+            caller.sendall(b"there")
+            self.assertEqual(called.recv(100), b"there")
 
 
 class Steps(unittest.TestCase):

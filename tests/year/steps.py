@@ -8,6 +8,7 @@ from collections.abc import Collection
 from typing import NamedTuple
 
 AT_REST, AT_ONCE, BESIDE = ";", ",", "&"  # when a step begins: when all have come to rest, when the one before ends, together with it
+RELAYS, CLOCKS, DISKS = "relays", "clocks", "disks"  # what raft nodes are fitted with, in a life whose acts need it
 
 
 class Step(NamedTuple):
@@ -33,6 +34,7 @@ class Circumstances(NamedTuple):
     rejoins: bool  # RejoinOldMaster
     over_http: bool  # whether people use the client, or commands on the backend
     raft: bool = False  # three Batons instead of one
+    fittings: frozenset[str] = frozenset()  # what the acts need of them
 
     def __str__(self) -> str:
         return (f"{self.servers} × {self.flavor}, {'semi-sync' if self.semi_sync else 'asynchronous'}, RejoinOldMaster "
