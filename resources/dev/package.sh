@@ -25,7 +25,7 @@ pack() {
   grep -q '^CMAKE_INSTALL_PREFIX:PATH=/usr$' "build/$1/CMakeCache.txt" || cmake -DCMAKE_INSTALL_PREFIX=/usr "build/$1" >&2
   said=$(cpack --config "build/$1/CPackConfig.cmake" -B "$folder" 2>&1) || die "cpack failed:"$'\n'"$said"
   rm -rf "$folder/_CPack_Packages"
-  say "to install them: apt install ./${folder#"$root"/}/*.deb (resources/docs/installation.md)"
+  say "to install them: apt install ./${folder#"$root"/}/NAME_*.deb, for baton, baton-client or baton-console (resources/docs/installation.md)"
   find "$folder" -name '*.deb' | sort
 }
 

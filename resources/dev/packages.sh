@@ -16,7 +16,7 @@ packages_demo="mariadb-server python3 python3-pymysql python3-cryptography iprou
 packages_npm="nodejs npm"
 packages_lint="python3 git clang-format"
 packages_tidy="clang-tidy"
-packages_package="dpkg-dev file"
+packages_package="dpkg-dev file logrotate zsh"
 packages_root="mmdebstrap"
 packages_clang="clang libclang-rt-dev lld"
 

@@ -16,9 +16,17 @@ endfunction()
 baton_manual(baton help --man)
 baton_manual(baton-console --help)
 get_property(manuals DIRECTORY PROPERTY BATON_MANUALS)
-add_custom_target(manuals ALL DEPENDS ${manuals})
+set(made ${CMAKE_CURRENT_BINARY_DIR}/from-help)
+set(from_help baton baton-client _baton _baton-client orchestrator.1.gz orchestrator-client.1.gz)
+list(TRANSFORM from_help PREPEND ${made}/)
+add_custom_command(OUTPUT ${from_help} COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/from-help.sh $<TARGET_FILE:baton> ${made}
+  DEPENDS baton from-help.sh completion/offers.sh completion/bash.sh completion/zsh.sh
+  COMMENT "Generating completion, and the pages for orchestrator's names" VERBATIM)
+add_custom_target(manuals ALL DEPENDS ${manuals} ${from_help})
 
 set(state ${CMAKE_INSTALL_FULL_LOCALSTATEDIR}/lib/baton)
+set(logs ${CMAKE_INSTALL_FULL_LOCALSTATEDIR}/log/baton)
+configure_file(logrotate.in logrotate @ONLY)
 configure_file(baton.service.in baton.service @ONLY)
 configure_file(orchestrator.conf.json.in orchestrator.conf.json @ONLY)
 
@@ -29,6 +37,33 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/orchestrator.conf.json DESTINATION ${C
   PERMISSIONS OWNER_READ OWNER_WRITE GROUP_READ COMPONENT server)
 install(FILES hardened.conf DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/baton/examples COMPONENT server)
 install(PROGRAMS fetch-from-old-master DESTINATION ${CMAKE_INSTALL_DATADIR}/baton COMPONENT server)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/logrotate DESTINATION ${CMAKE_INSTALL_FULL_SYSCONFDIR}/logrotate.d RENAME baton COMPONENT server)
+install(FILES debian/lintian-overrides DESTINATION ${CMAKE_INSTALL_DATADIR}/lintian/overrides RENAME baton COMPONENT server)
+install(DIRECTORY ../docs/ DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/baton/manual COMPONENT server PATTERN baton.1 EXCLUDE)
+install(CODE "set(samples [[${PROJECT_SOURCE_DIR}/resources/samples]])
+  set(share [[${CMAKE_INSTALL_DATADIR}]])
+  include([[${CMAKE_CURRENT_SOURCE_DIR}/samples.cmake]])" COMPONENT server)
+
+# baton_shell_help(PACKAGE NAMES OPTION...): completion, and the pages for those of orchestrator's names. postinst links the names to
+# them. The pages lie beside the links: where a system leaves out manual pages, update-alternatives then leaves out the links.
+function(baton_shell_help package names)
+  install(FILES ${made}/${package} DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions ${ARGN})
+  install(FILES ${made}/_${package} DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions ${ARGN})
+  foreach(name ${names})
+    install(FILES ${made}/${name}.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 RENAME ${name}.${package}.1.gz ${ARGN})
+  endforeach()
+endfunction()
+baton_shell_help(baton "orchestrator;orchestrator-client" COMPONENT server)
+
+# The client is the same program, which acts by the name that it is called with. It has a copy of its own, so that neither package
+# needs the other and no file has two owners. A plain `cmake --install` has no use for it.
+set(client COMPONENT client EXCLUDE_FROM_ALL)
+install(TARGETS baton RUNTIME DESTINATION lib/baton-client ${client})
+install(CODE [[set(folder "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}/lib/baton-client")
+  file(RENAME "${folder}/baton" "${folder}/orchestrator-client")]] ${client})
+install(FILES debian/copyright DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/baton-client ${client})
+baton_shell_help(baton-client orchestrator-client ${client})
+
 install(TARGETS baton-console COMPONENT console)
 install(FILES baton-console.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications COMPONENT console)
 foreach(pair server:baton console:baton-console)
@@ -38,11 +73,13 @@ foreach(pair server:baton console:baton-console)
 endforeach()
 
 set(CPACK_GENERATOR DEB)
-set(CPACK_PACKAGE_CONTACT "The Baton authors <baton@localhost>")
+# The project has no mailbox; .invalid is reserved, and never becomes somebody's domain.
+set(BATON_MAINTAINER "The Baton authors <maintainers@baton.invalid>" CACHE STRING "The Debian packages' maintainer: Name <address>")
+set(CPACK_PACKAGE_CONTACT "${BATON_MAINTAINER}")
 set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
 set(CPACK_BATON_SOURCE ${PROJECT_SOURCE_DIR})
 set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_SOURCE_DIR}/changelog.cmake)
-set(CPACK_COMPONENTS_ALL server console)
+set(CPACK_COMPONENTS_ALL server client console)
 set(CPACK_SET_DESTDIR ON) # what goes to /etc has an absolute path
 set(CPACK_INSTALL_PREFIX ${CMAKE_INSTALL_PREFIX})
 set(CPACK_STRIP_FILES ON)
@@ -55,7 +92,7 @@ set(CPACK_DEBIAN_SERVER_PACKAGE_NAME baton)
 set(CPACK_DEBIAN_SERVER_PACKAGE_SECTION database)
 # Libraries are found by dpkg-shlibdeps; drivers that Qt loads by name are not.
 set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS "adduser, libqt6sql6-mysql, libqt6sql6-sqlite")
-set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS ca-certificates)
+set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS "ca-certificates, logrotate")
 set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS baton-console)
 set(CPACK_COMPONENT_SERVER_DESCRIPTION "keeps MySQL and MariaDB replication topologies alive
 Baton discovers replication topologies, notices that a master has died,
@@ -64,6 +101,15 @@ orchestrator's configuration file, backend, HTTP API and command line.")
 set(CPACK_DEBIAN_SERVER_PACKAGE_CONTROL_EXTRA
   ${CMAKE_CURRENT_SOURCE_DIR}/debian/conffiles ${CMAKE_CURRENT_SOURCE_DIR}/debian/postinst
   ${CMAKE_CURRENT_SOURCE_DIR}/debian/prerm ${CMAKE_CURRENT_SOURCE_DIR}/debian/postrm)
+
+set(CPACK_DEBIAN_CLIENT_PACKAGE_NAME baton-client)
+set(CPACK_DEBIAN_CLIENT_PACKAGE_SECTION database)
+set(CPACK_DEBIAN_CLIENT_PACKAGE_RECOMMENDS ca-certificates)
+set(CPACK_COMPONENT_CLIENT_DESCRIPTION "command line client of Baton, without the service
+orchestrator-client runs commands on a Baton or orchestrator service, over
+HTTP. This package brings no service, no configuration and no system user.")
+set(CPACK_DEBIAN_CLIENT_PACKAGE_CONTROL_EXTRA
+  ${CMAKE_CURRENT_SOURCE_DIR}/debian/client/postinst ${CMAKE_CURRENT_SOURCE_DIR}/debian/client/prerm)
 
 set(CPACK_DEBIAN_CONSOLE_PACKAGE_NAME baton-console)
 set(CPACK_DEBIAN_CONSOLE_PACKAGE_SECTION database)

@@ -2,11 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Read by cpack when the files of the packages are together: what changed last, in the form that Debian's tools read.
-foreach(pair server:baton console:baton-console)
+foreach(pair server:baton client:baton-client console:baton-console)
   string(REGEX MATCH "^(.*):(.*)$" pair ${pair})
   set(name ${CMAKE_MATCH_2})
   set(page ${CPACK_TEMPORARY_INSTALL_DIRECTORY}/${CMAKE_MATCH_1}${CPACK_INSTALL_PREFIX}/share/doc/${name}/changelog)
-  execute_process(COMMAND git -c safe.directory=* -C ${CPACK_BATON_SOURCE} log -100 "--format=  * %s"
+  execute_process(COMMAND git -c safe.directory=* -C ${CPACK_BATON_SOURCE} log -100 "--format=%w(79,2,4)* %s"
     OUTPUT_VARIABLE subjects ERROR_QUIET)
   execute_process(COMMAND git -c safe.directory=* -C ${CPACK_BATON_SOURCE} log -1 --format=%cD
     OUTPUT_VARIABLE date OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)

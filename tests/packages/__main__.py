@@ -14,7 +14,7 @@ import unittest
 
 from sandbox import CannotBeHad
 
-from . import contents, installing
+from . import contents, installing, using
 
 
 def main() -> int:
@@ -32,6 +32,8 @@ def main() -> int:
         print(error)
         return error.exit_code
     tests = unittest.defaultTestLoader.loadTestsFromModule(module)
+    if not options.then:
+        tests.addTests(unittest.defaultTestLoader.loadTestsFromModule(using))
     result = unittest.TextTestRunner(stream=sys.stdout, verbosity=2).run(tests)
     failed = len(result.failures) + len(result.errors)
     print(f"{result.testsRun - failed} passed, {failed} failed")

@@ -61,6 +61,7 @@ class Installing(unittest.TestCase):
         self.assertFalse(self.service.get("clusters"))
         self.assertTrue(self.root.exists("/etc/systemd/system/multi-user.target.wants/baton.service"), "it is not enabled")
         self.assertEqual(self.root.run("stat", "-c", "%U %a", "/var/lib/baton", DATA).split()[0::2], ["baton", "baton"])
+        self.assertEqual(self.root.run("stat", "-c", "%U", "/var/log/baton", "/var/log/baton/audit.log").split(), ["baton", "baton"])
 
     def reads_its_configuration_again(self) -> None:
         """As `systemctl reload baton` has it."""
@@ -108,8 +109,10 @@ class Installing(unittest.TestCase):
         self.assertFalse(self.root.exists("/usr/bin/orchestrator"))
         self.assertTrue(self.root.exists(DATA) and self.root.exists(CONFIG), "removal takes data or configuration")
         json.loads(self.root.path(LINK).read_text(encoding="utf-8"))
-        self.root.run("dpkg", "--purge", "baton", "baton-console")
-        left = [name for name in ("/etc/baton", LINK, "/var/lib/baton") if self.root.exists(name)]
+        self.root.run("orchestrator-client", "-h")  # baton-client's, now
+        self.root.run("dpkg", "--purge", "baton", "baton-client", "baton-console")
+        left = [name for name in ("/etc/baton", LINK, "/var/lib/baton", "/var/log/baton", "/etc/logrotate.d/baton",
+                                  "/usr/bin/orchestrator-client") if self.root.exists(name)]
         self.assertEqual(left, [], "purging leaves things behind")
 
     def comes_beside_orchestrator(self) -> None:
