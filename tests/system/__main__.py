@@ -28,7 +28,8 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
         "migrating", "deploying", "enduring",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
-        "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing")
+        "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
+        "watching")
 CHAOS = ("parting", "flapping", "healing", "splitting")
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
