@@ -78,6 +78,7 @@ prepare_lanes() {
   case " $1 " in *' lint '*) groups+=(lint) ;; esac
   case " $1 " in *' console '* | *' qml '*) groups+=(screen) ;; esac
   case " $1 " in *' packages '* | *' install '*) groups+=(package) ;; esac
+  case " $1 " in *' chaos '*) groups+=(pointing) ;; esac
   case " $1 " in *' system-mysql56 '*) groups+=(npm) ;; esac
   case " $1 " in *'asan '* | *'tsan '* | *' fuzz '*) (need "${groups[@]}" clang) && return ;; esac
   need "${groups[@]}"

@@ -22,15 +22,15 @@ from harness import ApiError
 from sandbox import CannotBeHad, SandboxError, TooLate
 from sandbox.flavours import FLAVOURS, USUAL, flavour
 
-from . import besetting, chaos, fleet, stage
+from . import besetting, chaos, fleet, pointing, stage
 
-LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "crashing", "gates", "mistaking",
+LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "sampling", "crashing", "gates", "mistaking",
         "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
         "migrating", "deploying", "enduring",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching")
-CHAOS = ("parting", "flapping", "healing", "splitting")
+CHAOS = ("parting", "flapping", "healing", "splitting", "pointing")
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.
@@ -210,11 +210,13 @@ def main() -> int:
     else:
         tests = tests_of(modules, options.names, everything)
     if options.chaos:
-        tests += [test for test in chaos.cells(options.long) + besetting.cells(options.long)
+        tests += [test for test in chaos.cells(options.long) + besetting.cells(options.long) + pointing.cells(options.long)
                   if not options.names or any(word in sentence(test) for word in options.names)]
     counts = run(tests, options.jobs)
     if chaos.Chaos.results:
         print(f"\n{chaos.table()}\n")
+    if pointing.Pointing.results:
+        print(f"\n{pointing.table()}\n")
     return conclude(counts)
 
 
