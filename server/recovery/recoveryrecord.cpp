@@ -4,6 +4,7 @@
 
 #include "model/planning/planners.h"
 #include "server/core/log.h"
+#include "server/store/recoverytable.h"
 
 #include <QCryptographicHash>
 #include <QRandomGenerator>
@@ -26,7 +27,12 @@ Finding findingOf(const Recovery &recovery, const InstanceKey &failed)
     Finding finding;
     finding.code = recovery.code;
     finding.facts.key = failed;
-    finding.facts.isMaster = true;
+    const RecoveryClass kind = recoveryClassOf(recovery.code);
+    finding.facts.isCoMaster =
+        recovery.code == AnalysisCode::DeadCoMaster || recovery.code == AnalysisCode::DeadCoMasterAndSomeReplicas;
+    finding.facts.isGroupMember = kind == RecoveryClass::GroupMember;
+    finding.facts.isMaster =
+        kind != RecoveryClass::IntermediateMaster && !finding.facts.isGroupMember && !finding.facts.isCoMaster;
     finding.facts.clusterName = recovery.clusterName;
     finding.facts.clusterAlias = recovery.clusterAlias;
     finding.facts.replicas = recovery.replicas;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/rejoining.h"
+#include "server/recovery/recoveryrecord.h"
 #include "server/store/decisions.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/plans/stagehand.h"
@@ -96,6 +97,20 @@ private Q_SLOTS:
         VERIFY_OK(resume(duty, plan, {StepState::Done, StepState::Done, StepState::Started}));
         QCOMPARE(duty.planState(), u"done"_s);
         QCOMPARE(duty.servers.picture(), u"a* b<a c<a"_s);
+    }
+
+    /// A hook that moves the master's address must not act for another kind of server.
+    void hooksAreToldWhatKindOfServerFailed()
+    {
+        const auto typeFor = [](AnalysisCode code) {
+            Recovery recorded;
+            recorded.code = code;
+            return hookEnvironment({findingOf(recorded, key("a")), recorded, {}, {}}).value(u"ORC_INSTANCE_TYPE"_s);
+        };
+        QCOMPARE(typeFor(AnalysisCode::DeadMaster), u"master"_s);
+        QCOMPARE(typeFor(AnalysisCode::DeadCoMaster), u"co-master"_s);
+        QCOMPARE(typeFor(AnalysisCode::DeadIntermediateMaster), u"intermediate-master"_s);
+        QCOMPARE(typeFor(AnalysisCode::DeadReplicationGroupMemberWithReplicas), u"group-member"_s);
     }
 
     /// The new master may have taken writes, whatever step came last.
