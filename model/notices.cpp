@@ -6,17 +6,19 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
-/// Why applications should not read from it. A receiver that has only lost a dead master is no reason: that is so for all replicas.
+/// Why applications should not read from it. A receiver that has only lost the dead master of the cluster is no reason: that is so for all replicas.
 static QString troubleOfReader(const Cluster &cluster, const Server &server, qint64 mostLag)
 {
     const Replication &link = server.instance.replication;
     if (!server.observation.valid())
         return u"unreachable"_s;
+    if (!cluster.find(server.key()))
+        return u"left-behind"_s;
     const ServerPtr master = cluster.find(link.master);
     if (!master)
         return {};
-    if (link.sqlThread != ThreadState::Running
-        || (link.ioThread != ThreadState::Running && master->observation.valid()))
+    const bool awaitsFailover = !master->observation.valid() && master == cluster.master();
+    if (link.sqlThread != ThreadState::Running || (link.ioThread != ThreadState::Running && !awaitsFailover))
         return u"not-replicating"_s;
     return server.instance.lagSeconds.value_or(0) - link.sqlDelay > mostLag ? u"lagging"_s : QString();
 }
@@ -39,15 +41,40 @@ static Notice downtimeNotice(const Cluster &cluster, const Server &server, Wall 
     return {u"downtime.begun"_s, wall, data};
 }
 
+QList<ServerNotices::Family> ServerNotices::familiesOf(const FleetSnapshot &fleet)
+{
+    QHash<QString, ClusterPtr> successors; // by the names of former masters
+    for (const ClusterPtr &cluster : fleet.clusters) {
+        for (const QString &name : cluster->formerNames)
+            successors.insert(name, cluster);
+    }
+    QMap<QString, Family> families;
+    for (const ClusterPtr &cluster : fleet.clusters) {
+        // A lost replica stands alone if it was detached from the former master.
+        const ServerPtr root = cluster->master();
+        const InstanceKey above = root ? root->instance.replication.master : InstanceKey();
+        const QString name = above.isDetached() ? InstanceKey{above.host.mid(2), above.port}.toString() : cluster->name;
+        // A successor may have been replaced in turn.
+        ClusterPtr home = successors.value(name, cluster);
+        for (qsizetype steps = 0; steps < successors.size() && successors.contains(home->name); ++steps)
+            home = successors.value(home->name);
+        families[home->name].cluster = home;
+        families[home->name].servers << cluster->servers;
+    }
+    for (Family &family : families)
+        std::sort(family.servers.begin(), family.servers.end(),
+                  [](const auto &a, const auto &b) { return a->key() < b->key(); });
+    return families.values();
+}
+
 QList<Notice> ServerNotices::look(const FleetSnapshot &fleet, qint64 mostLag, Mono now, Wall wall, ToldServers &told)
 {
     QList<Notice> notices;
     QHash<InstanceKey, Condition> conditions;
-    QStringList names = fleet.clusters.keys();
-    names.sort();
-    for (const QString &name : std::as_const(names)) {
-        const Cluster &cluster = *fleet.clusters.value(name);
-        for (const ServerPtr &server : cluster.servers) {
+    const QList<Family> families = familiesOf(fleet);
+    for (const Family &family : families) {
+        const Cluster &cluster = *family.cluster;
+        for (const ServerPtr &server : family.servers) {
             const bool isInDowntime = server->marks.downtime.has_value();
             if (std::exchange(told[server->key()].isInDowntime, isInDowntime) != isInDowntime)
                 notices << downtimeNotice(cluster, *server, wall);
@@ -60,21 +87,22 @@ QList<Notice> ServerNotices::look(const FleetSnapshot &fleet, qint64 mostLag, Mo
         }
     }
     m_conditions = conditions;
-    for (const QString &name : std::as_const(names))
-        notices << lookAtReplicas(*fleet.clusters.value(name), now, wall, told);
+    for (const Family &family : families)
+        notices << lookAtReplicas(family, now, wall, told);
     told.removeIf([&fleet](const auto &one) { return !fleet.servers.contains(one.key()); });
     return notices;
 }
 
 /// Returns come first, so that a receiver that acts in order always has a reader.
-QList<Notice> ServerNotices::lookAtReplicas(const Cluster &cluster, Mono now, Wall wall, ToldServers &told) const
+QList<Notice> ServerNotices::lookAtReplicas(const Family &family, Mono now, Wall wall, ToldServers &told) const
 {
     using Reads = ToldServer::Reads;
     QList<Notice> notices;
     QList<ServerPtr> lost;
     bool anyServes = false;
+    const Cluster &cluster = *family.cluster;
     const ServerPtr writer = cluster.master();
-    for (const ServerPtr &server : cluster.servers) {
+    for (const ServerPtr &server : family.servers) {
         const auto condition = m_conditions.constFind(server->key());
         if (condition == m_conditions.cend())
             continue;

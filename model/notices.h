@@ -44,7 +44,13 @@ private:
         QString trouble; ///< empty while it can serve
         Mono since = kNever;
     };
-    QList<Notice> lookAtReplicas(const Cluster &cluster, Mono now, Wall wall, ToldServers &told) const;
+    /// A cluster, and its servers together with those that its failovers have left behind.
+    struct Family {
+        ClusterPtr cluster;
+        QList<ServerPtr> servers;
+    };
+    static QList<Family> familiesOf(const FleetSnapshot &fleet);
+    QList<Notice> lookAtReplicas(const Family &family, Mono now, Wall wall, ToldServers &told) const;
 
     QHash<InstanceKey, Condition> m_conditions; ///< of servers that have been probed
 };

@@ -92,6 +92,7 @@ Result<JsonEndpoint::Reply> JsonEndpoint::ask(const QByteArray &verb, const QUrl
     if (url.host().isEmpty() || (url.scheme() != u"http" && url.scheme() != u"https"))
         return Error{ErrorCode::Unreachable, u"that is neither host:port nor a URL with http or https"_s};
     QNetworkRequest request(url.adjusted(QUrl::RemoveUserInfo));
+    request.setHeader(QNetworkRequest::UserAgentHeader, u"Baton"_s);
     request.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
     for (const auto &[name, value] : headers) {
         if (!value.isEmpty())

@@ -89,6 +89,34 @@ private Q_SLOTS:
         QCOMPARE(fleet.after(30), (QStringList{u"replica.returned a"_s, u"replica.lost b unreachable out"_s}));
     }
 
+    void whatAFailoverLeftBehindIsTakenOutOfItsSuccessorsCluster()
+    {
+        FleetBuilder now, former, detached;
+        now.master(u"new"_s);
+        now.replica(u"reader"_s);
+        former.master(u"old"_s);
+        former.replica(u"dead"_s).fails();
+        detached.master(u"apart"_s).server().instance.replication.master = {u"//old"_s, 3306};
+        Cluster successor = now.cluster();
+        successor.alias = u"shop"_s;
+        successor.formerNames = {u"old:3306"_s};
+        FleetSnapshot fleet = snapshotOf(successor);
+        for (const FleetBuilder *left : {&former, &detached}) {
+            fleet.servers.insert(snapshotOf(left->cluster()).servers);
+            fleet.clusters.insert(snapshotOf(left->cluster()).clusters);
+        }
+        ServerNotices notices;
+        ToldServers told;
+        QVERIFY(notices.look(fleet, 10, at(0s), {}, told).isEmpty());
+        QStringList reasons;
+        for (const Notice &one : notices.look(fleet, 10, at(5s), {}, told)) {
+            QVERIFY(one.data[u"takeOut"].toBool() && one.data[u"cluster"] == u"shop"_s);
+            reasons << one.data[u"server"].toString() + u' ' + one.data[u"reason"].toString();
+        }
+        QCOMPARE(reasons,
+                 (QStringList{u"apart:3306 left-behind"_s, u"dead:3306 unreachable"_s, u"old:3306 left-behind"_s}));
+    }
+
     void whateverHappensOneReaderStaysIn()
     {
         QRandomGenerator dice(27);
