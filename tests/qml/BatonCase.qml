@@ -70,8 +70,9 @@ TestCase {
     function click(name) {
         const item = find(name)
         verify(item !== null, name + " is on the screen")
-        // A neighbour that has just appeared may still move it.
-        tryVerify(() => !isPolishScheduled(item.parent))
+        // A neighbour that has just appeared, at any level above it, may still move it.
+        for (let above = item.parent; above; above = above.parent)
+            tryVerify(() => !isPolishScheduled(above))
         mouseClick(item)
     }
 }

@@ -146,6 +146,8 @@ Item {
                 compare(Bench.asked(), ["/api/disable-global-recoveries", "/api/disable-global-recoveries"])
             }
             function test_acknowledge() {
+                Theme.move = 0 // the inspector must not slide while its link is clicked
+                Theme.quick = 0
                 Bench.playServed()
                 tryCompare(Session, "state", SessionState.Live)
                 Bench.playOn(40000)
