@@ -14,11 +14,11 @@ constexpr Duration kPromotionIsNews = 10s;
 /// A node that has not read the entries for so long may have missed a change.
 constexpr Duration kEntriesTrusted = 3s;
 
-MasterPublisher::MasterPublisher(Parts parts, const QList<DestinationSpec> &destinations, QString prefix)
+MasterPublisher::MasterPublisher(Parts parts, const Options &options)
     : m_parts(std::move(parts))
-    , m_prefix(std::move(prefix))
+    , m_prefix(options.prefix)
 {
-    for (const DestinationSpec &spec : destinations)
+    for (const DestinationSpec &spec : options.destinations)
         m_destinations.push_back(std::make_unique<DestinationSync>(spec, [this] { return mayDeliver(); }));
 }
 
@@ -222,10 +222,10 @@ void MasterPublisher::record(bool leads)
         logWarning(QStringLiteral("The published masters cannot be recorded: %1").arg(trouble));
 }
 
-void MasterPublisher::reconfigure(const QString &prefix)
+void MasterPublisher::reconfigure(const Options &options)
 {
     const std::lock_guard lock(m_mutex);
-    m_prefix = prefix;
+    m_prefix = options.prefix;
 }
 
 void MasterPublisher::stop()

@@ -28,14 +28,17 @@ public:
         std::function<void(const QList<InstanceKey> &)> probeSoon;
         std::function<void()> tickSoon;
     };
-    /// `prefix`: KVClusterMasterPrefix.
-    MasterPublisher(Parts parts, const QList<DestinationSpec> &destinations, QString prefix);
+    struct Options {
+        QList<DestinationSpec> destinations; ///< they stay when it is reconfigured
+        QString prefix;                      ///< KVClusterMasterPrefix
+    };
+    MasterPublisher(Parts parts, const Options &options);
 
     void publish(Event event) override;
     /// Once a second, on the store's thread.
     void tick(bool leads);
     /// Any thread, as are all that follow.
-    void reconfigure(const QString &prefix);
+    void reconfigure(const Options &options);
     /// Gives the destinations what they lack, as far as they answer, and nothing afterwards.
     void stop();
 

@@ -71,11 +71,11 @@ QList<KeyValue> changedServerRows(const ToldServers &before, const ToldServers &
 
 } // namespace
 
-Notifier::Notifier(Parts parts, const QList<WebhookSpec> &webhooks, qint64 mostLag, Duration firstPause)
+Notifier::Notifier(Parts parts, const Options &options, Duration firstPause)
     : m_parts(std::move(parts))
-    , m_mostLag(mostLag)
+    , m_mostLag(options.mostLag)
 {
-    for (const WebhookSpec &spec : webhooks)
+    for (const WebhookSpec &spec : options.webhooks)
         m_senders.push_back(std::make_unique<WebhookSender>(spec, m_parts.leads, firstPause));
 }
 

@@ -21,13 +21,16 @@ public:
         std::function<FleetPtr()> fleet;
         std::function<bool()> leads; ///< any thread
     };
-    /// `mostLag`: ReasonableReplicationLagSeconds.
-    Notifier(Parts parts, const QList<WebhookSpec> &webhooks, qint64 mostLag, Duration firstPause = 1s);
+    struct Options {
+        QList<WebhookSpec> webhooks; ///< they stay when it is reconfigured
+        qint64 mostLag = 0;          ///< ReasonableReplicationLagSeconds
+    };
+    Notifier(Parts parts, const Options &options, Duration firstPause = 1s);
 
     /// Once a second, on the store's thread. `noQuorum`: why a raft node has none; empty otherwise.
     void tick(bool leads, const QString &noQuorum);
     /// Any thread.
-    void reconfigure(qint64 mostLag) { m_mostLag = mostLag; }
+    void reconfigure(const Options &options) { m_mostLag = options.mostLag; }
     /// By the name of the webhook: how many events wait. Any thread.
     QMap<QString, int> pending() const;
 

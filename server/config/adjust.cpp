@@ -10,6 +10,7 @@
 #include "server/config/sqlitefile.h"
 #include "server/core/listenaddress.h"
 
+#include <QFileInfo>
 #include <QRegularExpression>
 #include <QUrl>
 #include <algorithm>
@@ -307,10 +308,30 @@ void adjustPublishing(Draft &draft, const QProcessEnvironment &environment)
             QStringLiteral("expected host:port or :port, found \"%1\"").arg(shownValue(s.haProxyAgentAddress)));
 }
 
+/// Only a warning, because they are read anew for each request.
+void checkClientTlsFiles(Draft &draft)
+{
+    const Settings &s = draft.settings;
+    for (const auto &[key, file] : {std::pair{KEY("WebhookSSLCAFile"), s.webhookSslCaFile},
+                                    {KEY("KVSSLCAFile"), s.kvSslCaFile},
+                                    {KEY("KVSSLCertFile"), s.kvSslCertFile},
+                                    {KEY("KVSSLPrivateKeyFile"), s.kvSslPrivateKeyFile}}) {
+        if (!file.isEmpty() && !QFileInfo(file).isReadable())
+            draft.warn(key, QStringLiteral("\"%1\" cannot be read by this user").arg(shownValue(file)));
+    }
+}
+
 void adjustWebhooks(Draft &draft, const QProcessEnvironment &environment)
 {
     Settings &s = draft.settings;
+    const bool isToBeSigned = !s.webhookSecret.isEmpty();
     expandPassword(draft, KEY("WebhookSecret"), s.webhookSecret, environment);
+    const QByteArray encoded = s.webhookSecret.mid(6).toLatin1();
+    if (s.webhookSecret.startsWith(u"whsec_")
+        && (encoded.isEmpty() || !QByteArray::fromBase64Encoding(encoded, QByteArray::AbortOnBase64DecodingErrors)))
+        draft.problem(KEY("WebhookSecret"), QStringLiteral("what follows whsec_ must be Base64"));
+    if (isToBeSigned && s.webhookSecret.isEmpty())
+        draft.warn(KEY("WebhookSecret"), QStringLiteral("events are sent without a signature"));
     s.webhookUrls.removeDuplicates();
     for (qsizetype at = 0; at < s.webhookUrls.size(); ++at) {
         const QUrl url(s.webhookUrls.at(at));
@@ -350,6 +371,7 @@ void adjust(Draft &draft, const QProcessEnvironment &environment)
     adjustInterfaces(draft);
     adjustPublishing(draft, environment);
     adjustWebhooks(draft, environment);
+    checkClientTlsFiles(draft);
     chooseBackend(draft, environment);
     checkBackend(draft);
     adjustPseudoGtid(draft);

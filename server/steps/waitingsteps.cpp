@@ -126,7 +126,7 @@ Status awaitConnected(ServerJob &job, const Clock &clock, Deadline deadline)
 
 } // namespace
 
-QStringList changeOfMaster(ServerJob &job, const Destination &to)
+QStringList changeOfMaster(ServerJob &job, const NewMaster &to)
 {
     const ReplicationWords words = changeWordsFor(job);
     const Replication &link = job.instance.replication;
@@ -141,7 +141,7 @@ QStringList changeOfMaster(ServerJob &job, const Destination &to)
                                : words.pointAt(to.master, to.place)};
 }
 
-StepOutcome pointTo(ServerJob &job, const Destination &to, const Clock &clock, Deadline deadline)
+StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline)
 {
     const Replication &link = job.instance.replication;
     const bool moves = link.master != to.master;

@@ -31,16 +31,16 @@ Threads runningThreads(const Replication &link);
 Status whileStanding(ServerJob &job, const std::function<Status()> &work);
 
 /// Where a replica is pointed, and which threads are started there.
-struct Destination {
+struct NewMaster {
     InstanceKey master;
     Threads starts = Threads::Both;
     QString delay{};     ///< in seconds; empty: as it is
     Coordinates place{}; ///< where it goes on in the master's log; empty: by GTID
 };
 /// The statements that give the link another master, and start nothing. An applier that holds an unfinished transaction goes on meanwhile.
-QStringList changeOfMaster(ServerJob &job, const Destination &to);
+QStringList changeOfMaster(ServerJob &job, const NewMaster &to);
 /// Makes the server replicate from there. If the receiver is started, waits until it is connected or reports an error.
-StepOutcome pointTo(ServerJob &job, const Destination &to, const Clock &clock, Deadline deadline);
+StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline);
 
 /// Replicates from `donor` until `gtids`, which the donor has applied, are applied here.
 /// Everything received before must have been applied.

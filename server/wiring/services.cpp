@@ -24,9 +24,14 @@ Duration analysesKept(const Settings &settings)
     return std::chrono::hours(settings.unseenInstanceForgetHours);
 }
 
-qint64 mostReaderLag(const Settings &settings)
+MasterPublisher::Options publisherOptions(const Settings &settings)
 {
-    return settings.policy.reasonableLagSeconds;
+    return {destinationsOf(settings), settings.kvClusterMasterPrefix};
+}
+
+Notifier::Options notifierOptions(const Settings &settings, const Clock *clock)
+{
+    return {webhooksOf(settings, *clock), settings.policy.reasonableLagSeconds};
 }
 
 void configureMetrics(const Settings &settings, Metrics &metrics)
@@ -185,8 +190,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
            }},
           settings.of(semiSync, &Settings::policy))
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
-    , publisher(publisherParts(self.host), destinationsOf(settings.now()),
-                settings.of(publisher, &Settings::kvClusterMasterPrefix))
+    , publisher(publisherParts(self.host), settings.of(publisher, publisherOptions))
     , haProxyAgent(int(settings.now().defaultInstancePort),
                    [this](const QString &cluster, const InstanceKey &server) {
                        // Without a quorum this node's backend misses what the others decide.
@@ -195,7 +199,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    })
     , notifier({clock, *database, decisionLog, self.host, [this] { return watch.fleet(); },
                 [this] { return leadership.state().leads(clock.now()); }},
-               webhooksOf(settings.now(), clock), settings.of(notifier, mostReaderLag))
+               settings.of(notifier, notifierOptions, &clock))
     , watched(watch, monitor, readiness, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
     , history(recoveries, plans)

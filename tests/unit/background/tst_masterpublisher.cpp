@@ -50,8 +50,7 @@ class TstMasterPublisher : public QObject
         MasterPublisher publisher{{site.clock, site.backend.db(), site.decisions, u"node"_s,
                                    [this] { return site.fleet; }, [this] { return leads.load(); },
                                    [](const QList<InstanceKey> &) {}, [] {}},
-                                  {site.store.destination()},
-                                  u"m/"_s};
+                                  {{site.store.destination()}, u"m/"_s}};
 
         void tick(int seconds = 1)
         {

@@ -55,8 +55,7 @@ class TstNotifier : public QObject
         Notifier notifier{{site.clock, site.backend.db(), site, u"node"_s,
                            [this] { return std::make_shared<const FleetSnapshot>(snapshotOf(site.servers.cluster())); },
                            [] { return true; }},
-                          {site.webhook.spec()},
-                          10,
+                          {{site.webhook.spec()}, 10},
                           1ms};
 
         void tick(int seconds = 1, const QString &noQuorum = {})

@@ -80,6 +80,7 @@ void TstValues::badValues_data()
     row("\"MySQLTopologyUseMutualTLS\": true, \"MySQLTopologySSLCAFile\": \"/no\"", "\"/no\" is not a file");
     row("\"AuthenticationMethod\": \"basic\"", "must be set when AuthenticationMethod is basic");
     row("\"AuthenticationMethod\": \"proxy\", \"AuthUserHeader\": \"\"", "must name a header");
+    row("\"WebhookSecret\": \"whsec_!!!\"", "what follows whsec_ must be Base64");
     row("\"WebhookURLs\": [\"https://a/b\", \"a/b\"]", "number 2 is no URL with http or https");
     row("\"EtcdAddress\": \"https://e1:2379,e2\"", "a URL with http or https, found \"e2\"");
     row("\"ProxySQLAdminAddresses\": [\"p1\"]", "needs ProxySQLWriterHostgroups, too");
@@ -112,6 +113,7 @@ void TstValues::doubtfulValues_data()
     row("\"AgentsServerPort\": 3001", "it is ignored, as the key has no effect");
     row("\"ConsulAddress\": \"unix:///run/consul\"", "expected host:port, or a URL with http or https");
     row("\"ConsulScheme\": \"\"", "expected http or https, found \"\"");
+    row("\"WebhookSSLCAFile\": \"/no\"", "\"/no\" cannot be read by this user");
     row("\"DefaultRaftPort\": 0", "expected a whole number, 1 to 65535, found 0");
     row("\"RaftNodes\": [\"a\", \"b c\"]", "expected host or host:port, found \"b c\"");
     row("\"ZkAddress\": \"zk1:2181,zk2:x\"", "expected host or host:port, found \"zk2:x\"");
