@@ -12,7 +12,7 @@ packages_console="qt6-declarative-dev qt6-declarative-dev-tools qt6-tools-dev qt
   qml6-module-qtquick-controls qml6-module-qtquick-layouts qml6-module-qtquick-shapes qml6-module-qtquick-templates
   qml6-module-qtquick-window qml6-module-qttest qt6-qpa-plugins fonts-dejavu-core libgl1-mesa-dri"
 packages_screen="xvfb xauth fonts-noto-cjk"
-packages_demo="mariadb-server python3 python3-pymysql python3-cryptography iproute2 curl jq sqlite3"
+packages_demo="mariadb-server python3 python3-pymysql python3-cryptography python3-jsonschema iproute2 curl jq sqlite3"
 packages_pointing="bind9 bind9-dnsutils iputils-arping"
 packages_npm="nodejs npm"
 packages_lint="python3 git clang-format"

@@ -29,7 +29,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "migrating", "deploying", "enduring",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-        "watching")
+        "watching", "notifying")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing")
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
@@ -131,7 +131,9 @@ def tests_of(modules: tuple[str, ...], wanted: list[str], whole: bool) -> list[u
     flavor = stage.OPTIONS.flavor
     wanted_here = [test for test in found if flavor in (test.flavors or FLAVOURS)
                    and (whole or flavor == "mariadb" or not is_same_everywhere(test))]
-    return [test for test in wanted_here if not wanted or any(word in test.id() or word in sentence(test) for word in wanted)]
+    if not wanted:
+        return [test for test in wanted_here if not hasattr(getattr(test, test._testMethodName), "only_when_named")]
+    return [test for test in wanted_here if any(word in test.id() or word in sentence(test) for word in wanted)]
 
 
 class Counts(typing.NamedTuple):

@@ -37,6 +37,12 @@ def same_everywhere(test):
     return test
 
 
+def only_when_named(test):
+    """Marks a test that is too slow for a lane: it runs when `-k` names it."""
+    test.only_when_named = True
+    return test
+
+
 class Refused(AssertionError):
     """A command that was to succeed said no, and why."""
 
