@@ -101,6 +101,13 @@ class NotifiedOfFailover(Notified, Failover):
         for kind in ("recovery.begun", "recovery.ended"):
             self.assertEqual(len(self.events(kind, uid=recovery["UID"])), 1, kind)
 
+    @only_when_named
+    def test_an_old_master_that_is_back_is_to_be_taken_out(self):
+        self.sb.fault("n1", "kill9")
+        self.told("recovery.ended", successful=True)
+        self.sb.fault("n1", "start")
+        self.told("replica.lost", server=self.at("n1"), takeOut=True)
+
 
 class NotifiedOfSwitch(Notified, Switcher):
     def test_a_switch_is_told_as_one_and_not_as_a_recovery(self):
