@@ -8,7 +8,7 @@
 
 lanes_quick="lint unit contract compat qml packages"
 # The sanitizers' lanes come last: what they need is built, and most of them run, while the others wait for servers (ahead.sh).
-lanes_all="$lanes_quick system-mysql97 system-mysql8020 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 system-mariadb fleet fleet-mysql97 console system-asan unit-asan unit-tsan fuzz"
+lanes_all="$lanes_quick system-mysql97 system-mysql8020 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 system-mariadb fleet fleet-mysql97 publishing console system-asan unit-asan unit-tsan fuzz"
 # Run only when named: minutes of downloading, and the release build once more; a MySQL 5.6 that is had only as a stranger's package;
 # servers that speak as their neighbours do.
 lanes_named="install system-mysql56 system-mysql80 system-mysql84"
@@ -157,6 +157,8 @@ lane_qml() { ctest_lane dev qml; }
 lane_sandbox() { python_lane sandbox.selftest; }
 lane_fleet() { python_lane system --fleet --flavor mariadb; }
 lane_fleet_mysql97() { python_lane system --fleet --flavor mysql97; }
+# One at a time: each scenario has up to six more programs beside its servers.
+lane_publishing() { python_lane system --publishing --jobs 1; }
 lane_system_mariadb() { python_lane system --flavor mariadb; }
 lane_system_mariadb118() { python_lane system --flavor mariadb118; }
 lane_system_mysql97() { python_lane system --flavor mysql97; }

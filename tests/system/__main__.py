@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`python3 -m system --flavor FLAVOR | --chaos  --baton BIN  [-k NAME]… [--jobs N]`: scenarios on real servers.
+"""`python3 -m system --flavor FLAVOR | --chaos | --publishing  --baton BIN  [-k NAME]… [--jobs N]`: scenarios on real servers.
 
 Exit code 0 when none failed, 1 otherwise, 69 when the flavour cannot be had. The last line counts.
 """
@@ -18,7 +18,7 @@ import traceback
 import typing
 import unittest
 
-from harness import ApiError
+from harness import ApiError, ways
 from sandbox import CannotBeHad, SandboxError, TooLate
 from sandbox.flavours import FLAVOURS, USUAL, flavour
 
@@ -31,6 +31,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing")
+PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded"), ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.
@@ -178,12 +179,22 @@ def available(name: str) -> None:
         flavour(name).fetch(lambda text: print(text, flush=True))
 
 
+def publishing(names: list[str], everything: bool, jobs: int) -> Counts:
+    """A program that cannot be had counts as skipped, and the scenarios run with the others."""
+    stage.OPTIONS.missing = ways.fetch_all(lambda text: print(text, flush=True))
+    for name, why in stage.OPTIONS.missing.items():
+        print(f"skipped publishing in {name}: {why}", flush=True)
+    counts = run(tests_of(PUBLISHING + (PUBLISHING_SLOWLY if everything else ()), names, everything), jobs)
+    return counts._replace(skipped=counts.skipped + len(stage.OPTIONS.missing))
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="system", description=__doc__)
     parser.add_argument("--flavor", choices=sorted(FLAVOURS), default="mariadb")
     parser.add_argument("--chaos", action="store_true", help="what needs network namespaces (root)")
     parser.add_argument("--long", action="store_true", help="with --chaos: each scenario on all servers")
     parser.add_argument("--fleet", action="store_true", help="the table of untidy replicas (a spread of it; --whole: all)")
+    parser.add_argument("--publishing", action="store_true", help="masters in real stores and proxies (--whole: the slow ones, too)")
     parser.add_argument("--baton", default=os.environ.get("BATON_BIN"))
     parser.add_argument("-k", dest="names", action="append", default=[], metavar="NAME")
     parser.add_argument("--whole", action="store_true", help="every scenario, where a flavour runs fewer")
@@ -203,6 +214,8 @@ def main() -> int:
         print(f"{error}\n0 passed, 1 failed")
         return 1
     everything = options.whole or bool(options.names)
+    if options.publishing:
+        return conclude(publishing(options.names, everything, options.jobs))
     modules = CHAOS if options.chaos else LANE if everything else SHORTER.get(options.flavor, LANE)
     if options.sanitized:
         modules = tuple(name for name in LANE if name not in SWIFT)
