@@ -65,9 +65,9 @@ class HaProxyAsking(HaProxy):
 
     name = "HAProxy agent"
 
-    def __init__(self, parent: pathlib.Path, servers: list[str]) -> None:
+    def __init__(self, parent: pathlib.Path, alias: str, servers: list[str]) -> None:
         super().__init__(parent)
-        self._servers, self._agent_port = servers, free_port()
+        self._alias, self._servers, self._agent_port = alias, servers, free_port()
         self._group: list[tuple[int, int]] = []
 
     def settings(self) -> dict:
@@ -81,7 +81,7 @@ class HaProxyAsking(HaProxy):
     def backend(self) -> list[str]:
         lines = [f"  default-server agent-check agent-addr {LOOPBACK} agent-port {self._agent_port} agent-inter 100ms "
                  "on-marked-down shutdown-sessions"]
-        lines += [f'  server db{number} {address} agent-send "{address}\\n"' for number, address in enumerate(self._servers, 1)]
+        lines += [f'  server db{number} {address} agent-send "{self._alias} {address}\\n"' for number, address in enumerate(self._servers, 1)]
         if self._group:
             lines += ["listen agent", f"  bind {LOOPBACK}:{self._agent_port}", "  option httpchk GET /api/leader-check"]
             lines += [f"  server baton{number} {LOOPBACK}:{agent} check port {http} inter 200ms rise 1 fall 1"

@@ -31,7 +31,7 @@ def stores(folder: pathlib.Path, missing=()) -> list:
 
 def proxies(sandbox: Sandbox, baton: str, missing=()) -> list:
     """Not started, but for the stand-in; each has to be closed."""
-    real = [] if "haproxy" in missing else [HaProxyAsking(sandbox.folder, [node.address for node in sandbox.nodes]),
+    real = [] if "haproxy" in missing else [HaProxyAsking(sandbox.folder, ALIAS, [node.address for node in sandbox.nodes]),
                                             HaProxyTold(sandbox.folder, ALIAS)]
     return [ProxySqlStandIn(f"{sandbox.name}-proxysql", baton, ALIAS), *real]
 

@@ -195,9 +195,8 @@ class FindingAmongOthers(Published):
         self.proxysql.sql(f"INSERT INTO mysql_servers (hostgroup_id, hostname, port) VALUES (10, '{replica.host}', {replica.port}), "
                           f"(10, 'localhost', {replica.port}), (20, '{replica.host}', {replica.port}); CALL fill_runtime_mysql_servers()")
         lists = {key: f"{LOOPBACK}:{free_port()},{value}" for key, value in ways.settings(self.stores).items()}
-        self.begin(HAProxyRuntimeSockets=[str(self.haproxies[0].socket), f"{LOOPBACK}:{self.haproxies[1].admin_port}"], **lists)
-        self.await_published(master)
-        self.assertEqual([one["name"] for one in self.masters()["masters"]], [ALIAS], "it was published before its alias was detected")
+        sockets = [str(self.haproxies[0].socket), f"{LOOPBACK}:{self.haproxies[1].admin_port}"]
+        self.begin_published(HAProxyRuntimeSockets=sockets, **lists)
         self.proxysql.sql(f"UPDATE mysql_servers SET port = {replica.port} WHERE hostgroup_id = 10; CALL fill_runtime_mysql_servers()")
         for proxy in self.haproxies:
             proxy.tell(f"set server writer/master addr {replica.host} port {replica.port}")

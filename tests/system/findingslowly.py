@@ -15,9 +15,10 @@ class FindingAgain(Published):
     def make_ways(self) -> list:
         return ways.stores(self.sb.folder, OPTIONS.missing)
 
-    def test_entries_that_others_change_or_delete_are_repaired(self):
+    def test_a_detected_alias_is_waited_for_and_what_others_change_or_delete_is_repaired(self):
         self.begin()
         generation = self.await_entries(self.sb.master)
+        self.assertEqual([one["name"] for one in self.masters()["masters"]], [ALIAS], "it was published before its alias was detected")
         for store in self.stores:
             store.put(store.prefix + ALIAS, self.address("n2"))
             store.delete(f"{store.prefix}{ALIAS}/port")
