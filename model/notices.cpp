@@ -89,7 +89,10 @@ QList<Notice> ServerNotices::look(const FleetSnapshot &fleet, qint64 mostLag, Mo
     m_conditions = conditions;
     for (const Family &family : families)
         notices << lookAtReplicas(family, now, wall, told);
-    told.removeIf([&fleet](const auto &one) { return !fleet.servers.contains(one.key()); });
+    // A forgotten replica that was taken out is remembered, so that its return is told if it is discovered again.
+    told.removeIf([&fleet](const auto &one) {
+        return !fleet.servers.contains(one.key()) && one.value().reads != ToldServer::Reads::TakenOut;
+    });
     return notices;
 }
 

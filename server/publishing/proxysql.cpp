@@ -26,7 +26,9 @@ public:
         if (running == alone && !m_unsaved)
             return Done{};
         m_unsaved = true;
-        BATON_CHECK(makeOnlyServer(group, entry.master));
+        // submit-masters-to-kv-stores may do the same at this moment, and have inserted the row first.
+        if (const Status made = makeOnlyServer(group, entry.master); !made.ok())
+            BATON_CHECK(isAway(made.error()) ? made : makeOnlyServer(group, entry.master));
         BATON_CHECK(ask(u"LOAD MYSQL SERVERS TO RUNTIME"_s));
         BATON_CHECK(ask(u"SAVE MYSQL SERVERS TO DISK"_s));
         m_unsaved = false;

@@ -320,7 +320,7 @@ Result<QList<KeyValue>> Marking::submitMasters(const QString &by, const QList<Cl
     BATON_TRY(recorded, KeyValueTable(m_database).masters());
     QList<PublishedMaster> entries;
     QList<KeyValue> rows, shown;
-    QStringList names;
+    QStringList names, withheld;
     for (const ClusterPtr &cluster : clusters) {
         BATON_TRY(entry, entryOf(*cluster, recorded));
         if (!entry)
@@ -329,6 +329,8 @@ Result<QList<KeyValue>> Marking::submitMasters(const QString &by, const QList<Cl
         // A successor may have been published a moment ago, and proxies keep no generation that would protect it.
         if (const ServerPtr master = cluster->find(entry->master); master && master->observation.valid())
             entries << *entry;
+        else
+            withheld << entry->name;
         names << cluster->name;
         rows << own;
         shown << own.first(own.size() - 1);
@@ -338,7 +340,13 @@ Result<QList<KeyValue>> Marking::submitMasters(const QString &by, const QList<Cl
     BATON_CHECK(decide(decision::putKeyValues(by, m_clock.wall(), rows),
                        {{}, {}, QStringLiteral("masters of %1, by: %2").arg(names.join(u", "), by)}));
     BATON_CHECK(deliverOnce(policy.destinations, policy.keyValuePrefix, entries));
-    return shown;
+    if (withheld.isEmpty() || policy.destinations.isEmpty())
+        return shown;
+    return Error{
+        ErrorCode::Conflict,
+        QStringLiteral("stores and proxies are not told of %1: the published master does not answer, or is not in "
+                       "that cluster; try again when it answers")
+            .arg(withheld.join(u", "))};
 }
 
 Result<int> Marking::acknowledge(const QString &by, const AckScope &scope, const QString &comment)

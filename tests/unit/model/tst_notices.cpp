@@ -54,6 +54,16 @@ private Q_SLOTS:
         QCOMPARE(fleet.after(30), (QStringList{u"downtime.ended a"_s, u"replica.returned a"_s}));
     }
 
+    void aReplicaThatWasForgottenMeanwhileReturnsToo()
+    {
+        Watched fleet;
+        fleet.a.fails();
+        fleet.after(10);
+        QVERIFY(fleet.notices.look({}, 10, fleet.now, {}, fleet.told).isEmpty());
+        fleet.a.with(answers);
+        QCOMPARE(fleet.after(30), QStringList{u"replica.returned a"_s});
+    }
+
     void aReplicaThatComesAndGoesStaysLost()
     {
         Watched fleet;

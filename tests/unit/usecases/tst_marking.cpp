@@ -303,7 +303,8 @@ private Q_SLOTS:
             return done ? store.value(QStringLiteral("mysql/master/main/hostname")) : QString();
         };
         QCOMPARE(submitted(QStringLiteral("new"), 0s), QStringLiteral("new"));
-        QCOMPARE(submitted(QStringLiteral("old"), 11s), QStringLiteral("new"));
+        QCOMPARE(submitted(QStringLiteral("old"), 11s), QString());
+        QCOMPARE(store.value(QStringLiteral("mysql/master/main/hostname")), QStringLiteral("new"));
         QCOMPARE(submitted(QStringLiteral("next"), 1s), QStringLiteral("next"));
         store.isAway = true;
         QCOMPARE(submitted(QStringLiteral("next"), 1s), QString());
