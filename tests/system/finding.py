@@ -3,6 +3,7 @@
 """Applications find their master through Consul, ZooKeeper, etcd, ProxySQL and HAProxy, all at once, whatever happens to it or to them."""
 
 import contextlib
+import re
 import select
 
 from harness import ApiError, ways
@@ -75,7 +76,8 @@ class Published(Switcher, Failover):
         """Without the seconds for which Baton watches a writer before it first publishes it."""
         self.begin(**overrides)
         self.name_cluster()
-        self.baton.get(SUBMIT, LIMIT)
+        with contextlib.suppress(ApiError):  # a store that has just started may be too slow for it; Baton keeps trying
+            self.baton.get(SUBMIT, LIMIT)
         self.await_published(self.sb.master)
 
     def start_finders(self) -> None:
@@ -100,11 +102,12 @@ class Published(Switcher, Failover):
     def troubles(self) -> dict[str, str]:
         return {one["name"]: one["trouble"] for one in self.masters()["destinations"] if one["trouble"]}
 
-    def trouble_with(self, way) -> str:
-        """Waits until Baton says that it cannot publish there; returns why."""
-        word = way.name.split()[0].lower()
-        return self.wait(lambda: next((text for name, text in self.troubles().items() if word in name.lower()), None), LIMIT,
-                         f"Baton tells of no trouble with {way.name}")
+    def trouble_with(self, way, reason: str = "") -> str:
+        """Waits until Baton says that it cannot publish there, for a reason that matches this pattern; returns its words."""
+        def told() -> str | None:
+            word = way.name.split()[0].lower()
+            return next((text for name, text in self.troubles().items() if word in name.lower() and re.search(reason, text)), None)
+        return self.wait(told, LIMIT, f"Baton tells of no trouble with {way.name} that matches {reason!r}")
 
     def await_published(self, master, among: list | None = None, seconds: float = LIMIT) -> dict:
         """Waits until each way names that server; returns when each was first seen to."""

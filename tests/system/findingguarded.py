@@ -91,6 +91,7 @@ class FindingByCommand(Published):
         self.said(None, SUBMIT, "-noop")
         self.assert_everywhere(None)
 
+        self.command("discover", "-i", self.address("n1"))
         self.assertIn(self.sb.master.address, self.command(SUBMIT))
         self.assert_everywhere(self.sb.master.address)
 
@@ -110,6 +111,7 @@ class FindingByCommand(Published):
         with self.assertRaisesRegex(ApiError, f"(?i){away.name}"):
             self.baton.get(SUBMIT, LIMIT)
         self.baton.stop()
+        self.command("discover", "-i", self.address("n1"))
         self.assertRegex(self.said(1, SUBMIT).stderr, f"(?i){away.name}")
         self.baton.start()
 
@@ -138,14 +140,11 @@ class FindingLocked(Published):
         self.name_cluster()
         with self.assertRaises(ApiError) as refused:
             self.baton.get(SUBMIT, LIMIT)
-        told = [self.trouble_with(self.consul), self.trouble_with(self.etcd)]
-        self.assertRegex(told[0], "(?i)token|ACL")
-        self.assertRegex(told[1], "(?i)password")
+        told = [self.trouble_with(self.consul, "(?i)token|ACL"), self.trouble_with(self.etcd, "(?i)password")]
 
         self.baton.restart(**right | {"KVSSLCAFile": str(self.shown / "ca2.pem")})
         for store in self.stores:
-            told.append(self.trouble_with(store))
-            self.assertRegex(told[-1], "(?i)certificate")
+            told.append(self.trouble_with(store, "(?i)certificate"))
             self.assertIsNone(store.master(ALIAS), store.name)
 
         self.baton.restart(**right)

@@ -68,10 +68,11 @@ def start_named(test: unittest.TestCase, folder: pathlib.Path, listen: str, opti
     program = shutil.which("named", path=PATH)
     if not program:
         raise SandboxError("named is missing: apt-get install bind9 bind9-dnsutils")
+    program = shutil.copy(program, folder / "named")  # under its own path AppArmor keeps it from this folder
     config, log = folder / "named.conf", folder / "named.log"
     config.write_text(f'options {{ directory "{folder}"; pid-file none; session-keyfile none; listen-on {listen}; listen-on-v6 {{ none; }};'
                       f' dnssec-validation no; notify no; max-cache-size 4m; {options} }};\ncontrols {{ }};\n{rest}', encoding="utf-8")
-    pid = process.spawn([*inside, program, "-g", "-4", "-n", "1", "-c", str(config)], log)
+    pid = process.spawn([*inside, str(program), "-g", "-4", "-n", "1", "-c", str(config)], log)
     test.addCleanup(process.send, pid, str(config), signal.SIGKILL, 30)
 
     def runs() -> bool:
