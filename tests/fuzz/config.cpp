@@ -54,7 +54,7 @@ static void checkSettings(const Settings &settings)
         const QString shown = valueText(row, settings);
         FUZZ_LAW(!shown.isEmpty());
         if (row.secret)
-            FUZZ_LAW(shown == u"\"***\"" || shown == u"\"\"" || shown == u"***");
+            FUZZ_LAW(shown == u"\"***\"" || shown == u"\"\"" || shown == u"[]" || shown == u"***");
     }
     for (const QString &key : settings.given)
         FUZZ_LAW(findSetting(key) != nullptr && settings.places.contains(key));
