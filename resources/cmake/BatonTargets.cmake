@@ -162,7 +162,8 @@ function(baton_add_test room)
     add_test(NAME ${name} COMMAND ${target} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
     string(REGEX MATCH "[0-9]+$" part ${name})
     set(share "BATON_TEST_PARTS=${ARG_PARTS};BATON_TEST_PART=${part}")
-    set_tests_properties(${name} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 300
+    # Under a sanitizer they run at the lowest priority, beside the lanes with servers.
+    set_tests_properties(${name} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT 1200
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen;BATON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/baton;${share}")
   endforeach()
 endfunction()
