@@ -124,7 +124,7 @@ std::vector<Operation> groupMarkRows()
         {OperationId::SubmitMastersToKvStores, "submit-masters-to-kv-stores", Right::Write, Where::Leader,
          {"/api/submit-masters-to-kv-stores", "/api/submit-masters-to-kv-stores/:clusterHint"},
          {}, Packing::Response, "[KVPair]|null",
-         "Write masters into the key-value store"},
+         "Publish masters in kv_store, and in every store and proxy"},
     };
 }
 

@@ -8,8 +8,11 @@
 namespace baton {
 
 /// While a cluster is being discovered, its alias is not known yet, and a replica may look like its master.
-constexpr Duration kNewcomerWait = 3s, kNamelessWait = 12s;
-/// A failover goes on past its point of no return even when the lead ends with the backend; so does the news of it, for so long.
+constexpr Duration kNewcomerWait = 3s;
+/// For a cluster without an alias, which may get one at the next poll.
+constexpr Duration kNamelessWait = 12s;
+constexpr Duration kAddressesEvery = 3s;
+/// A node delivers its own promotion for so long even if it does not lead: a failover goes on when the lease ends with the backend.
 constexpr Duration kPromotionIsNews = 10s;
 /// A node that has not read the entries for so long may have missed a change.
 constexpr Duration kEntriesTrusted = 3s;
@@ -91,7 +94,7 @@ void MasterPublisher::readAddresses()
     const Result<QList<HostAddresses>> all = NameTable(m_parts.database).addresses();
     if (!all.ok())
         return;
-    m_addressesDue = m_parts.clock.now() + kNewcomerWait;
+    m_addressesDue = m_parts.clock.now() + kAddressesEvery;
     const std::lock_guard lock(m_mutex);
     m_addresses.clear();
     for (const HostAddresses &one : *all)

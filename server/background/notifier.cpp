@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/notifier.h"
 
+#include "model/json/jsontext.h"
 #include "server/core/log.h"
 #include "server/store/instancecolumns.h"
 #include "server/store/keyvaluetable.h"
 
-#include <QJsonDocument>
 #include <QUuid>
 
 namespace baton {
@@ -23,16 +23,6 @@ const QString kToldServersUnder = kWebhooksUnder + u"server/"_s;
 
 /// An election is no news.
 constexpr Duration kQuorumStands = 5s;
-
-QString compactText(const QJsonObject &json)
-{
-    return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
-}
-
-QJsonObject objectIn(const QString &text)
-{
-    return QJsonDocument::fromJson(text.toUtf8()).object();
-}
 
 QJsonObject rowsJson(const ToldRows &rows)
 {
@@ -62,7 +52,7 @@ QList<KeyValue> changedServerRows(const ToldServers &before, const ToldServers &
         const QString name = keyToText(key);
         const KeyValue row{
             kToldServersUnder + name,
-            compactText({{u"server"_s, name}, {u"reads"_s, int(now.reads)}, {u"downtime"_s, now.isInDowntime}})};
+            jsonText({{u"server"_s, name}, {u"reads"_s, int(now.reads)}, {u"downtime"_s, now.isInDowntime}})};
         if (!rows.contains(row))
             rows << row;
     }
@@ -112,15 +102,15 @@ QString Notifier::headOf(const Told &told)
     QJsonObject accepted;
     for (const auto &[identity, sequence] : told.accepted.asKeyValueRange())
         accepted.insert(identity, sequence);
-    return compactText({{u"sequence"_s, told.sequence},
-                        {u"detections"_s, rowsJson(told.records.detections)},
-                        {u"recoveries"_s, rowsJson(told.records.recoveries)},
-                        {u"accepted"_s, accepted}});
+    return jsonText({{u"sequence"_s, told.sequence},
+                     {u"detections"_s, rowsJson(told.records.detections)},
+                     {u"recoveries"_s, rowsJson(told.records.recoveries)},
+                     {u"accepted"_s, accepted}});
 }
 
 Notifier::Told Notifier::toldFrom(const QHash<QString, QString> &rows)
 {
-    const QJsonObject head = objectIn(rows.value(kHeadKey));
+    const QJsonObject head = jsonFrom(rows.value(kHeadKey));
     Told told{head[u"sequence"].toInteger(), {rowsFrom(head[u"detections"]), rowsFrom(head[u"recoveries"])}, {}, {}};
     const QJsonObject accepted = head[u"accepted"].toObject();
     for (const QString &identity : accepted.keys())
@@ -128,7 +118,7 @@ Notifier::Told Notifier::toldFrom(const QHash<QString, QString> &rows)
     for (const auto &[key, text] : rows.asKeyValueRange()) {
         if (!key.startsWith(kToldServersUnder))
             continue;
-        const QJsonObject one = objectIn(text);
+        const QJsonObject one = jsonFrom(text);
         told.servers.insert(keyFromText(one[u"server"].toString()),
                             {ToldServer::Reads(one[u"reads"].toInt()), one[u"downtime"].toBool()});
     }
@@ -151,7 +141,7 @@ Status Notifier::load()
         for (qint64 number = std::max(accepted, told.sequence - WebhookSender::kMostKept) + 1; number <= told.sequence;
              ++number) {
             const QJsonObject event =
-                objectIn(rows.value(kOutboxUnder + QString::number(number % WebhookSender::kMostKept)));
+                jsonFrom(rows.value(kOutboxUnder + QString::number(number % WebhookSender::kMostKept)));
             if (event[u"sequence"].toInteger() == number)
                 sender->add(event);
         }
@@ -174,7 +164,7 @@ Status Notifier::look()
     for (const Notice &notice : std::as_const(notices)) {
         events << eventOf(notice, ++after.sequence);
         rows << KeyValue{kOutboxUnder + QString::number(after.sequence % WebhookSender::kMostKept),
-                         compactText(events.last())};
+                         jsonText(events.last())};
     }
     if ((rows.isEmpty() && headOf(after) == headOf(*m_told)) || !m_parts.leads())
         return Done{};

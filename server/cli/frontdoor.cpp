@@ -66,7 +66,7 @@ Result<Settings> settingsFor(const Arguments &arguments)
     if (arguments.enableDatabaseUpdate)
         settings.skipOrchestratorDatabaseUpdate = false;
     if (arguments.given.contains(u"http")) {
-        // A port alone does not widen who can connect.
+        // A port alone keeps the host, so that a service on loopback stays there.
         const QString host = settings.listenAddress.left(settings.listenAddress.lastIndexOf(u':'));
         settings.listenAddress = arguments.http.contains(u':') ? arguments.http : host + u':' + arguments.http;
         settings.listenSocket.clear();

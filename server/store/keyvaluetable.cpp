@@ -3,8 +3,9 @@
 
 #include "server/store/keyvaluetable.h"
 
+#include "model/json/jsontext.h"
+
 #include <QCryptographicHash>
-#include <QJsonDocument>
 
 namespace baton {
 
@@ -33,7 +34,7 @@ Result<PublishedMasters> KeyValueTable::masters()
     BATON_TRY(values, valuesUnder(kMastersUnder.toString()));
     PublishedMasters entries;
     for (const QString &text : std::as_const(values)) {
-        const QJsonDocument json = QJsonDocument::fromJson(text.toUtf8());
+        const QJsonObject json = jsonFrom(text);
         const PublishedMaster entry{json[u"name"].toString(),
                                     {json[u"host"].toString(), json[u"port"].toInt()},
                                     json[u"generation"].toInteger(),
@@ -55,8 +56,7 @@ QList<KeyValue> KeyValueTable::rowsOf(const QString &prefix, const PublishedMast
         {QStringLiteral("port"), entry.master.port}, {QStringLiteral("generation"), entry.generation},
         {QStringLiteral("ipv4"), entry.ipv4},        {QStringLiteral("ipv6"), entry.ipv6}};
     const QByteArray hash = QCryptographicHash::hash(entry.name.toUtf8(), QCryptographicHash::Sha256).toHex();
-    return rows << KeyValue{kMastersUnder.toString() + QString::fromLatin1(hash),
-                            QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact))};
+    return rows << KeyValue{kMastersUnder.toString() + QString::fromLatin1(hash), jsonText(json)};
 }
 
 Result<KeyValueTable::Addresses> KeyValueTable::addressesOf(const QString &host)

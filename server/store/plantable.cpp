@@ -3,13 +3,13 @@
 
 #include "server/store/plantable.h"
 
+#include "model/json/jsontext.h"
 #include "model/planning/changes.h"
 #include "server/store/instancecolumns.h"
 #include "server/store/recoverycodec.h"
 #include "server/store/recoverytable.h"
 #include "server/store/storecommands.h"
 
-#include <QJsonDocument>
 #include <array>
 
 namespace baton {
@@ -23,16 +23,6 @@ const QStringList kStepValues = {QStringLiteral("stage"),    QStringLiteral("sta
 
 /// In the order of the enumeration.
 constexpr std::array<QStringView, 6> kStates{u"open", u"done", u"failed", u"undone", u"superseded", u"shadow"};
-
-QString jsonText(const QJsonObject &json)
-{
-    return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
-}
-
-QJsonObject jsonFrom(const QString &text)
-{
-    return QJsonDocument::fromJson(text.toUtf8()).object();
-}
 
 /// A single step is written as a plan that has nothing else: one codec for steps, wherever they are stored.
 QString stepText(const Step &step)

@@ -49,7 +49,7 @@ def why_not(source: str, target: str) -> str:
         if room not in RANKS or to_room not in RANKS:
             return f"server/{room if room not in RANKS else to_room} is no room with a place in the order"
         if RANKS[to_room] >= RANKS[room]:
-            return f"server/{room} stands before or beside server/{to_room}: core → config → store, mysql → discovery " \
+            return f"server/{room} stands before or beside server/{to_room}: core → config → store, mysql → discovery, publishing " \
                    "→ ha → steps → plans → recovery → usecases → background, api, cli → main"
     return ""
 
