@@ -67,12 +67,19 @@ TestCase {
         for (let i = 0; i < item.children.length; ++i)
             collect(item.children[i], fits, found)
     }
+    /// Waits until the item is there and nothing is left to be laid out, scrolls to it, and clicks it.
     function click(name) {
+        tryVerify(() => find(name) !== null, 5000, name + " is on the screen")
+        // No event may come between the last look and the click: a banner that appears would move the item.
+        do
+            tryVerify(() => find(name) !== null && isLaidOut(), 5000, name + " stands still")
+        while (find(name) === null || !isLaidOut())
         const item = find(name)
-        verify(item !== null, name + " is on the screen")
-        // A neighbour that has just appeared, at any level above it, may still move it.
-        for (let above = item.parent; above; above = above.parent)
-            tryVerify(() => !isPolishScheduled(above))
+        for (let above = item.parent; above; above = above.parent) {
+            if (above instanceof Flickable)
+                above.contentY += Math.max(0, item.mapToItem(above, 0, item.height / 2 + 1).y - above.height)
+        }
         mouseClick(item)
     }
+    function isLaidOut() { return search(window.contentItem.parent, item => isPolishScheduled(item)) === null }
 }
