@@ -7,6 +7,7 @@
 #include "server/mysql/link.h"
 
 #include <QHash>
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -90,6 +91,8 @@ public:
         const std::shared_ptr<ServerJob> job = take(key);
         const std::function<void()> cancel = job->link.canceller();
         m_pool.post([call, job, work = std::move(work)] {
+            if (call->isGivenUp) // it has waited for a thread until its caller went on
+                return;
             job->link.leaseAfterPause();
             Result<Reply> reply = work(*job);
             const std::lock_guard lock(call->mutex);
@@ -101,6 +104,7 @@ public:
             give(key, job);
             return std::move(*call->reply);
         }
+        call->isGivenUp = true;
         cancel();
         give(key, nullptr);
         return Error{ErrorCode::Timeout,
@@ -132,6 +136,7 @@ private:
         std::mutex mutex;
         std::condition_variable done;
         std::optional<Result<Reply>> reply;
+        std::atomic<bool> isGivenUp = false;
     };
     std::shared_ptr<ServerJob> newJob(const InstanceKey &key) const;
     std::shared_ptr<ServerJob> take(const InstanceKey &key);

@@ -48,6 +48,24 @@ class TstServerJobs : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void workThatWasGivenUpBeforeItBeganNeverRuns()
+    {
+        Latch free, passed;
+        std::atomic<bool> ran = false;
+        HandClock clock;
+        WorkerPool pool{1};
+        ServerJobs jobs{clock, pool, {}};
+        pool.post([&free] { free.wait(); });
+        const Status done = jobs.with<Done>(kA, 1ms, [&ran](ServerJob &) -> Status {
+            ran = true;
+            return Done{};
+        });
+        pool.post([&passed] { passed.open(); });
+        free.open();
+        QVERIFY(passed.wait());
+        QVERIFY(!done.ok() && !ran);
+    }
+
     void bringsTheReply()
     {
         Bench b;
