@@ -37,6 +37,8 @@ struct Cluster {
     QStringList outerNames; ///< of a tree made by treeLedBy(): the names of the whole cluster, which filters match too
     /// For a former master that stands alone: the cluster that its successor leads. Empty for every other cluster.
     QString successorCluster;
+    /// For a cluster without an alias: another cluster that has the one which this one's master suggests. Empty otherwise.
+    QString aliasHolder;
     QList<ServerPtr> servers; ///< ordered by key
 
     /// Null when the key is not a member.

@@ -15,6 +15,8 @@ struct PublishedMaster {
     InstanceKey master;
     qint64 generation = 0;  ///< grows with every change, so that an older value never replaces a newer one
     QString ipv4{}, ipv6{}; ///< of the master's host; empty when it has none, or none is known
+    /// The master is being replaced, and is to get no clients. Not recorded; set only for destinations that `withdraw`.
+    bool isWithdrawn = false;
     friend bool operator==(const PublishedMaster &, const PublishedMaster &) = default;
 };
 /// By name.

@@ -37,6 +37,10 @@ struct Recovery {
     QString acknowledgedBy, acknowledgedComment;
     qint64 detectionId = 0;
     int number = 0; ///< of its kind and cluster within the block period, from 1; not stored
+
+    /// The comment with which Baton acknowledges a planned switch, when it ends.
+    static constexpr QStringView kPlanned = u"planned";
+    bool wasPlanned() const { return acknowledged && acknowledgedComment == kPlanned; }
 };
 
 /// The server that took over from a master, and where its own writes begin.

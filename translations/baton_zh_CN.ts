@@ -28,6 +28,17 @@
         </message>
     </context>
     <context>
+        <name>CandidatesPart</name>
+        <message>
+            <source>Possible successors</source>
+            <translation>谁可以接替</translation>
+        </message>
+        <message>
+            <source>%1. %2</source>
+            <translation>%1. %2</translation>
+        </message>
+    </context>
+    <context>
         <name>ClusterCard</name>
         <message>
             <source>Master</source>
@@ -685,6 +696,10 @@
         <message>
             <source>A replica lacks transactions, and will not get them.</source>
             <translation>有从库缺少事务，并且不会再获得它们。</translation>
+        </message>
+        <message>
+            <source>Another cluster has the alias that this master suggests.</source>
+            <translation>另一个集群占用了此主库建议的别名。</translation>
         </message>
     </context>
     <context>
@@ -1950,6 +1965,101 @@
         </message>
     </context>
     <context>
+        <name>RecoveriesPage</name>
+        <message>
+            <source>Recoveries</source>
+            <translation>恢复</translation>
+        </message>
+        <message>
+            <source>Save everything that is recorded</source>
+            <translation>保存所有记录</translation>
+        </message>
+        <message>
+            <source>Save the steps as a table</source>
+            <translation>将步骤保存为表格</translation>
+        </message>
+        <message>
+            <source>Report</source>
+            <translation>报告</translation>
+        </message>
+        <message>
+            <source>Save a page to be printed</source>
+            <translation>保存可打印的页面</translation>
+        </message>
+        <message>
+            <source>Saved as %1</source>
+            <translation>已保存为 %1</translation>
+        </message>
+        <message>
+            <source>Not saved. %1</source>
+            <translation>未保存。%1</translation>
+        </message>
+        <message>
+            <source>Steps</source>
+            <translation>步骤</translation>
+        </message>
+        <message>
+            <source>Asking…</source>
+            <translation>正在询问…</translation>
+        </message>
+        <message>
+            <source>No steps are recorded.</source>
+            <translation>没有记录步骤。</translation>
+        </message>
+        <message>
+            <source>after %1</source>
+            <translation>%1 后</translation>
+        </message>
+        <message>
+            <source>Noted meanwhile</source>
+            <translation>期间的记录</translation>
+        </message>
+        <message>
+            <source>Nothing was recovered yet</source>
+            <translation>尚无恢复</translation>
+        </message>
+        <message>
+            <source>Whatever Baton recovers from is told here, with each of its steps.</source>
+            <translation>Baton 进行的每次恢复及其各个步骤都会显示在这里。</translation>
+        </message>
+        <message>
+            <source>%1 took over from %2</source>
+            <translation>%1 已接替 %2</translation>
+        </message>
+        <message>
+            <source>Began at %1</source>
+            <translation>开始于 %1</translation>
+        </message>
+        <message>
+            <source>Took %1</source>
+            <translation>耗时 %1</translation>
+        </message>
+        <message>
+            <source>Left behind: %1</source>
+            <translation>未能跟随：%1</translation>
+        </message>
+        <message>
+            <source>Acknowledged by %1</source>
+            <translation>由 %1 确认</translation>
+        </message>
+        <message>
+            <source>After</source>
+            <translation>时间</translation>
+        </message>
+        <message>
+            <source>Step</source>
+            <translation>步骤</translation>
+        </message>
+        <message>
+            <source>Outcome</source>
+            <translation>结果</translation>
+        </message>
+        <message>
+            <source>Duration</source>
+            <translation>时长</translation>
+        </message>
+    </context>
+    <context>
         <name>RecoveriesPart</name>
         <message>
             <source>Recoveries</source>
@@ -2498,6 +2608,17 @@
         </message>
     </context>
     <context>
+        <name>Unrecovered</name>
+        <message>
+            <source>Not recovered</source>
+            <translation>未恢复</translation>
+        </message>
+        <message>
+            <source>Why not?</source>
+            <translation>为什么没有执行？</translation>
+        </message>
+    </context>
+    <context>
         <name>WitnessPart</name>
         <message>
             <source>Witnesses</source>
@@ -2844,123 +2965,6 @@
         <message>
             <source>Switch on…</source>
             <translation>开启…</translation>
-        </message>
-    </context>
-    <context>
-        <name>CandidatesPart</name>
-        <message>
-            <source>Possible successors</source>
-            <translation>谁可以接替</translation>
-        </message>
-        <message>
-            <source>%1. %2</source>
-            <translation>%1. %2</translation>
-        </message>
-    </context>
-    <context>
-        <name>RecoveriesPage</name>
-        <message>
-            <source>Recoveries</source>
-            <translation>恢复</translation>
-        </message>
-        <message>
-            <source>Save everything that is recorded</source>
-            <translation>保存所有记录</translation>
-        </message>
-        <message>
-            <source>Save the steps as a table</source>
-            <translation>将步骤保存为表格</translation>
-        </message>
-        <message>
-            <source>Report</source>
-            <translation>报告</translation>
-        </message>
-        <message>
-            <source>Save a page to be printed</source>
-            <translation>保存可打印的页面</translation>
-        </message>
-        <message>
-            <source>Saved as %1</source>
-            <translation>已保存为 %1</translation>
-        </message>
-        <message>
-            <source>Not saved. %1</source>
-            <translation>未保存。%1</translation>
-        </message>
-        <message>
-            <source>Steps</source>
-            <translation>步骤</translation>
-        </message>
-        <message>
-            <source>Asking…</source>
-            <translation>正在询问…</translation>
-        </message>
-        <message>
-            <source>No steps are recorded.</source>
-            <translation>没有记录步骤。</translation>
-        </message>
-        <message>
-            <source>after %1</source>
-            <translation>%1 后</translation>
-        </message>
-        <message>
-            <source>Noted meanwhile</source>
-            <translation>期间的记录</translation>
-        </message>
-        <message>
-            <source>Nothing was recovered yet</source>
-            <translation>尚无恢复</translation>
-        </message>
-        <message>
-            <source>Whatever Baton recovers from is told here, with each of its steps.</source>
-            <translation>Baton 进行的每次恢复及其各个步骤都会显示在这里。</translation>
-        </message>
-        <message>
-            <source>%1 took over from %2</source>
-            <translation>%1 已接替 %2</translation>
-        </message>
-        <message>
-            <source>Began at %1</source>
-            <translation>开始于 %1</translation>
-        </message>
-        <message>
-            <source>Took %1</source>
-            <translation>耗时 %1</translation>
-        </message>
-        <message>
-            <source>Left behind: %1</source>
-            <translation>未能跟随：%1</translation>
-        </message>
-        <message>
-            <source>Acknowledged by %1</source>
-            <translation>由 %1 确认</translation>
-        </message>
-        <message>
-            <source>After</source>
-            <translation>时间</translation>
-        </message>
-        <message>
-            <source>Step</source>
-            <translation>步骤</translation>
-        </message>
-        <message>
-            <source>Outcome</source>
-            <translation>结果</translation>
-        </message>
-        <message>
-            <source>Duration</source>
-            <translation>时长</translation>
-        </message>
-    </context>
-    <context>
-        <name>Unrecovered</name>
-        <message>
-            <source>Not recovered</source>
-            <translation>未恢复</translation>
-        </message>
-        <message>
-            <source>Why not?</source>
-            <translation>为什么没有执行？</translation>
         </message>
     </context>
 </TS>

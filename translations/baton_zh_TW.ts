@@ -28,6 +28,17 @@
         </message>
     </context>
     <context>
+        <name>CandidatesPart</name>
+        <message>
+            <source>Possible successors</source>
+            <translation>誰可以接替</translation>
+        </message>
+        <message>
+            <source>%1. %2</source>
+            <translation>%1. %2</translation>
+        </message>
+    </context>
+    <context>
         <name>ClusterCard</name>
         <message>
             <source>Master</source>
@@ -685,6 +696,10 @@
         <message>
             <source>A replica lacks transactions, and will not get them.</source>
             <translation>有副本缺少交易，而且不會再取得它們。</translation>
+        </message>
+        <message>
+            <source>Another cluster has the alias that this master suggests.</source>
+            <translation>另一個叢集佔用了此主節點建議的別名。</translation>
         </message>
     </context>
     <context>
@@ -1950,6 +1965,101 @@
         </message>
     </context>
     <context>
+        <name>RecoveriesPage</name>
+        <message>
+            <source>Recoveries</source>
+            <translation>復原</translation>
+        </message>
+        <message>
+            <source>Save everything that is recorded</source>
+            <translation>儲存所有記錄</translation>
+        </message>
+        <message>
+            <source>Save the steps as a table</source>
+            <translation>將步驟儲存為表格</translation>
+        </message>
+        <message>
+            <source>Report</source>
+            <translation>報告</translation>
+        </message>
+        <message>
+            <source>Save a page to be printed</source>
+            <translation>儲存可列印的頁面</translation>
+        </message>
+        <message>
+            <source>Saved as %1</source>
+            <translation>已儲存為 %1</translation>
+        </message>
+        <message>
+            <source>Not saved. %1</source>
+            <translation>未儲存。%1</translation>
+        </message>
+        <message>
+            <source>Steps</source>
+            <translation>步驟</translation>
+        </message>
+        <message>
+            <source>Asking…</source>
+            <translation>正在詢問…</translation>
+        </message>
+        <message>
+            <source>No steps are recorded.</source>
+            <translation>沒有記錄步驟。</translation>
+        </message>
+        <message>
+            <source>after %1</source>
+            <translation>%1 後</translation>
+        </message>
+        <message>
+            <source>Noted meanwhile</source>
+            <translation>期間的記錄</translation>
+        </message>
+        <message>
+            <source>Nothing was recovered yet</source>
+            <translation>尚無復原</translation>
+        </message>
+        <message>
+            <source>Whatever Baton recovers from is told here, with each of its steps.</source>
+            <translation>Baton 進行的每次復原及其各個步驟都會顯示在這裡。</translation>
+        </message>
+        <message>
+            <source>%1 took over from %2</source>
+            <translation>%1 已接替 %2</translation>
+        </message>
+        <message>
+            <source>Began at %1</source>
+            <translation>開始於 %1</translation>
+        </message>
+        <message>
+            <source>Took %1</source>
+            <translation>耗時 %1</translation>
+        </message>
+        <message>
+            <source>Left behind: %1</source>
+            <translation>未能跟隨：%1</translation>
+        </message>
+        <message>
+            <source>Acknowledged by %1</source>
+            <translation>由 %1 確認</translation>
+        </message>
+        <message>
+            <source>After</source>
+            <translation>時間</translation>
+        </message>
+        <message>
+            <source>Step</source>
+            <translation>步驟</translation>
+        </message>
+        <message>
+            <source>Outcome</source>
+            <translation>結果</translation>
+        </message>
+        <message>
+            <source>Duration</source>
+            <translation>時長</translation>
+        </message>
+    </context>
+    <context>
         <name>RecoveriesPart</name>
         <message>
             <source>Recoveries</source>
@@ -2498,6 +2608,17 @@
         </message>
     </context>
     <context>
+        <name>Unrecovered</name>
+        <message>
+            <source>Not recovered</source>
+            <translation>未復原</translation>
+        </message>
+        <message>
+            <source>Why not?</source>
+            <translation>為什麼沒有執行？</translation>
+        </message>
+    </context>
+    <context>
         <name>WitnessPart</name>
         <message>
             <source>Witnesses</source>
@@ -2844,123 +2965,6 @@
         <message>
             <source>Switch on…</source>
             <translation>開啟…</translation>
-        </message>
-    </context>
-    <context>
-        <name>CandidatesPart</name>
-        <message>
-            <source>Possible successors</source>
-            <translation>誰可以接替</translation>
-        </message>
-        <message>
-            <source>%1. %2</source>
-            <translation>%1. %2</translation>
-        </message>
-    </context>
-    <context>
-        <name>RecoveriesPage</name>
-        <message>
-            <source>Recoveries</source>
-            <translation>復原</translation>
-        </message>
-        <message>
-            <source>Save everything that is recorded</source>
-            <translation>儲存所有記錄</translation>
-        </message>
-        <message>
-            <source>Save the steps as a table</source>
-            <translation>將步驟儲存為表格</translation>
-        </message>
-        <message>
-            <source>Report</source>
-            <translation>報告</translation>
-        </message>
-        <message>
-            <source>Save a page to be printed</source>
-            <translation>儲存可列印的頁面</translation>
-        </message>
-        <message>
-            <source>Saved as %1</source>
-            <translation>已儲存為 %1</translation>
-        </message>
-        <message>
-            <source>Not saved. %1</source>
-            <translation>未儲存。%1</translation>
-        </message>
-        <message>
-            <source>Steps</source>
-            <translation>步驟</translation>
-        </message>
-        <message>
-            <source>Asking…</source>
-            <translation>正在詢問…</translation>
-        </message>
-        <message>
-            <source>No steps are recorded.</source>
-            <translation>沒有記錄步驟。</translation>
-        </message>
-        <message>
-            <source>after %1</source>
-            <translation>%1 後</translation>
-        </message>
-        <message>
-            <source>Noted meanwhile</source>
-            <translation>期間的記錄</translation>
-        </message>
-        <message>
-            <source>Nothing was recovered yet</source>
-            <translation>尚無復原</translation>
-        </message>
-        <message>
-            <source>Whatever Baton recovers from is told here, with each of its steps.</source>
-            <translation>Baton 進行的每次復原及其各個步驟都會顯示在這裡。</translation>
-        </message>
-        <message>
-            <source>%1 took over from %2</source>
-            <translation>%1 已接替 %2</translation>
-        </message>
-        <message>
-            <source>Began at %1</source>
-            <translation>開始於 %1</translation>
-        </message>
-        <message>
-            <source>Took %1</source>
-            <translation>耗時 %1</translation>
-        </message>
-        <message>
-            <source>Left behind: %1</source>
-            <translation>未能跟隨：%1</translation>
-        </message>
-        <message>
-            <source>Acknowledged by %1</source>
-            <translation>由 %1 確認</translation>
-        </message>
-        <message>
-            <source>After</source>
-            <translation>時間</translation>
-        </message>
-        <message>
-            <source>Step</source>
-            <translation>步驟</translation>
-        </message>
-        <message>
-            <source>Outcome</source>
-            <translation>結果</translation>
-        </message>
-        <message>
-            <source>Duration</source>
-            <translation>時長</translation>
-        </message>
-    </context>
-    <context>
-        <name>Unrecovered</name>
-        <message>
-            <source>Not recovered</source>
-            <translation>未復原</translation>
-        </message>
-        <message>
-            <source>Why not?</source>
-            <translation>為什麼沒有執行？</translation>
         </message>
     </context>
 </TS>

@@ -148,6 +148,7 @@ constexpr std::array kStructureCodes{
     StructureName{StructureCode::NoWriteableMaster, u"NoWriteableMasterStructureWarning"},
     StructureName{StructureCode::NotEnoughValidSemiSyncReplicas, u"NotEnoughValidSemiSyncReplicasStructureWarning"},
     StructureName{StructureCode::IncompleteReplica, u"IncompleteReplicaStructureWarning"},
+    StructureName{StructureCode::SharedClusterAlias, u"SharedClusterAliasStructureWarning"},
 };
 
 const CodeRow &rowOf(AnalysisCode code)
@@ -246,7 +247,13 @@ QString describe(AnalysisCode code, const Facts &facts)
         .append(facts.incompleteReplicas.isEmpty()
                     ? QString()
                     : QStringLiteral(" These lack transactions, and will not get them: %1.")
-                          .arg(facts.incompleteReplicas.join(QStringLiteral(", "))));
+                          .arg(facts.incompleteReplicas.join(QStringLiteral(", "))))
+        .append(
+            facts.aliasHolder.isEmpty()
+                ? QString()
+                : QStringLiteral(
+                      " Cluster %1 has the alias that this master suggests. Give one of them another alias: set-cluster-alias.")
+                      .arg(facts.aliasHolder));
 }
 
 QString Finding::codesText() const

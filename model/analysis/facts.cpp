@@ -101,6 +101,13 @@ QString successorCluster(const Cluster &cluster, const Server &server)
     return isAlone && !isLostInRecovery(server.marks) ? cluster.successorCluster : QString();
 }
 
+/// Servers that a recovery has lost still suggest their alias, and do not compete for it.
+QString aliasHolder(const Cluster &cluster, const Server &server)
+{
+    const bool competes = server.depth == 0 && !server.instance.isReplica() && !isLostInRecovery(server.marks);
+    return competes ? cluster.aliasHolder : QString();
+}
+
 /// Whether the server is a master or co-master and all servers of its cluster are read-only. False for a replaced master, since no server
 /// of its cluster is meant to take writes.
 bool nobodyWrites(const Cluster &cluster, const Server &server)
@@ -146,6 +153,7 @@ void takeOwnFacts(const Cluster &cluster, const Server &server, const ClusterFac
     facts.nobodyWrites = instance.readOnly && nobodyWrites(cluster, server);
     facts.otherWriter = instance.readOnly ? InstanceKey() : writerAbove(cluster, server);
     facts.successorCluster = successorCluster(cluster, server);
+    facts.aliasHolder = aliasHolder(cluster, server);
     facts.lastCheckValid = server.observation.valid();
     facts.lastCheckPartialSuccess = server.observation.partial;
     facts.everSeen = wasEverSeen(server);
@@ -257,7 +265,8 @@ ClusterFacts::ClusterFacts(const Cluster &cluster, const Policy &policy)
 bool isReducedAway(const Cluster &cluster, const Server &server, const ClusterFacts &known, const Policy &policy)
 {
     if (!policy.reduceAnalysis || known.replicasOf.contains(server.key()) || isSecondWriter(cluster, server)
-        || !writtenSince(cluster, server).isEmpty() || !successorCluster(cluster, server).isEmpty())
+        || !writtenSince(cluster, server).isEmpty() || !successorCluster(cluster, server).isEmpty()
+        || !aliasHolder(cluster, server).isEmpty())
         return false;
     return !(wasEverSeen(server) && !server.observation.valid()) && !isFailingToConnect(server.instance)
         && !isLockedReplica(server.instance, policy);

@@ -20,7 +20,7 @@ struct ClusterFacts {
 };
 
 /// ReduceReplicationAnalysisCount: whether a server can be left out. It has no replicas, answers (or never did), can connect to its
-/// master, and is no second writer, separated server or locked replica. That is so for most servers, so it is checked before their facts
+/// master, and is no second writer, separated server, rival for an alias or locked replica. That is so for most servers, so it is checked before their facts
 /// are counted.
 bool isReducedAway(const Cluster &cluster, const Server &server, const ClusterFacts &known, const Policy &policy);
 

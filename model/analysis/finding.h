@@ -66,7 +66,8 @@ enum class StructureCode {
     NoFailoverSupport,
     NoWriteableMaster,
     NotEnoughValidSemiSyncReplicas,
-    IncompleteReplica, ///< Baton's own: a replica has skipped transactions of its master
+    IncompleteReplica,  ///< Baton's own: a replica has skipped transactions of its master
+    SharedClusterAlias, ///< Baton's own: another cluster has the alias that this master suggests
 };
 /// Upstream's spelling, `…StructureWarning`.
 QString toString(StructureCode code);
@@ -97,6 +98,7 @@ struct Facts {
     bool wasRestarted = false; ///< it took writes until it was restarted, and has been read-only since
     InstanceKey otherWriter;   ///< a master above it, or its co-master, that takes writes; invalid for none
     QString successorCluster;  ///< for a former master that stands alone: the cluster its successor leads; else empty
+    QString aliasHolder;       ///< for a master: another cluster that has the alias which it suggests; else empty
     bool lastCheckValid = false;
     bool lastCheckPartialSuccess = false;
     bool everSeen = false;

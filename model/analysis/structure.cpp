@@ -54,6 +54,8 @@ constexpr Condition kErrant{u"errant", u"a replica that is not in downtime has e
 constexpr Condition kIncomplete{
     u"incomplete", u"a replica that is not in downtime has passed over transactions, by coordinates (MySQL)",
     [](const Facts &f, const Policy &) { return !f.incompleteReplicas.isEmpty(); }};
+constexpr Condition kAliasTaken{u"alias taken", u"another cluster has the alias that it suggests",
+                                [](const Facts &f, const Policy &) { return !f.aliasHolder.isEmpty(); }};
 constexpr Condition kReadOnly{u"read-only", u"it is read-only",
                               [](const Facts &f, const Policy &) { return f.isReadOnly; }};
 constexpr Condition kSemiSyncOn{u"semi-sync enabled", u"it is a semi-sync master",
@@ -80,6 +82,7 @@ constexpr StructureRule kStructureRules[] = {
     {S::NoWriteableMaster, {&kOnTop, &kReadOnly}},
     {S::NotEnoughValidSemiSyncReplicas, {&kMaster, &kSemiSyncOn, &kFellBack, &kWaits, &kTooFewClients}},
     {S::IncompleteReplica, {&kIncomplete}},
+    {S::SharedClusterAlias, {&kMaster, &kAliasTaken}},
 };
 
 } // namespace

@@ -68,6 +68,7 @@ QtObject {
         case "NoFailoverSupportStructureWarning": return qsTr("No replica could take over: neither GTID nor binary logs.")
         case "NotEnoughValidSemiSyncReplicasStructureWarning": return qsTr("The master has fewer semi-sync replicas than it waits for.")
         case "IncompleteReplicaStructureWarning": return qsTr("A replica lacks transactions, and will not get them.")
+        case "SharedClusterAliasStructureWarning": return qsTr("Another cluster has the alias that this master suggests.")
         }
     }
 }

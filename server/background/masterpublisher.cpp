@@ -16,13 +16,17 @@ constexpr Duration kAddressesEvery = 3s;
 constexpr Duration kPromotionIsNews = 10s;
 /// A node that has not read the entries for so long may have missed a change.
 constexpr Duration kEntriesTrusted = 3s;
+/// A failover may end on another node. A master that takes writes so long after its beginning is not being replaced.
+constexpr Duration kLongestWithdrawal = 10s;
+/// For so long a proxy that has just begun to hang holds up a failover.
+constexpr Duration kWithdrawalWait = 250ms;
 
 MasterPublisher::MasterPublisher(Parts parts, const Options &options)
     : m_parts(std::move(parts))
     , m_prefix(options.prefix)
 {
     for (const DestinationSpec &spec : options.destinations)
-        m_destinations.push_back(std::make_unique<DestinationSync>(spec, [this] { return mayDeliver(); }));
+        m_destinations.push_back(std::make_shared<DestinationSync>(spec, [this] { return mayDeliver(); }));
 }
 
 bool MasterPublisher::mayDeliver() const
@@ -32,17 +36,69 @@ bool MasterPublisher::mayDeliver() const
 
 void MasterPublisher::publish(Event event)
 {
-    const auto *step = std::get_if<event::RecoveryStep>(&event);
-    if (!step || !step->replaces.isValid())
+    if (const auto *step = std::get_if<event::RecoveryStep>(&event); step && step->replaces.isValid())
+        followPromotion(*step);
+    else if (const auto *recovery = std::get_if<event::RecoveryBegun>(&event))
+        withdraw(recovery->plan);
+    else if (const auto *change = std::get_if<event::ChangeBegun>(&event))
+        withdraw(change->plan);
+    else if (const auto *recovered = std::get_if<event::RecoveryEnded>(&event))
+        endWithdrawal(recovered->recovery.oldMaster);
+    else if (const auto *changed = std::get_if<event::ChangeEnded>(&event))
+        endWithdrawal(changed->plan.oldMaster);
+}
+
+/// Not in a switch: its master is read-only before the successor takes writes.
+void MasterPublisher::withdraw(const Plan &plan)
+{
+    if (!plan.successor.isValid() || plan.successor == plan.oldMaster || plan.isSwitch())
         return;
+    const std::lock_guard lock(m_mutex);
+    for (Entry &entry : m_entries) {
+        if (entry.value.master == plan.oldMaster)
+            entry.withdrawnUntil = m_parts.clock.now() + kLongestWithdrawal;
+    }
+    deliver();
+}
+
+void MasterPublisher::endWithdrawal(const InstanceKey &master)
+{
+    const std::lock_guard lock(m_mutex);
+    for (Entry &entry : m_entries) {
+        if (entry.withdrawnUntil && entry.value.master == master)
+            entry.withdrawnUntil = m_parts.clock.now();
+    }
+}
+
+void MasterPublisher::awaitWithdrawal(const InstanceKey &master) const
+{
+    const auto deadline = DestinationSync::Steady::now() + kWithdrawalWait;
+    std::unique_lock lock(m_mutex);
+    const PublishedMasters entries = m_wantedWithdrawing.entries;
+    const auto destinations = m_destinations;
+    lock.unlock();
+    for (const PublishedMaster &entry : entries) {
+        if (!entry.isWithdrawn || entry.master != master)
+            continue;
+        for (const auto &destination : destinations) {
+            if (destination->withdraws() && !destination->awaitDelivery(entry, deadline))
+                logWarning(
+                    QStringLiteral("%1 has not taken %2 out of service within %3; the failover goes on.")
+                        .arg(destination->states().first().name, master.toString(), toHumanText(kWithdrawalWait)));
+        }
+    }
+}
+
+void MasterPublisher::followPromotion(const event::RecoveryStep &step)
+{
     {
         const std::lock_guard lock(m_mutex);
         for (const QString &name : m_entries.keys()) {
             // By the step's own time: a process that was suspended since must not outrank later failovers.
-            if (m_entries[name].value.master == step->replaces)
-                change(name, step->step.step.target, step->step.started);
+            if (m_entries[name].value.master == step.replaces)
+                change(name, step.step.step.target, step.step.started);
         }
-        m_promoted = step->step.started;
+        m_promoted = step.step.started;
         deliver();
     }
     m_parts.tickSoon();
@@ -79,8 +135,10 @@ void MasterPublisher::tick(bool leads)
         } else {
             m_doubts.clear();
             m_newcomers.clear();
-            for (Entry &entry : m_entries)
+            for (Entry &entry : m_entries) {
                 entry.isConfirmed = false;
+                entry.withdrawnUntil.reset();
+            }
         }
         deliver();
     }
@@ -139,9 +197,13 @@ void MasterPublisher::followFleet(const FleetSnapshot &fleet, Wall decided)
         }
     }
     m_newcomers = found.newcomers;
-    for (Entry &entry : m_entries)
-        entry.isConfirmed =
-            fleet.find(entry.value.master) && (entry.isConfirmed || claims.isWriter(entry.value.master));
+    for (Entry &entry : m_entries) {
+        const ServerPtr master = fleet.find(entry.value.master);
+        const bool writes = claims.isWriter(entry.value.master);
+        entry.isConfirmed = master && (entry.isConfirmed || writes);
+        if (writes && entry.withdrawnUntil && master->observation.lastComplete >= *entry.withdrawnUntil)
+            entry.withdrawnUntil.reset();
+    }
     noteDoubts(found.doubts);
 }
 
@@ -192,17 +254,23 @@ void MasterPublisher::noteDoubts(const QMap<QString, QString> &doubts)
 
 void MasterPublisher::deliver()
 {
-    WantedMasters wanted{m_prefix, {}};
+    WantedMasters wanted{m_prefix, {}}, withdrawing{m_prefix, {}};
     for (const Entry &entry : std::as_const(m_entries)) {
         if (entry.isConfirmed)
             wanted.entries.insert(entry.value.name, entry.value);
+        if (entry.isConfirmed || entry.withdrawnUntil)
+            withdrawing.entries.insert(entry.value.name, entry.value)->isWithdrawn = entry.withdrawnUntil.has_value();
     }
-    if (wanted == m_wanted)
-        return;
-    m_wanted = wanted;
-    const auto shared = std::make_shared<const WantedMasters>(std::move(wanted));
-    for (const auto &destination : m_destinations)
-        destination->want(shared);
+    for (const bool withdraws : {true, false}) {
+        const WantedMasters &now = withdraws ? withdrawing : wanted;
+        if (std::exchange(withdraws ? m_wantedWithdrawing : m_wanted, now) == now)
+            continue;
+        const auto shared = std::make_shared<const WantedMasters>(now);
+        for (const auto &destination : m_destinations) {
+            if (destination->withdraws() == withdraws)
+                destination->want(shared);
+        }
+    }
 }
 
 void MasterPublisher::record(bool leads)

@@ -39,6 +39,8 @@ public:
     void tick(bool leads);
     /// Any thread, as are all that follow.
     void reconfigure(const Options &options);
+    /// Waits a moment for the proxies to take a master out of service whose failover has begun.
+    void awaitWithdrawal(const InstanceKey &master) const;
     /// Gives the destinations what they lack, as far as they answer, and nothing afterwards.
     void stop();
 
@@ -53,6 +55,8 @@ private:
         Mono since = kNever;      ///< when this node learnt of it
         bool isConfirmed = false; ///< its master was promoted here, or seen to take writes: only then is it delivered
         bool isRecorded = false;  ///< the backend has it, as far as this node has to see to that
+        /// Set while its master is being replaced: proxies get it back when it is seen to take writes after this time.
+        std::optional<Mono> withdrawnUntil{};
     };
     /// A writer whose cluster has no entry yet.
     struct Newcomer {
@@ -65,6 +69,9 @@ private:
         QHash<QString, Newcomer> newcomers;
     };
     bool mayDeliver() const;
+    void followPromotion(const event::RecoveryStep &step);
+    void withdraw(const Plan &plan);
+    void endWithdrawal(const InstanceKey &master);
     void change(const QString &name, const InstanceKey &master, Wall decided);
     void adopt(const PublishedMasters &recorded, bool leads);
     void followFleet(const FleetSnapshot &fleet, Wall decided);
@@ -86,9 +93,9 @@ private:
     QHash<QString, Newcomer> m_newcomers;
     QHash<QString, HostAddresses> m_addresses;
     QMap<QString, QString> m_doubts;
-    Mono m_read = kNever; ///< when the backend's entries were last asked for with success
-    WantedMasters m_wanted;
-    std::vector<std::unique_ptr<DestinationSync>> m_destinations;
+    Mono m_read = kNever;                        ///< when the backend's entries were last asked for with success
+    WantedMasters m_wanted, m_wantedWithdrawing; ///< the latter for destinations that withdraw
+    std::vector<std::shared_ptr<DestinationSync>> m_destinations;
 };
 
 } // namespace baton

@@ -11,7 +11,8 @@ static bool sameShape(const Server &a, const Server &b)
     return a.instance.replication.master == b.instance.replication.master
         && a.instance.group.primary == b.instance.group.primary && a.instance.group.name == b.instance.group.name
         && a.instance.group.isMember() == b.instance.group.isMember() && a.instance.serverUuid == b.instance.serverUuid
-        && a.instance.isReplica() == b.instance.isReplica();
+        && a.instance.isReplica() == b.instance.isReplica()
+        && a.instance.suggestedClusterAlias == b.instance.suggestedClusterAlias;
 }
 
 Marks FleetState::marksOf(const InstanceKey &key) const
@@ -138,16 +139,18 @@ void FleetState::placeEverybody(Commit &commit)
         for (const QString &name : members.contains(it.key()) ? it.value() : QStringList())
             successors.insert(name, it.key());
     }
+    const QHash<QString, QString> holders = aliasHolders(members);
     const QHash<QString, ClusterPtr> former = std::exchange(m_clusters, {});
     for (auto it = members.cbegin(); it != members.cend(); ++it) {
         const ClusterPtr before = former.value(it.key());
         const QString successor = it->size() == 1 ? successors.value(it.key()) : QString();
-        const ClusterPtr made = makeCluster(it.key(), it.value(), successor);
+        const QString holder = successors.contains(it.key()) ? QString() : aliasHolder(it.key(), it.value(), holders);
+        const ClusterPtr made = makeCluster(it.key(), it.value(), successor, holder);
         // Only clusters that differ count as changed, so that a new shape of one tree does not cause hundreds to be analysed again.
         const bool same = before && before->servers == made->servers && before->alias == made->alias
             && before->domain == made->domain && before->formerNames == made->formerNames
             && before->formerNamesWithin == made->formerNamesWithin
-            && before->successorCluster == made->successorCluster;
+            && before->successorCluster == made->successorCluster && before->aliasHolder == made->aliasHolder;
         m_clusters.insert(it.key(), same ? before : made);
         if (!same)
             commit.changedClusters.insert(it.key());
@@ -157,6 +160,31 @@ void FleetState::placeEverybody(Commit &commit)
             commit.changedClusters.insert(it.key());
     }
     commit.news = commit.changedClusters;
+}
+
+/// Alias → cluster. One whose master does not answer is left out: its successor suggests the alias a moment before it has it.
+QHash<QString, QString> FleetState::aliasHolders(const QHash<QString, QList<ServerPtr>> &members) const
+{
+    const auto leads = [](const ServerPtr &server) { return server->depth == 0 && server->observation.valid(); };
+    QHash<QString, QString> holders;
+    for (const auto &[name, servers] : members.asKeyValueRange()) {
+        if (m_marks.clusterAlias.contains(name) && std::any_of(servers.cbegin(), servers.cend(), leads))
+            holders.insert(m_marks.clusterAlias.value(name), name);
+    }
+    return holders;
+}
+
+QString FleetState::aliasHolder(const QString &name, const QList<ServerPtr> &servers,
+                                const QHash<QString, QString> &holders) const
+{
+    if (m_marks.clusterAlias.value(name, name) != name)
+        return {};
+    for (const ServerPtr &server : servers) {
+        const QString holder = server->depth == 0 ? holders.value(server->instance.suggestedClusterAlias) : QString();
+        if (!holder.isEmpty() && holder != name)
+            return holder;
+    }
+    return {};
 }
 
 void FleetState::replaceChanged(Commit &commit)
@@ -182,7 +210,8 @@ void FleetState::replaceChanged(Commit &commit)
     }
 }
 
-ClusterPtr FleetState::makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor) const
+ClusterPtr FleetState::makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor,
+                                   const QString &holder) const
 {
     std::sort(servers.begin(), servers.end(),
               [](const ServerPtr &a, const ServerPtr &b) { return a->key() < b->key(); });
@@ -197,6 +226,7 @@ ClusterPtr FleetState::makeCluster(const QString &name, QList<ServerPtr> servers
             cluster.formerNamesWithin.insert(key, former);
     }
     cluster.successorCluster = successor;
+    cluster.aliasHolder = holder;
     cluster.servers = std::move(servers);
     return std::make_shared<const Cluster>(std::move(cluster));
 }

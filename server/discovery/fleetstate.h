@@ -49,7 +49,11 @@ public:
 private:
     void placeEverybody(Commit &commit);
     void replaceChanged(Commit &commit);
-    ClusterPtr makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor) const;
+    ClusterPtr makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor,
+                           const QString &holder) const;
+    QHash<QString, QString> aliasHolders(const QHash<QString, QList<ServerPtr>> &members) const;
+    QString aliasHolder(const QString &name, const QList<ServerPtr> &servers,
+                        const QHash<QString, QString> &holders) const;
     Marks marksOf(const InstanceKey &key) const;
     void identify(const Server *before, const Server &now);
 

@@ -37,6 +37,7 @@ struct DestinationSpec {
     QString name;     ///< for people: `Consul at 127.0.0.1:8500`
     Duration recheck; ///< after this time an entry is read again, and repaired
     std::function<std::unique_ptr<Destination>()> open;
+    bool withdraws = false; ///< it takes a master out of service while that is being replaced
 };
 
 inline Result<QList<DestinationSpec>> Destination::branches()

@@ -39,6 +39,23 @@ void DestinationSync::want(const std::shared_ptr<const WantedMasters> &wanted)
         branch->want(wanted);
 }
 
+bool DestinationSync::awaitDelivery(const PublishedMaster &entry, Steady::time_point deadline) const
+{
+    std::unique_lock lock(m_mutex);
+    return m_answer.wait_until(lock, deadline, [&] { return m_isAway || m_answered.value(entry.name) == entry; });
+}
+
+void DestinationSync::noteAnswer(const PublishedMaster &entry, bool isReached)
+{
+    const std::lock_guard lock(m_mutex);
+    m_isAway = !isReached;
+    if (isReached)
+        m_answered.insert(entry.name, entry);
+    else
+        m_answered.clear();
+    m_answer.notify_all();
+}
+
 QList<DestinationState> DestinationSync::states() const
 {
     QList<DestinationState> all{*m_state.get()};
@@ -79,12 +96,16 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
         if (!wasTried(*wanted, entry) || (m_attempts[entry.name].again <= Steady::now() && !m_wake.closed()))
             due << entry;
     }
-    std::sort(due.begin(), due.end(), [](const auto &a, const auto &b) { return a.generation > b.generation; });
+    std::sort(due.begin(), due.end(), [&](const auto &a, const auto &b) {
+        return std::pair(!wasTried(*wanted, a), a.generation) > std::pair(!wasTried(*wanted, b), b.generation);
+    });
     for (const PublishedMaster &entry : std::as_const(due)) {
         if (m_wanted.get() != wanted || !m_leads())
             break;
         const Status done = destination.deliver(wanted->prefix, entry);
-        if (!done.ok() && isAway(done.error())) {
+        const bool isReached = done.ok() || !isAway(done.error());
+        noteAnswer(entry, isReached);
+        if (!isReached) {
             m_attempts.clear(); // it may come back empty
             return done;
         }

@@ -5,6 +5,7 @@
 #include "server/core/mailbox.h"
 #include "server/publishing/destination.h"
 
+#include <condition_variable>
 #include <map>
 #include <thread>
 
@@ -24,10 +25,12 @@ struct DestinationState {
 };
 
 /// Keeps one destination and its branches up to date, each on a thread of its own, so that one that is away holds up nothing else. Any
-/// thread; only the destructor waits.
+/// thread; only the destructor and awaitDelivery() wait.
 class DestinationSync
 {
 public:
+    using Steady = std::chrono::steady_clock;
+
     /// `leads` is asked on those threads before each delivery. `retry`: the pause after a failure.
     DestinationSync(DestinationSpec spec, std::function<bool()> leads, Duration retry = 1s);
     /// Tries once more to deliver what has changed.
@@ -36,13 +39,16 @@ public:
 
     /// Replaces what was wanted before: a destination that was away gets only the newest values.
     void want(const std::shared_ptr<const WantedMasters> &wanted);
+    bool withdraws() const { return m_spec.withdraws; }
+    /// Waits until the destination has taken or refused this entry, but not for one that is known to be away. False when `deadline`
+    /// passes first.
+    bool awaitDelivery(const PublishedMaster &entry, Steady::time_point deadline) const;
     /// Begins what the destructor waits for, so that several can end at the same time.
     void finish();
     /// Its own, then those of its branches.
     QList<DestinationState> states() const;
 
 private:
-    using Steady = std::chrono::steady_clock;
     /// The last delivery of an entry.
     struct Attempt {
         QString prefix;
@@ -52,6 +58,7 @@ private:
     };
     void run();
     Status deliverDue(Destination &destination, const std::shared_ptr<const WantedMasters> &wanted);
+    void noteAnswer(const PublishedMaster &entry, bool isReached);
     bool wasTried(const WantedMasters &wanted, const PublishedMaster &entry) const;
     Status followBranches(Destination &destination);
     void report(const WantedMasters &wanted, const Status &reached);
@@ -64,7 +71,10 @@ private:
     Mailbox<Done> m_wake;
     QHash<QString, Attempt> m_attempts; ///< by name; used by the thread alone, as is the next one
     Steady::time_point m_branchesDue;
-    mutable std::mutex m_mutex; ///< guards m_branches
+    mutable std::condition_variable m_answer;
+    mutable std::mutex m_mutex;  ///< guards the next three
+    PublishedMasters m_answered; ///< what the destination last took or refused under each name
+    bool m_isAway = false;
     std::map<QString, std::unique_ptr<DestinationSync>> m_branches;
     std::thread m_thread;
 };

@@ -23,6 +23,8 @@ public:
         const int group = m_options.writerHostgroups.value(entry.name);
         const QList<InstanceKey> alone{entry.master};
         BATON_TRY(running, serversIn(u"runtime_mysql_servers"_s, group));
+        if (entry.isWithdrawn)
+            return running.contains(entry.master) ? withdraw(group, entry.master) : Done{};
         if (running == alone && !m_unsaved)
             return Done{};
         m_unsaved = true;
@@ -80,6 +82,15 @@ private:
         return servers;
     }
 
+    /// OFFLINE_HARD also ends the sessions that ProxySQL has there. It is not saved: the successor follows at once.
+    Status withdraw(int group, const InstanceKey &master)
+    {
+        BATON_CHECK(ask(u"UPDATE mysql_servers SET status = 'OFFLINE_HARD' "
+                        "WHERE hostgroup_id = %1 AND hostname = %2 AND port = %3"_s.arg(
+                            QString::number(group), sqlQuoted(master.host), QString::number(master.port))));
+        return ask(u"LOAD MYSQL SERVERS TO RUNTIME"_s);
+    }
+
     /// The master takes over the row of its predecessor, with its limits and its use_ssl.
     Status makeOnlyServer(int group, const InstanceKey &master)
     {
@@ -105,8 +116,8 @@ private:
 
 DestinationSpec proxySqlDestination(const ProxySqlOptions &options)
 {
-    return {u"ProxySQL at "_s + options.admin.toString(), 4s,
-            [options] { return std::make_unique<ProxySql>(options); }};
+    return {u"ProxySQL at "_s + options.admin.toString(), 4s, [options] { return std::make_unique<ProxySql>(options); },
+            true};
 }
 
 } // namespace baton

@@ -124,7 +124,7 @@ void Recoverer::recordFound(const Server &demoted) const
     const InstanceKey &key = demoted.key();
     const std::optional<Recovery> recovery = endedRecoveryOf(key);
     // Lost replicas bear the same mark. After a planned switch the old master has not been away.
-    if (!recovery || recovery->oldMaster != key || recovery->acknowledgedComment == u"planned")
+    if (!recovery || recovery->oldMaster != key || recovery->wasPlanned())
         return;
     const auto lines = m_parts.recoveries.auditLines(recovery->uid);
     const auto tellsReturn = [&key](const RecoveryAuditLine &line) {

@@ -37,7 +37,11 @@ FailoverQuestions questionsOf(const Failover &failover, bool replacesMaster)
     questions.isEnding = failover.isEnding;
     if (!replacesMaster)
         return questions;
-    questions.stillStands = failover.stillStands;
+    questions.stillStands = [&failover] {
+        if (failover.awaitWithdrawal)
+            failover.awaitWithdrawal(failover.forecast.oldMaster);
+        return failover.stillStands ? failover.stillStands() : Status(Done{});
+    };
     if (failover.policy.applyPromotion)
         questions.promoted = failover.promoted;
     if (!failover.demoted)

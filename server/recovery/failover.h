@@ -25,6 +25,8 @@ struct Failover {
     std::function<void(const InstanceKey &, bool)> demoted{};
     /// Called with the successor: it may die before anything else shows that it is the master. May be null.
     std::function<void(const InstanceKey &)> promoted{};
+    /// Called with the old master before stillStands(); returns when proxies no longer send clients there. May be null.
+    std::function<void(const InstanceKey &)> awaitWithdrawal{};
 };
 
 /// Carries a failover out, whether Baton decided it or an operator. Notes in the record what is left for operators to do; commits that

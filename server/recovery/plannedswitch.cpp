@@ -148,6 +148,8 @@ Status PlannedSwitch::runHooks(const Step &step)
     if (emergency)
         (void)m_jobs.with<Done>(m_master, kOneLook, [](ServerJob &job) { return freeWriters(job); });
     const Status ran = m_told.runHooks(step);
+    if (ran.ok() || step.hooks != u"PreGracefulTakeoverProcesses") // their refusal keeps the switch from beginning
+        m_hasToldHooks = true;
     if (ran.ok() || !emergency || masterWrites().ok())
         return ran;
     note(QStringLiteral("Going on although a hook failed, because %1 does not answer since: %2")

@@ -28,6 +28,8 @@ public:
     /// After the switch: the transactions that only the old master has, and what to do about
     /// them; empty when there are none, or it does not tell.
     QString ownOfMaster();
+    /// Whether hooks were told that the switch begins, so that they must be told when it fails.
+    bool hasToldHooks() const { return m_hasToldHooks; }
 
 private:
     /// Whether the old master takes writes; an error when it does not answer.
@@ -41,6 +43,7 @@ private:
     ServerPtr m_handedOver; ///< the old master's state when the new one took over; null where not needed
     RecoveryDelegate m_told;
     std::atomic<bool> m_hooked{false}; ///< PreFailoverProcesses ran while the old master was read-only
+    std::atomic<bool> m_hasToldHooks{false};
 };
 
 } // namespace baton

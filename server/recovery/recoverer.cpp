@@ -123,6 +123,11 @@ void Recoverer::reconfigure(const Policy &policy)
 
 Result<qint64> Recoverer::registerDetection(const FindingView &view, const Cluster &cluster)
 {
+    return registerDetection(view, cluster, m_parts.hooks);
+}
+
+Result<qint64> Recoverer::registerDetection(const FindingView &view, const Cluster &cluster, const HookRunner &hooks)
+{
     const Finding &finding = view.finding;
     Detection detection;
     detection.key = finding.key();
@@ -143,11 +148,11 @@ Result<qint64> Recoverer::registerDetection(const FindingView &view, const Clust
         return id;
     logWarning(QStringLiteral("Detected %1 on %2: %3")
                    .arg(toString(finding.code), finding.key().toString(), finding.description));
-    if (settings()->policy.noop || !m_parts.hooks.hasHooks(QStringLiteral("OnFailureDetectionProcesses")))
+    if (settings()->policy.noop || !hooks.hasHooks(QStringLiteral("OnFailureDetectionProcesses")))
         return id;
     const HookFacts facts{finding, newRecovery(finding, cluster), {}, m_parts.nodeHost};
-    BATON_CHECK(m_parts.hooks.run(QStringLiteral("OnFailureDetectionProcesses"), facts, true,
-                                  [](const QString &message) { logInfo(message); }));
+    BATON_CHECK(hooks.run(QStringLiteral("OnFailureDetectionProcesses"), facts, true,
+                          [](const QString &message) { logInfo(message); }));
     return id;
 }
 
@@ -299,9 +304,9 @@ RecoveryEnd Recoverer::recoverAsForecast(const FindingView &view, Forecast &know
     if (known.plan.ok())
         connectAhead(tree.replicasOf(finding.key()));
     // A failure is recorded even if no server can take over.
-    const Result<qint64> detection = registerDetection(view, tree);
+    const Result<qint64> detection = registerDetection(view, tree, known.hooks);
     if (!known.plan.ok()) {
-        reportUnrecovered(finding, tree, known.plan.error());
+        reportUnrecovered(finding, tree, known.plan.error(), known.hooks);
         return {false, false, {Gate::NoCandidate, known.plan.error().message, {}}};
     }
     if (!detection.ok())
@@ -327,10 +332,11 @@ RecoveryEnd Recoverer::recoverAsForecast(const FindingView &view, Forecast &know
     failover.isEnding = [this] { return m_stopping.load(); };
     failover.demoted = demoted;
     failover.promoted = [this](const InstanceKey &successor) { noteAsMaster(successor); };
+    failover.awaitWithdrawal = m_parts.awaitWithdrawal;
     const Execution execution = runFailover(records(), *jobs, failover);
     if (execution.handedOver)
         return {true, false, {Gate::NotLeader, QStringLiteral("another node goes on with it"), {}}};
-    settle(recovery, execution, finding);
+    settle(recovery, execution, finding, known.hooks);
     return {true,
             execution.successful,
             {Gate::Open, execution.errors.join(u"; "), {}},
@@ -442,10 +448,13 @@ void Recoverer::note(const QString &uid, const QString &message) const
     noteInRecovery(uid, message, m_parts.nodeHost, m_parts.decisions, m_parts.clock.wall());
 }
 
-void Recoverer::reportUnrecovered(const Finding &finding, const Cluster &cluster, const Error &why)
+void Recoverer::reportUnrecovered(const Finding &finding, const Cluster &cluster, const Error &why,
+                                  const HookRunner &hooks)
 {
     const auto settings = m_settings.get();
     const Mono now = m_parts.clock.now();
+    if (!hooks.hasHooks(QStringLiteral("PostUnsuccessfulFailoverProcesses")))
+        return;
     {
         const std::lock_guard lock(m_mutex);
         const Mono told = m_unrecovered.value(finding.key(), kNever);
@@ -456,9 +465,8 @@ void Recoverer::reportUnrecovered(const Finding &finding, const Cluster &cluster
     Recovery recovery = newRecovery(finding, cluster);
     recovery.errors = QStringList{why.message};
     recovery.end = recovery.start;
-    (void)m_parts.hooks.run(QStringLiteral("PostUnsuccessfulFailoverProcesses"),
-                            {finding, recovery, {}, m_parts.nodeHost}, false,
-                            [](const QString &message) { logInfo(message); });
+    (void)hooks.run(QStringLiteral("PostUnsuccessfulFailoverProcesses"), {finding, recovery, {}, m_parts.nodeHost},
+                    false, [](const QString &message) { logInfo(message); });
 }
 
 static QString achievementOf(const Recovery &recovery, const Execution &execution)
@@ -471,7 +479,7 @@ static QString achievementOf(const Recovery &recovery, const Execution &executio
 
 /// Makes the final records: what came of the recovery, and which servers are lost. A recovery
 /// that changed nothing does not hold up the next one.
-void Recoverer::settle(Recovery recovery, const Execution &execution, const Finding &finding)
+void Recoverer::settle(Recovery recovery, const Execution &execution, const Finding &finding, const HookRunner &hooks)
 {
     recovery = concluded(std::move(recovery), execution, m_parts.clock.wall());
     const Duration took = recovery.end - recovery.start;
@@ -484,9 +492,8 @@ void Recoverer::settle(Recovery recovery, const Execution &execution, const Find
     markUnattached(execution, settings()->policy, m_parts.nodeHost, m_parts.decisions, m_parts.clock.wall());
     storeEnd(recovery, execution);
     if (!execution.successful && !settings()->policy.noop)
-        (void)m_parts.hooks.run(QStringLiteral("PostUnsuccessfulFailoverProcesses"),
-                                {finding, recovery, {}, m_parts.nodeHost}, false,
-                                [this, &recovery](const QString &message) { note(recovery.uid, message); });
+        (void)hooks.run(QStringLiteral("PostUnsuccessfulFailoverProcesses"), {finding, recovery, {}, m_parts.nodeHost},
+                        false, [this, &recovery](const QString &message) { note(recovery.uid, message); });
     QList<InstanceKey> everybody = recovery.participating;
     everybody.append(recovery.oldMaster);
     m_parts.events.publish(event::RecoveryEnded{recovery});

@@ -33,7 +33,8 @@ struct RecoveryParts {
     EventSink &events;
     QString nodeHost;
     QString nodeToken;
-    ServerJobs::Connect connect = ServerJobs::connectLink; ///< to the servers
+    ServerJobs::Connect connect = ServerJobs::connectLink;      ///< to the servers
+    std::function<void(const InstanceKey &)> awaitWithdrawal{}; ///< see Failover
 };
 
 /// The kind of plan that restarts one receiver to test the master, as it is stored.
@@ -123,6 +124,7 @@ private:
                            const Lessons &lessons);
     void connectAhead(const QList<ServerPtr> &replicas);
     const HookRunner &hooksFor(const std::optional<RecoveryOrder> &order) const;
+    Result<qint64> registerDetection(const FindingView &view, const Cluster &cluster, const HookRunner &hooks);
     RecoveryEnd begin(const Finding &finding, const Plan &forecast, bool forced, Recovery &recovery);
     bool isMeantToBeClosed(const ServerPtr &master) const;
     PlanRecords records() const;
@@ -133,8 +135,8 @@ private:
     Status cutOff(const InstanceKey &master) const;
     Status closeBefore(const InstanceKey &master, const std::function<void(const InstanceKey &, bool)> &demoted) const;
     /// For a failed server that no other one can replace: runs the hooks for failovers that did not succeed, once per detection period.
-    void reportUnrecovered(const Finding &finding, const Cluster &cluster, const Error &why);
-    void settle(Recovery recovery, const Execution &execution, const Finding &finding);
+    void reportUnrecovered(const Finding &finding, const Cluster &cluster, const Error &why, const HookRunner &hooks);
+    void settle(Recovery recovery, const Execution &execution, const Finding &finding, const HookRunner &hooks);
     void storeEnd(const Recovery &recovery, const Execution &execution) const;
     std::shared_ptr<ServerJobs> serverJobs();
     void noteReceiverTest(const InstanceKey &replica, const Status &restarted, bool wasConnected) const;

@@ -113,7 +113,7 @@ decision::RecoveryEnding endingOf(const Execution &execution)
     decision::RecoveryEnding ending;
     ending.plan = stateAfter(execution);
     if (execution.plan.isSwitch())
-        ending.acknowledgement = QStringLiteral("planned");
+        ending.acknowledgement = Recovery::kPlanned.toString();
     else if (!execution.successful && !execution.pastNoReturn)
         ending.acknowledgement = execution.undone ? QStringLiteral("nothing was changed: everything was taken back")
                                                   : QStringLiteral("no replica was promoted");

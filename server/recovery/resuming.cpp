@@ -142,7 +142,7 @@ bool Recoverer::resume(const UnfinishedPlan &found)
         (void)m_parts.plans.closePlan(left.uid, stateAfter(execution), m_parts.clock.wall());
         return !passed;
     }
-    settle(left.recovery, execution, finding);
+    settle(left.recovery, execution, finding, m_parts.hooks);
     return !passed;
 }
 

@@ -30,7 +30,8 @@ struct ChangeParts {
     std::function<void(const InstanceKey &, bool)> demoted;
     /// Called with a server that has just taken over: it may die before anything else shows that it is the master. Null as above.
     std::function<void(const InstanceKey &)> promoted{};
-    ServerJobs::Connect connect = ServerJobs::connectLink; ///< to the servers
+    ServerJobs::Connect connect = ServerJobs::connectLink;      ///< to the servers
+    std::function<void(const InstanceKey &)> awaitWithdrawal{}; ///< see Failover
 };
 
 } // namespace baton

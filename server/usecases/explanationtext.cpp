@@ -106,7 +106,7 @@ QString outcomeText(const Recovery &recovery)
         outcome = u"promoted %1"_s.arg(recovery.successor.toString());
     else if (recovery.end != Wall{})
         outcome = recovery.successful ? u"succeeded"_s : u"failed"_s;
-    QStringList parts{toString(recovery.code), outcome};
+    QStringList parts{recovery.wasPlanned() ? u"planned switch"_s : toString(recovery.code), outcome};
     if (!recovery.lostReplicas.isEmpty())
         parts << u"%1 lost"_s.arg(recovery.lostReplicas.size());
     parts += recovery.errors;

@@ -48,6 +48,18 @@ PlanRecords recordsOf(const ChangeParts &parts)
     return {parts.plans, parts.decisions, parts.events, parts.clock, parts.nodeHost};
 }
 
+void tellIfFailed(const ChangeParts &parts, const TakeoverRecord &record, const Execution &execution,
+                  const HookRunner &hooks)
+{
+    if (execution.handedOver || execution.successful)
+        return;
+    const Recovery recovery = concluded(record.recovery(), execution, parts.clock.wall());
+    (void)hooks.run(QStringLiteral("PostUnsuccessfulFailoverProcesses"),
+                    {record.finding(), recovery, record.command(), parts.nodeHost}, false, [&](const QString &message) {
+                        noteInRecovery(recovery.uid, message, parts.nodeHost, parts.decisions, parts.clock.wall());
+                    });
+}
+
 /// Replaces a master that is dead, or is taken for dead.
 Execution failOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRecord &record, const Plan &plan,
                    const Policy &policy, const HookRunner &hooks, const std::function<bool()> &isEnding)
@@ -69,7 +81,10 @@ Execution failOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRec
     failover.isEnding = isEnding;
     failover.demoted = parts.demoted;
     failover.promoted = parts.promoted;
-    return runFailover(recordsOf(parts), jobs, failover);
+    failover.awaitWithdrawal = parts.awaitWithdrawal;
+    const Execution execution = runFailover(recordsOf(parts), jobs, failover);
+    tellIfFailed(parts, record, execution, hooks);
+    return execution;
 }
 
 /// Lets a master that lives hand over to its successor.
@@ -78,6 +93,8 @@ Execution handOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRec
 {
     PlannedSwitch planned(record, plan, jobs, hooks, parts.decisions, parts.clock, parts.promoted, isEnding);
     Execution execution = PlanRunner(recordsOf(parts), jobs, policy, planned).execute(record.recovery().uid, plan);
+    if (planned.hasToldHooks() || execution.pastNoReturn)
+        tellIfFailed(parts, record, execution, hooks);
     if (execution.handedOver || !execution.successful)
         return execution;
     if (parts.promoted)
@@ -126,12 +143,6 @@ TakeoverEnd replaceMaster(const ChangeParts &parts, ServerJobs &jobs, const QStr
     markUnattached(end.execution, policy, parts.nodeHost, parts.decisions, parts.clock.wall());
     end.record = record.ended(end.execution, parts.clock.wall());
     end.recovery = record.recovery();
-    if (!end.execution.successful && !plan.isSwitch())
-        (void)hooks.run(QStringLiteral("PostUnsuccessfulFailoverProcesses"),
-                        {record.finding(), end.recovery, record.command(), parts.nodeHost}, false,
-                        [&](const QString &message) {
-                            noteInRecovery(uid, message, parts.nodeHost, parts.decisions, parts.clock.wall());
-                        });
     return end;
 }
 

@@ -79,7 +79,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , watch(clock, settings.of(watch, watchOptions, tlsRequirements, discovers), hostnameResolver, metrics)
     , recoverer({clock, watch, serverWork, settings.of(recoverer, operationLink, tlsRequirements),
                  settings.of(recoverer, &Settings::policy), hooks, plans, planClaims, recoveries, audit, decisionLog,
-                 events, self.host, self.token})
+                 events, self.host, self.token, ServerJobs::connectLink,
+                 [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }})
     , demotedMasters(clock, recoverer)
     , dispatcher(clock, recoverer, demotedMasters)
     , monitor(settings.of(monitor, &Settings::policy), {}, dispatcher, demotedMasters, events)
@@ -144,7 +145,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    (void)backendSync.catchUp({});
                },
                [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
-               [this](const InstanceKey &key) { recoverer.noteAsMaster(key); }},
+               [this](const InstanceKey &key) { recoverer.noteAsMaster(key); }, ServerJobs::connectLink,
+               [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }},
               settings.of(changes, operationLink, tlsRequirements), settings.of(changes, &Settings::policy))
     , rejoiner(
           clock, [this] { return watch.fleet(); },

@@ -109,7 +109,7 @@ CODES = """NoProblem DeadMasterWithoutReplicas DeadMaster DeadMasterAndReplicas 
     WriteableReplica SeparatedServer""".split()
 STRUCTURES = """StatementAndMixedLoggingReplicas StatementAndRowLoggingReplicas MixedAndRowLoggingReplicas
     MultipleMajorVersionsLoggingReplicas NoLoggingReplicas DifferentGTIDModes ErrantGTID NoFailoverSupport
-    NoWriteableMaster NotEnoughValidSemiSyncReplicas IncompleteReplica""".split()
+    NoWriteableMaster NotEnoughValidSemiSyncReplicas IncompleteReplica SharedClusterAlias""".split()
 PROBLEMS = """last_check_invalid not_recently_checked not_replicating replication_lag errant_gtid
     group_replication_member_not_online""".split()
 SPACED, WIRED = r"\d{4}-\d\d-\d\d \d\d:\d\d:\d\d", r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ"

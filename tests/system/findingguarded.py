@@ -48,6 +48,8 @@ class FindingInDoubt(Published):
             node.sql("STOP SLAVE; RESET SLAVE ALL")
         self.wait(lambda: self.baton.instance(rival.name)["SuggestedClusterAlias"] == ALIAS and len(self.baton.get("clusters")) == 2, LIMIT,
                   "the rival does not claim the alias")
+        self.wait(lambda: "SharedClusterAliasStructureWarning" in str(self.baton.get("replication-analysis")), LIMIT,
+                  "two claimants of an alias are no finding")
         assert_stays()
         servers.below_again(rival, self.sb.master)
         self.wait(lambda: not doubted(), LIMIT, "Baton's doubt stays")
@@ -201,3 +203,21 @@ class FindingAmongOthers(Published):
             proxy.tell(f"set server writer/master addr {replica.host} port {replica.port}")
         self.await_published(master)
         self.assertEqual(self.proxysql.rows("runtime_mysql_servers", 20), [replica.address], "the readers are not Baton's")
+
+
+class FindingWithdrawn(Published):
+    settings = {"InstancePollSeconds": 1}
+
+    def make_ways(self) -> list:
+        self.proxysql = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS)
+        return [self.proxysql]
+
+    def test_a_hung_master_leaves_proxysql_before_the_promotion_and_returns_if_it_stays_the_master(self):
+        gate, master = pathlib.Path(self.sb.folder) / "gate", self.sb.master
+        self.begin_published(PreFailoverProcesses=[f"until test -e {gate}; do sleep 0.05; done; exit 1"])
+        self.sb.fault(master.name, "hang")
+        self.wait(lambda: not self.proxysql.rows("runtime_mysql_servers"), LIMIT, "the master stays in the writers' hostgroup")
+        self.assertEqual([servers.source_of(node) for node in self.sb.nodes[1:]], [master.address] * (self.nodes - 1))
+        self.sb.fault(master.name, "resume")
+        gate.touch()
+        self.await_published(master)

@@ -4,6 +4,7 @@
 #include "server/store/keyvaluetable.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
+#include "tests/support/latch.h"
 #include "tests/support/loglines.h"
 #include "tests/support/memorykeyvalues.h"
 #include "tests/support/testmain.h"
@@ -20,12 +21,29 @@ class TstMasterPublisher : public QObject
 
     static constexpr int kPatience = 30'000;
 
+    /// Says `host`, or `no host` for a master that is withdrawn.
+    class Proxy final : public Destination
+    {
+    public:
+        explicit Proxy(MemoryKeyValues &table) : m_table(table) {}
+        Status deliver(const QString &, const PublishedMaster &entry) override
+        {
+            if (m_table.beforeWrite)
+                m_table.beforeWrite();
+            m_table.put(entry.name, (entry.isWithdrawn ? u"no "_s : QString()) + entry.master.host);
+            return Done{};
+        }
+
+    private:
+        MemoryKeyValues &m_table;
+    };
+
     /// What nodes share.
     struct Site {
         HandClock clock;
         TempStore backend;
         StoreDecisionLog decisions{backend.db()};
-        MemoryKeyValues store;
+        MemoryKeyValues store, proxy;
         FleetPtr fleet;
 
         Site() { see(u"a"_s, u"b"_s); }
@@ -42,7 +60,20 @@ class TstMasterPublisher : public QObject
         }
         QString recorded() { return KeyValueTable(backend.db()).value(u"m/main"_s).valueOr({}).value_or(QString()); }
         QString stored() const { return store.value(u"m/main"_s); }
+        QString proxied() const { return proxy.value(u"main"_s); }
+        DestinationSpec proxyDestination()
+        {
+            return {u"proxy"_s, 1h, [this] { return std::make_unique<Proxy>(proxy); }, true};
+        }
     };
+
+    static Plan failoverOfA()
+    {
+        Plan plan;
+        plan.oldMaster = keyOf(u"a"_s);
+        plan.successor = keyOf(u"b"_s);
+        return plan;
+    }
 
     struct Node {
         Site &site;
@@ -50,7 +81,7 @@ class TstMasterPublisher : public QObject
         MasterPublisher publisher{{site.clock, site.backend.db(), site.decisions, u"node"_s,
                                    [this] { return site.fleet; }, [this] { return leads.load(); },
                                    [](const QList<InstanceKey> &) {}, [] {}},
-                                  {{site.store.destination()}, u"m/"_s}};
+                                  {{site.store.destination(), site.proxyDestination()}, u"m/"_s}};
 
         void tick(int seconds = 1)
         {
@@ -99,6 +130,59 @@ private Q_SLOTS:
         node.tick(10); // the fleet still shows `a` as the writer
         QCOMPARE(site.recorded(), u"b:3306"_s);
         QCOMPARE(node.publisher.isMaster(u"main"_s, keyOf(u"a"_s)), std::optional(false));
+    }
+
+    void aMasterLeavesProxiesWhenItsFailoverBegins()
+    {
+        const LogLines log;
+        Site site;
+        Node node{site};
+        node.tick(4);
+        node.publisher.publish(event::RecoveryBegun{{}, failoverOfA()});
+        node.publisher.awaitWithdrawal(keyOf(u"a"_s));
+        QVERIFY(site.proxied() == u"no a" || log.with(u"the failover goes on"_s) == 1);
+        QTRY_COMPARE_WITH_TIMEOUT(site.proxied(), u"no a"_s, kPatience);
+        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"a:3306"_s, kPatience);
+        node.promote(u"b"_s, u"a"_s, site.clock.wall());
+        QTRY_COMPARE_WITH_TIMEOUT(site.proxied(), u"b"_s, kPatience);
+    }
+
+    void aProxyThatHangsHoldsUpNoFailover()
+    {
+        const LogLines log;
+        Latch back;
+        Site site;
+        site.proxy.beforeWrite = [&back] { back.wait(); };
+        Node node{site};
+        node.tick(4);
+        node.publisher.publish(event::ChangeBegun{u"forced"_s, failoverOfA()});
+        node.publisher.awaitWithdrawal(keyOf(u"a"_s));
+        back.open();
+        QCOMPARE(log.with(u"proxy has not taken a:3306 out of service"_s), 1);
+    }
+
+    void aMasterThatWasNotReplacedReturnsToProxiesWhenItAnswers_data()
+    {
+        QTest::addColumn<bool>("endsHere");
+        QTest::newRow("taken back here") << true;
+        QTest::newRow("taken back by another node") << false;
+    }
+    void aMasterThatWasNotReplacedReturnsToProxiesWhenItAnswers()
+    {
+        QFETCH(bool, endsHere);
+        Site site;
+        Node node{site};
+        node.tick(4);
+        node.publisher.publish(event::RecoveryBegun{{}, failoverOfA()});
+        Recovery ended;
+        ended.oldMaster = keyOf(u"a"_s);
+        if (endsHere)
+            node.publisher.publish(event::RecoveryEnded{ended});
+        node.tick(endsHere ? 1 : 20);
+        QTRY_COMPARE_WITH_TIMEOUT(site.proxied(), u"no a"_s, kPatience);
+        site.see(u"a"_s, u"b"_s);
+        node.tick();
+        QTRY_COMPARE_WITH_TIMEOUT(site.proxied(), u"a"_s, kPatience);
     }
 
     void aSwitchByOtherHandsIsFollowed()

@@ -100,6 +100,7 @@ private:
         facts.maxReplicaGtidErrant = text("errant");
         if (has("incomplete"))
             facts.incompleteReplicas << text("incomplete");
+        facts.aliasHolder = text("holder");
     }
 
     QHash<QString, QString> m_words;

@@ -308,6 +308,9 @@ inline constexpr StructureCase kStructureCases[] = {
     {"NotEnoughValidSemiSyncReplicas", "M Soff=1/1", "clients < wait count"},
     {"IncompleteReplica", "incomplete=x:1", ""},
     {"IncompleteReplica", "M N=2", "incomplete"},
+    {"SharedClusterAlias", "M holder=x:1", ""},
+    {"SharedClusterAlias", "holder=x:1", "M"},
+    {"SharedClusterAlias", "M", "alias taken"},
 };
 // clang-format on
 

@@ -381,6 +381,18 @@ private Q_SLOTS:
                  QStringList());
     }
 
+    void aMasterWhoseAliasAnotherClusterHasIsFound()
+    {
+        FleetBuilder fleet;
+        fleet.master(QStringLiteral("m"));
+        Cluster cluster = fleet.cluster();
+        QVERIFY(analyze(cluster, {}, at(2s)).isEmpty());
+        cluster.aliasHolder = QStringLiteral("other:3306");
+        const Finding found = analyze(cluster, {}, at(2s)).value(0);
+        QCOMPARE(found.codesText(), QStringLiteral("SharedClusterAliasStructureWarning"));
+        QVERIFY2(found.description.contains(u"Cluster other:3306 has the alias"), qPrintable(found.description));
+    }
+
     void aDeadMasterWithoutProofIsStillReported()
     {
         Story story(2);

@@ -284,6 +284,32 @@ private Q_SLOTS:
         QCOMPARE(successorOf(QStringLiteral("old:3306")), QString());
     }
 
+    void aClusterKnowsWhichOtherOneHasItsAlias()
+    {
+        Fleet fleet;
+        const QString name = QStringLiteral("copy:3306"), alias = QStringLiteral("shop");
+        const auto holder = [&] { return fleet.state.commit().fleet->clusters.value(name)->aliasHolder; };
+        Server master = *fleet.state.commit().fleet->clusters.value(kM)->master();
+        master.observation.contact = Contact::Answered;
+        fleet.state.put(master);
+        Server copy = serverNamed(QStringLiteral("copy"), 6);
+        fleet.state.put(copy);
+        FleetMarks marks;
+        marks.clusterAlias.insert(kM, alias);
+        fleet.state.setMarks(marks);
+        QCOMPARE(holder(), QString());
+        copy.instance.suggestedClusterAlias = alias;
+        fleet.state.put(copy);
+        QCOMPARE(holder(), kM);
+        FleetMarks renamed = marks, replaced = marks;
+        renamed.clusterAlias.insert(name, QStringLiteral("staging"));
+        replaced.formerNames.insert(kM, {name});
+        for (const FleetMarks &settled : {renamed, replaced}) {
+            fleet.state.setMarks(settled);
+            QCOMPARE(holder(), QString());
+        }
+    }
+
     void marksThatAreReadAgainChangeNobody()
     {
         Fleet fleet;

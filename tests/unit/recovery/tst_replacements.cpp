@@ -120,6 +120,7 @@ private Q_SLOTS:
     {
         for (const bool withHooks : {true, false}) {
             Duty duty;
+            duty.hook(u"OnFailureDetectionProcesses"_s, u"found"_s);
             duty.hook(u"PreFailoverProcesses"_s, u"ran"_s);
             duty.kill(u"a"_s);
             RecoveryOrder order{key("a"), key("c")};
@@ -127,8 +128,20 @@ private Q_SLOTS:
             const RecoveryEnd end = duty.recover(AnalysisCode::DeadMaster, "a", order);
             QVERIFY2(end.successful, qPrintable(end.verdict.why));
             QCOMPARE(duty.servers.picture(), u"b<c c*"_s);
-            QCOMPARE(duty.ran(), withHooks ? u"ran"_s : QString());
+            QCOMPARE(duty.ran(), withHooks ? u"found ran"_s : QString());
         }
+    }
+
+    void anOrderWithoutHooksRunsNoneWhenItFails()
+    {
+        Duty duty;
+        duty.hook(u"PostUnsuccessfulFailoverProcesses"_s, u"failed"_s);
+        for (const QString &host : {u"a"_s, u"b"_s, u"c"_s})
+            duty.kill(host);
+        QVERIFY(!duty.recover(AnalysisCode::DeadMaster, "a", RecoveryOrder{key("a"), {}, false}).successful);
+        QCOMPARE(duty.ran(), QString());
+        QVERIFY(!duty.recover(AnalysisCode::DeadMaster, "a").successful);
+        QCOMPARE(duty.ran(), u"failed"_s);
     }
 
     /// The next one of the cluster waits for people, who may order it.

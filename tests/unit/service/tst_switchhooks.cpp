@@ -148,6 +148,21 @@ private Q_SLOTS:
         }
     }
 
+    void aSwitchThatFailsIsToldUnlessItWasRefusedAtFirst()
+    {
+        for (const QString &refusing : {u"PreGracefulTakeoverProcesses"_s, u"PreFailoverProcesses"_s}) {
+            Town town;
+            const QString told = town.store.folder.filePath(u"told"_s);
+            HookSettings settings;
+            settings.lists[refusing] = {u"exit 1"_s};
+            settings.lists[u"PostUnsuccessfulFailoverProcesses"_s] = {u"echo > "_s + told};
+            town.hooks.reconfigure(settings);
+            QVERIFY(town.make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s).contains(refusing));
+            QCOMPARE(town.servers.picture(), u"a* b<a c<a"_s);
+            QCOMPARE(QFile::exists(told), refusing == u"PreFailoverProcesses");
+        }
+    }
+
     /// It may have transactions that no replica has, and can be asked for them now.
     void aMasterThatAnswersAgainIsNotReplacedByForce()
     {

@@ -203,6 +203,9 @@ private Q_SLOTS:
         one.lostReplicas = {key("x")};
         one.errors.clear();
         QCOMPARE(outcomeText(one), u"DeadMaster, promoted r:3306, 1 lost"_s);
+        one.acknowledged = true;
+        one.acknowledgedComment = u"planned"_s;
+        QCOMPARE(outcomeText(one), u"planned switch, promoted r:3306, 1 lost"_s);
     }
 };
 
