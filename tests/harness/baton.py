@@ -84,7 +84,7 @@ class Baton:
         if self.alive:
             raise BatonError(f"Baton runs already (pid {self.pid})")
         self.settings |= overrides
-        if self.settings["ListenAddress"] == "127.0.0.1:0":
+        if self.settings.get("ListenAddress") == "127.0.0.1:0":
             self.settings["ListenAddress"] = f"127.0.0.1:{free_port()}"
         self.write_config()
         began = self.log.stat().st_size if self.log.exists() else 0
@@ -166,7 +166,7 @@ class Baton:
         def told():
             return SERVES.search(self.log_text(began))
         port = int(self._await(told, seconds, "it does not say where it listens").group(1))
-        host = "0.0.0.0" if self.settings["ListenAddress"].startswith("0.0.0.0:") else "127.0.0.1"
+        host = "0.0.0.0" if self.settings.get("ListenAddress", "").startswith("0.0.0.0:") else "127.0.0.1"
         self.settings["ListenAddress"] = f"{host}:{port}"
         network = self.sandbox.network if self.sandbox else None
         self.client = Api("127.0.0.1", port, network.namespace(self.site) if network else None)
