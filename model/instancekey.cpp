@@ -66,6 +66,11 @@ Result<InstanceKey> InstanceKey::parse(const QString &text, int defaultPort)
     return withPort(text, trimmed.left(colon), trimmed.mid(colon + 1));
 }
 
+Result<InstanceKey> InstanceKey::fromString(const QString &text)
+{
+    return withPort(text, text.section(u':', 0, -2), text.section(u':', -1));
+}
+
 bool InstanceKey::isValid() const
 {
     return !host.isEmpty() && host != u"_" && !isDetached() && port > 0;

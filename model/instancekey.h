@@ -18,6 +18,8 @@ struct InstanceKey {
     /// Parses `host`, `host:port`, `[v6]:port` or a bare IPv6 address. No name resolution; blanks are trimmed.
     /// InvalidArgument for an empty host, a number alone, blanks inside, or a port outside 1..65535.
     static Result<InstanceKey> parse(const QString &text, int defaultPort = 3306);
+    /// Reads what toString() wrote. That always has a port, so `::1:3307` is not taken for an address without one.
+    static Result<InstanceKey> fromString(const QString &text);
 
     /// Names a server that can be contacted: host neither empty nor `_`, not detached, port above 0.
     bool isValid() const;

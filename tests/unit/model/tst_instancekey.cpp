@@ -12,6 +12,15 @@ class TstInstanceKey : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void whatIsPrintedIsReadBack()
+    {
+        for (const char *host : {"db1", "10.0.0.1", "::1", "2001:db8::5", "1:2:3:4:5:6:7:8"}) {
+            const InstanceKey key{QString::fromLatin1(host), 3307};
+            QVERIFY2(InstanceKey::fromString(key.toString()).valueOr({}) == key, host);
+        }
+        for (const char *text : {"", "db1", "3306", ":3306", "db1:"})
+            QVERIFY2(!InstanceKey::fromString(QString::fromLatin1(text)).ok(), text);
+    }
     void good_data()
     {
         QTest::addColumn<QString>("text");
