@@ -40,6 +40,8 @@ void Trace::collect(const QQuickItem &item, Seen &seen) const
     if (!item.isVisible() || item.opacity() == 0)
         return;
     const QString name = item.objectName();
+    if (std::any_of(m_watched.cbegin(), m_watched.cend(), [&name](const QString &one) { return name.startsWith(one); }))
+        seen.watched.insert(name, item.property("text").toString());
     if (name.startsWith(u"server:"))
         seen.servers.insert(name.mid(7), serverOf(item));
     else if (name.startsWith(u"cluster:"))
@@ -83,6 +85,8 @@ QJsonObject Trace::drawn() const
         {QStringLiteral("errors"), seen.errors},
         {QStringLiteral("plan"), seen.plan},
         {QStringLiteral("dialog"), seen.dialog},
+        {QStringLiteral("watched"), seen.watched},
+        {QStringLiteral("atLeader"), m_console.session.isLeader()},
     };
 }
 
@@ -177,6 +181,9 @@ void Trace::obey(const QString &command, const QString &argument)
         touch(command, argument.section(u' ', 0, 0), argument.section(u' ', 1));
     } else if (command == u"drag") {
         drag(argument.section(u' ', 0, 0), argument.section(u' ', 1));
+    } else if (command == u"watch") {
+        m_watched << argument;
+        m_window.update();
     } else if (command == u"language") {
         m_console.languages.use(argument);
     } else if (command == u"shot") {

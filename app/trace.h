@@ -15,7 +15,7 @@ namespace baton {
 /// Lets tests see and steer the console (`--trace`): after every frame that differs from the one before, one JSON line
 /// on standard output says what is on the screen, read from the drawn items, not from the models.
 /// Lines on standard input are commands: `page NAME`, `open CLUSTER`, `select KEY`, `theme NAME`, `language CODE`,
-/// `type ITEM TEXT`, `press ITEM`, `drag SERVER SERVER`, `shot FILE` (answered by a line with `shot`), `quit`.
+/// `type ITEM TEXT`, `press ITEM`, `drag SERVER SERVER`, `watch PREFIX`, `shot FILE` (answered by a line with `shot`), `quit`.
 class Trace final : public QObject
 {
     Q_OBJECT
@@ -30,11 +30,12 @@ private:
         QJsonObject servers;
         QJsonArray clusters, errors;
         QJsonObject plan;
-        bool held = false; ///< automatic recoveries are shown as switched off
-        QString dialog;    ///< the title of the one that is open
-        QString verdict;   ///< the fleet's summary in the strip on top
-        QString takeover;  ///< the text of the banner; empty without one
-        QString node;      ///< the text of the banner about the node; empty without one
+        QJsonObject watched; ///< the text of each item whose name begins as a `watch` command said
+        bool held = false;   ///< automatic recoveries are shown as switched off
+        QString dialog;      ///< the title of the one that is open
+        QString verdict;     ///< the fleet's summary in the strip on top
+        QString takeover;    ///< the text of the banner; empty without one
+        QString node;        ///< the text of the banner about the node; empty without one
     };
     void collect(const QQuickItem &item, Seen &seen) const;
     void touch(const QString &command, const QString &name, const QString &text);
@@ -47,6 +48,7 @@ private:
     Console &m_console;
     QSocketNotifier m_input;
     QByteArray m_unread, m_last;
+    QStringList m_watched;
 };
 
 } // namespace baton

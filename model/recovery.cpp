@@ -31,7 +31,8 @@ bool hasHangingCommits(const Recovery &recovery)
 bool didForGood(const StepRecord &step)
 {
     return step.state == StepState::Done
-        && (step.step.kind == StepKind::SkipTransaction || step.step.kind == StepKind::EndStatement);
+        && (step.step.kind == StepKind::SkipTransaction || step.step.kind == StepKind::EndStatement
+            || step.step.kind == StepKind::EndSession);
 }
 
 Threads threadsToStart(const Step &step, const QList<StepRecord> &done)

@@ -44,5 +44,6 @@ set(BATON_MODEL_VALUES
   tag.cpp
   textwidth.cpp
   time.cpp
+  topologychange.cpp
   topologytext.cpp
 )

@@ -9,14 +9,15 @@ QtObject {
     id: album
 
     required property Workbench workbench
-    readonly property var names: ["connect", "clusters", "topology", "trouble", "server", "chips", "dots", "pair", "wide", "move", "plan", "switch", "ring", "downtime", "tending", "unrecovered", "recoveries", "takeover"]
+    readonly property var names: ["connect", "clusters", "topology", "trouble", "server", "chips", "dots", "pair", "wide", "move", "plan", "switch", "ring", "downtime", "tending", "unrecovered", "recoveries", "takeover",
+                                  "problems", "audit", "nodes", "sessions", "purge", "travel"]
     property bool atTheDoor: false ///< shows the connect page, though there is a picture
     property real stands: -1 ///< the moment of the demonstration, in milliseconds from its beginning
     readonly property ClusterFacts clusters: ClusterFacts {}
 
     /// The moment for a picture: most is visible just after the master has died; recoveries need a later one.
     function standFor(name) {
-        const moment = name === "recoveries" || name === "takeover" ? 20000 : 15700
+        const moment = ["recoveries", "takeover", "audit", "travel"].includes(name) ? 20000 : 15700
         if (moment !== stands)
             Session.playDemoAt(moment)
         stands = moment
@@ -36,6 +37,14 @@ QtObject {
         case "recoveries":
             Navigation.page = "recoveries"
             return
+        case "problems":
+        case "audit":
+        case "nodes":
+            Navigation.page = name
+            return
+        case "travel":
+            Navigation.openCluster("db-07.shop.example:3306")
+            return Navigation.travel()
         case "topology": return open("shop-main", "db-03.shop.example:3306", -1)
         case "takeover": return open("shop-main", "", -1)
         case "trouble": return open("billing", "", -1)
@@ -53,9 +62,11 @@ QtObject {
             Navigation.selectAll(["db-03.shop.example:3306", "db-12.shop.example:3306"])
             Navigation.dialog = "downtime"
             return
+        case "sessions":
+        case "purge":
         case "tending":
             open("billing", "bill-04.billing.example:3306", -1)
-            Navigation.dialog = "tending"
+            Navigation.dialog = name
         }
     }
     /// Shows a server on its way to another master, or, once dropped there, the plan for that.

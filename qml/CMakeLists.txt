@@ -4,7 +4,7 @@
 # The QML module Baton.Ui: tokens, controls, components, pages. Linked into baton-console and the QML tests; loaded by
 # URL from qrc:/qt/qml/Baton/Ui/Main.qml (Qt 6.4 has no loadFromModule).
 set(CMAKE_AUTOMOC ON)
-set(singletons theme/Findings.qml theme/Format.qml theme/Icons.qml theme/Navigation.qml theme/Phrases.qml theme/Plans.qml
+set(singletons theme/Acts.qml theme/Findings.qml theme/Format.qml theme/Icons.qml theme/Navigation.qml theme/Phrases.qml theme/Plans.qml
   theme/StateSentence.qml theme/Theme.qml theme/Words.qml)
 set(files
   Album.qml Main.qml Workbench.qml
@@ -12,6 +12,7 @@ set(files
   controls/BBadge.qml controls/BBanner.qml controls/BButton.qml controls/BChip.qml controls/BField.qml
   controls/BMenu.qml controls/BMenuItem.qml controls/BText.qml controls/BTip.qml controls/CopyButton.qml controls/EmptyState.qml
   controls/ErrorNote.qml controls/FactRow.qml controls/FocusRing.qml controls/Icon.qml controls/KeyHint.qml
+  controls/ChoiceButton.qml controls/PageTitle.qml controls/Remark.qml controls/RowGround.qml controls/RowList.qml
   controls/RailButton.qml controls/SectionTitle.qml controls/VBar.qml
   components/AcknowledgeDialog.qml components/AcknowledgeLink.qml components/CandidatesPart.qml components/ClusterCard.qml components/ClusterFacts.qml components/ClusterFlow.qml components/ClusterItem.qml
   components/ClusterLine.qml components/ClusterSwitch.qml components/ClusterTile.qml
@@ -29,6 +30,10 @@ set(files
   components/ServerMenu.qml components/ServerNode.qml components/ServerPicking.qml
   components/SilencedPart.qml components/SpanChoice.qml components/Suggestions.qml components/TagsDialog.qml components/Unrecovered.qml
   components/StatusBlock.qml components/TakeoverBanner.qml components/ThemeButton.qml components/UnreadyClusters.qml components/WitnessPart.qml components/WitnessRow.qml
+  components/ActButton.qml components/ActRow.qml components/AliasField.qml components/Commands.qml components/CurvesPart.qml
+  components/DemoGuide.qml components/ForeignBanner.qml components/Plot.qml components/PurgeDialog.qml components/ReadingNote.qml
+  components/ReturnedBanner.qml components/SavedNote.qml components/SessionsDialog.qml components/ViewButton.qml
+  pages/AuditPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml
   pages/Inspector.qml pages/RecoveriesPage.qml pages/ServerInspector.qml pages/TopologyCanvas.qml pages/TopologyPage.qml)
 # The folders are for the reader: in the module all files lie side by side, so that they see each other.

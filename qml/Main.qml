@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Controls.Basic
 import QtQuick.Window
@@ -84,8 +85,16 @@ ApplicationWindow {
         focus: visible
     }
     Shortcut { sequences: ["Ctrl+K", "/"]; enabled: window.hasPicture; context: Qt.ApplicationShortcut; onActivated: bench.search() }
-    Shortcut { sequence: "Ctrl+1"; enabled: window.hasPicture; onActivated: Navigation.page = "clusters" }
-    Shortcut { sequence: "Ctrl+2"; enabled: window.hasPicture; onActivated: Navigation.page = "topology" }
+    Instantiator {
+        model: Navigation.pages.length
+        delegate: Shortcut {
+            required property int index
+            sequence: "Ctrl+" + (index + 1)
+            context: Qt.ApplicationShortcut
+            enabled: bench.visible && Navigation.dialog === ""
+            onActivated: Navigation.page = Navigation.pages[index].name
+        }
+    }
     Shortcut { sequence: "Ctrl+D"; onActivated: Theme.choose(!Theme.dark) }
     Shortcut { sequences: [StandardKey.Quit]; onActivated: window.close() }
 }

@@ -16,14 +16,17 @@ FocusScope {
     /// Gives the keyboard to the visible page.
     function focusPage() {
         if (Navigation.page === "topology")
-            topology.forceActiveFocus()
+            topology.focusDrawing()
         else if (Navigation.page === "recoveries")
             recoveries.focusList()
-        else
+        else if (Navigation.page === "clusters")
             clusters.focusList()
+        else
+            otherPage.forceActiveFocus()
     }
 
     PlannedChange { id: plan }
+    Commands { id: actions; canvas: topology.canvas; change: plan }
     Rectangle { anchors.fill: parent; color: Theme.color.window }
     ColumnLayout {
         anchors.fill: parent
@@ -32,7 +35,10 @@ FocusScope {
             id: strip
             Layout.fillWidth: true
             z: 1
+            commands: actions
+            onSearched: bench.focusPage()
         }
+        Loader { Layout.fillWidth: true; active: Session.teaches; visible: active; sourceComponent: DemoGuide {} }
         BBanner {
             objectName: "staleBanner"
             Layout.fillWidth: true
@@ -41,6 +47,12 @@ FocusScope {
                 qsTr("What you see is as it was at %1.").arg(Format.clock(Session.staleSinceMs)),
                 Session.retryAtMs === null ? "" : qsTr("Next attempt in %1.").arg(Format.left(Session.retryAtMs))]
                 .filter(part => part !== "").join(" ")
+            BButton {
+                objectName: "signIn"
+                visible: Session.error === SessionError.NotAuthorized || Session.error === SessionError.Forbidden
+                text: qsTr("Sign in…")
+                onClicked: Session.connectTo(Session.address, Session.user, "")
+            }
             BButton { objectName: "retry"; text: qsTr("Try now"); onClicked: Session.retryNow() }
         }
         BBanner {
@@ -49,7 +61,7 @@ FocusScope {
             visible: Session.recoveriesDisabled
             iconName: "gate"
             text: qsTr("Automatic recoveries are switched off for all clusters.")
-            BButton { objectName: "switchOn"; text: qsTr("Switch on…"); onClicked: Navigation.dialog = "recoverySwitch" }
+            BButton { objectName: "switchOn"; text: qsTr("Switch on…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "recoverySwitch" }
         }
         BBanner {
             objectName: "nodeBanner"
@@ -59,6 +71,7 @@ FocusScope {
                                          : qsTr("This node of the service is not healthy: %1").arg(Session.nodeWhy)
         }
         TakeoverBanner { Layout.fillWidth: true; change: plan }
+        ForeignBanner { Layout.fillWidth: true; change: plan }
         RowLayout {
             Layout.fillWidth: true
             Layout.fillHeight: true
@@ -67,14 +80,24 @@ FocusScope {
             StackLayout {
                 Layout.fillWidth: true
                 Layout.fillHeight: true
-                currentIndex: ["clusters", "topology", "recoveries"].indexOf(Navigation.page)
+                currentIndex: ({ clusters: 0, topology: 1, recoveries: 2 })[Navigation.page] ?? 3
                 ClustersPage { id: clusters; objectName: "clustersPage" }
-                TopologyPage { id: topology; objectName: "topologyPage"; change: plan }
+                TopologyPage { id: topology; objectName: "topologyPage"; change: plan; commands: actions }
                 RecoveriesPage { id: recoveries; objectName: "recoveriesPage" }
+                // These are made when they are looked at: they ask the service, or follow every server.
+                Loader {
+                    id: otherPage
+                    source: ({ problems: "ProblemsPage.qml", audit: "AuditPage.qml", nodes: "NodesPage.qml" })[Navigation.page] ?? ""
+                    onLoaded: {
+                        item.focus = true
+                        forceActiveFocus()
+                    }
+                }
             }
             Item {
                 Layout.fillHeight: true
                 Layout.preferredWidth: Math.max(280, Math.min(360, bench.width / 4.5))
+                visible: plan.open || !(["problems", "audit", "nodes"].includes(Navigation.page) || Navigation.page === "topology" && Navigation.travels)
                 Inspector { objectName: "inspector"; anchors.fill: parent; visible: !sheet.visible }
                 PlanSheet { id: sheet; anchors.fill: parent; change: plan; onClosed: bench.focusPage() }
             }
@@ -85,11 +108,20 @@ FocusScope {
     TagsDialog {}
     MaintenanceDialog {}
     ForgetDialog {}
-    TendingDialog { change: plan }
+    TendingDialog {}
+    SessionsDialog {}
+    PurgeDialog {}
     AcknowledgeDialog {}
     RecoverySwitchDialog {}
     Connections {
         target: Navigation
         function onPageChanged() { bench.focusPage() }
+        function onTravelsChanged() { bench.focusPage() }
+        function onPlanAsked(key, verb, value) {
+            if (verb === "force-master-takeover")
+                plan.previewTakeoverBy(key)
+            else
+                plan.previewOn(key, verb, value)
+        }
     }
 }

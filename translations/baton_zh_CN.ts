@@ -28,6 +28,143 @@
         </message>
     </context>
     <context>
+        <name>Acts</name>
+        <message>
+            <source>The server does not answer.</source>
+            <translation>服务器没有响应。</translation>
+        </message>
+        <message>
+            <source>It has no master.</source>
+            <translation>它没有主库。</translation>
+        </message>
+        <message>
+            <source>It replicates already.</source>
+            <translation>它已经在复制。</translation>
+        </message>
+        <message>
+            <source>It is stopped already.</source>
+            <translation>复制已经停止。</translation>
+        </message>
+        <message>
+            <source>No transaction has failed.</source>
+            <translation>没有失败的事务。</translation>
+        </message>
+        <message>
+            <source>It uses GTID already.</source>
+            <translation>它已经使用 GTID。</translation>
+        </message>
+        <message>
+            <source>It uses coordinates already.</source>
+            <translation>它已经使用位点。</translation>
+        </message>
+        <message>
+            <source>It is so already.</source>
+            <translation>已经是这个状态。</translation>
+        </message>
+        <message>
+            <source>It writes no binary log.</source>
+            <translation>它不写二进制日志。</translation>
+        </message>
+        <message>
+            <source>It has no errant transactions.</source>
+            <translation>它没有异常事务。</translation>
+        </message>
+    </context>
+    <context>
+        <name>AliasField</name>
+        <message>
+            <source>Change the alias</source>
+            <translation>更改别名</translation>
+        </message>
+        <message>
+            <source>Filters for recoveries and applications may know the cluster by its alias. Enter changes it.</source>
+            <translation>恢复的过滤规则和应用可能靠别名识别此集群。按 Enter 更改。</translation>
+        </message>
+    </context>
+    <context>
+        <name>AuditPage</name>
+        <message>
+            <source>Server, user or command</source>
+            <translation>服务器、用户或命令</translation>
+        </message>
+        <message>
+            <source>Save what is listed as a table</source>
+            <translation>将列出的内容保存为表格</translation>
+        </message>
+        <message>
+            <source>Nothing was done yet.</source>
+            <translation>还没有任何操作。</translation>
+        </message>
+        <message>
+            <source>Nothing has these words.</source>
+            <translation>没有包含这些词的条目。</translation>
+        </message>
+        <message>
+            <source>Older entries are left out.</source>
+            <translation>更早的条目未列出。</translation>
+        </message>
+        <message>
+            <source>Downtimes and other marks are listed only if the service has AuditToBackendDB set.</source>
+            <translation>只有服务设置了 AuditToBackendDB，才会列出维护窗口和其他标记。</translation>
+        </message>
+        <message>
+            <source>an operator</source>
+            <translation>某位运维人员</translation>
+        </message>
+        <message>
+            <source>running</source>
+            <translation>运行中</translation>
+        </message>
+        <message>
+            <source>done</source>
+            <translation>已完成</translation>
+        </message>
+        <message>
+            <source>failed</source>
+            <translation>失败</translation>
+        </message>
+        <message>
+            <source>taken back</source>
+            <translation>已撤销</translation>
+        </message>
+        <message>
+            <source>only recorded</source>
+            <translation>仅记录</translation>
+        </message>
+        <message>
+            <source>Time</source>
+            <translation>时间</translation>
+        </message>
+        <message>
+            <source>User</source>
+            <translation>用户</translation>
+        </message>
+        <message>
+            <source>From</source>
+            <translation>来源</translation>
+        </message>
+        <message>
+            <source>Command</source>
+            <translation>命令</translation>
+        </message>
+        <message>
+            <source>Server</source>
+            <translation>服务器</translation>
+        </message>
+        <message>
+            <source>Cluster</source>
+            <translation>集群</translation>
+        </message>
+        <message>
+            <source>Outcome</source>
+            <translation>结果</translation>
+        </message>
+        <message>
+            <source>Text</source>
+            <translation>内容</translation>
+        </message>
+    </context>
+    <context>
         <name>CandidatesPart</name>
         <message>
             <source>Possible successors</source>
@@ -254,11 +391,74 @@
         </message>
     </context>
     <context>
-        <name>ConnectPage</name>
+        <name>Commands</name>
         <message>
-            <source>Connect to a Baton service.</source>
-            <translation>连接到 Baton 服务。</translation>
+            <source>Downtime…</source>
+            <translation>维护窗口…</translation>
         </message>
+        <message>
+            <source>Promotion…</source>
+            <translation>提升…</translation>
+        </message>
+        <message>
+            <source>Tags…</source>
+            <translation>标签…</translation>
+        </message>
+        <message>
+            <source>Maintenance…</source>
+            <translation>维护锁定…</translation>
+        </message>
+        <message>
+            <source>Move…</source>
+            <translation>移动…</translation>
+        </message>
+        <message>
+            <source>Move its replicas…</source>
+            <translation>移动其从库…</translation>
+        </message>
+        <message>
+            <source>Make it the master…</source>
+            <translation>设为主库…</translation>
+        </message>
+        <message>
+            <source>Replication and logs…</source>
+            <translation>复制与日志…</translation>
+        </message>
+        <message>
+            <source>Sessions…</source>
+            <translation>会话…</translation>
+        </message>
+        <message>
+            <source>Who changed it</source>
+            <translation>谁更改过它</translation>
+        </message>
+        <message>
+            <source>Undo last change…</source>
+            <translation>撤销上一次更改…</translation>
+        </message>
+        <message>
+            <source>Forget…</source>
+            <translation>移除…</translation>
+        </message>
+        <message>
+            <source>Copy name</source>
+            <translation>复制名称</translation>
+        </message>
+        <message>
+            <source>Time travel</source>
+            <translation>历史回看</translation>
+        </message>
+        <message>
+            <source>Switch automatic recoveries on or off…</source>
+            <translation>开启或关闭自动恢复…</translation>
+        </message>
+        <message>
+            <source>Dark or light</source>
+            <translation>深色或浅色</translation>
+        </message>
+    </context>
+    <context>
+        <name>ConnectPage</name>
         <message>
             <source>Address, as in baton.example.com:3000</source>
             <translation>地址，例如 baton.example.com:3000</translation>
@@ -290,6 +490,60 @@
         <message>
             <source>The demo fleet is recorded: nothing is connected, and nothing can break.</source>
             <translation>演示环境是录制的数据：不连接任何服务器，也不会造成任何影响。</translation>
+        </message>
+        <message>
+            <source>Connect to a Baton service. If it has several nodes, name them all, with commas.</source>
+            <translation>连接到 Baton 服务。如有多个节点，请全部填写，用半角逗号分隔。</translation>
+        </message>
+        <message>
+            <source>Take it off this list</source>
+            <translation>从列表中移除</translation>
+        </message>
+        <message>
+            <source>Sign in</source>
+            <translation>登录</translation>
+        </message>
+    </context>
+    <context>
+        <name>CurvesPart</name>
+        <message>
+            <source>Lag over time</source>
+            <translation>延迟走势</translation>
+        </message>
+        <message>
+            <source>Time of answer</source>
+            <translation>响应时间</translation>
+        </message>
+        <message>
+            <source>The %1 of %2 servers with the highest lag.</source>
+            <translation>%2 台服务器中延迟最高的 %1 台。</translation>
+        </message>
+    </context>
+    <context>
+        <name>DemoGuide</name>
+        <message>
+            <source>The death is proven. The replica with the newest data applies what it has received, takes writes, and the others follow it.</source>
+            <translation>故障已证实。数据最新的从库先应用已收到的内容，再接受写入，其他从库跟随它。</translation>
+        </message>
+        <message>
+            <source>The master does not answer. Baton does not trust its own view alone: it asks the replicas whether they still reach it.</source>
+            <translation>主库没有响应。Baton 不只凭自己的判断：它会询问各从库是否还能连上主库。</translation>
+        </message>
+        <message>
+            <source>%1 is the master now. The dead one is marked as lost, so that it takes no writes when it returns. Recoveries has each step.</source>
+            <translation>%1 现在是主库。故障的旧主库已标记为丢失，回来后不会接受写入。每一步都在“恢复”页中。</translation>
+        </message>
+        <message>
+            <source>This fleet is made up, and nothing can break. Drag a replica onto another server, or kill a master and watch.</source>
+            <translation>这些服务器是虚构的，不会弄坏任何东西。把从库拖到另一台服务器上，或让一个主库宕机，看看会发生什么。</translation>
+        </message>
+        <message>
+            <source>Kill the master of shop-main</source>
+            <translation>让 shop-main 的主库宕机</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>查看</translation>
         </message>
     </context>
     <context>
@@ -484,6 +738,18 @@
             <source>Server id</source>
             <translation>服务器 ID</translation>
         </message>
+        <message>
+            <source>Writes</source>
+            <translation>写入</translation>
+        </message>
+        <message>
+            <source>read-only</source>
+            <translation>只读</translation>
+        </message>
+        <message>
+            <source>allowed</source>
+            <translation>允许</translation>
+        </message>
     </context>
     <context>
         <name>FindingPart</name>
@@ -513,6 +779,10 @@
         <message>
             <source>%1 behind</source>
             <translation>落后 %1</translation>
+        </message>
+        <message>
+            <source>in downtime</source>
+            <translation>处于维护窗口</translation>
         </message>
     </context>
     <context>
@@ -750,6 +1020,29 @@
         </message>
     </context>
     <context>
+        <name>ForeignBanner</name>
+        <message>
+            <source>Show</source>
+            <translation>查看</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
+        </message>
+        <message>
+            <source>another operator</source>
+            <translation>另一位运维人员</translation>
+        </message>
+        <message>
+            <source>Being changed by %1: %2</source>
+            <translation>%1 正在更改：%2</translation>
+        </message>
+        <message>
+            <source>Changed %1 by %2: %3</source>
+            <translation>%2 在 %1更改：%3</translation>
+        </message>
+    </context>
+    <context>
         <name>ForgetDialog</name>
         <message>
             <source>Forget %1?</source>
@@ -832,6 +1125,10 @@
         <message>
             <source>Automatic recoveries are on</source>
             <translation>自动恢复已开启</translation>
+        </message>
+        <message>
+            <source>Read only</source>
+            <translation>只读</translation>
         </message>
     </context>
     <context>
@@ -1014,6 +1311,81 @@
         <message>
             <source>only the server</source>
             <translation>仅移动该服务器</translation>
+        </message>
+    </context>
+    <context>
+        <name>NodesPage</name>
+        <message>
+            <source>Role</source>
+            <translation>角色</translation>
+        </message>
+        <message>
+            <source>Version</source>
+            <translation>版本</translation>
+        </message>
+        <message>
+            <source>Started</source>
+            <translation>启动于</translation>
+        </message>
+        <message>
+            <source>Backend</source>
+            <translation>后端</translation>
+        </message>
+        <message>
+            <source>Clock</source>
+            <translation>时钟</translation>
+        </message>
+        <message>
+            <source>What is configured</source>
+            <translation>已配置的设置</translation>
+        </message>
+        <message>
+            <source>Settings</source>
+            <translation>设置</translation>
+        </message>
+        <message>
+            <source>Search all settings</source>
+            <translation>搜索所有设置</translation>
+        </message>
+        <message>
+            <source>Nothing has these words.</source>
+            <translation>没有包含这些词的条目。</translation>
+        </message>
+        <message>
+            <source>the default</source>
+            <translation>默认值</translation>
+        </message>
+        <message>
+            <source>read at the start only</source>
+            <translation>仅在启动时读取</translation>
+        </message>
+        <message>
+            <source>It does not count: %1</source>
+            <translation>此设置不生效：%1</translation>
+        </message>
+        <message>
+            <source>follows</source>
+            <translation>跟随节点</translation>
+        </message>
+        <message>
+            <source>leads</source>
+            <translation>领导节点</translation>
+        </message>
+        <message>
+            <source>leads since %1</source>
+            <translation>自 %1 起为领导节点</translation>
+        </message>
+        <message>
+            <source>as this machine's</source>
+            <translation>与本机一致</translation>
+        </message>
+        <message>
+            <source>%1 ahead of this machine's</source>
+            <translation>比本机快 %1</translation>
+        </message>
+        <message>
+            <source>%1 behind this machine's</source>
+            <translation>比本机慢 %1</translation>
         </message>
     </context>
     <context>
@@ -1390,6 +1762,10 @@
             <source>Close</source>
             <translation>关闭</translation>
         </message>
+        <message>
+            <source>This deletes data for good. Type the server's name to go on: %1</source>
+            <translation>这会永久删除数据。输入服务器名称以继续：%1</translation>
+        </message>
     </context>
     <context>
         <name>PlanNews</name>
@@ -1440,6 +1816,14 @@
             <source>Done. Nobody could write for %1</source>
             <translation>已完成。停写时间为 %1</translation>
         </message>
+        <message>
+            <source>Try again</source>
+            <translation>重试</translation>
+        </message>
+        <message>
+            <source>End session %1…</source>
+            <translation>结束会话 %1…</translation>
+        </message>
     </context>
     <context>
         <name>PlanSheet</name>
@@ -1458,6 +1842,10 @@
         <message>
             <source>Copy the command</source>
             <translation>复制命令</translation>
+        </message>
+        <message>
+            <source>This takes back: %1</source>
+            <translation>将撤销：%1</translation>
         </message>
     </context>
     <context>
@@ -1750,10 +2138,6 @@
             <translation>开始新的日志</translation>
         </message>
         <message>
-            <source>Delete the old ones</source>
-            <translation>删除旧日志</translation>
-        </message>
-        <message>
             <source>Write them empty on the master</source>
             <translation>在主库上写为空事务</translation>
         </message>
@@ -1853,6 +2237,37 @@
             <source>See that %1 has nothing of its own</source>
             <translation>确认 %1 没有自己独有的内容</translation>
         </message>
+        <message>
+            <source>Delete old ones</source>
+            <translation>删除旧日志</translation>
+        </message>
+        <message>
+            <source>End it</source>
+            <translation>结束会话</translation>
+        </message>
+        <message>
+            <source>End a session on %1</source>
+            <translation>结束 %1 上的一个会话</translation>
+        </message>
+    </context>
+    <context>
+        <name>Plot</name>
+        <message>
+            <source>At most %1</source>
+            <translation>最高 %1</translation>
+        </message>
+        <message>
+            <source>%1 s</source>
+            <translation>%1 秒</translation>
+        </message>
+        <message>
+            <source>%1 min</source>
+            <translation>%1 分</translation>
+        </message>
+        <message>
+            <source>%1 ms</source>
+            <translation>%1 毫秒</translation>
+        </message>
     </context>
     <context>
         <name>PresentDowntimes</name>
@@ -1894,6 +2309,45 @@
         <message>
             <source>Nothing is wrong.</source>
             <translation>一切正常。</translation>
+        </message>
+    </context>
+    <context>
+        <name>ProblemsPage</name>
+        <message>
+            <source>All clusters</source>
+            <translation>所有集群</translation>
+        </message>
+        <message>
+            <source>All data centres</source>
+            <translation>所有数据中心</translation>
+        </message>
+        <message>
+            <source>Any owner of a downtime</source>
+            <translation>任意维护窗口负责人</translation>
+        </message>
+        <message>
+            <source>No problem fits the filters.</source>
+            <translation>没有符合筛选条件的问题。</translation>
+        </message>
+        <message>
+            <source>No server has a problem.</source>
+            <translation>没有服务器有问题。</translation>
+        </message>
+        <message>
+            <source>Cannot wait</source>
+            <translation>需要立即处理</translation>
+        </message>
+        <message>
+            <source>Can wait</source>
+            <translation>可以稍后处理</translation>
+        </message>
+        <message>
+            <source>Silenced by a downtime</source>
+            <translation>因维护窗口而不告警</translation>
+        </message>
+        <message>
+            <source>%1 left</source>
+            <translation>剩余 %1</translation>
         </message>
     </context>
     <context>
@@ -1950,18 +2404,29 @@
         </message>
     </context>
     <context>
-        <name>Rail</name>
+        <name>PurgeDialog</name>
         <message>
-            <source>Recoveries</source>
-            <translation>恢复</translation>
+            <source>Binary logs of %1</source>
+            <translation>%1 的二进制日志</translation>
         </message>
         <message>
-            <source>Clusters</source>
-            <translation>集群</translation>
+            <source>Delete the older %1…</source>
+            <translation>删除更早的 %1…</translation>
         </message>
         <message>
-            <source>Topology</source>
-            <translation>拓扑</translation>
+            <source>This is the oldest one.</source>
+            <translation>这是最早的一个。</translation>
+        </message>
+    </context>
+    <context>
+        <name>ReadingNote</name>
+        <message>
+            <source>Asking…</source>
+            <translation>正在查询…</translation>
+        </message>
+        <message>
+            <source>Only users who may write can see this.</source>
+            <translation>只有具有写权限的用户才能查看。</translation>
         </message>
     </context>
     <context>
@@ -1985,14 +2450,6 @@
         <message>
             <source>Save a page to be printed</source>
             <translation>保存可打印的页面</translation>
-        </message>
-        <message>
-            <source>Saved as %1</source>
-            <translation>已保存为 %1</translation>
-        </message>
-        <message>
-            <source>Not saved. %1</source>
-            <translation>未保存。%1</translation>
         </message>
         <message>
             <source>Steps</source>
@@ -2134,14 +2591,44 @@
         </message>
     </context>
     <context>
-        <name>SearchBox</name>
+        <name>ReturnedBanner</name>
         <message>
-            <source>Find a cluster or a server</source>
-            <translation>查找集群或服务器</translation>
+            <source>The old master %1 is back. It has nothing that %2 has not.</source>
+            <translation>旧主库 %1 回来了。它的数据 %2 都有。</translation>
         </message>
+        <message>
+            <source>The old master %1 is back.</source>
+            <translation>旧主库 %1 回来了。</translation>
+        </message>
+        <message>
+            <source>Let it follow %1…</source>
+            <translation>让它跟随 %1…</translation>
+        </message>
+        <message>
+            <source>Copy it anew…</source>
+            <translation>重新拷贝…</translation>
+        </message>
+    </context>
+    <context>
+        <name>SavedNote</name>
+        <message>
+            <source>Saved as %1</source>
+            <translation>已保存为 %1</translation>
+        </message>
+        <message>
+            <source>Not saved. %1</source>
+            <translation>未保存。%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>SearchBox</name>
         <message>
             <source>Nothing has this name.</source>
             <translation>没有符合的名称。</translation>
+        </message>
+        <message>
+            <source>Find or do something</source>
+            <translation>查找或执行操作</translation>
         </message>
     </context>
     <context>
@@ -2198,6 +2685,10 @@
             <source>read-only</source>
             <translation>只读</translation>
         </message>
+        <message>
+            <source>takes writes</source>
+            <translation>接受写入</translation>
+        </message>
     </context>
     <context>
         <name>ServerDialog</name>
@@ -2219,6 +2710,10 @@
         <message>
             <source>Error %1</source>
             <translation>错误 %1</translation>
+        </message>
+        <message>
+            <source>takes writes</source>
+            <translation>接受写入</translation>
         </message>
     </context>
     <context>
@@ -2256,58 +2751,29 @@
     </context>
     <context>
         <name>ServerMenu</name>
-        <message>
-            <source>Copy name</source>
-            <translation>复制名称</translation>
-        </message>
-        <message>
-            <source>Move…</source>
-            <translation>移动…</translation>
-        </message>
-        <message>
-            <source>Move its replicas…</source>
-            <translation>移动其从库…</translation>
-        </message>
-        <message>
-            <source>Undo last change…</source>
-            <translation>撤销上一次更改…</translation>
-        </message>
         <message numerus="yes">
             <source>%n server(s)</source>
             <translation>
                 <numerusform>%n 台服务器</numerusform>
             </translation>
         </message>
+    </context>
+    <context>
+        <name>SessionsDialog</name>
         <message>
-            <source>Downtime…</source>
-            <translation>维护窗口…</translation>
+            <source>Sessions of %1</source>
+            <translation>%1 的会话</translation>
         </message>
         <message>
-            <source>Promotion…</source>
-            <translation>提升…</translation>
-        </message>
-        <message>
-            <source>Tags…</source>
-            <translation>标签…</translation>
-        </message>
-        <message>
-            <source>Maintenance…</source>
-            <translation>维护锁定…</translation>
-        </message>
-        <message>
-            <source>Forget…</source>
-            <translation>移除…</translation>
-        </message>
-        <message>
-            <source>Replication and logs…</source>
-            <translation>复制与日志…</translation>
+            <source>It has no sessions.</source>
+            <translation>它没有会话。</translation>
         </message>
     </context>
     <context>
         <name>SilencedPart</name>
         <message>
             <source>What it silences</source>
-            <translation>它会静默什么</translation>
+            <translation>将不再告警和处理的事项</translation>
         </message>
         <message>
             <source>No problem is open there now.</source>
@@ -2431,6 +2897,10 @@
             <source>It replicates.</source>
             <translation>它正在复制。</translation>
         </message>
+        <message>
+            <source>It replicates, and takes writes too.</source>
+            <translation>它在复制，同时也接受写入。</translation>
+        </message>
     </context>
     <context>
         <name>StatusBlock</name>
@@ -2497,16 +2967,24 @@
             </translation>
         </message>
         <message>
-            <source>Acknowledge…</source>
-            <translation>确认…</translation>
-        </message>
-        <message>
             <source>Fail over now…</source>
             <translation>立即切换…</translation>
         </message>
         <message>
             <source>Close</source>
             <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Planned switch: %1 took over from %2 %3.</source>
+            <translation>计划内切换：%1 在 %3接替了 %2。</translation>
+        </message>
+        <message>
+            <source>Acknowledge</source>
+            <translation>发送确认</translation>
+        </message>
+        <message>
+            <source>Allows the next failover of this cluster</source>
+            <translation>允许此集群的下一次故障切换</translation>
         </message>
     </context>
     <context>
@@ -2518,10 +2996,6 @@
         <message>
             <source>Delay (s)</source>
             <translation>延迟复制（秒）</translation>
-        </message>
-        <message>
-            <source>Session</source>
-            <translation>会话</translation>
         </message>
         <message>
             <source>Look it up</source>
@@ -2552,10 +3026,85 @@
         </message>
     </context>
     <context>
+        <name>TimeTravelView</name>
+        <message>
+            <source>As it was at %1</source>
+            <translation>%1 时的状态</translation>
+        </message>
+        <message>
+            <source>Stop comparing</source>
+            <translation>停止比较</translation>
+        </message>
+        <message>
+            <source>Compare with this moment</source>
+            <translation>与此时刻比较</translation>
+        </message>
+        <message>
+            <source>Then choose another moment</source>
+            <translation>然后选择另一个时刻</translation>
+        </message>
+        <message>
+            <source>Changed since %1:</source>
+            <translation>自 %1 以来的变化：</translation>
+        </message>
+        <message>
+            <source>Changed until %1:</source>
+            <translation>到 %1 为止的变化：</translation>
+        </message>
+        <message>
+            <source>Nothing.</source>
+            <translation>无。</translation>
+        </message>
+        <message>
+            <source>Nothing is recorded yet.</source>
+            <translation>还没有记录。</translation>
+        </message>
+        <message>
+            <source>The change before</source>
+            <translation>上一次变化</translation>
+        </message>
+        <message>
+            <source>The next change</source>
+            <translation>下一次变化</translation>
+        </message>
+        <message>
+            <source>Go to a time</source>
+            <translation>转到某个时间</translation>
+        </message>
+        <message>
+            <source>Back to now</source>
+            <translation>回到现在</translation>
+        </message>
+        <message>
+            <source>not watched</source>
+            <translation>未监控</translation>
+        </message>
+        <message>
+            <source>without a master</source>
+            <translation>没有主库</translation>
+        </message>
+        <message>
+            <source>below %1</source>
+            <translation>移到 %1 之下</translation>
+        </message>
+        <message>
+            <source>read-only</source>
+            <translation>只读</translation>
+        </message>
+        <message>
+            <source>takes writes</source>
+            <translation>接受写入</translation>
+        </message>
+    </context>
+    <context>
         <name>TopologyCanvas</name>
         <message>
             <source>Topology of %1</source>
             <translation>%1 的拓扑</translation>
+        </message>
+        <message>
+            <source>server %1</source>
+            <translation>服务器 %1</translation>
         </message>
     </context>
     <context>
@@ -2606,6 +3155,18 @@
             <source>recovery by hand</source>
             <translation>手动恢复</translation>
         </message>
+        <message>
+            <source>Time travel</source>
+            <translation>历史回看</translation>
+        </message>
+        <message>
+            <source>Fail over now…</source>
+            <translation>立即切换…</translation>
+        </message>
+        <message>
+            <source>Fail over to %1 now…</source>
+            <translation>立即切换到 %1…</translation>
+        </message>
     </context>
     <context>
         <name>Unrecovered</name>
@@ -2616,6 +3177,25 @@
         <message>
             <source>Why not?</source>
             <translation>为什么没有执行？</translation>
+        </message>
+    </context>
+    <context>
+        <name>ViewButton</name>
+        <message>
+            <source>View</source>
+            <translation>视图</translation>
+        </message>
+        <message>
+            <source>Colours by data centre</source>
+            <translation>按数据中心着色</translation>
+        </message>
+        <message>
+            <source>Hide the names in the drawing</source>
+            <translation>隐藏图中的名称</translation>
+        </message>
+        <message>
+            <source>Save the drawing as PNG</source>
+            <translation>将图保存为 PNG</translation>
         </message>
     </context>
     <context>
@@ -2935,6 +3515,38 @@
             <source>Baton itself is not well</source>
             <translation>Baton 自身状态异常</translation>
         </message>
+        <message>
+            <source>Clusters</source>
+            <translation>集群</translation>
+        </message>
+        <message>
+            <source>Topology</source>
+            <translation>拓扑</translation>
+        </message>
+        <message>
+            <source>Problems</source>
+            <translation>问题</translation>
+        </message>
+        <message>
+            <source>Recoveries</source>
+            <translation>恢复记录</translation>
+        </message>
+        <message>
+            <source>Audit</source>
+            <translation>审计</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>节点</translation>
+        </message>
+        <message>
+            <source>Your user may only read, or the service is read-only.</source>
+            <translation>你的用户只能读取，或者服务是只读的。</translation>
+        </message>
+        <message>
+            <source>Planned switch</source>
+            <translation>计划内切换</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
@@ -2965,6 +3577,10 @@
         <message>
             <source>Switch on…</source>
             <translation>开启…</translation>
+        </message>
+        <message>
+            <source>Sign in…</source>
+            <translation>登录…</translation>
         </message>
     </context>
 </TS>

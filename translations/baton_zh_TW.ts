@@ -28,6 +28,143 @@
         </message>
     </context>
     <context>
+        <name>Acts</name>
+        <message>
+            <source>The server does not answer.</source>
+            <translation>伺服器沒有回應。</translation>
+        </message>
+        <message>
+            <source>It has no master.</source>
+            <translation>它沒有主節點。</translation>
+        </message>
+        <message>
+            <source>It replicates already.</source>
+            <translation>它已經在複寫。</translation>
+        </message>
+        <message>
+            <source>It is stopped already.</source>
+            <translation>複寫已經停止。</translation>
+        </message>
+        <message>
+            <source>No transaction has failed.</source>
+            <translation>沒有失敗的交易。</translation>
+        </message>
+        <message>
+            <source>It uses GTID already.</source>
+            <translation>它已經使用 GTID。</translation>
+        </message>
+        <message>
+            <source>It uses coordinates already.</source>
+            <translation>它已經使用記錄檔位置。</translation>
+        </message>
+        <message>
+            <source>It is so already.</source>
+            <translation>已經是這個狀態。</translation>
+        </message>
+        <message>
+            <source>It writes no binary log.</source>
+            <translation>它不寫入二進位記錄檔。</translation>
+        </message>
+        <message>
+            <source>It has no errant transactions.</source>
+            <translation>它沒有異常交易。</translation>
+        </message>
+    </context>
+    <context>
+        <name>AliasField</name>
+        <message>
+            <source>Change the alias</source>
+            <translation>變更別名</translation>
+        </message>
+        <message>
+            <source>Filters for recoveries and applications may know the cluster by its alias. Enter changes it.</source>
+            <translation>復原的篩選條件和應用程式可能靠別名識別此叢集。按 Enter 變更。</translation>
+        </message>
+    </context>
+    <context>
+        <name>AuditPage</name>
+        <message>
+            <source>Server, user or command</source>
+            <translation>伺服器、使用者或命令</translation>
+        </message>
+        <message>
+            <source>Save what is listed as a table</source>
+            <translation>將列出的內容儲存為表格</translation>
+        </message>
+        <message>
+            <source>Nothing was done yet.</source>
+            <translation>還沒有任何操作。</translation>
+        </message>
+        <message>
+            <source>Nothing has these words.</source>
+            <translation>沒有包含這些字詞的項目。</translation>
+        </message>
+        <message>
+            <source>Older entries are left out.</source>
+            <translation>更早的項目未列出。</translation>
+        </message>
+        <message>
+            <source>Downtimes and other marks are listed only if the service has AuditToBackendDB set.</source>
+            <translation>只有服務設定了 AuditToBackendDB，才會列出維護時段和其他標記。</translation>
+        </message>
+        <message>
+            <source>an operator</source>
+            <translation>某位操作人員</translation>
+        </message>
+        <message>
+            <source>running</source>
+            <translation>執行中</translation>
+        </message>
+        <message>
+            <source>done</source>
+            <translation>已完成</translation>
+        </message>
+        <message>
+            <source>failed</source>
+            <translation>失敗</translation>
+        </message>
+        <message>
+            <source>taken back</source>
+            <translation>已撤銷</translation>
+        </message>
+        <message>
+            <source>only recorded</source>
+            <translation>僅記錄</translation>
+        </message>
+        <message>
+            <source>Time</source>
+            <translation>時間</translation>
+        </message>
+        <message>
+            <source>User</source>
+            <translation>使用者</translation>
+        </message>
+        <message>
+            <source>From</source>
+            <translation>來源</translation>
+        </message>
+        <message>
+            <source>Command</source>
+            <translation>命令</translation>
+        </message>
+        <message>
+            <source>Server</source>
+            <translation>伺服器</translation>
+        </message>
+        <message>
+            <source>Cluster</source>
+            <translation>叢集</translation>
+        </message>
+        <message>
+            <source>Outcome</source>
+            <translation>結果</translation>
+        </message>
+        <message>
+            <source>Text</source>
+            <translation>內容</translation>
+        </message>
+    </context>
+    <context>
         <name>CandidatesPart</name>
         <message>
             <source>Possible successors</source>
@@ -254,11 +391,74 @@
         </message>
     </context>
     <context>
-        <name>ConnectPage</name>
+        <name>Commands</name>
         <message>
-            <source>Connect to a Baton service.</source>
-            <translation>連線到 Baton 服務。</translation>
+            <source>Downtime…</source>
+            <translation>維護時段…</translation>
         </message>
+        <message>
+            <source>Promotion…</source>
+            <translation>提升…</translation>
+        </message>
+        <message>
+            <source>Tags…</source>
+            <translation>標籤…</translation>
+        </message>
+        <message>
+            <source>Maintenance…</source>
+            <translation>維護鎖定…</translation>
+        </message>
+        <message>
+            <source>Move…</source>
+            <translation>移動…</translation>
+        </message>
+        <message>
+            <source>Move its replicas…</source>
+            <translation>移動其副本…</translation>
+        </message>
+        <message>
+            <source>Make it the master…</source>
+            <translation>設為主節點…</translation>
+        </message>
+        <message>
+            <source>Replication and logs…</source>
+            <translation>複寫與記錄檔…</translation>
+        </message>
+        <message>
+            <source>Sessions…</source>
+            <translation>工作階段…</translation>
+        </message>
+        <message>
+            <source>Who changed it</source>
+            <translation>誰變更過它</translation>
+        </message>
+        <message>
+            <source>Undo last change…</source>
+            <translation>撤銷上一次變更…</translation>
+        </message>
+        <message>
+            <source>Forget…</source>
+            <translation>移除…</translation>
+        </message>
+        <message>
+            <source>Copy name</source>
+            <translation>複製名稱</translation>
+        </message>
+        <message>
+            <source>Time travel</source>
+            <translation>歷史回溯</translation>
+        </message>
+        <message>
+            <source>Switch automatic recoveries on or off…</source>
+            <translation>開啟或關閉自動復原…</translation>
+        </message>
+        <message>
+            <source>Dark or light</source>
+            <translation>深色或淺色</translation>
+        </message>
+    </context>
+    <context>
+        <name>ConnectPage</name>
         <message>
             <source>Address, as in baton.example.com:3000</source>
             <translation>位址，例如 baton.example.com:3000</translation>
@@ -290,6 +490,60 @@
         <message>
             <source>The demo fleet is recorded: nothing is connected, and nothing can break.</source>
             <translation>示範環境使用錄製的資料：不會連線到任何伺服器，也不會造成任何影響。</translation>
+        </message>
+        <message>
+            <source>Connect to a Baton service. If it has several nodes, name them all, with commas.</source>
+            <translation>連線到 Baton 服務。如有多個節點，請全部填寫，以半形逗號分隔。</translation>
+        </message>
+        <message>
+            <source>Take it off this list</source>
+            <translation>從清單中移除</translation>
+        </message>
+        <message>
+            <source>Sign in</source>
+            <translation>登入</translation>
+        </message>
+    </context>
+    <context>
+        <name>CurvesPart</name>
+        <message>
+            <source>Lag over time</source>
+            <translation>延遲趨勢</translation>
+        </message>
+        <message>
+            <source>Time of answer</source>
+            <translation>回應時間</translation>
+        </message>
+        <message>
+            <source>The %1 of %2 servers with the highest lag.</source>
+            <translation>%2 部伺服器中延遲最高的 %1 部。</translation>
+        </message>
+    </context>
+    <context>
+        <name>DemoGuide</name>
+        <message>
+            <source>The death is proven. The replica with the newest data applies what it has received, takes writes, and the others follow it.</source>
+            <translation>故障已證實。資料最新的副本先套用已收到的內容，再接受寫入，其他副本跟隨它。</translation>
+        </message>
+        <message>
+            <source>The master does not answer. Baton does not trust its own view alone: it asks the replicas whether they still reach it.</source>
+            <translation>主節點沒有回應。Baton 不只憑自己的判斷：它會詢問各副本是否還能連上主節點。</translation>
+        </message>
+        <message>
+            <source>%1 is the master now. The dead one is marked as lost, so that it takes no writes when it returns. Recoveries has each step.</source>
+            <translation>%1 現在是主節點。故障的舊主節點已標記為遺失，回來後不會接受寫入。每個步驟都在「復原」頁中。</translation>
+        </message>
+        <message>
+            <source>This fleet is made up, and nothing can break. Drag a replica onto another server, or kill a master and watch.</source>
+            <translation>這些伺服器是虛構的，不會弄壞任何東西。把副本拖曳到另一部伺服器上，或讓一個主節點當機，看看會發生什麼。</translation>
+        </message>
+        <message>
+            <source>Kill the master of shop-main</source>
+            <translation>讓 shop-main 的主節點當機</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>檢視</translation>
         </message>
     </context>
     <context>
@@ -484,6 +738,18 @@
             <source>Server id</source>
             <translation>伺服器 ID</translation>
         </message>
+        <message>
+            <source>Writes</source>
+            <translation>寫入</translation>
+        </message>
+        <message>
+            <source>read-only</source>
+            <translation>唯讀</translation>
+        </message>
+        <message>
+            <source>allowed</source>
+            <translation>允許</translation>
+        </message>
     </context>
     <context>
         <name>FindingPart</name>
@@ -513,6 +779,10 @@
         <message>
             <source>%1 behind</source>
             <translation>落後 %1</translation>
+        </message>
+        <message>
+            <source>in downtime</source>
+            <translation>處於維護時段</translation>
         </message>
     </context>
     <context>
@@ -750,6 +1020,29 @@
         </message>
     </context>
     <context>
+        <name>ForeignBanner</name>
+        <message>
+            <source>Show</source>
+            <translation>檢視</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>關閉</translation>
+        </message>
+        <message>
+            <source>another operator</source>
+            <translation>另一位操作人員</translation>
+        </message>
+        <message>
+            <source>Being changed by %1: %2</source>
+            <translation>%1 正在變更：%2</translation>
+        </message>
+        <message>
+            <source>Changed %1 by %2: %3</source>
+            <translation>%2 於 %1變更：%3</translation>
+        </message>
+    </context>
+    <context>
         <name>ForgetDialog</name>
         <message>
             <source>Forget %1?</source>
@@ -832,6 +1125,10 @@
         <message>
             <source>Automatic recoveries are on</source>
             <translation>自動復原已開啟</translation>
+        </message>
+        <message>
+            <source>Read only</source>
+            <translation>唯讀</translation>
         </message>
     </context>
     <context>
@@ -1014,6 +1311,81 @@
         <message>
             <source>only the server</source>
             <translation>僅移動該伺服器</translation>
+        </message>
+    </context>
+    <context>
+        <name>NodesPage</name>
+        <message>
+            <source>Role</source>
+            <translation>角色</translation>
+        </message>
+        <message>
+            <source>Version</source>
+            <translation>版本</translation>
+        </message>
+        <message>
+            <source>Started</source>
+            <translation>啟動於</translation>
+        </message>
+        <message>
+            <source>Backend</source>
+            <translation>後端</translation>
+        </message>
+        <message>
+            <source>Clock</source>
+            <translation>時鐘</translation>
+        </message>
+        <message>
+            <source>What is configured</source>
+            <translation>已設定的項目</translation>
+        </message>
+        <message>
+            <source>Settings</source>
+            <translation>設定</translation>
+        </message>
+        <message>
+            <source>Search all settings</source>
+            <translation>搜尋所有設定</translation>
+        </message>
+        <message>
+            <source>Nothing has these words.</source>
+            <translation>沒有包含這些字詞的項目。</translation>
+        </message>
+        <message>
+            <source>the default</source>
+            <translation>預設值</translation>
+        </message>
+        <message>
+            <source>read at the start only</source>
+            <translation>僅在啟動時讀取</translation>
+        </message>
+        <message>
+            <source>It does not count: %1</source>
+            <translation>此設定不生效：%1</translation>
+        </message>
+        <message>
+            <source>follows</source>
+            <translation>跟隨節點</translation>
+        </message>
+        <message>
+            <source>leads</source>
+            <translation>領導節點</translation>
+        </message>
+        <message>
+            <source>leads since %1</source>
+            <translation>自 %1 起為領導節點</translation>
+        </message>
+        <message>
+            <source>as this machine's</source>
+            <translation>與本機一致</translation>
+        </message>
+        <message>
+            <source>%1 ahead of this machine's</source>
+            <translation>比本機快 %1</translation>
+        </message>
+        <message>
+            <source>%1 behind this machine's</source>
+            <translation>比本機慢 %1</translation>
         </message>
     </context>
     <context>
@@ -1390,6 +1762,10 @@
             <source>Close</source>
             <translation>關閉</translation>
         </message>
+        <message>
+            <source>This deletes data for good. Type the server's name to go on: %1</source>
+            <translation>這會永久刪除資料。輸入伺服器名稱以繼續：%1</translation>
+        </message>
     </context>
     <context>
         <name>PlanNews</name>
@@ -1440,6 +1816,14 @@
             <source>Done. Nobody could write for %1</source>
             <translation>已完成。停止寫入的時間為 %1</translation>
         </message>
+        <message>
+            <source>Try again</source>
+            <translation>重試</translation>
+        </message>
+        <message>
+            <source>End session %1…</source>
+            <translation>結束工作階段 %1…</translation>
+        </message>
     </context>
     <context>
         <name>PlanSheet</name>
@@ -1458,6 +1842,10 @@
         <message>
             <source>Copy the command</source>
             <translation>複製命令</translation>
+        </message>
+        <message>
+            <source>This takes back: %1</source>
+            <translation>將撤銷：%1</translation>
         </message>
     </context>
     <context>
@@ -1750,10 +2138,6 @@
             <translation>開始新的記錄檔</translation>
         </message>
         <message>
-            <source>Delete the old ones</source>
-            <translation>刪除舊記錄檔</translation>
-        </message>
-        <message>
             <source>Write them empty on the master</source>
             <translation>在主節點上寫為空交易</translation>
         </message>
@@ -1853,6 +2237,37 @@
             <source>See that %1 has nothing of its own</source>
             <translation>確認 %1 沒有自己獨有的內容</translation>
         </message>
+        <message>
+            <source>Delete old ones</source>
+            <translation>刪除舊記錄檔</translation>
+        </message>
+        <message>
+            <source>End it</source>
+            <translation>結束工作階段</translation>
+        </message>
+        <message>
+            <source>End a session on %1</source>
+            <translation>結束 %1 上的一個工作階段</translation>
+        </message>
+    </context>
+    <context>
+        <name>Plot</name>
+        <message>
+            <source>At most %1</source>
+            <translation>最高 %1</translation>
+        </message>
+        <message>
+            <source>%1 s</source>
+            <translation>%1 秒</translation>
+        </message>
+        <message>
+            <source>%1 min</source>
+            <translation>%1 分</translation>
+        </message>
+        <message>
+            <source>%1 ms</source>
+            <translation>%1 毫秒</translation>
+        </message>
     </context>
     <context>
         <name>PresentDowntimes</name>
@@ -1894,6 +2309,45 @@
         <message>
             <source>Nothing is wrong.</source>
             <translation>一切正常。</translation>
+        </message>
+    </context>
+    <context>
+        <name>ProblemsPage</name>
+        <message>
+            <source>All clusters</source>
+            <translation>所有叢集</translation>
+        </message>
+        <message>
+            <source>All data centres</source>
+            <translation>所有資料中心</translation>
+        </message>
+        <message>
+            <source>Any owner of a downtime</source>
+            <translation>任何維護時段負責人</translation>
+        </message>
+        <message>
+            <source>No problem fits the filters.</source>
+            <translation>沒有符合篩選條件的問題。</translation>
+        </message>
+        <message>
+            <source>No server has a problem.</source>
+            <translation>沒有伺服器有問題。</translation>
+        </message>
+        <message>
+            <source>Cannot wait</source>
+            <translation>需要立即處理</translation>
+        </message>
+        <message>
+            <source>Can wait</source>
+            <translation>可以稍後處理</translation>
+        </message>
+        <message>
+            <source>Silenced by a downtime</source>
+            <translation>因維護時段而不警示</translation>
+        </message>
+        <message>
+            <source>%1 left</source>
+            <translation>剩餘 %1</translation>
         </message>
     </context>
     <context>
@@ -1950,18 +2404,29 @@
         </message>
     </context>
     <context>
-        <name>Rail</name>
+        <name>PurgeDialog</name>
         <message>
-            <source>Recoveries</source>
-            <translation>復原</translation>
+            <source>Binary logs of %1</source>
+            <translation>%1 的二進位記錄檔</translation>
         </message>
         <message>
-            <source>Clusters</source>
-            <translation>叢集</translation>
+            <source>Delete the older %1…</source>
+            <translation>刪除更早的 %1…</translation>
         </message>
         <message>
-            <source>Topology</source>
-            <translation>拓撲</translation>
+            <source>This is the oldest one.</source>
+            <translation>這是最早的一個。</translation>
+        </message>
+    </context>
+    <context>
+        <name>ReadingNote</name>
+        <message>
+            <source>Asking…</source>
+            <translation>正在查詢…</translation>
+        </message>
+        <message>
+            <source>Only users who may write can see this.</source>
+            <translation>只有具備寫入權限的使用者才能檢視。</translation>
         </message>
     </context>
     <context>
@@ -1985,14 +2450,6 @@
         <message>
             <source>Save a page to be printed</source>
             <translation>儲存可列印的頁面</translation>
-        </message>
-        <message>
-            <source>Saved as %1</source>
-            <translation>已儲存為 %1</translation>
-        </message>
-        <message>
-            <source>Not saved. %1</source>
-            <translation>未儲存。%1</translation>
         </message>
         <message>
             <source>Steps</source>
@@ -2134,14 +2591,44 @@
         </message>
     </context>
     <context>
-        <name>SearchBox</name>
+        <name>ReturnedBanner</name>
         <message>
-            <source>Find a cluster or a server</source>
-            <translation>尋找叢集或伺服器</translation>
+            <source>The old master %1 is back. It has nothing that %2 has not.</source>
+            <translation>舊主節點 %1 回來了。它的資料 %2 都有。</translation>
         </message>
+        <message>
+            <source>The old master %1 is back.</source>
+            <translation>舊主節點 %1 回來了。</translation>
+        </message>
+        <message>
+            <source>Let it follow %1…</source>
+            <translation>讓它跟隨 %1…</translation>
+        </message>
+        <message>
+            <source>Copy it anew…</source>
+            <translation>重新複製…</translation>
+        </message>
+    </context>
+    <context>
+        <name>SavedNote</name>
+        <message>
+            <source>Saved as %1</source>
+            <translation>已儲存為 %1</translation>
+        </message>
+        <message>
+            <source>Not saved. %1</source>
+            <translation>未儲存。%1</translation>
+        </message>
+    </context>
+    <context>
+        <name>SearchBox</name>
         <message>
             <source>Nothing has this name.</source>
             <translation>沒有符合的名稱。</translation>
+        </message>
+        <message>
+            <source>Find or do something</source>
+            <translation>搜尋或執行操作</translation>
         </message>
     </context>
     <context>
@@ -2198,6 +2685,10 @@
             <source>read-only</source>
             <translation>唯讀</translation>
         </message>
+        <message>
+            <source>takes writes</source>
+            <translation>接受寫入</translation>
+        </message>
     </context>
     <context>
         <name>ServerDialog</name>
@@ -2219,6 +2710,10 @@
         <message>
             <source>Error %1</source>
             <translation>錯誤 %1</translation>
+        </message>
+        <message>
+            <source>takes writes</source>
+            <translation>接受寫入</translation>
         </message>
     </context>
     <context>
@@ -2256,58 +2751,29 @@
     </context>
     <context>
         <name>ServerMenu</name>
-        <message>
-            <source>Copy name</source>
-            <translation>複製名稱</translation>
-        </message>
-        <message>
-            <source>Move…</source>
-            <translation>移動…</translation>
-        </message>
-        <message>
-            <source>Move its replicas…</source>
-            <translation>移動其副本…</translation>
-        </message>
-        <message>
-            <source>Undo last change…</source>
-            <translation>撤銷上一次變更…</translation>
-        </message>
         <message numerus="yes">
             <source>%n server(s)</source>
             <translation>
                 <numerusform>%n 部伺服器</numerusform>
             </translation>
         </message>
+    </context>
+    <context>
+        <name>SessionsDialog</name>
         <message>
-            <source>Downtime…</source>
-            <translation>維護時段…</translation>
+            <source>Sessions of %1</source>
+            <translation>%1 的工作階段</translation>
         </message>
         <message>
-            <source>Promotion…</source>
-            <translation>提升…</translation>
-        </message>
-        <message>
-            <source>Tags…</source>
-            <translation>標籤…</translation>
-        </message>
-        <message>
-            <source>Maintenance…</source>
-            <translation>維護鎖定…</translation>
-        </message>
-        <message>
-            <source>Forget…</source>
-            <translation>移除…</translation>
-        </message>
-        <message>
-            <source>Replication and logs…</source>
-            <translation>複寫與記錄檔…</translation>
+            <source>It has no sessions.</source>
+            <translation>它沒有工作階段。</translation>
         </message>
     </context>
     <context>
         <name>SilencedPart</name>
         <message>
             <source>What it silences</source>
-            <translation>它會靜音什麼</translation>
+            <translation>將不再警示和處理的事項</translation>
         </message>
         <message>
             <source>No problem is open there now.</source>
@@ -2431,6 +2897,10 @@
             <source>It replicates.</source>
             <translation>它正在複寫。</translation>
         </message>
+        <message>
+            <source>It replicates, and takes writes too.</source>
+            <translation>它在複寫，同時也接受寫入。</translation>
+        </message>
     </context>
     <context>
         <name>StatusBlock</name>
@@ -2497,16 +2967,24 @@
             </translation>
         </message>
         <message>
-            <source>Acknowledge…</source>
-            <translation>確認…</translation>
-        </message>
-        <message>
             <source>Fail over now…</source>
             <translation>立即移轉…</translation>
         </message>
         <message>
             <source>Close</source>
             <translation>關閉</translation>
+        </message>
+        <message>
+            <source>Planned switch: %1 took over from %2 %3.</source>
+            <translation>計畫性切換：%1 於 %3接替了 %2。</translation>
+        </message>
+        <message>
+            <source>Acknowledge</source>
+            <translation>傳送確認</translation>
+        </message>
+        <message>
+            <source>Allows the next failover of this cluster</source>
+            <translation>允許此叢集的下一次容錯移轉</translation>
         </message>
     </context>
     <context>
@@ -2518,10 +2996,6 @@
         <message>
             <source>Delay (s)</source>
             <translation>延後複寫（秒）</translation>
-        </message>
-        <message>
-            <source>Session</source>
-            <translation>工作階段</translation>
         </message>
         <message>
             <source>Look it up</source>
@@ -2552,10 +3026,85 @@
         </message>
     </context>
     <context>
+        <name>TimeTravelView</name>
+        <message>
+            <source>As it was at %1</source>
+            <translation>%1 時的狀態</translation>
+        </message>
+        <message>
+            <source>Stop comparing</source>
+            <translation>停止比較</translation>
+        </message>
+        <message>
+            <source>Compare with this moment</source>
+            <translation>與此時刻比較</translation>
+        </message>
+        <message>
+            <source>Then choose another moment</source>
+            <translation>接著選擇另一個時刻</translation>
+        </message>
+        <message>
+            <source>Changed since %1:</source>
+            <translation>自 %1 以來的變化：</translation>
+        </message>
+        <message>
+            <source>Changed until %1:</source>
+            <translation>到 %1 為止的變化：</translation>
+        </message>
+        <message>
+            <source>Nothing.</source>
+            <translation>無。</translation>
+        </message>
+        <message>
+            <source>Nothing is recorded yet.</source>
+            <translation>還沒有記錄。</translation>
+        </message>
+        <message>
+            <source>The change before</source>
+            <translation>上一次變化</translation>
+        </message>
+        <message>
+            <source>The next change</source>
+            <translation>下一次變化</translation>
+        </message>
+        <message>
+            <source>Go to a time</source>
+            <translation>前往某個時間</translation>
+        </message>
+        <message>
+            <source>Back to now</source>
+            <translation>回到現在</translation>
+        </message>
+        <message>
+            <source>not watched</source>
+            <translation>未監控</translation>
+        </message>
+        <message>
+            <source>without a master</source>
+            <translation>沒有主節點</translation>
+        </message>
+        <message>
+            <source>below %1</source>
+            <translation>移到 %1 之下</translation>
+        </message>
+        <message>
+            <source>read-only</source>
+            <translation>唯讀</translation>
+        </message>
+        <message>
+            <source>takes writes</source>
+            <translation>接受寫入</translation>
+        </message>
+    </context>
+    <context>
         <name>TopologyCanvas</name>
         <message>
             <source>Topology of %1</source>
             <translation>%1 的拓撲</translation>
+        </message>
+        <message>
+            <source>server %1</source>
+            <translation>伺服器 %1</translation>
         </message>
     </context>
     <context>
@@ -2606,6 +3155,18 @@
             <source>recovery by hand</source>
             <translation>手動復原</translation>
         </message>
+        <message>
+            <source>Time travel</source>
+            <translation>歷史回溯</translation>
+        </message>
+        <message>
+            <source>Fail over now…</source>
+            <translation>立即移轉…</translation>
+        </message>
+        <message>
+            <source>Fail over to %1 now…</source>
+            <translation>立即移轉到 %1…</translation>
+        </message>
     </context>
     <context>
         <name>Unrecovered</name>
@@ -2616,6 +3177,25 @@
         <message>
             <source>Why not?</source>
             <translation>為什麼沒有執行？</translation>
+        </message>
+    </context>
+    <context>
+        <name>ViewButton</name>
+        <message>
+            <source>View</source>
+            <translation>檢視方式</translation>
+        </message>
+        <message>
+            <source>Colours by data centre</source>
+            <translation>依資料中心著色</translation>
+        </message>
+        <message>
+            <source>Hide the names in the drawing</source>
+            <translation>隱藏圖中的名稱</translation>
+        </message>
+        <message>
+            <source>Save the drawing as PNG</source>
+            <translation>將圖儲存為 PNG</translation>
         </message>
     </context>
     <context>
@@ -2935,6 +3515,38 @@
             <source>Baton itself is not well</source>
             <translation>Baton 本身狀態異常</translation>
         </message>
+        <message>
+            <source>Clusters</source>
+            <translation>叢集</translation>
+        </message>
+        <message>
+            <source>Topology</source>
+            <translation>拓撲</translation>
+        </message>
+        <message>
+            <source>Problems</source>
+            <translation>問題</translation>
+        </message>
+        <message>
+            <source>Recoveries</source>
+            <translation>復原紀錄</translation>
+        </message>
+        <message>
+            <source>Audit</source>
+            <translation>稽核</translation>
+        </message>
+        <message>
+            <source>Nodes</source>
+            <translation>節點</translation>
+        </message>
+        <message>
+            <source>Your user may only read, or the service is read-only.</source>
+            <translation>你的使用者只能讀取，或者服務是唯讀的。</translation>
+        </message>
+        <message>
+            <source>Planned switch</source>
+            <translation>計畫性切換</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
@@ -2965,6 +3577,10 @@
         <message>
             <source>Switch on…</source>
             <translation>開啟…</translation>
+        </message>
+        <message>
+            <source>Sign in…</source>
+            <translation>登入…</translation>
         </message>
     </context>
 </TS>

@@ -52,6 +52,7 @@ void DemoScript::carryOut(const Plan &plan, std::function<void()> ended)
             m_done.remove(lastChangeOf(plan.order.server));
         else if (!plan.moves.isEmpty())
             m_done << plan;
+        noteAct(plan.order.command, plan.order.server, plan.summary, text("demo"));
         tellReadiness();
         m_out << m_messages.change(text("plan-ended"),
                                    {{text("uid"), uid},

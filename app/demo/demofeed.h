@@ -23,6 +23,7 @@ public:
     QNetworkAccessManager *answers() override { return &m_service; }
     /// Plays on to this moment of the recording at once and stays there; for pictures and tests.
     void standAt(qint64 elapsedMs);
+    void killMaster() { m_script->killMaster(); }
 
 private:
     void playTo(qint64 elapsedMs);

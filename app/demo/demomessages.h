@@ -32,9 +32,9 @@ public:
 
     static QJsonObject key(const InstanceKey &key);
     static QJsonArray said(const Phrases &phrases);
+    QByteArray serverJson(const Server &server) const;
 
 private:
-    QByteArray serverJson(const Server &server) const;
     QByteArray clusterJson(const DemoFleet &fleet, const DemoFleet::Group &group) const;
     QByteArray numbered(const QString &type, const QByteArray &members);
 

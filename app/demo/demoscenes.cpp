@@ -193,6 +193,8 @@ void DemoScript::recoveryEnds()
                                              {text("reason"), kLostInRecovery.toString()},
                                              {text("begin"), m_messages.timeText()},
                                              {text("end"), toIsoText(m_wall + std::chrono::hours(24))}}}});
+    noteAct(text("recover-dead-master"), m_master,
+            QStringLiteral("%1 takes over from %2").arg(m_successor.toString(), m_master.toString()), {});
     m_findings.removeLast();
     m_out << m_messages.change(text("finding-closed"),
                                {{text("key"), DemoMessages::key(m_master)}, {text("cluster"), m_master.toString()}});

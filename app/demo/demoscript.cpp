@@ -30,7 +30,7 @@ const QList<DemoScript::Scene> &DemoScript::scenes()
         {kDeathMs + 1400, &DemoScript::successorTakesOver},
         {kDeathMs + 2000, &DemoScript::replicasFollow},
         {kDeathMs + 2800, &DemoScript::recoveryEnds},
-        {kDeathMs + 20000, &DemoScript::deadOneReturns},
+        {kReturnMs, &DemoScript::deadOneReturns},
     };
     return kScenes;
 }
@@ -42,6 +42,11 @@ DemoScript::DemoScript(qint64 epoch, Wall begin)
     , m_master(InstanceKey{QStringLiteral("db-03.shop.example"), 3306})
 {
     setTime(0);
+    noteTopology(begin - 1min);
+    for (const Server &server : std::as_const(m_fleet.servers)) {
+        if (const std::optional<Downtime> &downtime = server.marks.downtime)
+            noteAct(text("begin-downtime"), server.key(), downtime->reason, downtime->owner);
+    }
     const Server &errant = m_fleet.at(text("bill-06.billing.example"));
     m_findings << QJsonObject{
         {text("analysis"),
@@ -71,7 +76,7 @@ QList<QByteArray> DemoScript::advanceTo(qint64 elapsedMs)
 {
     while (m_elapsed < elapsedMs) {
         // The next moment at which something happens: a scene, or a change of lag.
-        const qint64 round = m_elapsed / kRoundMs * kRoundMs;
+        const qint64 round = m_elapsed - inRound();
         qint64 next = (m_elapsed / kBreathMs + 1) * kBreathMs;
         const Scene *scene = nullptr;
         for (const Scene &candidate : scenes()) {
@@ -91,14 +96,23 @@ QList<QByteArray> DemoScript::advanceTo(qint64 elapsedMs)
             break;
         }
         setTime(next);
+        const qsizetype told = m_out.size();
         if (scene)
             (this->*scene->play)();
         while (!m_acts.isEmpty() && m_acts.firstKey() <= next)
             m_acts.take(m_acts.firstKey())();
+        if (m_out.size() > told)
+            noteTopology(m_wall);
         if (next % kBreathMs == 0)
             breathe();
     }
     return std::exchange(m_out, {});
+}
+
+void DemoScript::killMaster()
+{
+    if (inRound() < kDeathMs || inRound() >= kReturnMs)
+        m_skipped += (kDeathMs - 1 - inRound() + kRoundMs) % kRoundMs;
 }
 
 void DemoScript::tellReadiness()
@@ -169,7 +183,7 @@ QJsonObject DemoScript::finding(const QString &code, const QString &sentence, co
          QJsonObject{{text("verdict"), verdict},
                      {text("why"), toText(why)},
                      {text("whySaid"), DemoMessages::said(why)},
-                     {text("lostAgoMs"), m_elapsed % kRoundMs - kDeathMs},
+                     {text("lostAgoMs"), inRound() - kDeathMs},
                      {text("standingMs"), proven ? QJsonValue(0) : QJsonValue()},
                      {text("witnesses"), witnesses},
                      {text("gate"), verdictOfGate}}},

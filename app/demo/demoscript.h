@@ -4,6 +4,7 @@
 
 #include "app/demo/demomessages.h"
 #include "app/demo/demomoves.h"
+#include "model/topologychange.h"
 
 #include <QMultiMap>
 #include <functional>
@@ -18,6 +19,7 @@ class DemoScript
 public:
     static constexpr qint64 kRoundMs = 45000;
     static constexpr qint64 kDeathMs = 15000; ///< in each round
+    static constexpr qint64 kReturnMs = kDeathMs + 20000;
 
     DemoScript(qint64 epoch, Wall begin);
 
@@ -28,6 +30,10 @@ public:
 
     /// A recovery that has ended, in the form of the service's recovery route; empty for any other.
     QJsonObject dossier(const QString &uid) const;
+    /// The answer of a route that reads something else; null for one that the demonstration does not have.
+    QJsonValue insight(const QStringList &path, const QString &search) const;
+    /// Lets the master of the stage die next, unless the last death is still being played.
+    void killMaster();
     /// The answers of the service's routes for changes by hand.
     QJsonArray destinations(const InstanceKey &key, bool together) const
     {
@@ -69,6 +75,10 @@ private:
     void makeMove(const Move &move);
     void tend(const Plan &plan);
     void tellReadiness();
+    /// `by`: empty for Baton.
+    void noteAct(const QString &what, const InstanceKey &server, const QString &summary, const QString &by);
+    void noteTopology(Wall at);
+    qint64 inRound() const { return (m_elapsed + m_skipped) % kRoundMs; }
     bool acknowledge(const QString &uid);
     void tell(const Server &server) { m_out << m_messages.instanceChanged(server); }
 
@@ -79,7 +89,10 @@ private:
     QList<QByteArray> m_out;
     QList<QJsonObject> m_findings, m_recoveries;
     QMap<int, QJsonObject> m_steps; ///< of the recovery under way, by id
+    QJsonArray m_audit;             ///< newest first
+    QList<TopologyChange> m_past;
     qint64 m_elapsed = 0;
+    qint64 m_skipped = 0; ///< of the rounds, by killMaster()
     Mono m_now;
     Wall m_wall, m_recoveryBegan;
     int m_round = 0;

@@ -94,6 +94,10 @@ QNetworkReply *DemoService::createRequest(Operation operation, const QNetworkReq
                       QJsonDocument(script.destinations(key, query.hasQueryItem(QStringLiteral("replicas")))).toJson());
     } else if (parts.value(1) == u"recovery") {
         reply->answer(200, QJsonDocument(script.dossier(parts.value(2))).toJson());
+    } else if (const QJsonValue told =
+                   script.insight(parts, query.queryItemValue(QStringLiteral("search"), QUrl::FullyDecoded));
+               !told.isNull()) {
+        reply->answer(200, QStringLiteral("OK"), {}, told);
     } else if (script.mark(parts)) {
         reply->answer(200, QStringLiteral("OK"), {});
     } else if (!changeCommand(parts.value(0)) && parts.value(0) != kUndoCommand) {

@@ -34,6 +34,7 @@ static constexpr Role<ClusterSummary> kClusterRoles[] = {
     {"masterTitle", [](const C &c) -> QVariant { return c.masterTitle; }},
     {"severity", [](const C &c) -> QVariant { return int(c.severity); }},
     {"code", [](const C &c) -> QVariant { return c.code; }},
+    {"findingKey", [](const C &c) -> QVariant { return c.codeFrom; }},
     {"sentence", [](const C &c) -> QVariant { return c.sentence; }},
     {"gate", [](const C &c) -> QVariant { return int(c.gate); }},
     {"gateWhy", [](const C &c) -> QVariant { return c.gateWhy; }},

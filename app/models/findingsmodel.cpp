@@ -35,6 +35,14 @@ static constexpr Role<Trouble> kFindingRoles[] = {
     {"remedy", [](const T &t) -> QVariant { return t.remedy; }},
     {"sinceMs", [](const T &t) { return orNull(t.since); }},
     {"downtimed", [](const T &t) -> QVariant { return t.facts.downtimed; }},
+    {"downtimeOwner", [](const T &t) -> QVariant { return t.facts.downtimeOwner; }},
+    {"downtimeReason", [](const T &t) -> QVariant { return t.facts.downtimeReason; }},
+    {"downtimeEndMs", [](const T &t) { return orNull(t.facts.downtimeEnd); }},
+    {"dataCenter", [](const T &t) -> QVariant { return t.facts.dataCenter; }},
+    {"urgency",
+     [](const T &t) -> QVariant {
+         return QString::fromLatin1(t.isSilenced() ? "silenced" : t.severity == Severity::Critical ? "now" : "later");
+     }},
 };
 constexpr int kFindingsPauseMs = 100;
 
@@ -67,14 +75,15 @@ static Trouble troubleOf(const FleetState &state, const ServerFacts &facts, cons
     return trouble;
 }
 
-QList<Trouble> troublesOf(Store &store, const QString &cluster)
+QList<Trouble> troublesOf(Store &store, const QString &cluster, Downtimed downtimed)
 {
     const FleetState &state = store.state();
     const QStringList clusters = cluster.isEmpty() ? state.members.keys() : QStringList(cluster);
     QList<Trouble> troubles;
     for (const QString &name : clusters) {
         for (const ServerFacts &facts : store.digest(name).facts) {
-            if (facts.severity > Severity::Notice || state.findings.contains(facts.key))
+            if (facts.severity > Severity::Notice || state.findings.contains(facts.key)
+                || (facts.downtimed && downtimed == Downtimed::Listed))
                 troubles << troubleOf(state, facts, name);
         }
     }
@@ -160,7 +169,7 @@ static bool isUnrecovered(const Trouble &trouble)
     return isHeld && trouble.severity > Severity::Notice;
 }
 
-QList<Trouble> FindingsModel::shown() const
+QList<Trouble> FindingsModel::shown()
 {
     QList<Trouble> troubles = m_silencedBy ? silenced() : troublesOf(*store(), m_cluster);
     if (m_unrecovered)

@@ -18,11 +18,14 @@ struct Trouble {
     QString gateWhy, gateRemedy;
     QVariantList gateWhySaid, gateRemedySaid; ///< see KnownFinding
     MaybeMs since;
+    bool isSilenced() const { return facts.downtimed && severity <= ui::Severity::Notice; }
     friend bool operator==(const Trouble &, const Trouble &) = default;
 };
 
+/// Whether servers in downtime are listed although no finding names them.
+enum class Downtimed { Omitted, Listed };
 /// All problems of a cluster or of the whole fleet; worst first, then by cluster and server.
-QList<Trouble> troublesOf(Store &store, const QString &cluster = {});
+QList<Trouble> troublesOf(Store &store, const QString &cluster = {}, Downtimed downtimed = Downtimed::Omitted);
 
 /// The list of problems. Roles: app/README.md.
 class FindingsModel : public StoreModel
@@ -54,11 +57,11 @@ Q_SIGNALS:
 
 protected:
     void refresh(const Changes &changes) override;
+    void reread();
 
 private:
-    void reread();
     QList<Trouble> silenced() const;
-    QList<Trouble> shown() const;
+    virtual QList<Trouble> shown();
 
     QString m_cluster;
     bool m_unrecovered = false;

@@ -38,6 +38,7 @@ static constexpr Role<RecoveryRow> kRecoveryRoles[] = {
     {"errors", [](const R &r) -> QVariant { return r.recovery.errors; }},
     {"acknowledged", [](const R &r) -> QVariant { return r.recovery.acknowledged; }},
     {"acknowledgedBy", [](const R &r) -> QVariant { return r.recovery.acknowledgedBy; }},
+    {"planned", [](const R &r) -> QVariant { return r.recovery.planned; }},
     {"summary", [](const R &r) -> QVariant { return r.recovery.summary; }},
 };
 
@@ -45,7 +46,8 @@ static auto visible(const RecoveryRow &row)
 {
     const KnownRecovery &r = row.recovery;
     return std::tuple(r.uid, r.code, r.cluster, r.clusterAlias, r.failedKey, r.successorKey, r.state, r.started,
-                      r.ended, r.lostReplicas, r.errors, r.acknowledged, r.acknowledgedBy, r.summary, stepCount(r));
+                      r.ended, r.lostReplicas, r.errors, r.acknowledged, r.acknowledgedBy, r.planned, r.summary,
+                      stepCount(r));
 }
 
 bool operator==(const RecoveryRow &a, const RecoveryRow &b)

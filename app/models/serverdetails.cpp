@@ -3,8 +3,66 @@
 #include "app/models/serverdetails.h"
 
 #include "app/models/recoveriesmodel.h"
+#include "app/session/session.h"
+#include "app/state/reading.h"
+
+#include <QJsonArray>
 
 namespace baton {
+
+/// Takes over what changes all the time from a later answer of the server. All else is the feed's to tell.
+static void freshen(KnownServer &known, const KnownServer &later)
+{
+    Instance &instance = known.server.instance;
+    const Instance &now = later.server.instance;
+    if (known.contact != Contact::Answered || later.contact != Contact::Answered || later.answered <= known.answered
+        || now.replication.master != instance.replication.master)
+        return;
+    known.answered = later.answered;
+    known.latencyUs = later.latencyUs;
+    instance.uptimeSeconds = now.uptimeSeconds;
+    instance.binlog = now.binlog;
+    instance.gtidExecuted = now.gtidExecuted;
+    instance.replication.executed = now.replication.executed;
+}
+
+ServerDetails::ServerDetails()
+{
+    m_fetching.setInterval(2s);
+    connect(&m_fetching, &QTimer::timeout, this, &ServerDetails::fetch);
+}
+
+void ServerDetails::setWatched(bool watched)
+{
+    if (watched == isWatched())
+        return;
+    watched ? m_fetching.start() : m_fetching.stop();
+    Q_EMIT watchedChanged();
+    fetch();
+}
+
+void ServerDetails::fetch()
+{
+    const ApiClient *api = apiFor(*this);
+    const Result<InstanceKey> server = InstanceKey::fromString(m_key);
+    if (!api || !server.ok() || !isWatched() || std::exchange(m_isAsking, true))
+        return;
+    m_call = api->ask(ApiMethod::Get,
+                      {QStringLiteral("v2"), QStringLiteral("explain"), QStringLiteral("instance"), server->host,
+                       QString::number(server->port)},
+                      [this](const ApiAnswer &answer) { takeFetched(answer); });
+}
+
+void ServerDetails::takeFetched(const ApiAnswer &answer)
+{
+    m_isAsking = false;
+    if (!store())
+        return;
+    const FeedReader reader{store()->now(), fleet().clockAhead};
+    m_fetched = reader.server(answer.details[u"server"].toObject());
+    m_fetchedFinding = reader.finding(answer.details[u"findings"][0].toObject());
+    reread();
+}
 
 QString ServerDetails::placeText(const Coordinates &coordinates)
 {
@@ -30,8 +88,12 @@ void ServerDetails::setKey(const QString &key)
     Q_EMIT keyChanged();
     m_known = {};
     m_facts = {};
-    m_isKnown = false;
+    m_isKnown = m_isAsking = false;
+    m_call = {};
+    m_fetched.reset();
+    m_fetchedFinding = {};
     reread();
+    fetch();
 }
 
 void ServerDetails::refresh(const Changes &changes)
@@ -47,7 +109,9 @@ void ServerDetails::reread()
     m_isKnown = known != nullptr;
     if (known) {
         m_known = *known;
-        m_facts = factsOf(fleet(), *known);
+        if (m_fetched)
+            freshen(m_known, *m_fetched);
+        m_facts = factsOf(fleet(), m_known);
         m_lagHistory.clear();
         for (const double lag : known->lagHistory)
             m_lagHistory << lag;
@@ -78,7 +142,11 @@ void ServerDetails::readFinding()
             m_finding = now.findings.value(*master);
     }
     m_witnesses.clear();
-    for (const KnownWitness &witness : std::as_const(m_finding.witnesses)) {
+    for (KnownWitness witness : std::as_const(m_finding.witnesses)) {
+        for (const KnownWitness &later : std::as_const(m_fetchedFinding.witnesses)) {
+            if (later.key == witness.key && later.testimony == witness.testimony)
+                witness.heard = std::max(witness.heard, later.heard);
+        }
         m_witnesses << QVariantMap{{QStringLiteral("key"), witness.key},
                                    {QStringLiteral("testimony"), int(witness.testimony)},
                                    {QStringLiteral("said"), witness.said},
@@ -99,6 +167,7 @@ void ServerDetails::readRecoveries()
                                     {QStringLiteral("successorKey"), recovery.successorKey},
                                     {QStringLiteral("state"), int(recovery.state)},
                                     {QStringLiteral("acknowledged"), recovery.acknowledged},
+                                    {QStringLiteral("planned"), recovery.planned},
                                     {QStringLiteral("startedMs"), orNull(recovery.started)}};
     }
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/api/apiclient.h"
 #include "app/models/factroles.h"
 #include "app/models/storemodel.h"
 
@@ -15,6 +16,7 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_INTERFACES(QQmlParserStatus)
     QML_ELEMENT
     Q_PROPERTY(QString key READ key WRITE setKey NOTIFY keyChanged)
+    Q_PROPERTY(bool watched READ isWatched WRITE setWatched NOTIFY watchedChanged)
     Q_PROPERTY(bool known READ known NOTIFY changed)
     Q_PROPERTY(QString host READ host NOTIFY changed)
     Q_PROPERTY(int port READ port NOTIFY changed)
@@ -79,8 +81,13 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QVariantList recoveries READ recoveries NOTIFY changed)
 
 public:
+    ServerDetails();
+
     QString key() const { return m_key; }
     void setKey(const QString &key);
+    /// While it is set, the facts that change all the time are fetched: the feed does not tell of those.
+    bool isWatched() const { return m_fetching.isActive(); }
+    void setWatched(bool watched);
     bool known() const { return m_isKnown; }
     void classBegin() override {}
     void componentComplete() override { listenTo(storeOf(this)); }
@@ -151,6 +158,7 @@ public:
 
 Q_SIGNALS:
     void keyChanged();
+    void watchedChanged();
     void changed();
 
 protected:
@@ -160,11 +168,18 @@ private:
     const Instance &instance() const { return m_known.server.instance; }
     static QString placeText(const Coordinates &coordinates);
     static QString threadWord(ThreadState thread);
+    void fetch();
+    void takeFetched(const ApiAnswer &answer);
     void reread();
     void readFinding();
     void readRecoveries();
 
     QString m_key;
+    QTimer m_fetching;
+    ApiCall m_call;
+    bool m_isAsking = false;
+    KnownServerPtr m_fetched;
+    KnownFinding m_fetchedFinding;
     bool m_isKnown = false;
     KnownServer m_known;
     ServerFacts m_facts;

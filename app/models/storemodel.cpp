@@ -61,7 +61,7 @@ StoreModel::StoreModel(QByteArrayList names, int everyMs) : m_names(std::move(na
 
 void StoreModel::componentComplete()
 {
-    listenTo(storeOf(this), m_everyMs);
+    listenTo(m_source ? qobject_cast<Store *>(m_source) : storeOf(this), m_everyMs);
 }
 
 QHash<int, QByteArray> StoreModel::roleNames() const

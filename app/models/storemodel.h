@@ -49,6 +49,7 @@ class StoreModel : public QAbstractListModel, public QQmlParserStatus, public St
     Q_OBJECT
     Q_INTERFACES(QQmlParserStatus)
     Q_PROPERTY(int count READ count NOTIFY countChanged)
+    Q_PROPERTY(QObject *source MEMBER m_source)
 
 public:
     int count() const { return rowCount({}); }
@@ -74,6 +75,7 @@ private:
     template<typename Row, typename Id>
     void removeGone(QList<Row> &rows, const QList<Row> &fresh, Id idOf);
 
+    QObject *m_source = nullptr; ///< a Store other than the engine's; given when the model is made
     const QByteArrayList m_names;
     const int m_everyMs;
 };

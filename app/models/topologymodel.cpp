@@ -341,7 +341,7 @@ void TopologyModel::findWorst()
 
 int TopologyModel::indexOf(const QString &key) const
 {
-    const auto parsed = InstanceKey::parse(key);
+    const auto parsed = InstanceKey::fromString(key);
     return parsed.ok() ? m_index.value(*parsed, -1) : -1;
 }
 

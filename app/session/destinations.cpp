@@ -24,7 +24,7 @@ void Destinations::reset()
 void Destinations::ask(const QString &key, bool together)
 {
     reset();
-    const auto parsed = InstanceKey::parse(key);
+    const auto parsed = InstanceKey::fromString(key);
     if (!parsed.ok())
         return;
     m_key = key;

@@ -45,6 +45,15 @@ void MarkRequests::switchRecoveries(bool on)
     ask({InstanceKey()}, [operation](const InstanceKey &) { return QStringList(operation); });
 }
 
+void MarkRequests::setAlias(const QString &cluster, const QString &alias)
+{
+    ask({InstanceKey()},
+        [cluster](const InstanceKey &) {
+            return QStringList{QStringLiteral("set-cluster-alias"), cluster};
+        },
+        {{{QStringLiteral("alias"), alias.trimmed()}}, {}});
+}
+
 void MarkRequests::refresh(const Changes &)
 {
     QSet<QString> rules;

@@ -30,6 +30,8 @@ public:
     Q_INVOKABLE void acknowledge(const QString &uid, const QString &reason);
     /// Switches the automatic recoveries of all clusters on or off; `keys` is not used.
     Q_INVOKABLE void switchRecoveries(bool on);
+    /// An empty alias withdraws the one that an operator gave. `keys` do not matter.
+    Q_INVOKABLE void setAlias(const QString &cluster, const QString &alias);
 
 Q_SIGNALS:
     void refreshed();

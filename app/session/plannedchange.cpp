@@ -6,6 +6,7 @@
 #include "app/session/session.h"
 
 #include <QQmlEngine>
+#include <QRegularExpression>
 
 namespace baton {
 
@@ -24,6 +25,23 @@ constexpr std::chrono::hours kRunningPatience{1};
 bool holds(const QList<PlannedStep> &steps, const PlannedStep &step)
 {
     return std::any_of(steps.begin(), steps.end(), [&](const PlannedStep &other) { return other.does(step); });
+}
+
+/// The change that takes back one which moves no server; empty where there is none. Writes are not among them: a server may have been
+/// read-only before it was made so.
+QString oppositeOf(const QString &verb)
+{
+    static const std::pair<QStringView, QStringView> kPairs[] = {
+        {u"stop-replica", u"start-replica"},
+        {u"stop-replica-nice", u"start-replica"},
+        {u"enable-gtid", u"disable-gtid"},
+        {u"enable-semi-sync-master", u"disable-semi-sync-master"},
+        {u"enable-semi-sync-replica", u"disable-semi-sync-replica"}};
+    for (const auto &[one, other] : kPairs) {
+        if (verb == one || verb == other)
+            return (verb == one ? other : one).toString();
+    }
+    return {};
 }
 
 QVariantMap stepMap(const PlannedStep &step)
@@ -65,6 +83,7 @@ void PlannedChange::forget()
     m_isSent = m_isUndoable = false;
     m_run = {};
     m_undoWhy.clear();
+    m_undoes.clear();
 }
 
 void PlannedChange::enter(ChangeState::Value state)
@@ -97,7 +116,7 @@ void PlannedChange::preview(const QStringList &operation)
 
 void PlannedChange::previewOn(const QString &key, const QString &verb, const QString &value)
 {
-    const auto parsed = InstanceKey::parse(key);
+    const auto parsed = InstanceKey::fromString(key);
     if (!parsed.ok())
         return;
     QStringList operation{verb, parsed->host, QString::number(parsed->port)};
@@ -106,15 +125,38 @@ void PlannedChange::previewOn(const QString &key, const QString &verb, const QSt
     preview(operation);
 }
 
-void PlannedChange::previewTakeoverBy(const QString &key)
+void PlannedChange::previewSuccession(const QString &verb, const QString &key)
 {
-    const auto successor = InstanceKey::parse(key);
+    const auto successor = InstanceKey::fromString(key);
     const KnownServerPtr server = successor.ok() ? fleet().find(*successor) : nullptr;
-    const auto master = InstanceKey::parse(server ? server->server.clusterName : QString());
+    const auto master = InstanceKey::fromString(server ? server->server.clusterName : QString());
     if (!master.ok())
         return;
-    preview({QStringLiteral("force-master-takeover"), master->host, QString::number(master->port), successor->host,
-             QString::number(successor->port)});
+    preview({verb, master->host, QString::number(master->port), successor->host, QString::number(successor->port)});
+}
+
+void PlannedChange::previewUndoOf(const QString &key)
+{
+    const QList<KnownOperation> &operations = fleet().operations;
+    const auto last = std::find_if(operations.cbegin(), operations.cend(), [&key](const KnownOperation &one) {
+        const QList<PlannedStep> steps = one.plan.steps();
+        return one.successful && std::any_of(steps.cbegin(), steps.cend(), [&key](const PlannedStep &step) {
+                   return step.target == key;
+               });
+    });
+    const KnownPlan plan = last == operations.cend() ? KnownPlan() : last->plan;
+    previewOpposite(key, plan.verb, plan.summary);
+}
+
+/// The service itself takes back moves only.
+void PlannedChange::previewOpposite(const QString &key, const QString &verb, const QString &summary)
+{
+    const QString opposite = oppositeOf(verb);
+    if (m_state == ChangeState::Running)
+        return;
+    previewOn(key, opposite.isEmpty() ? QStringLiteral("undo") : opposite);
+    m_undoes = opposite.isEmpty() ? QString() : summary;
+    Q_EMIT changed();
 }
 
 void PlannedChange::fail(const ApiAnswer &answer, ChangeState::Value state)
@@ -148,6 +190,7 @@ void PlannedChange::confirm(const QString &typedName)
     m_message.clear();
     m_former = {};
     m_isSent = true;
+    m_confirmed << m_plan.hash;
     m_call = api->ask(ApiMethod::Post, m_operation, [this](const ApiAnswer &answer) { takeEnd(answer); },
                       {{{QStringLiteral("confirm"), m_plan.hash}}, kRunningPatience});
     enter(ChangeState::Running);
@@ -164,6 +207,7 @@ void PlannedChange::takeEnd(const ApiAnswer &answer)
     }
     if (answer.outcome == ApiOutcome::Done) {
         m_message = answer.message;
+        m_isUndoable = m_undoes.isEmpty() && !oppositeOf(verb()).isEmpty();
         enter(ChangeState::Done);
         return askForUndo();
     }
@@ -208,6 +252,8 @@ void PlannedChange::refresh(const Changes &changes)
             m_message.clear();
             m_state = m_run.successful ? ChangeState::Done : ChangeState::Failed;
         }
+    } else if (m_state == ChangeState::Running && isSilent) {
+        m_state = ChangeState::Unsure; // a new snapshot, perhaps of another node, does not tell of it
     }
     if (changes.operations || m_state != before)
         Q_EMIT changed();
@@ -337,8 +383,39 @@ bool PlannedChange::replacesMaster() const
                        [](const PlannedCandidate &one) { return one.isChosen; });
 }
 
+bool PlannedChange::destroys() const
+{
+    const QList<PlannedStep> steps = m_plan.steps();
+    const auto erases = [](const PlannedStep &step) {
+        return step.kind == u"erase-errant" || step.kind == u"purge-logs";
+    };
+    return verb() == u"rebuild" || std::any_of(steps.cbegin(), steps.cend(), erases);
+}
+
+/// The session that the service names as the reason, and the server that it names last before that.
+QVariant PlannedChange::obstacle() const
+{
+    static const QRegularExpression kSession(QStringLiteral("\\bsession (\\d+) of "));
+    const QString said = (QStringList(m_message) + m_run.errors).join(u'\n');
+    const QRegularExpressionMatch session = kSession.match(said);
+    const QString before = said.left(session.capturedStart());
+    std::pair<qsizetype, QString> nearest{-1, {}};
+    for (const InstanceKey &key : fleet().members.value(m_plan.cluster)) {
+        const QRegularExpression named(
+            QStringLiteral("(?<![\\w.-])%1(?!\\d)").arg(QRegularExpression::escape(key.toString())));
+        nearest = std::max(nearest, std::pair(before.lastIndexOf(named), key.toString()));
+    }
+    const bool isStopped = m_state == ChangeState::Failed || m_state == ChangeState::Refused;
+    const bool isGuess = before.contains(u"one of these");
+    if (!isStopped || isGuess || !session.hasMatch() || nearest.first < 0 || verb() == u"kill-session")
+        return QVariant::fromValue(nullptr);
+    return QVariantMap{{QStringLiteral("key"), nearest.second}, {QStringLiteral("session"), session.captured(1)}};
+}
+
 QString PlannedChange::nameToType() const
 {
+    if (destroys())
+        return titleOf(fleet(), InstanceKey::fromString(serverKey()).valueOr({}));
     return m_plan.outageMs || replacesMaster() ? fleet().aliasOf(m_plan.cluster) : QString();
 }
 

@@ -36,6 +36,10 @@ class PlannedChange : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QStringList warnings READ warnings NOTIFY changed)
     Q_PROPERTY(QString command READ command NOTIFY changed)
     Q_PROPERTY(QString nameToType READ nameToType NOTIFY changed)
+    Q_PROPERTY(bool destroys READ destroys NOTIFY changed)
+    Q_PROPERTY(QString undoes READ undoes NOTIFY changed)
+    Q_PROPERTY(QVariant obstacle READ obstacle NOTIFY changed)
+    Q_PROPERTY(QStringList confirmed READ confirmed NOTIFY changed)
     Q_PROPERTY(QStringList errors READ errors NOTIFY changed)
     Q_PROPERTY(bool undone READ undone NOTIFY changed)
     Q_PROPERTY(bool undoable READ undoable NOTIFY changed)
@@ -67,6 +71,10 @@ public:
     QStringList warnings() const { return m_plan.warnings; }
     QString command() const;
     QString nameToType() const;
+    bool destroys() const;
+    QString undoes() const { return m_undoes; }
+    QVariant obstacle() const;
+    QStringList confirmed() const { return m_confirmed; }
     QStringList errors() const { return m_run.errors; }
     bool undone() const { return m_run.undone; }
     bool undoable() const { return m_isUndoable; }
@@ -77,11 +85,21 @@ public:
     /// The same for a change of one server that keeps its place; `value`: the argument of the operation, if it has one.
     Q_INVOKABLE void previewOn(const QString &key, const QString &verb, const QString &value = {});
     /// Asks for the plan that puts a replica in its master's place, whatever the state of that master.
-    Q_INVOKABLE void previewTakeoverBy(const QString &key);
+    Q_INVOKABLE void previewTakeoverBy(const QString &key)
+    {
+        previewSuccession(QStringLiteral("force-master-takeover"), key);
+    }
+    /// Asks for the plan by which its master hands over to a replica.
+    Q_INVOKABLE void previewSwitchTo(const QString &key)
+    {
+        previewSuccession(QStringLiteral("graceful-master-takeover-auto"), key);
+    }
+    /// Asks for a new plan of the same operation.
+    Q_INVOKABLE void again() { preview(QStringList(m_operation)); }
     /// Asks for the plan that undoes the last change of a server.
-    Q_INVOKABLE void previewUndoOf(const QString &key) { previewOn(key, QStringLiteral("undo")); }
+    Q_INVOKABLE void previewUndoOf(const QString &key);
     /// The same for this change.
-    Q_INVOKABLE void undo() { previewUndoOf(serverKey()); }
+    Q_INVOKABLE void undo() { previewOpposite(serverKey(), verb(), summary()); }
     /// Carries out exactly the plan that is shown. `typedName` has to equal nameToType, where there is one.
     Q_INVOKABLE void confirm(const QString &typedName = {});
     /// Forgets the change. Not while it runs.
@@ -95,6 +113,8 @@ protected:
 
 private:
     QString keyAt(qsizetype part) const;
+    void previewSuccession(const QString &verb, const QString &key);
+    void previewOpposite(const QString &key, const QString &verb, const QString &summary);
     void forget();
     void enter(ui::ChangeState::Value state);
     void fail(const ApiAnswer &answer, ui::ChangeState::Value state);
@@ -115,8 +135,9 @@ private:
     bool m_isSent = false; ///< it was confirmed
     KnownOperation m_run;  ///< as last told by the feed; its uid is empty until then
     bool m_isUndoable = false;
-    QString m_undoWhy;
-    QStringList m_masters; ///< the masters of the servers concerned when the undo was last asked for
+    QString m_undoWhy, m_undoes;
+    QStringList m_confirmed; ///< the hash of each plan that was sent to be carried out
+    QStringList m_masters;   ///< the masters of the servers concerned when the undo was last asked for
 };
 
 } // namespace baton

@@ -5,11 +5,8 @@
 #include "app/session/session.h"
 #include "app/state/reading.h"
 
-#include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QSaveFile>
-#include <QStandardPaths>
 
 namespace baton {
 
@@ -34,14 +31,6 @@ QVariantList stepsOf(const QJsonArray &steps)
     return list;
 }
 
-/// Spreadsheets execute texts that begin like a formula.
-QString csvCell(QString text)
-{
-    if (!text.isEmpty() && QStringLiteral("=+-@").contains(text.front()))
-        text.prepend(u'\'');
-    return u'"' + text.replace(u'"', QStringLiteral("\"\"")) + u'"';
-}
-
 QString htmlRow(const QStringList &cells, const QString &tag)
 {
     QString row = QStringLiteral("<tr>");
@@ -59,9 +48,7 @@ void RecoveryDossier::ask(const QString &uid)
         m_told = {};
         m_steps.clear();
         m_log.clear();
-        m_saved.clear();
-        m_saveError.clear();
-        Q_EMIT savedChanged();
+        reset();
     }
     m_uid = uid;
     m_message.clear();
@@ -92,32 +79,9 @@ void RecoveryDossier::take(const ApiAnswer &answer)
     Q_EMIT changed();
 }
 
-void RecoveryDossier::write(const QString &name, const QByteArray &content)
-{
-    const QDir folder(QStandardPaths::writableLocation(QStandardPaths::DownloadLocation));
-    QSaveFile file(folder.filePath(name));
-    const bool written = folder.mkpath(QStringLiteral(".")) && file.open(QIODevice::WriteOnly)
-        && file.write(content) == content.size() && file.commit();
-    m_saved = written ? QDir::toNativeSeparators(file.fileName()) : QString();
-    m_saveError = written ? QString() : QStringLiteral("%1: %2").arg(file.fileName(), file.errorString());
-    Q_EMIT savedChanged();
-}
-
 void RecoveryDossier::saveJson(const QString &name)
 {
     write(name, QJsonDocument(m_told).toJson());
-}
-
-void RecoveryDossier::saveCsv(const QString &name, const QVariantList &rows)
-{
-    QString text;
-    for (const QVariant &row : rows) {
-        QStringList cells;
-        for (const QString &cell : row.toStringList())
-            cells << csvCell(cell);
-        text += cells.join(u',') + QStringLiteral("\r\n");
-    }
-    write(name, "\xEF\xBB\xBF" + text.toUtf8()); // else spreadsheets guess the encoding
 }
 
 void RecoveryDossier::saveReport(const QString &name, const QString &title, const QStringList &facts,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/api/apiclient.h"
+#include "app/session/downloads.h"
 #include "app/state/words.h"
 
 #include <QJsonObject>
@@ -12,7 +13,7 @@
 namespace baton {
 
 /// One recovery with everything that the service has recorded about it, and ways to save it. Properties: app/README.md.
-class RecoveryDossier : public QObject
+class RecoveryDossier : public Downloads
 {
     Q_OBJECT
     QML_ELEMENT
@@ -22,8 +23,6 @@ class RecoveryDossier : public QObject
     Q_PROPERTY(QString message READ message NOTIFY changed)
     Q_PROPERTY(QVariantList steps READ steps NOTIFY changed)
     Q_PROPERTY(QStringList log READ log NOTIFY changed)
-    Q_PROPERTY(QString saved READ saved NOTIFY savedChanged)
-    Q_PROPERTY(QString saveError READ saveError NOTIFY savedChanged)
 
 public:
     QString uid() const { return m_uid; }
@@ -34,30 +33,24 @@ public:
     QVariantList steps() const { return m_steps; }
     /// What was logged meanwhile: witnesses, hooks with their output, refusals.
     QStringList log() const { return m_log; }
-    QString saved() const { return m_saved; } ///< the file that was written last
-    QString saveError() const { return m_saveError; }
 
     /// Reads the recovery again; an empty `uid` clears it.
     Q_INVOKABLE void ask(const QString &uid);
     /// Saves the service's answer as it is.
     Q_INVOKABLE void saveJson(const QString &name);
-    /// `rows` of texts; the first one has the names of the columns.
-    Q_INVOKABLE void saveCsv(const QString &name, const QVariantList &rows);
     /// A page to be printed: a heading, facts and a table.
     Q_INVOKABLE void saveReport(const QString &name, const QString &title, const QStringList &facts,
                                 const QVariantList &rows);
 
 Q_SIGNALS:
     void changed();
-    void savedChanged();
 
 private:
     void take(const ApiAnswer &answer);
-    void write(const QString &name, const QByteArray &content);
 
     ApiCall m_call;
     QJsonObject m_told;
-    QString m_uid, m_message, m_saved, m_saveError;
+    QString m_uid, m_message;
     ui::Refusal::Value m_refusal = ui::Refusal::None;
     QVariantList m_steps;
     QStringList m_log;

@@ -20,7 +20,7 @@ void ServerQuestion::reset()
 
 void ServerQuestion::ask(const QString &verb, const QString &key)
 {
-    const auto server = InstanceKey::parse(key);
+    const auto server = InstanceKey::fromString(key);
     if (!server.ok())
         return;
     reset();

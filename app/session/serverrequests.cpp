@@ -34,7 +34,7 @@ void ServerRequests::setKeys(const QStringList &keys)
 {
     QList<InstanceKey> parsed;
     for (const QString &text : keys) {
-        if (const auto key = InstanceKey::parse(text); key.ok())
+        if (const auto key = InstanceKey::fromString(text); key.ok())
             parsed << *key;
     }
     if (m_keys == parsed)

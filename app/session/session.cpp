@@ -20,6 +20,8 @@ constexpr const char *kSessionProperty = "batonSession";
 constexpr int kRefreshMs = 100;
 static const QString kAddressSetting = QStringLiteral("session/address");
 static const QString kUserSetting = QStringLiteral("session/user");
+static const QString kSavedSetting = QStringLiteral("session/saved");
+constexpr qsizetype kMostSaved = 6;
 
 void giveSession(QQmlEngine &engine, Session &session)
 {
@@ -69,16 +71,34 @@ Session::Session(Store &store, QSettings &settings)
     listenTo(&store, kRefreshMs);
     connect(&m_tick, &QTimer::timeout, this, &Session::tick);
     m_tick.start(1000);
+    m_nextNode.setSingleShot(true);
+    connect(&m_nextNode, &QTimer::timeout, this, &Session::useNode);
+    m_seekLeader.setInterval(2s);
+    connect(&m_seekLeader, &QTimer::timeout, this, [this] {
+        if (m_state == SessionState::Live && !isLeader())
+            m_nodes->seekLeader(m_network, [this] { m_nextNode.start(0); });
+    });
 }
 
 Session::~Session() = default;
 
-void Session::begin(const QString &address, const QString &user, bool demo)
+void Session::letGo()
 {
+    m_nextNode.stop();
+    m_seekLeader.stop();
+    m_nodes.reset();
+    m_callerCall = {};
     m_feed.reset();
     m_api.reset();
     m_store.clear();
     m_heard.reset();
+    m_isDemo = m_teaches = false;
+    setMayWrite(true);
+}
+
+void Session::begin(const QString &address, const QString &user, bool demo)
+{
+    letGo();
     m_isDemo = demo;
     if (!demo) {
         m_address = address;
@@ -91,22 +111,75 @@ void Session::begin(const QString &address, const QString &user, bool demo)
 void Session::connectTo(const QString &address, const QString &user, const QString &password)
 {
     begin(address.trimmed(), user, false);
-    const auto url = feedUrl(address);
-    if (!url.ok()) {
-        enter(SessionState::Failed, SessionError::BadAddress, url.error().message);
+    Result<ServiceNodes> nodes = ServiceNodes::parse(address, user, password);
+    if (!nodes.ok()) {
+        enter(SessionState::Failed, SessionError::BadAddress, nodes.error().message);
         return;
     }
     m_settings.setValue(kAddressSetting, m_address);
     m_settings.setValue(kUserSetting, m_user);
-    const FeedTarget service{*url, user, password};
-    m_api.emplace(m_network, service);
-    play(std::make_unique<FeedClient>(service, taker(), [this] { return feedState().sequenceText(); }));
+    m_nodes = std::move(nodes).value();
+    if (m_nodes->hasOthers())
+        m_seekLeader.start();
+    useNode();
+}
+
+void Session::useNode()
+{
+    m_api.emplace(m_network, m_nodes->used());
+    // The numbers of one node's changes mean nothing to another, so with several each connection begins with a snapshot.
+    play(std::make_unique<FeedClient>(
+        m_nodes->used(), taker(), [this] { return m_nodes->hasOthers() ? QString() : feedState().sequenceText(); }));
+}
+
+QVariantList Session::saved() const
+{
+    return m_settings.value(kSavedSetting).toList();
+}
+
+void Session::forgetSaved(const QString &address)
+{
+    QVariantList services = saved();
+    services.removeIf(
+        [&address](const QVariant &one) { return one.toMap().value(QStringLiteral("address")) == address; });
+    m_settings.setValue(kSavedSetting, services);
+    Q_EMIT savedChanged();
+}
+
+/// Remembers a service that has let this user in, and asks what the user may do.
+void Session::goLive()
+{
+    if (m_nodes) {
+        forgetSaved(m_address);
+        const QVariant service = QVariantMap{{QStringLiteral("address"), m_address}, {QStringLiteral("user"), m_user}};
+        m_settings.setValue(kSavedSetting, QVariantList{service} + saved().mid(0, kMostSaved - 1));
+        Q_EMIT savedChanged();
+        // An earlier version does not tell, and refuses what it has to.
+        m_callerCall =
+            m_api->ask(ApiMethod::Get, {QStringLiteral("v2"), QStringLiteral("caller")},
+                       [this](const ApiAnswer &answer) { setMayWrite(answer.details[u"mayWrite"].toBool(true)); });
+    }
+    enter(SessionState::Live);
+}
+
+void Session::setMayWrite(bool may)
+{
+    if (std::exchange(m_mayWrite, may) != may)
+        Q_EMIT mayWriteChanged();
+}
+
+void Session::killDemoMaster()
+{
+    if (auto *demo = qobject_cast<DemoFeed *>(m_feed.get()))
+        demo->killMaster();
 }
 
 void Session::tryDemo()
 {
     begin({}, {}, true);
     play(std::make_unique<DemoFeed>(taker(), [this] { return m_store.now(); }));
+    m_teaches = true;
+    Q_EMIT addressChanged();
 }
 
 void Session::playDemoAt(qint64 elapsedMs)
@@ -127,13 +200,15 @@ Feed::Taker Session::taker()
 void Session::play(std::unique_ptr<Feed> feed)
 {
     m_feed = std::move(feed);
+    if (std::exchange(m_teaches, false))
+        Q_EMIT addressChanged();
     if (QNetworkAccessManager *answers = m_feed->answers())
         m_api.emplace(*answers, FeedTarget{*feedUrl(QStringLiteral("demo")), {}, {}});
     connect(m_feed.get(), &Feed::heard, this, [this] { m_heard = m_store.now(); });
     connect(m_feed.get(), &Feed::live, this, [this] {
         m_heard = m_store.now();
         if (m_state != SessionState::Live && feedState().complete)
-            enter(SessionState::Live);
+            goLive();
     });
     connect(m_feed.get(), &Feed::lost, this, &Session::lost);
     m_feed->start();
@@ -141,6 +216,11 @@ void Session::play(std::unique_ptr<Feed> feed)
 
 void Session::lost(SessionError::Value error, const QString &detail, int retryInMs)
 {
+    const bool isUnwelcome = error == SessionError::NotAuthorized || error == SessionError::Forbidden;
+    if (m_nodes && m_nodes->hasOthers() && !isUnwelcome && !m_nextNode.isActive()) {
+        retryInMs = m_nodes->useNext() ? 2000 : 0;
+        m_nextNode.start(retryInMs);
+    }
     m_retryAt = retryInMs < 0 ? MaybeMs() : m_store.now() + retryInMs;
     enter(feedState().complete ? SessionState::Stale : SessionState::Failed, error, detail);
 }
@@ -162,18 +242,16 @@ void Session::enter(SessionState::Value state, SessionError::Value error, const 
 
 void Session::disconnectNow()
 {
-    m_feed.reset();
-    m_api.reset();
-    m_store.clear();
-    m_isDemo = false;
-    m_heard.reset();
+    letGo();
     enter(SessionState::Disconnected);
     Q_EMIT addressChanged();
 }
 
 void Session::retryNow()
 {
-    if (m_feed)
+    if (m_nextNode.isActive())
+        m_nextNode.start(0);
+    else if (m_feed)
         m_feed->retryNow();
 }
 

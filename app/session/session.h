@@ -4,6 +4,7 @@
 
 #include "app/api/apiclient.h"
 #include "app/models/storemodel.h"
+#include "app/session/servicenodes.h"
 
 #include <QNetworkAccessManager>
 
@@ -27,6 +28,9 @@ class Session final : public QObject, public StoreListener
     Q_PROPERTY(QString address READ address NOTIFY addressChanged)
     Q_PROPERTY(QString user READ user NOTIFY addressChanged)
     Q_PROPERTY(bool isDemo READ isDemo NOTIFY addressChanged)
+    Q_PROPERTY(bool teaches READ teaches NOTIFY addressChanged)
+    Q_PROPERTY(QVariantList saved READ saved NOTIFY savedChanged)
+    Q_PROPERTY(bool mayWrite READ mayWrite NOTIFY mayWriteChanged)
     Q_PROPERTY(QString nodeName READ nodeName NOTIFY nodeChanged)
     Q_PROPERTY(QString leaderName READ leaderName NOTIFY nodeChanged)
     Q_PROPERTY(QString version READ version NOTIFY nodeChanged)
@@ -49,10 +53,14 @@ public:
     /// The engine's session, put there with giveSession().
     static Session *create(QQmlEngine *engine, QJSEngine *);
 
+    /// `address`: that of one node, or those of several with commas between them.
     Q_INVOKABLE void connectTo(const QString &address, const QString &user, const QString &password);
     Q_INVOKABLE void tryDemo();
     /// The demonstration, stopped at one moment of it, for pictures.
     Q_INVOKABLE void playDemoAt(qint64 elapsedMs);
+    /// In the demonstration: the master of its stage dies now.
+    Q_INVOKABLE void killDemoMaster();
+    Q_INVOKABLE void forgetSaved(const QString &address);
     Q_INVOKABLE void disconnectNow();
     Q_INVOKABLE void retryNow();
     Q_INVOKABLE QString aliasOf(const QString &cluster) const { return feedState().aliasOf(cluster); }
@@ -68,6 +76,9 @@ public:
     QString address() const { return m_address; }
     QString user() const { return m_user; }
     bool isDemo() const { return m_isDemo; }
+    bool teaches() const { return m_teaches; }
+    QVariantList saved() const;
+    bool mayWrite() const { return m_mayWrite; }
     QString nodeName() const { return node().hostname; }
     QString leaderName() const { return node().leader; }
     QString version() const { return node().version; }
@@ -95,6 +106,8 @@ public:
 Q_SIGNALS:
     void stateChanged();
     void addressChanged();
+    void savedChanged();
+    void mayWriteChanged();
     void nodeChanged();
     void ticked();
     void countsChanged();
@@ -105,22 +118,29 @@ protected:
 private:
     const FleetState &feedState() const { return m_store.state(); }
     const KnownNode &node() const { return feedState().node; }
+    void letGo();
     void begin(const QString &address, const QString &user, bool demo);
     void enter(ui::SessionState::Value state, ui::SessionError::Value error = ui::SessionError::None,
                const QString &detail = {});
     void lost(ui::SessionError::Value error, const QString &detail, int retryInMs);
+    void useNode();
+    void goLive();
+    void setMayWrite(bool may);
     void tick();
     Feed::Taker taker();
 
     Store &m_store;
     QSettings &m_settings;
     QNetworkAccessManager m_network;
+    std::optional<ServiceNodes> m_nodes;
+    QTimer m_nextNode, m_seekLeader;
     std::optional<ApiClient> m_api;
+    ApiCall m_callerCall;
     std::unique_ptr<Feed> m_feed;
     ui::SessionState::Value m_state = ui::SessionState::Disconnected;
     ui::SessionError::Value m_error = ui::SessionError::None;
     QString m_errorDetail, m_address, m_user;
-    bool m_isDemo = false;
+    bool m_isDemo = false, m_teaches = false, m_mayWrite = true;
     MaybeMs m_heard, m_staleSince, m_retryAt;
     LocalMs m_now;
     QTimer m_tick;

@@ -117,6 +117,7 @@ struct KnownOperation {
     bool ended = false, successful = false;
     bool undone = false; ///< failed, and everything is as it was
     QStringList errors;
+    LocalMs begun = 0;
 };
 constexpr qsizetype kMostOperations = 50;
 

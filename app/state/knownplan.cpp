@@ -67,6 +67,10 @@ KnownPlan readPlan(const QJsonValue &json)
     plan.summary = json[u"summary"].toString();
     plan.hash = json[u"hash"].toString();
     plan.command = json[u"command"].toString();
+    plan.verb = json[u"order"][u"command"].toString();
+    plan.serverKey = plannedKey(json[u"order"][u"server"]);
+    plan.otherKey = plannedKey(json[u"order"][u"destination"]);
+    plan.isSwitch = json[u"kind"].toString() == u"change" && !plannedKey(json[u"successor"]).isEmpty();
     plan.method = json[u"method"].toString();
     for (const QJsonValue &other : json[u"otherMethods"].toArray())
         plan.otherMethods << OtherMethod{other[u"method"].toString(), other[u"why"].toString()};

@@ -44,7 +44,9 @@ struct PlannedCandidate {
 /// A plan as told by the service, with the parts that are shown.
 struct KnownPlan {
     QString cluster, summary, hash;
-    QString command; ///< the `baton -c` command line that does the same; empty where there is none
+    QString command;                   ///< the `baton -c` command line that does the same; empty where there is none
+    QString verb, serverKey, otherKey; ///< what was asked for; empty for a recovery
+    bool isSwitch = false;             ///< a successor takes over from a master that lives
     QString method;
     QList<OtherMethod> otherMethods;
     std::optional<qint64>

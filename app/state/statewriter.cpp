@@ -258,7 +258,7 @@ bool StateWriter::takeOperation(const QString &kind, const QJsonObject &message)
         return false;
     m_changes.operations = true;
     if (!operation(uid)) {
-        m_state.operations.prepend({uid, message[u"by"].toString(), {}, {}, {}, false, false, false, {}});
+        m_state.operations.prepend({uid, message[u"by"].toString(), {}, {}, {}, false, false, false, {}, m_reader.now});
         m_state.operations.resize(std::min(m_state.operations.size(), kMostOperations));
     }
     KnownOperation &known = *operation(uid);
@@ -304,6 +304,8 @@ bool StateWriter::takeRecovery(const QString &kind, const QJsonObject &message)
     if (kind == u"recovery-ended" && known.state == ui::RecoveryState::Running)
         known.state = ui::RecoveryState::Failed;
     m_reader.readPlan(known, message[u"plan"]);
+    if (const KnownOperation *asked = operation(uid))
+        known.planned = known.planned || asked->plan.isSwitch;
     m_changes.clusters << known.cluster;
     return true;
 }

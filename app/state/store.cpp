@@ -27,6 +27,13 @@ void Store::clear()
     note(all);
 }
 
+void Store::replace(FleetState state)
+{
+    clear();
+    m_state = std::move(state);
+    flush();
+}
+
 void Store::note(const Changes &changes)
 {
     if (!changes.any())

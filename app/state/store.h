@@ -31,6 +31,8 @@ public:
 
     /// Applies a message; models hear of it within a frame.
     Applied take(const QByteArray &message);
+    /// Puts another state in its place, and tells the models at once.
+    void replace(FleetState state);
     /// Forgets everything.
     void clear();
     /// Tells the models at once; for tests and pictures.

@@ -13,7 +13,7 @@ QString valueFlag(const QString &command)
 {
     if (command == u"delay-replication")
         return QStringLiteral("-duration");
-    return command == u"kill-query" ? QStringLiteral("-session") : QStringLiteral("-binlog");
+    return command.startsWith(u"kill-") ? QStringLiteral("-session") : QStringLiteral("-binlog");
 }
 
 QJsonObject keyObject(const InstanceKey &key)
@@ -42,20 +42,23 @@ QString ChangeOrder::toString() const
 
 QJsonObject toJson(const ChangeOrder &order)
 {
-    return {{QStringLiteral("command"), order.command},
-            {QStringLiteral("server"), keyObject(order.server)},
-            {QStringLiteral("destination"), keyObject(order.destination)},
-            {QStringLiteral("pattern"), order.pattern},
-            {QStringLiteral("by"), order.by},
-            {QStringLiteral("value"), order.value},
-            {QStringLiteral("force"), order.force}};
+    QJsonObject json{{QStringLiteral("command"), order.command},
+                     {QStringLiteral("server"), keyObject(order.server)},
+                     {QStringLiteral("destination"), keyObject(order.destination)},
+                     {QStringLiteral("pattern"), order.pattern},
+                     {QStringLiteral("by"), order.by},
+                     {QStringLiteral("value"), order.value},
+                     {QStringLiteral("force"), order.force}};
+    if (!order.from.isEmpty())
+        json.insert(QStringLiteral("from"), order.from);
+    return json;
 }
 
 ChangeOrder changeOrderFrom(const QJsonObject &json)
 {
     return {json[u"command"].toString(), keyOfObject(json[u"server"]), keyOfObject(json[u"destination"]),
             json[u"pattern"].toString(), json[u"by"].toString(),       json[u"value"].toString(),
-            json[u"force"].toBool()};
+            json[u"force"].toBool(),     json[u"from"].toString()};
 }
 
 } // namespace baton

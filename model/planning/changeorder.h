@@ -18,6 +18,7 @@ struct ChangeOrder {
     /// The command's own value: a binary log (`-binlog`), seconds (`-duration`) or a session (`-session`).
     QString value{};
     bool force = false; ///< purge-binary-logs: although a replica may need them
+    QString from{};     ///< the address that the request came from; empty for a command on the backend
 
     /// `relocate -i db3:3306 -d db2:3306`
     QString toString() const;

@@ -357,6 +357,7 @@ constexpr ChangePlanner kChangePlanners[]{
     {u"enable-semi-sync-replica", changeSemiSync},
     {u"disable-semi-sync-replica", changeSemiSync},
     {u"kill-query", endStatement},
+    {u"kill-session", endSession},
 };
 
 /// `Move db3:3306 from db1:3306 below db2:3306.`

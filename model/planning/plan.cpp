@@ -55,6 +55,7 @@ static bool isSaidByText(StepKind kind)
     case StepKind::PurgeLogs:
     case StepKind::SetDelay:
     case StepKind::ChangeSemiSync:
+    case StepKind::EndSession:
     case StepKind::EndStatement: return true;
     default: return false;
     }

@@ -51,6 +51,7 @@ enum class StepKind {
     SetDelay,       ///< apply `text` seconds late; undo: as before
     ChangeSemiSync, ///< `text`: `master on` and the like
     EndStatement,   ///< end what session `text` executes
+    EndSession,     ///< end the client's session `text`
     ReleaseCommits, ///< of a semi-sync master: let commits go on that wait for replicas which have them already
     PutTag,         ///< `text`: name=value
     DeleteTag,      ///< `text`: its name

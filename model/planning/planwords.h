@@ -49,6 +49,7 @@ inline constexpr std::array kStepKinds{
     PlanWord<StepKind>{StepKind::SetDelay, u"set-delay"},
     PlanWord<StepKind>{StepKind::ChangeSemiSync, u"change-semi-sync"},
     PlanWord<StepKind>{StepKind::EndStatement, u"end-statement"},
+    PlanWord<StepKind>{StepKind::EndSession, u"end-session"},
     PlanWord<StepKind>{StepKind::ReleaseCommits, u"release-commits"},
     PlanWord<StepKind>{StepKind::PutTag, u"put-tag"},
     PlanWord<StepKind>{StepKind::DeleteTag, u"delete-tag"},

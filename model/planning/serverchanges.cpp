@@ -479,4 +479,15 @@ Status endStatement(const Change &change)
     return Done{};
 }
 
+Status endSession(const Change &change)
+{
+    say(change, QStringLiteral("End a session on %1."));
+    BATON_CHECK(answersNow(*change.server));
+    BATON_TRY(session, numberGiven(change, QStringLiteral("the number of a session: -session 12")));
+    only(change, QStringLiteral("End a session"), StepKind::EndSession,
+         QStringLiteral("Session %1 is ended, and its open transaction is rolled back.").arg(session))
+        .text = QString::number(session);
+    return Done{};
+}
+
 } // namespace baton

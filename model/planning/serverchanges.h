@@ -43,5 +43,6 @@ Status makeWriteable(const Change &change);
 /// The command's name tells whether to switch it on or off, and for the part of a master or of a replica.
 Status changeSemiSync(const Change &change);
 Status endStatement(const Change &change);
+Status endSession(const Change &change);
 
 } // namespace baton

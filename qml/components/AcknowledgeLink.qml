@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 import QtQuick
+import Baton
 import Baton.Ui
 
 /// Opens the dialog that acknowledges a recovery.
@@ -9,6 +10,7 @@ LinkText {
     property string failedKey
 
     objectName: "acknowledge:" + failedKey
+    enabled: Session.mayWrite
     text: qsTr("Acknowledge…")
     onClicked: Navigation.acknowledge(uid, failedKey)
 }

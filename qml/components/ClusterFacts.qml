@@ -37,6 +37,7 @@ QtObject {
             required property string masterTitle
             required property int severity
             required property string code
+            required property string findingKey
             required property string sentence
             required property int gate
             required property string gateWhy

@@ -12,6 +12,9 @@ Column {
     readonly property bool asking: discovery.state === DiscoveryState.Asking
     readonly property bool failed: discovery.state > DiscoveryState.Found
 
+    /// The server has answered.
+    signal found
+
     function begin() {
         discovery.reset()
         field.clear()
@@ -23,7 +26,7 @@ Column {
     }
 
     spacing: Theme.gap
-    Discovery { id: discovery }
+    Discovery { id: discovery; onChanged: if (state === DiscoveryState.Found) form.found() }
     RowLayout {
         width: parent.width
         spacing: Theme.gap

@@ -13,11 +13,13 @@ ServerDialog {
 
     name: "downtime"
     title: downtiming.keys.length === 1 ? qsTr("Downtime for %1").arg(downtiming.keys[0]) : qsTr("Downtime for %n server(s)", "", downtiming.keys.length)
-    first: reason
+    first: reason.text === "" ? reason : null // Enter must not begin a downtime whose fields were filled in unasked
     asker: Downtiming { id: downtiming }
     onBegun: {
+        // A downtime that is changed keeps its reason, if all the servers have the same.
+        const reasons = new Set(downtiming.present.filter(one => !one.lostInRecovery).map(one => one.reason))
         owner.text = Preferences.owner
-        reason.text = ""
+        reason.text = reasons.size === 1 && downtiming.present.length === downtiming.keys.length ? Array.from(reasons)[0] : ""
         span.reset()
     }
 

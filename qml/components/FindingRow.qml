@@ -19,11 +19,13 @@ Rectangle {
     required property var lagSeconds
     required property var sinceMs
     property bool current: false
+    property var more: [] ///< further texts for its second line
     required property int errorNumber
     readonly property string words: sentence !== "" ? Findings.sentence(code, sentence)
         : state > ServerState.Lagging ? (errorNumber > 0 ? qsTr("%1 (%2)").arg(Words.state(state)).arg(errorNumber) : Words.state(state))
         : problems.includes(Problem.ReplicationLag) ? qsTr("%1 behind").arg(Format.lag(lagSeconds))
-        : problems.length > 0 ? problems.map(value => Words.problem(value)).join(", ") : Words.state(state)
+        : problems.length > 0 ? problems.map(value => Words.problem(value)).join(", ")
+        : severity === Severity.Notice && state === ServerState.Ok ? qsTr("in downtime") : Words.state(state)
 
     signal gone
 
@@ -45,7 +47,7 @@ Rectangle {
         x: Theme.gap
         y: Theme.gap + 2
         name: row.code !== "" ? Words.severityIcon(row.severity)
-            : Words.stateIcon(row.state) !== "" ? Words.stateIcon(row.state) : "errant"
+            : Words.stateIcon(row.state) !== "" ? Words.stateIcon(row.state) : row.problems.length > 0 ? "errant" : "downtimed"
         size: 14
         weight: 1.8
         color: Words.severityInk(row.severity, Theme.color)
@@ -56,7 +58,7 @@ Rectangle {
         BText { width: parent.width; text: row.words; wrapMode: Text.Wrap }
         BText {
             width: parent.width
-            text: [row.title, row.clusterAlias, Format.ago(row.sinceMs), row.code].filter(part => part !== "").join(" · ")
+            text: [row.title, row.clusterAlias, Format.ago(row.sinceMs), row.code].concat(row.more).filter(part => part !== "").join(" · ")
             cuts: true
             font.pixelSize: Theme.small
             color: Theme.color.muted

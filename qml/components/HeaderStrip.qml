@@ -9,6 +9,11 @@ import Baton.Ui
 Rectangle {
     id: strip
 
+    required property Commands commands
+
+    /// The search field has done its work.
+    signal searched
+
     function search() { box.begin() }
 
     implicitHeight: Theme.strip + Theme.gap
@@ -28,12 +33,15 @@ Rectangle {
             Layout.preferredWidth: 320
             Layout.maximumWidth: 480
             Layout.minimumWidth: 200
+            commands: strip.commands
+            onDone: strip.searched()
         }
         RowLayout {
             Layout.fillWidth: true
             Layout.preferredWidth: 200
             spacing: 0
             Item { Layout.fillWidth: true }
+            BChip { objectName: "readOnlyChip"; visible: !Session.mayWrite; iconName: "readOnly"; text: qsTr("Read only"); tip: Words.readOnly() }
             ProblemsButton {}
             BButton {
                 objectName: "recoverySwitch"

@@ -20,7 +20,7 @@ AbstractButton {
         id: label
         text: link.text
         wrapMode: Text.WrapAtWordBoundaryOrAnywhere
-        color: Theme.color.accent
+        color: link.enabled ? Theme.color.accent : Theme.color.muted
         font.underline: link.hovered
     }
     background: Item { FocusRing { shown: link.activeFocus && link.focusReason !== Qt.MouseFocusReason } }

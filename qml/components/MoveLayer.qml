@@ -40,7 +40,7 @@ FocusScope {
     }
     /// Takes a server up, to choose its target with the arrows or a click.
     function begin(server, replicas) {
-        if (server === "" || canvas.stale || canvas.topology.get(server) === null)
+        if (server === "" || canvas.stale || canvas.source !== null || !Session.mayWrite || canvas.topology.get(server) === null)
             return false
         destinations.ask(server, replicas)
         Navigation.select(server)

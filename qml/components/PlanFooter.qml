@@ -29,7 +29,8 @@ Rectangle {
         BText {
             Layout.fillWidth: true
             visible: nameField.visible
-            text: qsTr("Writes stop. Type the cluster's name to go on: %1").arg(footer.change.nameToType)
+            text: (footer.change.destroys ? qsTr("This deletes data for good. Type the server's name to go on: %1")
+                                          : qsTr("Writes stop. Type the cluster's name to go on: %1")).arg(footer.change.nameToType)
             wrapMode: Text.Wrap
         }
         BField {

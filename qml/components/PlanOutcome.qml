@@ -41,4 +41,17 @@ Column {
         text: outcome.state === ChangeState.Done ? outcome.change.errors.map(error => Phrases.said(error)).join("\n") : outcome.state < ChangeState.Refused ? "" : [Plans.refusal(outcome.change.refusal, outcome.change.message)]
               .concat(outcome.change.errors.filter(error => !outcome.change.message.includes(error)).map(error => Phrases.said(error))).filter(part => part !== "").join("\n")
     }
+    Flow {
+        width: parent.width
+        spacing: Theme.gap
+        visible: outcome.state === ChangeState.Failed || outcome.state === ChangeState.Refused
+        BButton { objectName: "planAgain"; text: qsTr("Try again"); onClicked: outcome.change.again() }
+        BButton {
+            readonly property var obstacle: outcome.change.obstacle
+            objectName: "endObstacle"
+            visible: obstacle !== null
+            text: qsTr("End session %1…").arg(obstacle?.session ?? "")
+            onClicked: outcome.change.previewOn(obstacle.key, "kill-session", obstacle.session)
+        }
+    }
 }

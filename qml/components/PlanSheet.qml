@@ -12,6 +12,7 @@ FocusScope {
     id: sheet
 
     required property PlannedChange change
+    readonly property int changeState: change.state
     readonly property bool planned: change.steps.length > 0
     /// The confirmed plan was out of date. The new one has to be read first, so a second press of the same key must not confirm it.
     readonly property bool outdated: change.state === ChangeState.Changed
@@ -26,6 +27,7 @@ FocusScope {
         event.accepted = change.state !== ChangeState.Running
         change.close()
     }
+    onChangeStateChanged: if (changeState !== ChangeState.Running) scroller.contentY = 0 // the result stands at the top
     onOutdatedChanged: if (outdated && activeFocus && change.nameToType === "") scroller.forceActiveFocus()
     onVisibleChanged: {
         if (visible)
@@ -74,7 +76,9 @@ FocusScope {
             // Only the service knows what an undo will do exactly.
             BText {
                 width: parent.width
-                text: sheet.change.verb === "undo" ? Phrases.said(sheet.change.summary) : ""
+                objectName: "planUndoes"
+                text: sheet.change.verb === "undo" ? Phrases.said(sheet.change.summary)
+                    : sheet.change.undoes === "" ? "" : qsTr("This takes back: %1").arg(Phrases.said(sheet.change.undoes))
                 visible: text !== ""
                 wrapMode: Text.Wrap
                 color: Theme.color.muted

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+pragma ComponentBehavior: Bound
 import QtQuick
 import Baton
 import Baton.Ui
@@ -8,40 +9,26 @@ import Baton.Ui
 Rectangle {
     id: rail
 
-    implicitWidth: Math.max(first.implicitWidth, second.implicitWidth, third.implicitWidth)
+    implicitWidth: Array.from(doors.children).reduce((widest, door) => Math.max(widest, door.implicitWidth), 0)
     color: Theme.color.surface
     Accessible.role: Accessible.PageTabList
 
     Column {
+        id: doors
         anchors { left: parent.left; right: parent.right; top: parent.top; topMargin: Theme.unit }
-        RailButton {
-            id: first
-            objectName: "rail:clusters"
-            width: rail.width
-            iconName: "clusters"
-            text: qsTr("Clusters")
-            current: Navigation.page === "clusters"
-            count: Session.problemCount
-            severity: Session.worst >= Severity.Critical ? "critical" : "warning"
-            onClicked: Navigation.page = "clusters"
-        }
-        RailButton {
-            id: second
-            objectName: "rail:topology"
-            width: rail.width
-            iconName: "topology"
-            text: qsTr("Topology")
-            current: Navigation.page === "topology"
-            onClicked: Navigation.page = "topology"
-        }
-        RailButton {
-            id: third
-            objectName: "rail:recoveries"
-            width: rail.width
-            iconName: "recovery"
-            text: qsTr("Recoveries")
-            current: Navigation.page === "recoveries"
-            onClicked: Navigation.page = "recoveries"
+        Repeater {
+            model: Navigation.pages
+            delegate: RailButton {
+                required property var modelData
+                objectName: "rail:" + modelData.name
+                width: rail.width
+                iconName: modelData.iconName
+                text: Words.page(modelData.name)
+                current: Navigation.page === modelData.name
+                count: modelData.name === "problems" ? Session.problemCount : 0
+                severity: Session.worst >= Severity.Critical ? "critical" : "warning"
+                onClicked: Navigation.page = modelData.name
+            }
         }
     }
     Rectangle { anchors { right: parent.right; top: parent.top; bottom: parent.bottom } width: 1; color: Theme.color.line }

@@ -21,7 +21,7 @@ InspectorPart {
             iconName: modelData.state === RecoveryState.Succeeded ? "ok" : modelData.state === RecoveryState.Running ? "recovery" : "notReplicating"
             text: modelData.successorKey === "" ? modelData.failedKey
                 : qsTr("%1 took over from %2").arg(modelData.successorKey).arg(modelData.failedKey)
-            note: [modelData.code, Words.recovery(modelData.state), Format.ago(modelData.startedMs)].join(" · ")
+            note: [Words.occasion(modelData), Words.recovery(modelData.state), Format.ago(modelData.startedMs)].join(" · ")
             AcknowledgeLink {
                 uid: modelData.uid
                 failedKey: modelData.failedKey

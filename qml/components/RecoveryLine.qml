@@ -10,6 +10,7 @@ MarkRow {
 
     required property string uid
     required property bool acknowledged
+    required property bool planned
     required property string code
     required property string failedKey
     required property string successorKey
@@ -19,7 +20,7 @@ MarkRow {
 
     iconName: state === RecoveryState.Succeeded ? "ok" : state === RecoveryState.Running ? "recovery" : "notReplicating"
     text: successorKey === "" ? failedKey : qsTr("%1 took over from %2").arg(successorKey).arg(failedKey)
-    note: [code, Words.recovery(state), Format.ago(startedMs), tookMs === null ? "" : Format.milliseconds(tookMs)]
+    note: [Words.occasion(line), Words.recovery(state), Format.ago(startedMs), tookMs === null ? "" : Format.milliseconds(tookMs)]
         .filter(word => word !== "").join(" · ")
 
     AcknowledgeLink { uid: line.uid; failedKey: line.failedKey; visible: !line.acknowledged && line.state !== RecoveryState.Running }

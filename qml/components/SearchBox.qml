@@ -6,19 +6,30 @@ import QtQuick.Controls.Basic
 import Baton
 import Baton.Ui
 
-/// Ctrl+K: finds clusters and servers by words, and goes there.
+/// Ctrl+K: finds clusters, servers and commands by words; goes there, or does that.
 BField {
     id: box
+
+    required property Commands commands
+    readonly property var offered: commands.matching(text).slice(0, 5)
+    property int chosen: 0 ///< among the clusters and servers, then among the commands
+
+    /// The keyboard is free for the page again.
+    signal done
 
     objectName: "search"
     iconName: "search"
     hint: "Ctrl+K"
     clears: true
-    placeholderText: qsTr("Find a cluster or a server")
+    placeholderText: qsTr("Find or do something")
 
     function begin() {
         forceActiveFocus(Qt.ShortcutFocusReason)
         selectAll()
+    }
+    function leave() {
+        clear()
+        done()
     }
     function go(hit) {
         if (hit === null)
@@ -27,27 +38,30 @@ BField {
             Navigation.openServer(hit.key)
         else
             Navigation.openCluster(hit.cluster)
-        clear()
-        nextItemInFocusChain().forceActiveFocus()
+        leave()
     }
-    Keys.onDownPressed: hits.incrementCurrentIndex()
-    Keys.onUpPressed: hits.decrementCurrentIndex()
-    Keys.onEscapePressed: {
-        clear()
-        nextItemInFocusChain().forceActiveFocus()
+    function run(name) {
+        leave()
+        commands.run(name)
     }
-    onTextChanged: hits.currentIndex = 0
+
+    Keys.onDownPressed: chosen = Math.min(chosen + 1, Math.max(0, hits.count + offered.length - 1))
+    Keys.onUpPressed: chosen = Math.max(chosen - 1, 0)
+    Keys.onEscapePressed: leave()
+    onTextChanged: chosen = 0
+    onChosenChanged: hits.positionViewAtIndex(chosen, ListView.Contain)
     onAccepted: {
         hits.forceLayout()
-        go(hits.itemAtIndex(hits.currentIndex))
+        if (chosen < hits.count)
+            go(hits.itemAtIndex(chosen))
+        else if (chosen - hits.count < offered.length)
+            run(offered[chosen - hits.count].name)
     }
 
     Popup {
-        id: panel
         objectName: "searchPanel"
         y: box.height + Theme.unit
-        width: box.width
-        height: Math.min(hits.count > 0 ? hits.contentHeight : 48, 400) + 2 * padding
+        width: Math.max(box.width, 360)
         padding: Theme.unit
         visible: box.activeFocus && box.text.trim() !== ""
         closePolicy: Popup.NoAutoClose
@@ -56,23 +70,43 @@ BField {
             color: Theme.color.raised
             border.color: Theme.color.outline
         }
-        contentItem: ListView {
-            id: hits
-            objectName: "searchHits"
-            clip: true
-            currentIndex: 0
-            highlightMoveDuration: 0
-            model: SearchModel { text: box.text }
-            delegate: SearchHit {
-                width: ListView.view.width
-                current: ListView.isCurrentItem
-                onChosen: box.go(this)
+        contentItem: Column {
+            ListView {
+                id: hits
+                objectName: "searchHits"
+                width: parent.width
+                height: Math.min(count, 10) * Theme.row
+                clip: true
+                model: SearchModel { text: box.text }
+                delegate: SearchHit {
+                    required property int index
+                    width: ListView.view.width
+                    current: index === box.chosen
+                    onChosen: box.go(this)
+                }
+                ScrollBar.vertical: VBar {}
             }
-            ScrollBar.vertical: VBar {}
+            Repeater {
+                model: box.offered
+                delegate: BMenuItem {
+                    required property int index
+                    required property var modelData
+                    objectName: "command:" + modelData.name
+                    width: hits.width
+                    focusPolicy: Qt.NoFocus
+                    text: box.commands.text(modelData.name)
+                    iconName: modelData.iconName
+                    hint: modelData.key ?? ""
+                    highlighted: hovered || index === box.chosen - hits.count
+                    onClicked: box.run(modelData.name)
+                }
+            }
             BText {
-                anchors.centerIn: parent
-                visible: hits.count === 0
+                width: parent.width
+                padding: Theme.pad
+                visible: hits.count + box.offered.length === 0
                 text: qsTr("Nothing has this name.")
+                horizontalAlignment: Text.AlignHCenter
                 color: Theme.color.muted
             }
         }

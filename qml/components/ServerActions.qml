@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 import QtQuick
+import Baton
 import Baton.Ui
 
 /// What can be done with the selected servers, in the inspector.
@@ -24,7 +25,8 @@ Column {
             iconName: "downtimed"
             text: qsTr("Downtime…")
             tip: qsTr("Key %1").arg("D")
-            onClicked: Navigation.dialog = "downtime"
+            whyNot: Session.mayWrite ? "" : Words.readOnly()
+            onClicked: if (whyNot === "") Navigation.dialog = "downtime"
         }
         BButton {
             objectName: "moreButton"

@@ -13,10 +13,10 @@ Rectangle {
     readonly property Tokens tokens: node.tokens
     readonly property bool bad: node.severity >= Severity.Warning
     readonly property color ink: Words.severityInk(node.severity, tokens)
-    readonly property string about: [node.version.replace(/-.*/, ""), node.binlogFormat, node.gtid ? "GTID" : ""]
+    readonly property string about: [Navigation.showsCenters ? node.dataCenter : "", node.version.replace(/-.*/, ""), node.binlogFormat, node.gtid ? "GTID" : ""]
                                         .filter(part => part !== "").join(" · ")
     /// The only thing to say about it is its configured delay.
-    readonly property bool isDelayed: node.delaySeconds > 0 && stateText !== "" && node.state === ServerState.Ok && !node.downtimed && !node.maintenance
+    readonly property bool isDelayed: node.delaySeconds > 0 && node.readOnly && node.state === ServerState.Ok && !node.downtimed && !node.maintenance
     readonly property string stateText: {
         const state = node.state
         if (state === ServerState.Unknown || state === ServerState.Connecting || state === ServerState.NotReplicating
@@ -28,6 +28,8 @@ Rectangle {
             return qsTr("in downtime")
         if (node.maintenance)
             return qsTr("maintenance")
+        if (!node.isTop && !node.readOnly)
+            return qsTr("takes writes")
         if (node.delaySeconds > 0)
             return qsTr("delayed by %1").arg(Format.duration(node.delaySeconds))
         if (node.isTop && node.readOnly)
@@ -65,8 +67,9 @@ Rectangle {
             id: name
             x: crown.width > 0 ? crown.width + Theme.unit + 2 : 0
             width: parent.width - x - marks.width - (marks.width > 0 ? Theme.unit : 0)
-            text: card.node.title
+            text: card.node.shownTitle
             cuts: true
+            elide: Text.ElideMiddle
             font.weight: Font.DemiBold
             color: card.tokens.text
         }

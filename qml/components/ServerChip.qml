@@ -48,8 +48,9 @@ Rectangle {
     }
     BText {
         anchors { left: crown.right; leftMargin: picture.name === "" ? 0 : Theme.unit + 2; right: measure.left; rightMargin: Theme.unit; verticalCenter: parent.verticalCenter }
-        text: chip.node.title
+        text: chip.node.shownTitle
         cuts: true
+        elide: Text.ElideMiddle
         opacity: chip.node.downtimed ? 0.72 : 1
         color: chip.tokens.text
     }

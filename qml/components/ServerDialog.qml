@@ -116,11 +116,12 @@ Popup {
             BText {
                 objectName: "dialogProgress"
                 Layout.fillWidth: true
-                text: !dialog.asker.asking ? "" : qsTr("%1 of %2 answered").arg(dialog.asker.doneCount).arg(dialog.asker.total)
+                wrapMode: Text.Wrap
+                text: !Session.mayWrite ? Words.readOnly() : !dialog.asker.asking ? "" : qsTr("%1 of %2 answered").arg(dialog.asker.doneCount).arg(dialog.asker.total)
                 color: Theme.color.muted
             }
             BButton { id: cancel; objectName: "dialogCancel"; text: qsTr("Close"); onClicked: dialog.close() }
-            Row { id: footer; spacing: Theme.gap; visible: children.length > 0 }
+            Row { id: footer; spacing: Theme.gap; visible: children.length > 0; enabled: Session.mayWrite }
         }
     }
     Connections {

@@ -25,6 +25,7 @@ InspectorPart {
         iconName: "lost"
         text: part.server.lostInRecovery ? qsTr("Lost in a recovery") : ""
         note: qsTr("A recovery replaced it. Look at its data before you let it replicate again.")
+        ActRow { width: parent.width; topPadding: Theme.unit; server: part.server; verbs: ["rejoin", "rebuild"] }
     }
     MarkRow {
         width: parent.width
@@ -32,5 +33,6 @@ InspectorPart {
         ink: Theme.color.warning
         text: part.server.errantCount > 0 ? qsTr("%n errant transaction(s)", "", part.server.errantCount) : ""
         note: part.server.gtidErrant
+        ActRow { width: parent.width; topPadding: Theme.unit; server: part.server; verbs: ["gtid-errant-inject-empty", "gtid-errant-reset-master"] }
     }
 }

@@ -26,11 +26,13 @@ Item {
     required property bool gtid
     required property string version
     required property string binlogFormat
+    required property string dataCenter
     required property real w
     required property real h
     required x
     required y
 
+    property string shownTitle: title
     property Tokens tokens: Theme.color
     property Component look ///< ServerCard or ServerChip
     property bool later: false ///< may be made in a later frame
@@ -47,5 +49,17 @@ Item {
         height: server.height
         asynchronous: server.later
         sourceComponent: server.look
+    }
+    Loader {
+        active: Navigation.showsCenters && server.dataCenter !== ""
+        sourceComponent: Rectangle {
+            objectName: "center:" + server.dataCenter
+            x: 3
+            y: 4
+            width: 4
+            height: server.height - 2 * y
+            radius: 2
+            color: Theme.series(Theme.numberOf(server.dataCenter))
+        }
     }
 }

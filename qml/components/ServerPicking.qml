@@ -10,6 +10,7 @@ Item {
     id: picking
 
     required property TopologyCanvas canvas
+    required property Commands commands
 
     TapHandler {
         acceptedModifiers: Qt.ControlModifier
@@ -32,17 +33,16 @@ Item {
             menu.popup(point.position)
         }
     }
-    ServerMenu { id: menu; canvas: picking.canvas }
+    ServerMenu { id: menu; commands: picking.commands }
     Instantiator {
-        model: menu.rows.filter(row => row.key !== undefined)
+        model: picking.commands.ofServers.filter(command => command.key !== undefined)
         delegate: Shortcut {
             required property var modelData
             sequence: modelData.key
-            enabled: picking.visible && Navigation.selectedKey !== "" && !(modelData.single && Navigation.otherKeys.length > 0)
-            onActivated: modelData.go()
+            enabled: picking.visible && picking.commands.isPossible(modelData)
+            onActivated: picking.commands.run(modelData.name)
         }
     }
-
     Connections {
         target: Navigation
         function onMenuAsked() { picking.openMenu() }

@@ -20,8 +20,7 @@ Flow {
             required property string modelData
             objectName: "suggestion:" + modelData
             width: Math.min(implicitWidth, row.width)
-            implicitHeight: 6 * Theme.unit
-            font.pixelSize: Theme.small
+            small: true
             quiet: true
             cuts: true
             iconName: "plus"

@@ -16,10 +16,18 @@ BBanner {
     visible: latest.uid !== "" && latest.uid !== closed
     severity: latest.heldKey !== "" ? "critical" : latest.acknowledged ? "" : "warning"
     iconName: latest.heldKey !== "" ? "problem" : "recovery"
-    text: qsTr("%1 took over from %2 %3.").arg(Session.titleOf(latest.successorKey)).arg(Session.titleOf(latest.failedKey)).arg(Format.ago(latest.endedMs))
+    text: (latest.acknowledged ? qsTr("Planned switch: %1 took over from %2 %3.") : qsTr("%1 took over from %2 %3."))
+        .arg(Session.titleOf(latest.successorKey)).arg(Session.titleOf(latest.failedKey)).arg(Format.ago(latest.endedMs))
     note: latest.heldKey === "" ? "" : qsTr("%1 is dead too. Its failover waits until this one is acknowledged.").arg(Session.titleOf(latest.heldKey))
 
     LatestTakeover { id: latest }
+    MarkRequests {
+        id: request
+        // The dialog asks again, and shows why it is refused.
+        onAsked: if (!asking && refusals.length > 0) Navigation.acknowledge(latest.uid, latest.failedKey)
+    }
+    // The second click of a double click must not acknowledge the takeover that is shown next.
+    Timer { id: pause; interval: 700 }
     BButton {
         objectName: "moreTakeovers"
         quiet: true
@@ -30,13 +38,19 @@ BBanner {
     BButton {
         objectName: "acknowledgeTakeover"
         visible: !latest.acknowledged
-        text: qsTr("Acknowledge…")
-        onClicked: Navigation.acknowledge(latest.uid, latest.failedKey)
+        enabled: Session.mayWrite && !pause.running
+        text: qsTr("Acknowledge")
+        tip: qsTr("Allows the next failover of this cluster")
+        onClicked: {
+            pause.restart()
+            request.keys = [latest.failedKey]
+            request.acknowledge(latest.uid, "seen by " + Preferences.owner)
+        }
     }
     BButton {
         objectName: "failOverNow"
         visible: latest.heldKey !== ""
-        enabled: banner.change.state !== ChangeState.Running
+        enabled: Session.mayWrite && banner.change.state !== ChangeState.Running
         text: qsTr("Fail over now…")
         onClicked: banner.change.previewOn(latest.heldKey, "force-master-failover")
     }

@@ -9,8 +9,6 @@ import Baton.Ui
 ServerDialog {
     id: dialog
 
-    required property PlannedChange change
-
     name: "tending"
     title: qsTr("Replication and logs of %1").arg(server.titles[0] ?? "")
     asker: MarkRequests { id: server }
@@ -31,44 +29,35 @@ ServerDialog {
                 spacing: Theme.gap
                 Repeater {
                     model: group.modelData.verbs
-                    delegate: BButton {
+                    delegate: ActButton {
                         required property string modelData
-                        objectName: "act:" + modelData
-                        text: Plans.act(modelData)
-                        visible: modelData === "force-master-failover" ? details.parentKey === ""
-                               : modelData === "force-master-takeover" ? details.parentKey !== ""
-                               : modelData === "rejoin" || modelData === "rebuild" ? details.lostInRecovery : true
-                        onClicked: dialog.plan(modelData, modelData === "purge-binary-logs" ? "latest" : "")
+                        verb: modelData
+                        server: details
                     }
                 }
             }
         }
     }
-    Repeater {
-        model: ["delay-replication", "kill-query"]
-        delegate: Item {
-            id: row
-            required property string modelData
-            width: parent.width
-            implicitHeight: value.implicitHeight
-            LabelledField {
-                id: value
-                objectName: "value:" + row.modelData
-                width: parent.width - go.width - Theme.gap
-                label: row.modelData === "kill-query" ? qsTr("Session") : qsTr("Delay (s)")
-                onAccepted: go.clicked()
-            }
-            BButton {
-                id: go
-                objectName: "act:" + row.modelData
-                anchors.right: parent.right
-                text: Plans.act(row.modelData)
-                enabled: /^[0-9]+$/.test(value.text.trim())
-                onClicked: if (enabled) dialog.plan(row.modelData, value.text.trim())
-            }
+    Item {
+        width: parent.width
+        implicitHeight: delay.implicitHeight
+        LabelledField {
+            id: delay
+            objectName: "value:delay-replication"
+            width: parent.width - go.width - Theme.gap
+            label: qsTr("Delay (s)")
+            onAccepted: go.clicked()
+        }
+        BButton {
+            id: go
+            objectName: "act:delay-replication"
+            anchors.right: parent.right
+            text: Plans.act("delay-replication")
+            enabled: /^[0-9]+$/.test(delay.text.trim())
+            whyNot: Acts.whyNot("delay-replication", details)
+            onClicked: if (enabled && whyNot === "") Navigation.act(details.key, "delay-replication", delay.text.trim())
         }
     }
-
     InspectorPart {
         width: parent.width
         title: qsTr("Look it up")
@@ -81,7 +70,8 @@ ServerDialog {
                     required property string modelData
                     objectName: "question:" + modelData
                     text: modelData === "last-pseudo-gtid" ? qsTr("Newest Pseudo-GTID entry") : qsTr("Logs with errant transactions")
-                    enabled: !question.asking
+                    enabled: Session.mayWrite && !question.asking
+                    visible: modelData === "last-pseudo-gtid" || details.flavor !== "MariaDB"
                     onClicked: question.ask(modelData, server.keys[0])
                 }
             }
@@ -95,14 +85,5 @@ ServerDialog {
             code: question.answer !== ""
             wrapMode: Text.WrapAtWordBoundaryOrAnywhere
         }
-    }
-
-    function plan(verb, value) {
-        const key = server.keys[0]
-        close()
-        if (verb === "force-master-takeover")
-            change.previewTakeoverBy(key)
-        else
-            change.previewOn(key, verb, value)
     }
 }

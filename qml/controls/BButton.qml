@@ -14,21 +14,25 @@ Button {
     property bool quiet: false
     property bool on: false ///< the state that it stands for holds now (its panel is open, its choice is selected)
     property bool cuts: false ///< its text is a name, which may be cut off
+    property bool small: false
     property string tip
+    /// Why it cannot be used now: it is grey, and says so. Unlike one that is not `enabled` it gets the focus, and signals its click.
+    property string whyNot
 
-    readonly property color ink: !enabled ? Theme.color.muted : primary ? Theme.color.onAccent : Theme.color.text
+    readonly property color ink: !enabled || whyNot !== "" ? Theme.color.muted : primary ? Theme.color.onAccent : Theme.color.text
 
-    implicitHeight: Theme.row
+    implicitHeight: small ? 6 * Theme.unit : Theme.row
     implicitWidth: Math.max(implicitHeight, contentItem.implicitWidth + leftPadding + rightPadding)
-    leftPadding: text === "" ? Theme.gap : Theme.pad
+    leftPadding: text === "" || small ? Theme.gap : Theme.pad
     rightPadding: leftPadding
     topPadding: 0
     bottomPadding: 0
     activeFocusOnTab: true
     focusPolicy: Qt.StrongFocus
     font.family: Theme.sans
-    font.pixelSize: Theme.body
+    font.pixelSize: small ? Theme.small : Theme.body
     Accessible.name: text !== "" ? text : tip
+    Accessible.description: whyNot
     Keys.onReturnPressed: event => { if (!event.isAutoRepeat) clicked() } // a key that is held down is one press
     Keys.onEnterPressed: event => { if (!event.isAutoRepeat) clicked() }
 
@@ -59,13 +63,14 @@ Button {
     background: Rectangle {
         radius: Theme.radius
         color: button.primary ? (button.enabled ? Theme.color.accent : Theme.color.sunken)
+             : button.whyNot !== "" && !button.quiet ? Theme.color.sunken
              : button.down || button.on ? Theme.color.selected
              : button.hovered ? Theme.color.hover
              : button.quiet ? "transparent" : Theme.color.surface
         border.width: button.quiet || button.primary && button.enabled ? 0 : 1
-        border.color: Theme.color.outline
+        border.color: button.whyNot === "" ? Theme.color.outline : Theme.color.line
         opacity: button.primary && button.hovered && !button.down ? 0.92 : 1
         FocusRing { shown: button.activeFocus && button.focusReason !== Qt.MouseFocusReason }
     }
-    BTip { text: button.tip; shown: button.hovered || button.activeFocus && button.focusReason !== Qt.MouseFocusReason }
+    BTip { text: button.whyNot !== "" ? button.whyNot : button.tip; shown: button.hovered || button.activeFocus && button.focusReason !== Qt.MouseFocusReason }
 }

@@ -8,7 +8,8 @@ import Baton.Ui
 Rectangle {
     id: note
 
-    property string code
+    property string code ///< is copied with the text
+    property bool showsCode: false ///< it means something to an operator, as the number of a server's error does
     property string text
     readonly property string whole: code === "" ? text : code + ": " + text
 
@@ -28,8 +29,8 @@ Rectangle {
         Icon { name: "notReplicating"; color: Theme.color.critical; size: 14; weight: 2 }
         BText {
             Layout.fillWidth: true
-            text: note.code === "" ? qsTr("Error") : note.code
-            code: note.code !== ""
+            text: note.showsCode ? note.code : qsTr("Error")
+            code: note.showsCode
             font.pixelSize: Theme.small
             font.weight: Font.DemiBold
             color: Theme.color.critical

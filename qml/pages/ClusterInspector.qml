@@ -21,14 +21,7 @@ Column {
     Column {
         width: parent.width
         spacing: Theme.unit
-        BText {
-            objectName: "inspectorTitle"
-            width: parent.width
-            text: Session.aliasOf(view.cluster)
-            cuts: true
-            font.pixelSize: Theme.title
-            font.weight: Font.DemiBold
-        }
+        AliasField { width: parent.width; cluster: view.cluster; alias: view.facts?.alias ?? view.cluster }
         BText {
             width: parent.width
             text: view.cluster
@@ -144,4 +137,5 @@ Column {
             delegate: RecoveryLine { width: parent.width }
         }
     }
+    CurvesPart { width: parent.width; ofCluster: true; subject: view.cluster; active: view.visible && Session.state === SessionState.Live }
 }

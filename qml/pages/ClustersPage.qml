@@ -13,7 +13,12 @@ FocusScope {
 
     property bool addsServer: false
 
-    function focusList() { list.forceActiveFocus() }
+    function focusList() {
+        if (clusters.total > 0)
+            list.forceActiveFocus()
+        else
+            firstServer.begin()
+    }
 
     Accessible.role: Accessible.Pane
     Accessible.name: qsTr("Clusters")
@@ -25,11 +30,7 @@ FocusScope {
 
         RowLayout {
             spacing: Theme.pad
-            BText {
-                text: qsTr("Clusters")
-                font.pixelSize: Theme.head
-                font.weight: Font.DemiBold
-            }
+            PageTitle { text: Words.page("clusters") }
             BText {
                 Layout.fillWidth: true
                 Layout.alignment: Qt.AlignBaseline
@@ -43,6 +44,7 @@ FocusScope {
                 text: qsTr("Server")
                 tip: qsTr("Tell Baton one server of another cluster")
                 on: page.addsServer
+                enabled: Session.mayWrite
                 onClicked: {
                     page.addsServer = !page.addsServer
                     if (page.addsServer)
@@ -70,7 +72,12 @@ FocusScope {
             Layout.fillWidth: true
             Layout.maximumWidth: 560
             visible: page.addsServer
-            Keys.onEscapePressed: page.addsServer = false
+            Keys.onEscapePressed: close()
+            onFound: close()
+            function close() {
+                page.addsServer = false
+                page.focusList()
+            }
         }
         ClusterFlow {
             id: list
@@ -117,6 +124,7 @@ FocusScope {
         title: qsTr("Tell Baton one server")
         text: qsTr("It finds the others by asking that one for its master and its replicas.")
         DiscoverForm {
+            id: firstServer
             objectName: "discover"
             width: parent.width
         }

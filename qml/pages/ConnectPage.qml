@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Layouts
 import Baton
@@ -12,10 +13,22 @@ FocusScope {
     readonly property bool connecting: Session.state === SessionState.Connecting
     readonly property bool wantsUser: Session.error === SessionError.NotAuthorized || Session.error === SessionError.Forbidden
 
+    /// Connects to a saved service, after asking for the password if it has a user.
+    function take(service) {
+        address.text = service.address
+        user.text = service.user
+        password.clear()
+        if (service.user === "")
+            go()
+        else
+            password.forceActiveFocus()
+    }
     function go() {
         if (address.text.trim() !== "")
             Session.connectTo(address.text.trim(), user.text.trim(), password.text)
     }
+
+    onWantsUserChanged: if (wantsUser) Qt.callLater(() => (user.text === "" ? user : password).forceActiveFocus())
 
     Rectangle { anchors.fill: parent; color: Theme.color.window }
     RowLayout {
@@ -47,10 +60,39 @@ FocusScope {
         }
         BText {
             Layout.fillWidth: true
-            text: qsTr("Connect to a Baton service.")
+            text: qsTr("Connect to a Baton service. If it has several nodes, name them all, with commas.")
             color: Theme.color.muted
             horizontalAlignment: Text.AlignHCenter
             wrapMode: Text.Wrap
+        }
+        Flow {
+            Layout.fillWidth: true
+            spacing: Theme.unit
+            visible: Session.saved.length > 0 && !page.connecting
+            Repeater {
+                model: Session.saved
+                delegate: Row {
+                    id: saved
+                    required property var modelData
+                    BButton {
+                        objectName: "saved:" + saved.modelData.address
+                        width: Math.min(implicitWidth, 160)
+                        small: true
+                        cuts: true
+                        text: saved.modelData.address
+                        tip: [saved.modelData.user, text].filter(part => part !== "").join(" @ ")
+                        onClicked: page.take(saved.modelData)
+                    }
+                    BButton {
+                        objectName: "forgetSaved:" + saved.modelData.address
+                        small: true
+                        quiet: true
+                        iconName: "close"
+                        tip: qsTr("Take it off this list")
+                        onClicked: Session.forgetSaved(saved.modelData.address)
+                    }
+                }
+            }
         }
         BField {
             id: address
@@ -101,7 +143,8 @@ FocusScope {
             objectName: "connect"
             Layout.fillWidth: true
             primary: true
-            text: page.connecting ? qsTr("Connecting to %1…").arg(Session.address) : qsTr("Connect")
+            cuts: page.connecting
+            text: page.connecting ? qsTr("Connecting to %1…").arg(Session.address) : page.wantsUser ? qsTr("Sign in") : qsTr("Connect")
             enabled: !page.connecting && address.text.trim() !== ""
             onClicked: page.go()
         }

@@ -52,6 +52,7 @@ FocusScope {
                     required property int index
                     required property string uid
                     required property bool acknowledged
+                    required property bool planned
                     required property string code
                     required property string clusterAlias
                     required property string failedKey
@@ -75,6 +76,7 @@ FocusScope {
                         anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.pad }
                         uid: row.uid
                         acknowledged: row.acknowledged
+                        planned: row.planned
                         code: row.code
                         failedKey: row.failedKey
                         successorKey: row.successorKey
@@ -134,14 +136,7 @@ FocusScope {
                     BButton { objectName: "saveCsv"; text: "CSV"; tip: qsTr("Save the steps as a table"); enabled: dossier.steps.length > 0; onClicked: dossier.saveCsv(page.fileName("csv"), page.table()) }
                     BButton { objectName: "saveReport"; text: qsTr("Report"); tip: qsTr("Save a page to be printed"); enabled: dossier.steps.length > 0; onClicked: dossier.saveReport(page.fileName("html"), page.title(), page.facts(), page.table()) }
                 }
-                BText {
-                    objectName: "savedAs"
-                    width: parent.width
-                    visible: text !== ""
-                    text: dossier.saved !== "" ? qsTr("Saved as %1").arg(dossier.saved) : dossier.saveError !== "" ? qsTr("Not saved. %1").arg(dossier.saveError) : ""
-                    color: dossier.saveError === "" ? Theme.color.muted : Theme.color.critical
-                    wrapMode: Text.WrapAtWordBoundaryOrAnywhere
-                }
+                SavedNote { width: parent.width; files: dossier }
                 InspectorPart {
                     width: parent.width
                     title: qsTr("Steps")
@@ -175,7 +170,7 @@ FocusScope {
                         delegate: BText {
                             required property string modelData
                             width: parts.width
-                            text: modelData
+                            text: Phrases.brief(modelData)
                             font.pixelSize: Theme.small
                             wrapMode: Text.WrapAtWordBoundaryOrAnywhere
                         }
@@ -202,8 +197,8 @@ FocusScope {
         if (current === null)
             return []
         return [
-            [current.clusterAlias, current.code, Words.recovery(current.state)].join(" · "),
-            current.startedMs === null ? "" : qsTr("Began at %1").arg(Qt.formatDateTime(new Date(current.startedMs), "yyyy-MM-dd HH:mm:ss")),
+            [current.clusterAlias, Words.occasion(current), Words.recovery(current.state)].join(" · "),
+            current.startedMs === null ? "" : qsTr("Began at %1").arg(Format.dateTime(current.startedMs)),
             current.tookMs === null ? "" : qsTr("Took %1").arg(Format.milliseconds(current.tookMs)),
             current.lostReplicas.length === 0 ? "" : qsTr("Left behind: %1").arg(current.lostReplicas.join(", ")),
             current.errors.filter(error => error !== "").map(error => Phrases.said(error)).join("\n"),
@@ -215,6 +210,6 @@ FocusScope {
             [Format.milliseconds(step.afterMs), Plans.step(step.kind, step.targetKey, step.otherKey), Phrases.said(step.outcome), Format.milliseconds(step.tookMs)]))
     }
     function fileName(ending) {
-        return "baton-" + current.failedKey.replace(/[^A-Za-z0-9.-]/g, "-") + "-" + Qt.formatDateTime(new Date(current.startedMs ?? 0), "yyyyMMdd-HHmmss") + "." + ending
+        return "baton-" + current.failedKey.replace(/[^A-Za-z0-9.-]/g, "-") + "-" + Format.stamp(current.startedMs ?? 0) + "." + ending
     }
 }

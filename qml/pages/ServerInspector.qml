@@ -16,7 +16,7 @@ Column {
     objectName: "serverInspector"
     spacing: Theme.wide
 
-    ServerDetails { id: server }
+    ServerDetails { id: server; watched: view.visible && Session.state === SessionState.Live }
 
     Column {
         width: parent.width
@@ -52,6 +52,7 @@ Column {
                 severity: Words.severityName(server.severity)
             }
             BChip { visible: server.readOnly; iconName: view.isTop ? "readOnly" : ""; text: qsTr("read-only"); severity: view.isTop ? "warning" : "" }
+            BChip { visible: !server.readOnly && !view.isTop && server.state < ServerState.Refusing; text: qsTr("takes writes"); severity: "warning" }
         }
     }
     ServerActions { width: parent.width }
@@ -67,12 +68,15 @@ Column {
         objectName: "serverError"
         width: parent.width
         code: server.errorNumber > 0 ? qsTr("Error %1").arg(server.errorNumber) : ""
+        showsCode: code !== ""
         text: server.errorText
     }
+    ActRow { width: parent.width; server: server; verbs: ["skip-query"]; visible: server.errorText !== "" && server.applier === "stopped" }
     ServerMarksList { width: parent.width; server: server }
     LagPart { width: parent.width; server: server }
     FindingPart { width: parent.width; server: server }
     WitnessPart { width: parent.width; witnesses: server.witnesses }
-    FactsPart { width: parent.width; server: server }
     RecoveriesPart { width: parent.width; recoveries: server.recoveries }
+    FactsPart { width: parent.width; server: server }
+    CurvesPart { width: parent.width; subject: server.key; active: server.watched }
 }

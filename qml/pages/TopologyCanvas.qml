@@ -12,6 +12,7 @@ FocusScope {
     enum Density { Cards, Chips, Dots }
 
     property alias cluster: fleet.cluster
+    property alias source: fleet.source ///< the store of a past, which is drawn instead of the present and cannot be changed
     readonly property TopologyModel topology: fleet
     property bool stale: false
     property PlannedChange change
@@ -102,6 +103,7 @@ FocusScope {
             }
             delegate: ServerNode {
                 tokens: canvas.tokens
+                shownTitle: Navigation.hidesNames ? qsTr("server %1").arg(fleet.indexOf(key) + 1) : title
                 look: canvas.density === TopologyCanvas.Cards ? card : chip
                 later: canvas.moving
             }

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Layouts
 import Baton
@@ -10,15 +9,18 @@ import Baton.Ui
 FocusScope {
     id: page
 
+    required property Commands commands
     readonly property bool stale: Session.state !== SessionState.Live
     readonly property QtObject facts: finder.current
     readonly property alias canvas: drawing
     property alias change: drawing.change
 
+    function focusDrawing() { (Navigation.travels ? past : drawing).forceActiveFocus() }
+
     Accessible.role: Accessible.Pane
     Accessible.name: qsTr("Topology")
 
-    ClusterFacts { id: finder; name: Navigation.cluster }
+    ClusterFacts { id: finder; name: Navigation.cluster; onNameChanged: view.files.reset() }
 
     ColumnLayout {
         anchors.fill: parent
@@ -38,21 +40,52 @@ FocusScope {
                 cuts: true
                 color: Theme.color.muted
             }
-            DensitySwitch { canvas: drawing }
+            DensitySwitch { canvas: drawing; visible: !Navigation.travels }
+            BButton {
+                objectName: "travelButton"
+                quiet: true
+                on: Navigation.travels
+                iconName: "delayed"
+                tip: qsTr("Time travel")
+                onClicked: Navigation.travels = !Navigation.travels
+            }
+            ViewButton { id: view; picture: Navigation.travels ? past : present }
         }
         Rectangle { Layout.fillWidth: true; implicitHeight: 1; color: Theme.color.line }
         BBanner {
             objectName: "clusterFinding"
             Layout.fillWidth: true
-            visible: page.facts !== null && page.facts.sentence !== ""
+            visible: page.facts !== null && page.facts.sentence !== "" && !Navigation.travels
             severity: page.facts === null || Findings.onlyStructure(page.facts.code) ? "warning" : Words.severityName(page.facts.severity)
             text: page.facts === null ? "" : Findings.sentence(page.facts.code, page.facts.sentence)
             note: page.facts === null ? "" : Words.gate(page.facts.gate)
             noteIcon: page.facts !== null && (page.facts.gate === Gate.Open || page.facts.gate === Gate.RecoveryInProgress) ? "recovery" : "gate"
+            BButton {
+                readonly property string successor: page.facts?.readiness?.successorTitle ?? ""
+                objectName: "failOverDead"
+                visible: page.isDeadAndHeld()
+                enabled: Session.mayWrite && page.change.state !== ChangeState.Running
+                text: successor === "" ? qsTr("Fail over now…") : qsTr("Fail over to %1 now…").arg(successor)
+                onClicked: page.change.previewOn(page.facts.findingKey, "force-master-failover")
+            }
         }
-        Item {
+        ReturnedBanner { Layout.fillWidth: true; change: page.change; successorKey: page.facts?.masterKey ?? "" }
+        SavedNote { Layout.fillWidth: true; Layout.margins: Theme.gap; files: view.files }
+        Loader {
+            id: past
             Layout.fillWidth: true
             Layout.fillHeight: true
+            visible: active
+            active: Navigation.travels
+            sourceComponent: TimeTravelView { focus: true; change: page.change }
+            onLoaded: forceActiveFocus()
+        }
+        Rectangle {
+            id: present
+            Layout.fillWidth: true
+            Layout.fillHeight: true
+            visible: !Navigation.travels
+            color: Theme.color.window
             TopologyCanvas {
                 id: drawing
                 objectName: "canvas"
@@ -64,7 +97,7 @@ FocusScope {
                 onLeaving: Navigation.page = "clusters"
                 Keys.forwardTo: picking
             }
-            ServerPicking { id: picking; anchors.fill: parent; canvas: drawing }
+            ServerPicking { id: picking; anchors.fill: parent; canvas: drawing; commands: page.commands }
             Rectangle {
                 objectName: "staleNote"
                 anchors { left: parent.left; bottom: parent.bottom; margins: Theme.pad }
@@ -92,6 +125,11 @@ FocusScope {
         iconName: "topology"
         title: qsTr("No cluster is open")
         text: qsTr("Choose one on the clusters page, or press Ctrl+K and type its name.")
+    }
+    /// Whether the master is dead, and Baton is not about to replace it by itself.
+    function isDeadAndHeld() {
+        return facts !== null && /^Dead(Co)?Master(AndSomeReplicas)?$/.test(facts.code)
+            && ![Gate.Open, Gate.Confirming, Gate.RecoveryInProgress].includes(facts.gate)
     }
     function summary() {
         if (facts === null)

@@ -8,8 +8,12 @@ import Baton
 /// and has its figures, so English users get that.
 QtObject {
     function sentence(code, told) {
-        const known = Languages.current.startsWith("en") ? undefined : master(code) ?? other(code) ?? structure(code)
-        return known ?? told
+        const known = master(code) ?? other(code) ?? structure(code)
+        // Of a warning about the structure alone, the service says that it has found no problem, and at most adds details.
+        const details = told.replace(/^No problem found\. ?/, "")
+        if (!Languages.current.startsWith("en"))
+            return known ?? (details === "" && told !== "" ? code : details)
+        return details === told ? told : details !== "" ? details : known ?? code
     }
     /// Whether no server is down, and only the structure of the cluster is warned about.
     function onlyStructure(code) { return code === "" || code === "NoProblem" || code.endsWith("StructureWarning") }

@@ -42,13 +42,22 @@ QtObject {
     function clock(time) {
         return time === null || time === undefined ? "" : Qt.formatTime(new Date(time), "HH:mm:ss")
     }
-    /// A future time by this machine's clock; with the day only if it is not today.
+    /// A time by this machine's clock; with the day only if it is not today.
     function moment(time) {
         const then = new Date(time)
         const clock = Qt.formatTime(then, "HH:mm")
         if (then.toDateString() === new Date(Session.nowMs).toDateString())
             return clock
         return then.toLocaleDateString(Qt.locale(Languages.current), qsTr("ddd d MMM")) + " " + clock
+    }
+    function dateTime(time) {
+        return time === null ? "" : Qt.formatDateTime(new Date(time), "yyyy-MM-dd HH:mm:ss")
+    }
+    /// For the names of files.
+    function stamp(time) { return Qt.formatDateTime(new Date(time), "yyyyMMdd-HHmmss") }
+    function bytes(count) {
+        const power = Math.max(0, Math.min(4, Math.floor(Math.log2(count) / 10)))
+        return (power === 0 ? count : (count / Math.pow(1024, power)).toFixed(1)) + " " + ["B", "KiB", "MiB", "GiB", "TiB"][power]
     }
     function milliseconds(value) {
         return value < 1000 ? qsTr("%1 ms").arg(Math.round(value)) : duration(Math.round(value / 100) / 10)

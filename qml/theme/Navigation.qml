@@ -6,7 +6,14 @@ import Baton
 
 /// The position in the window: the page, the open cluster, the selected servers.
 QtObject {
+    readonly property var pages: [{ name: "clusters", iconName: "clusters" }, { name: "topology", iconName: "topology" },
+                                  { name: "problems", iconName: "problem" }, { name: "recoveries", iconName: "recovery" },
+                                  { name: "audit", iconName: "audit" }, { name: "nodes", iconName: "server" }]
     property string page: "clusters"
+    property bool travels: false ///< the topology page shows the past
+    property bool showsCenters: false ///< the drawing marks each server with the colour of its data centre
+    property bool hidesNames: false   ///< the drawing has numbers instead
+    property string auditWords ///< what the audit is searched for
     property string cluster ///< its name; the one that the topology page draws and the clusters page has selected
     property string selectedKey ///< the server that the inspector shows; changing it clears `otherKeys`
     property var otherKeys: []  ///< the other selected servers
@@ -16,6 +23,8 @@ QtObject {
 
     /// Asks for the menu of the selected servers.
     signal menuAsked
+    /// Asks for the plan of a change of one server.
+    signal planAsked(string key, string verb, string value)
 
     onSelectedKeyChanged: otherKeys = []
 
@@ -23,6 +32,20 @@ QtObject {
     function acknowledge(uid, failedKey) {
         recovery = { uid: uid, failedKey: failedKey }
         dialog = "acknowledge"
+    }
+    /// Leaves any dialog for the plan of a change, or for the dialog that finds its value.
+    function act(key, verb, value) {
+        dialog = verb === "purge-binary-logs" && value === "" ? "purge" : ""
+        if (dialog === "")
+            planAsked(key, verb, value)
+    }
+    function openAudit(words) {
+        auditWords = words
+        page = "audit"
+    }
+    function travel() {
+        page = "topology"
+        travels = true
     }
     /// Selects this one server; none for an empty key.
     function select(key) {
@@ -43,6 +66,7 @@ QtObject {
         if (name !== cluster)
             selectedKey = ""
         cluster = name
+        travels = false
         page = "topology"
     }
     /// Goes to a server in the drawing of its cluster.
@@ -52,6 +76,7 @@ QtObject {
             return
         cluster = home
         selectedKey = key
+        travels = false
         page = "topology"
     }
     function reset() {
@@ -59,5 +84,7 @@ QtObject {
         cluster = ""
         selectedKey = ""
         dialog = ""
+        auditWords = ""
+        travels = false
     }
 }

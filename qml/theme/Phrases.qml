@@ -8,10 +8,12 @@ import Baton
 /// service's English text.
 QtObject {
     /// Texts about plans have no codes, so they are looked up by their English sentences.
-    function said(english) { return Languages.current === "en" ? english : Languages.said(english) }
+    function said(english) { return brief(Languages.current === "en" ? english : Languages.said(english)) }
+    /// With the 84 characters of a recovery's uid cut down to a few.
+    function brief(words) { return words.replace(/\b\d{15,}:([0-9a-f]{6})[0-9a-f]{58}\b/g, "$1…") }
     function of(said, english) {
         const parts = said.map(phrase => text(phrase.code, phrase.args))
-        return parts.length === 0 || parts.includes(undefined) ? english : parts.join(Languages.current.startsWith("zh") ? "" : " ")
+        return brief(parts.length === 0 || parts.includes(undefined) ? english : parts.join(Languages.current.startsWith("zh") ? "" : " "))
     }
     /// The obstacle to a cluster's next failover, and its remedy.
     function blocker(told) {

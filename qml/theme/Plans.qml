@@ -18,7 +18,7 @@ QtObject {
         case "force-master-takeover": return qsTr("%1 becomes the master in place of %2, whatever state that one is in").arg(other).arg(server)
         case "force-master-failover": return qsTr("%1 is replaced, whatever state it is in").arg(server)
         case "undo": return qsTr("The last change of %1 is taken back").arg(server)
-        default: return act(change.verb) === "" ? change.summary
+        default: return act(change.verb) === "" ? Phrases.said(change.summary)
                                                 : qsTr("%1 · %2: %3").arg(server).arg(actGroup(groupOf(change.verb))).arg(act(change.verb))
         }
     }
@@ -34,7 +34,7 @@ QtObject {
                                     "disable-semi-sync-replica"] },
         { name: "master", verbs: ["force-master-failover", "force-master-takeover"] }
     ]
-    function groupOf(verb) { return acts.find(group => group.verbs.includes(verb))?.name ?? (verb === "kill-query" ? "session" : "replication") }
+    function groupOf(verb) { return acts.find(group => group.verbs.includes(verb))?.name ?? (verb.startsWith("kill-") ? "session" : "replication") }
     function actGroup(name) {
         switch (name) {
         case "replication": return qsTr("Replication")
@@ -64,7 +64,7 @@ QtObject {
         case "fence": return qsTr("Fence the cluster")
         case "unfence": return qsTr("End the fence")
         case "flush-binary-logs": return qsTr("Begin a new one")
-        case "purge-binary-logs": return qsTr("Delete the old ones")
+        case "purge-binary-logs": return qsTr("Delete old ones")
         case "gtid-errant-inject-empty": return qsTr("Write them empty on the master")
         case "gtid-errant-reset-master": return qsTr("Erase them from its logs")
         case "enable-semi-sync-master": return qsTr("Wait for replicas")
@@ -72,6 +72,7 @@ QtObject {
         case "enable-semi-sync-replica": return qsTr("Acknowledge")
         case "disable-semi-sync-replica": return qsTr("Do not acknowledge")
         case "kill-query": return qsTr("End its statement")
+        case "kill-session": return qsTr("End it")
         case "force-master-failover": return qsTr("By the best replica")
         case "force-master-takeover": return qsTr("By this replica")
         default: return ""
@@ -121,6 +122,7 @@ QtObject {
         case "set-delay": return qsTr("Set the delay of %1").arg(target)
         case "change-semi-sync": return qsTr("Change semi-sync on %1").arg(target)
         case "end-statement": return qsTr("End a statement on %1").arg(target)
+        case "end-session": return qsTr("End a session on %1").arg(target)
         case "release-commits": return qsTr("Release the commits that wait on %1").arg(target)
         case "put-tag": return qsTr("Mark %1").arg(target)
         case "delete-tag": return qsTr("Remove the mark of %1").arg(target)

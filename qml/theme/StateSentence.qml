@@ -26,6 +26,8 @@ QtObject {
     function well(server) {
         if (server.role === ServerRole.Master || server.role === ServerRole.CoMaster)
             return server.readOnly ? qsTr("It answers, but takes no writes.") : qsTr("It answers and takes writes.")
+        if (!server.readOnly && server.parentKey !== "")
+            return qsTr("It replicates, and takes writes too.")
         if (server.delaySeconds > 0)
             return qsTr("It replicates, on purpose %1 late.").arg(Format.duration(server.delaySeconds))
         return server.parentKey === "" ? qsTr("It answers.") : qsTr("It replicates.")

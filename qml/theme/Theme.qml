@@ -38,6 +38,8 @@ QtObject {
     readonly property int radius: 6
     readonly property int focusWidth: 2
 
+    readonly property var numbered: [] ///< see numberOf()
+
     // Motion, in milliseconds.
     property int quick: 120
     property int move: 250
@@ -118,6 +120,17 @@ QtObject {
     function choose(wanted) {
         dark = wanted
         Preferences.theme = wanted ? "dark" : "light"
+    }
+    /// Colours that only tell things apart. None is red or amber: those mean severity.
+    function series(number) {
+        const hues = [0.6, 0.38, 0.78, 0.5]
+        return Qt.hsla(hues[number % 4], 0.65, (number % 8 < 4) === dark ? 0.7 : 0.38, 1)
+    }
+    /// The number of a name among all that have asked, so that each has a colour of its own.
+    function numberOf(name) {
+        if (!numbered.includes(name))
+            numbered.push(name)
+        return numbered.indexOf(name)
     }
     /// The grey of the same perceived lightness as `colour`.
     function grey(colour) {

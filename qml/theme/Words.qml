@@ -6,6 +6,19 @@ import Baton
 
 /// Texts for states, marks and measures: the same word for the same thing everywhere.
 QtObject {
+    function page(name) {
+        switch (name) {
+        case "clusters": return qsTr("Clusters")
+        case "topology": return qsTr("Topology")
+        case "problems": return qsTr("Problems")
+        case "recoveries": return qsTr("Recoveries")
+        case "audit": return qsTr("Audit")
+        default: return qsTr("Nodes")
+        }
+    }
+    function readOnly() { return qsTr("Your user may only read, or the service is read-only.") }
+    /// The reason of a recovery: its analysis code, unless an operator asked for it.
+    function occasion(recovery) { return recovery.planned ? qsTr("Planned switch") : recovery.code }
     function role(value) {
         switch (value) {
         case ServerRole.Master: return qsTr("master")

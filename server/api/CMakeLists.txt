@@ -19,6 +19,7 @@ baton_add_library(baton_api
     handlers_cluster.cpp
     handlers_acknowledgement.cpp handlers_groups.cpp handlers_instance.cpp handlers_marks.cpp markhandling.cpp
     markjson.cpp
+    handlers_insight.cpp
     handlers_node.cpp
     handlers_metrics.cpp
     handlers_raft.cpp

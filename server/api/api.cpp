@@ -109,6 +109,13 @@ void Api::authorize(const Asked &asked, const Responder &responder)
     });
 }
 
+void Api::mayWrite(const ApiRequest &request, std::function<void(Result<bool>)> answer)
+{
+    if (m_rules.readOnly)
+        return answer(false);
+    m_guard.mayWrite(request.http, request.caller, std::move(answer));
+}
+
 void Api::serve(const Asked &asked, const Responder &responder) const
 {
     const auto handler = m_handlers.find(asked.match.operation->id);

@@ -62,6 +62,8 @@ public:
     /// The answer that refuses a WebSocket handshake, because it is not for the feed or its sender may not read that; nothing when
     /// it is accepted.
     std::optional<HttpReply> judgeUpgrade(const HttpRequest &request);
+    /// Whether the caller of this request could change something; answers at once or later.
+    void mayWrite(const ApiRequest &request, std::function<void(Result<bool>)> answer);
     const Router &router() const { return m_router; }
 
 private:

@@ -48,6 +48,7 @@ void bindMarkHandlers(Api &api, const HandlerParts &parts);
 void bindGroupMarkHandlers(Api &api, const HandlerParts &parts);
 void bindAcknowledgementHandlers(Api &api, const HandlerParts &parts);
 void bindChangeHandlers(Api &api, const HandlerParts &parts);
+void bindInsightHandlers(Api &api, const HandlerParts &parts);
 void bindNodeHandlers(Api &api, const HandlerParts &parts);
 void bindRaftHandlers(Api &api, const HandlerParts &parts);
 void bindReplicationHandlers(Api &api, const HandlerParts &parts);

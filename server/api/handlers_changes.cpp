@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes.h"
 #include "model/planning/destinations.h"
+#include "server/api/edge/forwarding.h"
 #include "server/api/handlers.h"
 #include "server/api/markhandling.h"
 #include "server/api/recordjson.h"
@@ -45,6 +46,7 @@ Result<ChangeOrder> orderOf(const HandlerParts &parts, const ApiRequest &request
             order.value = request.value(value);
     }
     order.force = request.query(QStringLiteral("force")) == u"true";
+    order.from = originOf(request.http);
     return order;
 }
 

@@ -12,6 +12,7 @@
 #include "server/api/feedhub.h"
 #include "server/core/metrics.h"
 #include "server/core/tlsfiles.h"
+#include "server/usecases/curves.h"
 #include "server/usecases/ports.h"
 #include "server/usecases/records.h"
 #include "server/usecases/serverquestions.h"
@@ -67,6 +68,8 @@ struct HttpPorts {
     RaftLeadership *raft = nullptr;
     const PublishingView *publishing = nullptr;
     std::function<QMap<QString, int>()> pendingEvents{}; ///< by the name of the webhook
+    const Curves *curves = nullptr;
+    const Settings *settings = nullptr; ///< as `policy`
 };
 
 /// The HTTP API and the feed on one port. Lives in the main thread and never blocks it; stops when destroyed.

@@ -26,6 +26,7 @@ baton_add_library(baton_background
     silentreplicalog.cpp
     stragglers.cpp
     tlsmemory.cpp
+    topologyrecorder.cpp
     watchedfleet.cpp
     writewatch.cpp
   LINK baton_ha baton_recovery baton_usecases)

@@ -176,7 +176,7 @@ Result<InstanceKey> serverMeant(const CommandContext &context)
 /// What a command is given besides its servers.
 Result<QString> valueGiven(const CommandContext &context)
 {
-    if (context.command == u"kill-query")
+    if (context.command.startsWith(u"kill-"))
         return context.arguments.session;
     if (context.command != u"delay-replication")
         return context.arguments.binlog;

@@ -27,7 +27,7 @@ const QList<FlagSpec> &flagSpecs()
         {"hostname", &A::hostname, "host name, for commands that ask for one"},
         {"tag", &A::tag, "tag to add, or tags to search for: name, name=value, comma-separated"},
         {"binlog", &A::binlog, "binary log file, or file:position"},
-        {"session", &A::session, "number of a server's session (kill-query)"},
+        {"session", &A::session, "number of a server's session (kill-query, kill-session)"},
         {"statement", &A::statement, "statement for restart-replica-statements"},
         {"discovery", &A::discovery, "run the discovery loop (http); false shows what the backend holds"},
         {"dry-run", &A::dryRun, "print what a change of a topology would do, and do nothing"},

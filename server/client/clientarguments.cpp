@@ -41,7 +41,7 @@ const QList<ClientFlag> &clientFlags()
         {"S seconds", &A::seconds, "delay of delay-replication: seconds, or 2h"},
         {"t tag", &A::tag, "name, name=value, or a list to search for"},
         {"l pool", &A::pool, "pool name"},
-        {"session", &A::session, "number of a server's session, of kill-query"},
+        {"session", &A::session, "number of a server's session, of kill-query and kill-session"},
         {"H hostname", &A::hostname, "host name, for commands that ask for one"},
         {"confirm", &A::confirm, "a plan's hash, as -dry-run shows it: exactly that plan is carried out, or nothing"},
         {"D default-port", &A::defaultPort, "port of an instance without one, 3306"},

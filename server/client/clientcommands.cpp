@@ -172,6 +172,7 @@ const QList<ClientCommand> &clientCommands()
         change("enable-gtid"),
         change("disable-gtid"),
         change("kill-query", "End the statement of -session"),
+        change("kill-session", "End the client's session -session"),
         {"which-gtid-errant", "instance/{i}", p::errant, "Transactions that a replica executed on its own"},
         {"locate-gtid-errant", "locate-gtid-errant/{i}", p::lines, "The binary logs that hold them"},
         change("gtid-errant-reset-master", "Erase them with a reset of the binary logs"),

@@ -90,6 +90,26 @@ QString printSample()
     return QStringLiteral("{\n") + entries.join(u",\n") + QStringLiteral("\n}\n");
 }
 
+QList<SettingInForce> settingsInForce(const Settings &settings)
+{
+    QList<SettingInForce> all;
+    const Settings defaults;
+    for (const SettingRow &row : settingRows()) {
+        if (row.use == SettingUse::OldName)
+            continue;
+        const KeyEffect effect = effectOf(row.name());
+        // This query may have the password as a literal.
+        const bool isMasked = row.name() == u"ReplicationCredentialsQuery" && !isSame(row, settings, defaults);
+        all << SettingInForce{row.name(),
+                              isMasked ? QStringLiteral("\"***\"") : valueText(row, settings),
+                              QString::fromUtf16(row.help),
+                              isSame(row, settings, defaults),
+                              row.use == SettingUse::AtStart,
+                              effect.effect == Effect::Works ? whyUnused(row.name(), settings) : effect.reason};
+    }
+    return all;
+}
+
 Result<QString> explain(const QString &key)
 {
     const SettingRow *row = findSetting(key);

@@ -9,6 +9,8 @@
 
 namespace baton {
 
+struct Settings;
+
 /// `baton config --print-sample`: a configuration file with every key but the old names at its default, each under its
 /// explanation (as repeated "#" keys, which every reader of these files ignores). It loads as it is printed.
 QString printSample();
@@ -18,6 +20,15 @@ Result<QString> explain(const QString &key);
 QString explainAll();
 /// The manual's table of keys, in Markdown.
 QString printManual();
+
+struct SettingInForce {
+    QString key, value, help; ///< the value as JSON, without secrets
+    bool isDefault = true;
+    bool needsRestart = false; ///< a reload does not change it
+    QString whyUnused;         ///< empty when it counts
+};
+/// Every key but the old names.
+QList<SettingInForce> settingsInForce(const Settings &settings);
 
 struct FileCheck {
     bool good = false; ///< a service would start with it

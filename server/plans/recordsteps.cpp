@@ -93,6 +93,7 @@ StepOutcome PlanRunner::keepRecord(const Step &step)
     case StepKind::SetDelay:
     case StepKind::ChangeSemiSync:
     case StepKind::EndStatement:
+    case StepKind::EndSession:
     case StepKind::ReleaseCommits:
     case StepKind::Checkpoint: break;
     }

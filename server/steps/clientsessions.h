@@ -49,6 +49,10 @@ Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &v
 /// tables of a read-only server, these are the sessions that ignore read_only and try to write.
 Result<QStringList> endWaitingWriters(Session &session);
 
+/// Ends one session, unless it is the server's own or waits for a semi-sync acknowledgement (see Unacknowledged). One that is not there
+/// any more counts as ended.
+Status endClientSession(Session &session, qint64 id);
+
 /// Ends the scheduled events that are running.
 Status endEventBodies(Session &session);
 

@@ -347,6 +347,12 @@ constexpr std::array kServerSteps{
             takeBackSemiSyncPart},
     StepRow{StepKind::EndStatement,
             [](ServerJob &job, const Task &t) { return endStatement(job, t.step.text.toLongLong()); }, stays},
+    StepRow{StepKind::EndSession,
+            [](ServerJob &job, const Task &t) {
+                return ended(endClientSession(job.link, t.step.text.toLongLong()),
+                             QStringLiteral("session %1 is ended").arg(t.step.text));
+            },
+            stays},
     StepRow{StepKind::ReleaseCommits, [](ServerJob &job, const Task &) { return releaseCommits(job); }, stays},
     StepRow{StepKind::StopReplication,
             [](ServerJob &job, const Task &t) {

@@ -56,5 +56,6 @@ baton_add_library(baton_store
     tagtable.cpp
     tlstable.cpp
     topologyhistory.cpp
+    topologytable.cpp
     writebehind.cpp
   LINK baton_model baton_core baton_config PkgConfig::MARIADB)

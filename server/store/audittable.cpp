@@ -39,12 +39,12 @@ Result<QList<AuditEntry>> AuditTable::listOfClusters(int page, const QStringList
     return read(page, QStringLiteral(" where cluster_name in (%1)").arg(places.join(u',')), binds);
 }
 
-Result<QList<AuditEntry>> AuditTable::read(int page, const QString &where, Binds binds)
+Result<QList<AuditEntry>> AuditTable::read(int page, const QString &where, Binds binds, int pageSize)
 {
     const QString sql = QStringLiteral("select audit_id, audit_timestamp, audit_type, hostname, port, cluster_name, "
                                        "message from audit%1 order by audit_id desc limit ? offset ?")
                             .arg(where);
-    binds << kPageSize << page * kPageSize;
+    binds << pageSize << page * pageSize;
     QList<AuditEntry> entries;
     BATON_CHECK(m_database.read(sql, binds, [&](const Row &row) {
         entries.append(

@@ -32,11 +32,12 @@ public:
     Result<QList<AuditEntry>> list(int page, const std::optional<InstanceKey> &key = std::nullopt);
     /// The same, of a cluster, by all the names that it has had.
     Result<QList<AuditEntry>> listOfClusters(int page, const QStringList &names);
+    Result<QList<AuditEntry>> newest(int most) { return read(0, {}, {}, most); }
     /// Deletes what is older than `before` (AuditPurgeDays).
     Status purge(Wall before);
 
 private:
-    Result<QList<AuditEntry>> read(int page, const QString &where, Binds binds);
+    Result<QList<AuditEntry>> read(int page, const QString &where, Binds binds, int pageSize = kPageSize);
     Database &m_database;
 };
 

@@ -20,6 +20,28 @@ static bool takesBack(const Plan &undo, const Plan &done)
     });
 }
 
+Result<QList<RecordedPlan>> PlanTable::newest(int most, const QString &exceptKind)
+{
+    struct Stored {
+        QString json, state;
+        Wall at;
+    };
+    QList<Stored> stored;
+    BATON_CHECK(m_database.read(
+        QStringLiteral(
+            "select json, created_at, state from baton_plan where kind <> ? and state <> ? order by created_at desc limit ?"),
+        {exceptKind, toString(PlanState::Superseded), most}, [&stored](const Row &row) {
+            stored << Stored{row.text(0), row.text(2), fromMicroseconds(row.number(1))};
+        }));
+    // Parsed afterwards: a failover may be waiting for the connection.
+    QList<RecordedPlan> plans;
+    for (const Stored &one : std::as_const(stored)) {
+        if (const Result<Plan> plan = planFromJson(QJsonDocument::fromJson(one.json.toUtf8()).object()); plan.ok())
+            plans << RecordedPlan{*plan, one.at, parsePlanState(one.state).valueOr(PlanState::Failed)};
+    }
+    return plans;
+}
+
 Result<Plan> PlanTable::lastMoveOf(const InstanceKey &server)
 {
     std::optional<Plan> last;

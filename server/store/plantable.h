@@ -28,6 +28,12 @@ struct UnfinishedPlan {
     Recovery recovery;       ///< default-constructed when there is no such row (a plan made by hand)
 };
 
+struct RecordedPlan {
+    Plan plan; ///< the newest revision
+    Wall at;
+    PlanState state = PlanState::Open;
+};
+
 /// The process that runs plans.
 struct PlanOwner {
     QString host;
@@ -69,6 +75,8 @@ public:
     Status closePlan(const QString &uid, PlanState state, Wall at);
 
     Result<Plan> plan(const QString &uid);
+    /// The newest plans that are not of that kind, newest first.
+    Result<QList<RecordedPlan>> newest(int most, const QString &exceptKind);
     /// Whether an open plan of any process makes `server` a master.
     Result<bool> isBeingPromoted(const InstanceKey &server);
     /// The newest change by hand that succeeded, was not undone, and moved `server` or a replica to or from it; NotFound when there

@@ -70,6 +70,11 @@ Status widenTexts(Database &database)
     return Done{};
 }
 
+Status createTopology(Database &database)
+{
+    return ensureTables(database, topologyTables());
+}
+
 Error newerSchema(const Database &database, int found, int known)
 {
     return {ErrorCode::Storage,
@@ -92,6 +97,7 @@ const QList<Migration> &migrations()
         {5, QStringLiteral("who runs a plan, and which servers it holds"), createOwners},
         {6, QStringLiteral("secrets of access tokens as hashes"), hashSecrets},
         {7, QStringLiteral("texts in every script"), widenTexts},
+        {8, QStringLiteral("the past of topologies"), createTopology},
     };
     return list;
 }

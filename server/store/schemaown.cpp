@@ -93,4 +93,20 @@ const QList<OwnTable> &ownerTables()
     return tables;
 }
 
+const QList<OwnTable> &topologyTables()
+{
+    static const QList<OwnTable> tables = {
+        // Each server's master and state, from a moment on.
+        {"baton_topology",
+         "hostname text not null, port integer not null, since integer not null, master_host text not null, master_port "
+         "integer not null, cluster_name text not null, state text not null, read_only integer not null, primary key "
+         "(hostname, port, since)",
+         "hostname varchar(128) not null, port int not null, since bigint not null, master_host varchar(128) not null, "
+         "master_port int not null, cluster_name varchar(160) not null, state varchar(32) character set ascii not null, "
+         "read_only tinyint not null, primary key (hostname, port, since), key baton_topology_cluster (cluster_name)",
+         {"create index if not exists baton_topology_cluster on baton_topology (cluster_name)"}},
+    };
+    return tables;
+}
+
 } // namespace baton

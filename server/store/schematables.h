@@ -53,9 +53,10 @@ struct OwnTable {
     QList<const char *> sqliteIndexes; ///< `create index if not exists …`; MySQL's stand in its table
 };
 Status ensureTables(Database &database, const QList<OwnTable> &tables);
-const QList<OwnTable> &planTables();    ///< migration 2 (4 drops baton_event)
-const QList<OwnTable> &orderTables();   ///< migration 3
-const QList<OwnTable> &ownerTables();   ///< migration 5
-const QList<OwnTable> &versionTables(); ///< before all migrations
+const QList<OwnTable> &planTables();     ///< migration 2 (4 drops baton_event)
+const QList<OwnTable> &orderTables();    ///< migration 3
+const QList<OwnTable> &ownerTables();    ///< migration 5
+const QList<OwnTable> &topologyTables(); ///< migration 8
+const QList<OwnTable> &versionTables();  ///< before all migrations
 
 } // namespace baton

@@ -88,6 +88,20 @@ Result<StandingHistory> Records::ofCluster(const Explanation &told) const
     return history;
 }
 
+Result<QList<TopologyChange>> Records::timeline(const Cluster &cluster) const
+{
+    constexpr qsizetype kMostChanges = 10'000;
+    QStringList names = QStringList{cluster.name} + cluster.formerNames;
+    // After a switch by other tools the former name is that of a member.
+    BATON_TRY(ofMembers, TopologyTable(m_database).ofClusters(names));
+    for (const TopologyChange &change : std::as_const(ofMembers)) {
+        if (cluster.find(InstanceKey::parse(change.clusterName).valueOr({})) && !names.contains(change.clusterName))
+            names << change.clusterName;
+    }
+    BATON_TRY(changes, TopologyTable(m_database).ofClusters(names));
+    return newestChanges(changes, kMostChanges);
+}
+
 Result<QList<BinlogPlace>> Records::equivalents(const BinlogPlace &place) const
 {
     return RecoveryQuestions(m_database).equivalents(place);

@@ -4,6 +4,8 @@
 
 #include "server/store/recoveryquestions.h"
 #include "server/store/topologyhistory.h"
+#include "server/store/topologytable.h"
+#include "server/usecases/audittrail.h"
 #include "server/usecases/explaining.h"
 #include "server/usecases/happenings.h"
 
@@ -32,6 +34,12 @@ public:
     {
         return happeningsOf(m_database, subject);
     }
+    Result<AuditTrail> trail(const QString &search, qsizetype most) const
+    {
+        return auditTrail(m_database, search, most);
+    }
+    /// The recorded changes of the servers that have been in the cluster, oldest first.
+    Result<QList<TopologyChange>> timeline(const Cluster &cluster) const;
     Result<QList<BinlogPlace>> equivalents(const BinlogPlace &place) const;
 
     /// How many servers were copied into the history of topologies.

@@ -65,6 +65,30 @@ Result<LogEvent> ServerQuestions::lastPseudoGtid(const Server &server)
     return *found;
 }
 
+Result<QList<ServerSession>> ServerQuestions::sessions(const InstanceKey &key)
+{
+    constexpr qsizetype kMostSessions = 1000;
+    BATON_TRY(all, sessionsOf(*m_open(key)));
+    const auto place = [](const ServerSession &one) {
+        return std::tuple(one.isServersOwn(), one.command == u"Sleep", -one.seconds, one.id);
+    };
+    std::sort(all.list.begin(), all.list.end(),
+              [&](const ServerSession &a, const ServerSession &b) { return place(a) < place(b); });
+    return all.list.mid(0, kMostSessions);
+}
+
+Result<QList<BinaryLog>> ServerQuestions::binaryLogs(const InstanceKey &key)
+{
+    const Answer answer = m_open(key)->ask(QStringLiteral("SHOW BINARY LOGS"));
+    if (answer.error)
+        return *answer.error;
+    const ResultSet files = answer.sets.value(0);
+    QList<BinaryLog> logs;
+    for (qsizetype row = 0; row < files.size(); ++row)
+        logs << BinaryLog{files.text(u"Log_name", row), files.number(u"File_size", row)};
+    return logs;
+}
+
 Status canReplicateByGtid(const Server &replica, const Server &master)
 {
     const Instance &lower = replica.instance;

@@ -7,6 +7,7 @@
 #include "server/core/mailbox.h"
 #include "server/discovery/hostnameresolver.h"
 #include "server/mysql/session.h"
+#include "server/steps/clientsessions.h"
 
 #include <functional>
 #include <memory>
@@ -21,6 +22,11 @@ struct QuestionRules {
     int chunk = 10'000; ///< BinlogEventsChunkSize
 };
 QuestionRules questionRules(const Settings &settings);
+
+struct BinaryLog {
+    QString name;
+    qint64 bytes = 0;
+};
 
 /// Questions that are answered by asking servers and name servers. Blocking (network); any thread, one question at a time per
 /// thread.
@@ -39,6 +45,10 @@ public:
     Result<QStringList> errantLogs(const Server &server);
     /// The newest Pseudo-GTID entry in the logs of a server as last seen. NotFound when there is none.
     Result<LogEvent> lastPseudoGtid(const Server &server);
+    /// Clients that work come first, the longest first; then idle ones, then the server's own. At most 1,000.
+    Result<QList<ServerSession>> sessions(const InstanceKey &key);
+    /// Oldest first.
+    Result<QList<BinaryLog>> binaryLogs(const InstanceKey &key);
 
 private:
     HostnameResolver &m_names;

@@ -24,6 +24,11 @@ Duration analysesKept(const Settings &settings)
     return std::chrono::hours(settings.unseenInstanceForgetHours);
 }
 
+Duration recordsKept(const Settings &settings)
+{
+    return std::chrono::days(settings.auditPurgeDays);
+}
+
 MasterPublisher::Options publisherOptions(const Settings &settings)
 {
     return {destinationsOf(settings), settings.kvClusterMasterPrefix};
@@ -129,7 +134,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                        refusedReceivers.tick(leads);
                        semiSync.tick(leads);
                        if (discovers)
-                           silentReplicas.tick(*watch.fleet(), clock.now());
+                           noteFleet(leads);
                        if (publishes)
                            publisher.tick(leads);
                        notifier.tick(leads, leadership.state().noQuorum);
@@ -192,6 +197,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
            }},
           settings.of(semiSync, &Settings::policy))
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
+    , topologyRecorder(*database, clock, settings.of(topologyRecorder, recordsKept))
     , publisher(publisherParts(self.host), settings.of(publisher, publisherOptions))
     , haProxyAgent(int(settings.now().defaultInstancePort),
                    [this](const QString &cluster, const InstanceKey &server) {
@@ -208,9 +214,26 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , servers(
           hostnameResolver, [this](const InstanceKey &key) { return std::make_unique<Link>(key, *questionLink.get()); },
           settings.of(servers, questionRules))
-    , http({watched, watched, history, backendSync, clock, settings.now().policy, marking, &leadership, &records,
-            &servers, &hostnameResolver, &metrics, this, &dispatcher, &changes, raft.get(), &publisher,
-            [this] { return notifier.pending(); }},
+    , http({watched,
+            watched,
+            history,
+            backendSync,
+            clock,
+            settings.now().policy,
+            marking,
+            &leadership,
+            &records,
+            &servers,
+            &hostnameResolver,
+            &metrics,
+            this,
+            &dispatcher,
+            &changes,
+            raft.get(),
+            &publisher,
+            [this] { return notifier.pending(); },
+            &curves,
+            &settings.now()},
            serviceOptions(settings.of(http, httpOptions), *database, marking))
     , graphite(settings.of(graphite, graphiteOptions, self.host), clock,
                [this] { return measuresOf(metrics, backendSync.node(), clock.wall()); })
@@ -278,6 +301,14 @@ MasterPublisher::Parts Services::publisherParts(const QString &nodeHost)
             [this] { return leadership.state().leads(clock.now()); },
             [this](const QList<InstanceKey> &keys) { watch.probeSoon(keys); },
             [this] { backendSync.tickNow(); }};
+}
+
+void Services::noteFleet(bool leads)
+{
+    const FleetPtr fleet = watch.fleet();
+    silentReplicas.tick(*fleet, clock.now());
+    curves.note(*fleet, clock.now());
+    topologyRecorder.tick(*fleet, leads || raft);
 }
 
 Duration Services::followBackend(Wall theirs, Wall asked)

@@ -21,6 +21,7 @@
 #include "server/background/silentreplicalog.h"
 #include "server/background/stragglers.h"
 #include "server/background/tlsmemory.h"
+#include "server/background/topologyrecorder.h"
 #include "server/background/watchedfleet.h"
 #include "server/background/writewatch.h"
 #include "server/core/clock.h"
@@ -117,6 +118,8 @@ struct Services final : public ConfigurationReload {
     SemiSyncKeeper semiSync;
     IsolationFence isolationFence;
     SilentReplicaLog silentReplicas;
+    Curves curves;
+    TopologyRecorder topologyRecorder;
     MasterPublisher publisher;
     HaProxyAgent haProxyAgent;
     Notifier notifier;
@@ -134,6 +137,7 @@ private:
     Result<QStringList> applyReading(const ConfigurationReading &reading);
     IsolationFence::Parts isolationParts();
     MasterPublisher::Parts publisherParts(const QString &nodeHost);
+    void noteFleet(bool leads);
     Duration followBackend(Wall theirs, Wall asked);
 
     ConfigurationReader configurationReader;

@@ -109,10 +109,8 @@ class Window(OnScreen):
         """Acknowledges by the banner, one takeover after the other, until `count` are acknowledged and none is left."""
         for done in range(1, count + 1):
             successor = self.told_successor(self.console.seen)
-            for step in ("press acknowledgeTakeover", "type acknowledgeReason seen", "press acknowledgeSure"):
-                self.console.tell(step)
+            self.console.tell("press acknowledgeTakeover")
             self.wait(lambda: [each["Acknowledged"] for each in self.baton.recoveries()].count(True) == done, 10, "the recovery is acknowledged")
-            self.console.wait(lambda seen: not seen["dialog"], 10, "the question is closed")
             self.console.wait(lambda seen: self.told_successor(seen) != successor, 10, "the banner goes on to the next one")
         self.assertEqual(len(self.baton.recoveries()), count)
 
@@ -135,6 +133,68 @@ class Window(OnScreen):
         console.wait(lambda seen: self.told_successor(seen) != held, 10, "the banner tells of the new master")
         self.acknowledge(2)
         console.wait(lambda seen: not seen["takeover"], 10, "there is nothing more to tell")
+
+    def appears(self, name: str, seconds: float = 30) -> None:
+        """Waits until an item of this name is on the screen."""
+        self.console.tell(f"watch {name}")
+        self.console.wait(lambda seen: name in seen["watched"], seconds, f"{name} is on the screen")
+
+    def confirm(self) -> None:
+        self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
+        if name := self.console.seen["plan"]["nameToType"]:
+            self.console.tell(f"type clusterName {name}")
+        self.console.tell("press confirmPlan")
+        self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_DONE, 60, "the change has ended")
+        self.console.tell("press closePlan")
+
+    def test_the_morning_after_a_failover(self):
+        """The old master comes back and follows by a button; the audit and the time travel tell what happened."""
+        self.baton.restart(ReplicationCredentialsQuery=f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'")
+        self.baton.wait_discovered("n1", self.nodes)
+        console, old = self.open(), self.sb.node("n1")
+
+        def timeline() -> list[dict]:
+            return self.baton.get(f"v2/timeline/{self.sb.node('n2').address}")
+
+        def recorded() -> dict[str, tuple[str, str]]:
+            return {one["server"]: (one["master"], one["state"]) for one in timeline()}
+        self.wait(lambda: [state for _, state in recorded().values()] == ["ok"] * self.nodes, 30, "the topology is recorded")
+        moments_before = len({one["at"] for one in timeline()})
+        self.sb.fault("n1", "kill9")
+        console.wait(lambda seen: " took over from " in seen["takeover"], 40, "the banner")
+        successor = self.settled()
+        self.sb.fault("n1", "start")
+        self.appears("letFollow", 60)
+        console.shot("returned")
+        console.tell("press letFollow")
+        self.confirm()
+        self.wait(lambda: servers.one_master(self.sb.nodes) is successor, 20, "the old master follows its successor")
+        console.wait(lambda seen: "letFollow" not in seen["watched"] and self.states(seen) == [OK] * self.nodes, 30, "all is well")
+
+        self.wait(lambda: recorded()[old.address] == (successor.address, "ok"), 30, "its return is recorded")
+        console.tell("press travelButton")
+        self.appears("travelTitle")
+        for button in ["travelBack"] * len(timeline()) + ["travelOn"] * (moments_before - 1):
+            console.tell(f"press {button}")
+        console.wait(lambda seen: seen["servers"][old.address]["role"] == MASTER and self.states(seen) == [OK] * self.nodes,
+                     20, "the drawing from before the failover")
+        console.shot("travel")
+        console.tell("page audit")
+        self.appears("act:rejoin")
+        self.appears("act:recover-dead-master")
+        console.shot("audit")
+
+    def test_a_session_is_ended_from_its_list(self):
+        console, node = self.open(), self.sb.node("n3")
+        with servers.crowd(node, 1) as (application,):
+            session = application.thread_id()
+            for step in (f"select {node.address}", "press moreButton", "press serverMenu:sessions"):
+                console.tell(step)
+            self.appears(f"endSession:{session}")
+            console.shot("sessions")
+            console.tell(f"press endSession:{session}")
+            self.confirm()
+            self.wait(lambda: not node.sql(f"SELECT 1 FROM information_schema.PROCESSLIST WHERE ID = {session}"), 10, "the session is gone")
 
     def told_unreachable(self, address: str) -> float:
         """When the service said so to another reader of its feed."""
@@ -190,7 +250,7 @@ class Window(OnScreen):
         self.wait(lambda: servers.one_master(self.sb.nodes) is successor, 10, "everybody follows the new master")
         console.wait(lambda seen: seen["servers"][successor.address]["role"] == MASTER
                      and seen["servers"][master.address]["x"] > seen["servers"][successor.address]["x"], 20, "the drawing shows it")
-        console.wait(lambda seen: " took over from " in seen["takeover"], 10, "the banner")
+        console.wait(lambda seen: seen["takeover"].startswith("Planned switch: "), 10, "the banner")
         console.shot("switched")
 
     def test_servers_are_put_into_downtime_and_taken_out_on_the_screen(self):
@@ -309,6 +369,20 @@ class AtAFollower(OnScreen, Grouped):
             node.kill9()
         console.wait(lambda seen: "no raft quorum" in seen["node"], 30, "the banner of the node")
         console.shot("no-quorum")
+
+    def test_a_console_that_knows_all_nodes_stays_at_the_leader(self):
+        first = self.baton
+        nodes = [*self.group.others(first), first]
+        console = self.show("--connect", ",".join(node.settings["ListenAddress"] for node in nodes))
+        console.wait(lambda seen: seen["session"] == LIVE and seen["atLeader"], 30, "it has found the leader")
+        first.kill9()
+        self.baton = nodes[0]
+        console.wait(lambda seen: not (seen["session"] == LIVE and seen["atLeader"]), 30, "it notices the loss")
+        console.wait(lambda seen: seen["session"] == LIVE and seen["atLeader"] and seen["clusters"], 60, "it has found the next leader")
+        console.tell("page nodes")
+        console.tell("watch node:")
+        console.wait(lambda seen: len(seen["watched"]) == len(nodes) - 1, 30, "the nodes that are left are listed")
+        console.shot("nodes")
 
 
 class FirstServer(OnScreen):

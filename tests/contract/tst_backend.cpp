@@ -9,6 +9,7 @@
 #include "server/store/nodetable.h"
 #include "server/store/plantable.h"
 #include "server/store/schematables.h"
+#include "server/store/topologytable.h"
 #include "tests/contract/subject.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
@@ -120,7 +121,9 @@ private Q_SLOTS:
     void orchestratorsTablesStayAsTheyAre();
     void gotcha_longValuesHinderNoWrite();
     void textsAreInEveryScript();
-    void aStoreOfVersion4OpensWhole();
+    void aReleasedStoreOpensWhole_data();
+    void aReleasedStoreOpensWhole();
+    void thePastOfATopologyIsKept();
 };
 
 void TstBackendContract::columnsAreUpstreams()
@@ -320,13 +323,22 @@ void TstBackendContract::textsAreInEveryScript()
     QVERIFY(audit.list(0)->first().message.startsWith(QStringLiteral("Bücher 本 ")));
 }
 
-/// The store as a service of that version left it in the middle of a failover.
-void TstBackendContract::aStoreOfVersion4OpensWhole()
+void TstBackendContract::aReleasedStoreOpensWhole_data()
 {
+    QTest::addColumn<int>("version");
+    QTest::newRow("4") << 4;
+    QTest::newRow("7") << 7;
+}
+
+/// The store as a service of version 4 left it in the middle of a failover, and as version 7 has upgraded that.
+void TstBackendContract::aReleasedStoreOpensWhole()
+{
+    QFETCH(int, version);
     TestBackend backend;
     const auto database = backend.connect();
-    runAll(*database, QStringLiteral("backend/version4%1.sql").arg(backend.isSqlite() ? u"sqlite" : u"mysql"));
-    QCOMPARE(schemaVersion(*database).valueOr(0), 4);
+    runAll(*database,
+           QStringLiteral("backend/version%1%2.sql").arg(version).arg(backend.isSqlite() ? u"sqlite" : u"mysql"));
+    QCOMPARE(schemaVersion(*database).valueOr(0), version);
     VERIFY_OK(migrate(*database));
     QCOMPARE(schemaVersion(*database).valueOr(0), migrations().last().version);
 
@@ -345,6 +357,36 @@ void TstBackendContract::aStoreOfVersion4OpensWhole()
     QVERIFY2(*plans.claimPlan(plan.uid), "nobody ran it: that was not recorded yet");
     VERIFY_OK(plans.closePlan(plan.uid, PlanState::Undone, at(1)));
     QCOMPARE(plans.unfinished()->size(), 0);
+}
+
+void TstBackendContract::thePastOfATopologyIsKept()
+{
+    TestBackend backend;
+    const auto database = backend.connect();
+    VERIFY_OK(migrate(*database));
+    TopologyTable table(*database);
+    const InstanceKey a = key("a"), b = key("b"), c = key("c");
+    const QString ofA = a.toString(), ofB = b.toString();
+    VERIFY_OK(table.add({{a, at(0), {}, ofA}, {b, at(0), a, ofA, PastState::Ok, true}, {c, at(0), {}, c.toString()}}));
+    VERIFY_OK(table.add({{a, at(10), {}, ofA, PastState::Silent},
+                         {b, at(10), {}, ofB},
+                         {c, at(10), {}, c.toString(), PastState::Gone}}));
+    VERIFY_OK(table.add({{a, at(30), b, ofB, PastState::Ok, true}}));
+    const auto told = [&] {
+        QStringList words;
+        for (const TopologyChange &one : table.ofClusters({ofB}).valueOr({}))
+            words << QStringLiteral("%1 %2<%3 %4")
+                         .arg(QString::number((one.since - at(0)) / 1s), one.key.host, one.master.host,
+                              toString(one.state));
+        return words.join(QStringLiteral(", "));
+    };
+    QCOMPARE(told(), QStringLiteral("0 a< ok, 0 b<a ok, 10 a< silent, 10 b< ok, 30 a<b ok"));
+    const PastTopology newest = table.newest().valueOr({});
+    QCOMPARE(newest.size(), 2);
+    QVERIFY(newest.value(a).says({a, {}, b, ofB, PastState::Ok, true}) && newest.value(b).says({b, {}, {}, ofB}));
+    VERIFY_OK(table.purge(at(20)));
+    QCOMPARE(told(), QStringLiteral("20 a< silent, 20 b< ok, 30 a<b ok"));
+    QCOMPARE(table.ofClusters({c.toString()})->size(), 0);
 }
 
 BATON_TEST(TstBackendContract)

@@ -75,6 +75,8 @@ QList<Deed> deedsOf(Database &empty)
             deeds.append(statement(sql));
     }
     addRecord(deeds, 7);
+    addTables(deeds, topologyTables());
+    addRecord(deeds, 8);
     return deeds;
 }
 
@@ -82,7 +84,7 @@ void verifyComplete(Database &database)
 {
     QCOMPARE(schemaVersion(database).valueOr(0), migrations().last().version);
     QCOMPARE(missing(database), QStringList());
-    for (const auto &tables : {versionTables(), planTables(), orderTables(), ownerTables()}) {
+    for (const auto &tables : {versionTables(), planTables(), orderTables(), ownerTables(), topologyTables()}) {
         for (const OwnTable &table : tables)
             QCOMPARE(tableExists(database, QString::fromLatin1(table.name)).valueOr(false),
                      qstrcmp(table.name, "baton_event") != 0);

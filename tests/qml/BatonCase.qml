@@ -10,6 +10,7 @@ TestCase {
     id: test
 
     required property Window window
+    readonly property int patience: 30000 ///< milliseconds for what takes a few on an idle machine
 
     width: 1
     height: 1
@@ -69,10 +70,10 @@ TestCase {
     }
     /// Waits until the item is there and nothing is left to be laid out, scrolls to it, and clicks it.
     function click(name) {
-        tryVerify(() => find(name) !== null, 5000, name + " is on the screen")
+        tryVerify(() => find(name) !== null, patience, name + " is on the screen")
         // No event may come between the last look and the click: a banner that appears would move the item.
         do
-            tryVerify(() => find(name) !== null && isLaidOut(), 5000, name + " stands still")
+            tryVerify(() => find(name) !== null && isLaidOut(), patience, name + " stands still")
         while (find(name) === null || !isLaidOut())
         const item = find(name)
         for (let above = item.parent; above; above = above.parent) {

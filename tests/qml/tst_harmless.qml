@@ -18,7 +18,7 @@ Item {
             readonly property string shop: "db-03.shop.example:3306"
             readonly property string billing: "bill-01.billing.example:3306"
             readonly property var keys: [Qt.Key_Return, Qt.Key_Enter, Qt.Key_Space]
-            readonly property var dialogs: ["downtime", "promotion", "tags", "maintenance", "forget", "tending", "acknowledge", "recoverySwitch"]
+            readonly property var dialogs: ["downtime", "promotion", "tags", "maintenance", "forget", "tending", "sessions", "purge", "acknowledge", "recoverySwitch"]
             /// What opens something, by the name of its button; the menu of the servers is in a test of its own.
             readonly property var doors: ["problemsButton", "recoverySwitch", "languageButton", "clusterSwitch", "downtimeButton", "moreButton"]
 
@@ -54,7 +54,7 @@ Item {
             function nothingAsked() {
                 verify(!questions().some(dialog => dialog.asker.asking))
                 verify(find("workbench").change.state !== ChangeState.Running)
-                compare(Bench.asked().filter(path => !path.includes("plan=1")), [])
+                compare(Bench.asked().filter(path => !path.includes("plan=1") && !path.startsWith("/api/v2/sessions/")), [])
             }
 
             function test_everyDialogIsTried() {
@@ -135,6 +135,7 @@ Item {
                 for (const hint of hints) {
                     const modifiers = hint.startsWith("Shift+") ? Qt.ShiftModifier : hint.startsWith("Ctrl+") ? Qt.ControlModifier : Qt.NoModifier
                     for (const key of keys) {
+                        Navigation.openServer(shop)
                         find("canvas").forceActiveFocus()
                         keyClick(hint.slice(-1).toLowerCase(), modifiers)
                         keyClick(key)
@@ -144,7 +145,7 @@ Item {
                         keyClick(key)
                         nothingAsked()
                         Navigation.dialog = ""
-                        find("canvas").moves.cancel()
+                        find("workbench").canvas.moves.cancel()
                         find("workbench").change.close()
                         tryVerify(() => find("dialogTitle") === null)
                     }

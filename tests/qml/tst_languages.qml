@@ -41,6 +41,10 @@ Item {
                 openDemo()
                 if (page === "clusters")
                     return
+                if (["problemsPage", "audit", "nodes", "sessions", "purge", "travel"].includes(page)) {
+                    win.showShot(page.replace("Page", ""))
+                    return tryVerify(() => find("readingNote") === null && (page !== "travel" || find("travelTitle") !== null), patience)
+                }
                 if (page === "move" || page === "plan" || page === "ring") {
                     win.showShot(page)
                     return tryVerify(() => find(page === "move" ? "moveWords" : "confirmPlan") !== null)
@@ -104,8 +108,8 @@ Item {
                 for (const language of ["en", "zh_CN", "zh_TW", "pseudo"])
                     for (const page of ["connect", "clusters", "topology", "server", "problems", "legend", "stale", "menu", "downtime", "refused", "move", "plan", "ring",
                                         "promotion", "tags", "maintenance", "forget", "tending",
-                                        "acknowledge", "recoverySwitch", "takeover"])
-                        for (const size of [[1024, 640], [2560, 1440]])
+                                        "acknowledge", "recoverySwitch", "takeover", "problemsPage", "audit", "nodes", "sessions", "purge", "travel"])
+                        for (const size of language === "pseudo" ? [[1024, 640], [2560, 1440]] : [[1024, 640]])
                             found.push({ tag: [language, page, size.join("x")].join(" "), language: language, page: page, size: size })
                 return found
             }
@@ -117,6 +121,8 @@ Item {
                 waitForRendering(win.contentItem, 100)
                 const found = misfits()
                 compare(found.length, 0, found.join("; "))
+                if (row.page === "legend" || row.page === "problems")
+                    click(row.page + "Button")
                 if (row.page === "stale")
                     Session.disconnectNow()
             }
@@ -157,7 +163,7 @@ Item {
                 tryVerify(() => find("language:zh_TW") !== null)
                 compare(find("language:zh_TW").text, "繁體中文")
                 verify(find("language:en").chosen)
-                mouseClick(find("language:zh_TW"))
+                click("language:zh_TW")
                 tryCompare(Languages, "current", "zh_TW")
             }
             function test_plurals() {

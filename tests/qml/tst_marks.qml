@@ -36,8 +36,7 @@ Item {
                 Navigation.selectAll(keys)
                 find("canvas").forceActiveFocus()
                 keyClick(Qt.Key_Menu)
-                tryVerify(() => find("serverMenu:" + entry) !== null)
-                mouseClick(find("serverMenu:" + entry))
+                click("serverMenu:" + entry)
                 tryVerify(() => find("dialogTitle") !== null)
             }
             function closed() { tryVerify(() => find("dialogTitle") === null) }
@@ -79,8 +78,8 @@ Item {
                 compare(Bench.asked(), ["/api/begin-maintenance/db-03.shop.example/3306/ann/move"])
             }
             function test_tending() {
-                choose("tending", [shop])
-                compare(find("dialogTitle").text, "Replication and logs of db-03")
+                choose("tending", [preferred])
+                compare(find("dialogTitle").text, "Replication and logs of db-07")
                 tryVerify(() => find("dialogCancel").activeFocus)
                 verify(!find("act:delay-replication").enabled)
                 find("value:delay-replication").text = "600"
@@ -89,9 +88,9 @@ Item {
                 keyClick(Qt.Key_Return)
                 closed()
                 tryVerify(() => find("planSentence") !== null)
-                compare(find("planSentence").text, "db-03 · Replication: Delay")
+                compare(find("planSentence").text, "db-07 · Replication: Delay")
                 tryVerify(() => Bench.asked().length > 0)
-                compare(Bench.asked(), ["/api/delay-replication/db-03.shop.example/3306/600?plan=1"])
+                compare(Bench.asked(), ["/api/delay-replication/db-07.shop.example/3306/600?plan=1"])
                 keyClick(Qt.Key_Escape)
                 tryVerify(() => find("planSentence") === null)
             }

@@ -48,7 +48,7 @@ Item {
                 click("problemsButton")
                 tryVerify(() => find("unready:" + cluster) !== null)
                 verify(search(find("unready:" + cluster), item => item.text === "c001 · so it is") !== null)
-                mouseClick(find("unready:" + cluster))
+                click("unready:" + cluster)
                 compare(Navigation.cluster, cluster)
                 tryVerify(() => find("clusterVerdict") !== null && find("clusterVerdict").text === "No replica would take over")
                 tellReadiness(cluster, [])
@@ -69,10 +69,6 @@ Item {
                 verify(/^db-07 took over from db-03 .*(ago|now)\.$/.test(find("takeoverBanner").text), find("takeoverBanner").text)
                 compare(find("failOverNow"), null)
                 click("acknowledgeTakeover")
-                tryVerify(() => win.activeFocusItem.objectName === "acknowledgeReasonField")
-                find("acknowledgeReason").text = "seen"
-                keyClick(Qt.Key_Return)
-                tryVerify(() => find("dialogTitle") === null)
                 Bench.playOn(20100)
                 tryVerify(() => find("takeoverBanner") === null)
             }

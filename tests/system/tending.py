@@ -184,6 +184,14 @@ class Tending(Tender):
             self.do("kill-query", "n3", "-session", str(number))
             asked.exception(20)  # servers differ in what they answer
             self.assertEqual(self.sb.node("n3").sql(asleep), [])
+            listed = self.baton.get(f"v2/sessions/{self.url('n3')}")
+            self.assertIn(number, [one["id"] for one in listed if not one["isServersOwn"]])
+            own = next(one["id"] for one in listed if one["isServersOwn"])
+            with self.assertRaisesRegex(ApiError, "belongs to replication or to the server itself"):
+                self.baton.api(f"kill-session/{self.url('n3')}/{own}")
+            self.do("kill-session", "n3", "-session", str(number))
+            self.wait(lambda: not self.sb.node("n3").sql(f"SELECT 1 FROM information_schema.PROCESSLIST WHERE ID = {number}"), 10, "it is ended")
+        self.assertEqual(self.baton.get(f"v2/binary-logs/{self.url('n1')}")[0]["name"], third)
         for command in ("disable-semi-sync-master", "enable-semi-sync-master"):
             if self.baton.get(f"instance/{self.url('n1')}")["SemiSyncAvailable"]:
                 self.do(command, "n1")

@@ -23,6 +23,22 @@ bool tellsOfBrowser(const QByteArray &name)
 
 } // namespace
 
+/// Without the form in which a socket for IPv6 shows an address of IPv4.
+static QString plainAddress(const QHostAddress &address)
+{
+    bool isV4 = false;
+    const quint32 v4 = address.toIPv4Address(&isV4);
+    return isV4 ? QHostAddress(v4).toString() : address.toString();
+}
+
+QString originOf(const HttpRequest &request)
+{
+    const QString peer = request.peer.isNull() ? QString() : plainAddress(request.peer);
+    const QString told = QString::fromLatin1(request.head.field(kForwardedField));
+    const QHostAddress first(told);
+    return told == u"1" || first.isNull() ? peer : u"%1 via %2"_s.arg(plainAddress(first), peer);
+}
+
 QByteArray forwardedRequest(const HttpRequest &request, const QByteArray &authority)
 {
     const RequestHead &head = request.head;
@@ -33,8 +49,8 @@ QByteArray forwardedRequest(const HttpRequest &request, const QByteArray &author
         if (!endsAtThisHop(field.name) && !tellsOfBrowser(field.name))
             text += field.name + ": " + field.value + "\r\n";
     }
-    return text + kForwardedField + ": 1\r\ncontent-length: " + QByteArray::number(request.body.size()) + "\r\n\r\n"
-        + request.body;
+    return text + kForwardedField + ": " + (request.peer.isNull() ? "1"_ba : plainAddress(request.peer).toLatin1())
+        + "\r\ncontent-length: " + QByteArray::number(request.body.size()) + "\r\n\r\n" + request.body;
 }
 
 Result<HttpReply> forwardedReply(const QByteArray &bytes)

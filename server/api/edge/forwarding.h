@@ -15,4 +15,8 @@ QByteArray forwardedRequest(const HttpRequest &request, const QByteArray &author
 /// The whole answer of the leader; Unreachable for one that was cut short, or is no HTTP.
 Result<HttpReply> forwardedReply(const QByteArray &bytes);
 
+/// The address that a request came from, for the record: `10.0.0.7`, or `10.0.0.7 via 10.0.0.2` when that peer says that it has
+/// forwarded it. Empty on a Unix socket.
+QString originOf(const HttpRequest &request);
+
 } // namespace baton

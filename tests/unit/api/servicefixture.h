@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/api/httpservice.h"
+#include "server/config/settings.h"
 #include "server/ha/backendlease.h"
 #include "tests/unit/api/markstore.h"
 #include "tests/unit/api/rawclient.h"
@@ -28,9 +29,10 @@ struct ServiceFixture {
             change(options);
         if (prepare)
             prepare(*this);
-        service = std::make_unique<HttpService>(HttpPorts{fleet, discovery, history, node, clock, policy, store.marking,
-                                                          &leadership, &records, &servers, &names, &metrics, &reload,
-                                                          recovering, changing},
+        service = std::make_unique<HttpService>(HttpPorts{fleet,   discovery,     history,     node,       clock,
+                                                          policy,  store.marking, &leadership, &records,   &servers,
+                                                          &names,  &metrics,      &reload,     recovering, changing,
+                                                          nullptr, nullptr,       {},          &curves,    &settings},
                                                 options);
         const Status status = service->listen();
         if (!status.ok())
@@ -119,6 +121,8 @@ struct ServiceFixture {
     std::function<std::unique_ptr<Session>(const InstanceKey &)> open;
     ServerQuestions servers{names, [this](const InstanceKey &key) { return open(key); }};
     Metrics metrics;
+    Curves curves;
+    Settings settings;
     ReloadTwin reload;
     RecoveryByHand *recovering = nullptr; ///< set it in `prepare`
     ChangesByHand *changing = nullptr;    ///< this one, too

@@ -97,6 +97,7 @@ private Q_SLOTS:
         QVERIFY2(!path.contains(':'), path.constData());
         ChangeOrder wanted{QString::fromLatin1(command->name),
                            path.contains("db2") ? InstanceKey{u"db2"_s, 3302} : InstanceKey{u"db1"_s, 3301}};
+        wanted.from = u"127.0.0.1"_s;
         if (path.contains("db3"))
             wanted.destination = {u"db3"_s, 3303};
         for (const char *value : {"binlog.000002", "60", "7"}) {

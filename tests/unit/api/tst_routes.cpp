@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/openapi.h"
 #include "server/api/router.h"
+#include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/servicefixture.h"
 
@@ -130,7 +131,7 @@ private Q_SLOTS:
     {
         ServiceFixture fixture;
         fixture.discovery.answer = [&](const InstanceKey &) { return ServerPtr(makeServer(fixture.clock, 3304)); };
-        fixture.open = [](const InstanceKey &) -> std::unique_ptr<Session> { return nullptr; };
+        fixture.open = [](const InstanceKey &) { return std::make_unique<ScriptedSession>(); };
         fixture.markForEveryPath();
         for (const Operation &operation : operations()) {
             for (const std::string_view path : operation.paths) {

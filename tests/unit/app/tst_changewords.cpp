@@ -61,11 +61,10 @@ private Q_SLOTS:
 
     void whatIsTreatedApartIsARow()
     {
-        const QString compared = u"(?:case|(?:verb|modelData) ===) \"([^\"]+)\""_s;
-        for (const QString &part :
-             {partOf(kPlans, u"function sentence(", u"function actGroup("),
-              partOf(kPlans, u"function drop(", u"function methodName("), partOf(kDialog, u"Plans.acts", u"Look it up"),
-              partOf(kDialog, u"function plan(", u"}")}) {
+        const QString compared = u"(?:case|verb ===) \"([^\"]+)\""_s;
+        for (const QString &part : {partOf(kPlans, u"function sentence(", u"function actGroup("),
+                                    partOf(kPlans, u"function drop(", u"function methodName("),
+                                    partOf(u"qml/theme/Acts.qml"_s, u"QtObject", u"\n}")}) {
             const QStringList verbs = found(part, compared);
             QVERIFY(!verbs.isEmpty());
             for (const QString &verb : verbs)
@@ -75,7 +74,6 @@ private Q_SLOTS:
 
 private:
     static inline const QString kPlans = u"qml/theme/Plans.qml"_s;
-    static inline const QString kDialog = u"qml/components/TendingDialog.qml"_s;
 
     /// Empty when the file has no such part.
     static QString partOf(const QString &path, QStringView from, QStringView to)
@@ -92,7 +90,8 @@ private:
         return words;
     }
     static QStringList verbsIn(const QString &list) { return found(list, u"(?<!name: )\"([\\w-]+)\""_s); }
-    static QStringList withField() { return verbsIn(partOf(kDialog, u"model: [", u"]")); }
+    /// TendingDialog and SessionsDialog find their values.
+    static QStringList withField() { return {u"delay-replication"_s, u"kill-query"_s, u"kill-session"_s}; }
     static QStringList offered() { return verbsIn(partOf(kPlans, u"property var acts:", u"function")) + withField(); }
 };
 

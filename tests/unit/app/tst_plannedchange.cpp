@@ -66,6 +66,7 @@ private Q_SLOTS:
     void aFailureTellsWhatWasTakenBack();
     void aSwitchTellsWhoCouldTakeOverAndHowLongItTook();
     void anAnswerThatNeverComes();
+    void anotherNodeDoesNotTellHowItEnded();
 
 private:
     template<typename Type>
@@ -358,6 +359,21 @@ void TstPlannedChange::anAnswerThatNeverComes()
     QTRY_COMPARE(change.state(), int(ChangeState::Done));
     m_console->session.disconnectNow();
     QTRY_VERIFY(!change.isOpen());
+}
+
+void TstPlannedChange::anotherNodeDoesNotTellHowItEnded()
+{
+    const QJsonObject plan = planJson("x", words("a"));
+    PlannedChange &change = planned(plan);
+    m_service->hangsUp = true;
+    change.confirm();
+    QTRY_COMPARE(change.state(), int(ChangeState::Unsure));
+    begins(words("now"), plan);
+    QTRY_COMPARE(change.state(), int(ChangeState::Running));
+    m_console->store.take(smallFleet());
+    QTRY_COMPARE(change.state(), int(ChangeState::Unsure));
+    change.close();
+    QVERIFY(!change.isOpen());
 }
 
 BATON_TEST(TstPlannedChange)

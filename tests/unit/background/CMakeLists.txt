@@ -27,6 +27,7 @@ baton_add_test(unit/background
     tst_silentreplicalog.cpp
     tst_stragglers.cpp
     tst_tlsmemory.cpp
+    tst_topologyrecorder.cpp
     tst_visiblechange.cpp
     tst_watchedfleet.cpp
     tst_writewatch.cpp

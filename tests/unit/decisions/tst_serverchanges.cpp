@@ -91,6 +91,7 @@ private Q_SLOTS:
         row("disable-semi-sync-replica", a, u"change-semi-sync a"_s, {},
             with(a, [](Server &s) { s.instance.semiSync.available = true; }));
         row("kill-query", m, u"end-statement m"_s, u"12"_s);
+        row("kill-session", m, u"end-session m"_s, u"12"_s);
         row("fence", m, u"put-tag m, end-writing m"_s);
         row("unfence", m, u"delete-tag m, set-writeable m"_s, {}, with(m, fenced));
     }
@@ -196,6 +197,7 @@ private Q_SLOTS:
         QTest::newRow("start-replica") << tidy << a << QString() << kUntilItApplies;
         QTest::newRow("disable-gtid") << tidy << a << QString() << u"off"_s;
         QTest::newRow("kill-query") << tidy << m << u"12"_s << u"12"_s;
+        QTest::newRow("kill-session") << tidy << m << u"12"_s << u"12"_s;
         QTest::newRow("flush-binary-logs") << tidy << m << u"binlog.000009"_s << u"binlog.000009"_s;
         QTest::newRow("purge-binary-logs") << tidy << m << u"binlog.000005"_s << u"binlog.000005"_s;
         QTest::newRow("enable-semi-sync-master") << with(m, available) << m << QString() << u"master on"_s;

@@ -33,6 +33,7 @@ baton_add_test(unit/model
     tst_tag.cpp
     tst_texts.cpp
     tst_time.cpp
+    tst_topologychange.cpp
     tst_topologytext.cpp
   ALONE tst_instancejson.cpp tst_lostservers.cpp tst_serverstatus.cpp tst_topologytext.cpp
   LINK baton_model)

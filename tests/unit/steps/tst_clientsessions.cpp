@@ -97,6 +97,21 @@ private Q_SLOTS:
         QCOMPARE(session.asked().mid(1), (QStringList{u"KILL 7"_s, u"KILL 6"_s}));
     }
 
+    void onlyAClientsSessionIsEndedOnRequest()
+    {
+        for (const qint64 id : {3, 6, 7}) {
+            ScriptedSession session;
+            session
+                .then(sessions({{u"3"_s, u"system user"_s, u""_s, u"Connect"_s, u"9"_s, u""_s, std::nullopt},
+                                {u"6"_s, u"app"_s, u"h:6"_s, u"Query"_s, u"9"_s,
+                                 u"Waiting for semi-sync ACK from slave"_s, u"COMMIT"_s},
+                                {u"7"_s, u"app"_s, u"h:7"_s, u"Sleep"_s, u"1"_s, u""_s, std::nullopt}}))
+                .then({});
+            QCOMPARE(endClientSession(session, id).ok(), id == 7);
+            QCOMPARE(session.asked().mid(1), id == 7 ? QStringList{u"KILL 7"_s} : QStringList());
+        }
+    }
+
     void whoHasLockedTablesIsNamed()
     {
         ScriptedSession session;

@@ -1,0 +1,110 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "app/models/polledmodel.h"
+
+// The lists that are read from the service's routes. Their rows: app/README.md.
+namespace baton {
+
+/// Who did what, newest first. `subject`: the words to search for.
+class AuditModel : public PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(bool hasMarks MEMBER m_hasMarks NOTIFY answerChanged)
+    Q_PROPERTY(bool isWhole MEMBER m_isWhole NOTIFY answerChanged)
+
+public:
+    AuditModel() : PolledModel(15s) {}
+
+private:
+    Question question() const override;
+    Rows read(const QJsonValue &told) override;
+    void refresh(const Changes &changes) override;
+
+    bool m_hasMarks = true, m_isWhole = true;
+};
+
+/// The sessions of the server `subject`.
+class SessionsModel : public PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+
+public:
+    SessionsModel() : PolledModel(2s) {}
+
+private:
+    Question question() const override { return {pathOfServer({QStringLiteral("sessions")}), ApiMethod::Post}; }
+    Rows read(const QJsonValue &told) override;
+};
+
+/// The binary logs of the server `subject`, newest first.
+class BinaryLogsModel : public PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+
+public:
+    BinaryLogsModel() : PolledModel(10s) {}
+
+private:
+    Question question() const override { return {pathOfServer({QStringLiteral("binary-logs")})}; }
+    Rows read(const QJsonValue &told) override;
+};
+
+/// The nodes of the service.
+class NodesModel : public PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(double clockAheadMs READ clockAheadMs NOTIFY answerChanged)
+
+public:
+    NodesModel() : PolledModel(3s) {}
+    /// How far the clock of the connected node is ahead of this machine's.
+    double clockAheadMs() const { return double(-fleet().clockAhead); }
+
+private:
+    Question question() const override { return {{QStringLiteral("health")}}; }
+    Rows read(const QJsonValue &told) override;
+};
+
+/// The settings of the connected node: those that are set or, with a `subject`, all that have these words.
+class SettingsModel : public PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+
+public:
+    SettingsModel() : PolledModel(15s) {}
+
+private:
+    Question question() const override { return {{QStringLiteral("v2"), QStringLiteral("settings")}, ApiMethod::Post}; }
+    Rows read(const QJsonValue &told) override;
+};
+
+/// Lag and time of answer of the server `subject`, or of the servers of that cluster.
+class CurvesModel : public PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(bool ofCluster MEMBER m_ofCluster)
+    Q_PROPERTY(int servers MEMBER m_servers NOTIFY answerChanged)
+    Q_PROPERTY(double periodMs MEMBER m_periodMs NOTIFY answerChanged)
+    Q_PROPERTY(double endMs MEMBER m_endMs NOTIFY answerChanged)
+
+public:
+    CurvesModel() : PolledModel(15s) {}
+
+private:
+    Question question() const override;
+    Rows read(const QJsonValue &told) override;
+
+    bool m_ofCluster = false;
+    int m_servers = 0;
+    double m_periodMs = 0, m_endMs = 0;
+};
+
+} // namespace baton

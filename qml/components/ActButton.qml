@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+import QtQuick
+import Baton
+import Baton.Ui
+
+/// One change of a server. Where it cannot be made it is grey, and its tip says why.
+BButton {
+    id: button
+
+    required property string verb
+    required property ServerDetails server
+
+    objectName: "act:" + verb
+    text: Plans.act(verb)
+    visible: Acts.fits(verb, server)
+    whyNot: Acts.whyNot(verb, server)
+    onClicked: if (whyNot === "") Navigation.act(server.key, verb, "")
+}

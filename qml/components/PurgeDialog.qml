@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+pragma ComponentBehavior: Bound
+import QtQuick
+import QtQuick.Layouts
+import Baton
+import Baton.Ui
+
+/// The binary logs of a server, newest first. A button opens the plan that deletes those before one.
+ServerDialog {
+    id: dialog
+
+    name: "purge"
+    title: qsTr("Binary logs of %1").arg(server.titles[0] ?? "")
+    asker: MarkRequests { id: server }
+
+    BinaryLogsModel { id: logs; subject: server.keys[0] ?? ""; active: dialog.visible }
+
+    ReadingNote { width: parent.width; list: logs }
+    RowList {
+        objectName: "logList"
+        width: parent.width
+        height: 320
+        model: logs
+        delegate: RowGround {
+            id: line
+            required property var row
+            RowLayout {
+                width: parent.width
+                spacing: Theme.wide
+                BText { Layout.fillWidth: true; text: line.row.id; code: true; cuts: true; elide: Text.ElideLeft }
+                BText { text: Format.bytes(line.row.bytes); digits: true; color: Theme.color.muted }
+                BButton {
+                    objectName: "purgeBefore:" + line.row.id
+                    small: true
+                    text: qsTr("Delete the older %1…").arg(Format.bytes(line.row.bytesBefore))
+                    whyNot: !Session.mayWrite ? Words.readOnly() : line.row.bytesBefore === 0 ? qsTr("This is the oldest one.") : ""
+                    onClicked: if (whyNot === "") Navigation.act(logs.subject, "purge-binary-logs", line.row.id)
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+pragma ComponentBehavior: Bound
+import QtQuick
+import QtQuick.Layouts
+import Baton
+import Baton.Ui
+
+/// The service itself: its nodes, and the settings of the one that the console is connected to.
+FocusScope {
+    id: page
+
+    objectName: "nodesPage"
+    Accessible.role: Accessible.Pane
+    Accessible.name: Words.page("nodes")
+
+    NodesModel { id: nodes; active: true }
+    SettingsModel { id: settings; subject: words.text.trim(); active: true }
+
+    ColumnLayout {
+        anchors { fill: parent; leftMargin: Theme.wide; rightMargin: Theme.wide; topMargin: Theme.pad }
+        spacing: Theme.gap
+        PageTitle { text: Words.page("nodes") }
+        ReadingNote { Layout.fillWidth: true; list: nodes }
+        Flow {
+            Layout.fillWidth: true
+            spacing: Theme.pad
+            Repeater {
+                model: nodes
+                delegate: Rectangle {
+                    id: card
+                    required property var row
+                    objectName: "node:" + row.id
+                    width: 290
+                    height: facts.implicitHeight + 2 * Theme.pad
+                    radius: Theme.radius
+                    color: Theme.color.surface
+                    border.color: row.leads ? Theme.color.crown : Theme.color.line
+                    Column {
+                        id: facts
+                        anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.pad }
+                        spacing: Theme.unit
+                        BText { width: parent.width; text: card.row.name; cuts: true; elide: Text.ElideMiddle; font.weight: Font.DemiBold }
+                        FactRow { width: parent.width; name: qsTr("Role"); value: page.roleOf(card.row) }
+                        FactRow { width: parent.width; name: qsTr("Version"); value: card.row.version }
+                        FactRow { width: parent.width; name: qsTr("Started"); value: Format.ago(card.row.upSinceMs) }
+                        FactRow { width: parent.width; name: qsTr("Backend"); value: card.row.backend }
+                        FactRow { width: parent.width; name: qsTr("Clock"); value: card.row.isConnected ? page.clockText(nodes.clockAheadMs) : "" }
+                    }
+                }
+            }
+        }
+        RowLayout {
+            Layout.topMargin: Theme.gap
+            spacing: Theme.pad
+            BText {
+                Layout.fillWidth: true
+                text: settings.subject === "" ? qsTr("What is configured") : qsTr("Settings")
+                font.pixelSize: Theme.title
+                font.weight: Font.DemiBold
+            }
+            BField {
+                id: words
+                objectName: "settingSearch"
+                Layout.preferredWidth: 340
+                focus: true
+                iconName: "search"
+                clears: true
+                placeholderText: qsTr("Search all settings")
+                Keys.onEscapePressed: clear()
+                Keys.onDownPressed: list.forceActiveFocus()
+            }
+        }
+        ReadingNote { Layout.fillWidth: true; list: settings; empty: qsTr("Nothing has these words.") }
+        RowList {
+            id: list
+            objectName: "settingList"
+            Layout.fillWidth: true
+            Layout.fillHeight: true
+            model: settings
+            delegate: RowGround {
+                id: line
+                required property var row
+                objectName: "setting:" + row.key
+                Accessible.name: row.key + ": " + row.value
+                Column {
+                    width: parent.width
+                    spacing: 2
+                    BText { width: parent.width; text: line.row.key + ": " + line.row.value; code: true; wrapMode: Text.WrapAtWordBoundaryOrAnywhere }
+                    Remark {
+                        width: parent.width
+                        text: [line.row.help, line.row.isDefault ? qsTr("the default") : "", line.row.needsRestart ? qsTr("read at the start only") : ""]
+                            .filter(part => part !== "").join(" · ")
+                        font.pixelSize: Theme.small
+                    }
+                    Remark {
+                        width: parent.width
+                        text: line.row.whyUnused === "" ? "" : qsTr("It does not count: %1").arg(line.row.whyUnused)
+                        font.pixelSize: Theme.small
+                        color: Theme.color.warning
+                    }
+                }
+            }
+        }
+    }
+
+    function roleOf(node) {
+        return !node.leads ? qsTr("follows") : node.leadsSinceMs === null ? qsTr("leads") : qsTr("leads since %1").arg(Format.moment(node.leadsSinceMs))
+    }
+    function clockText(aheadMs) {
+        const by = Format.duration(Math.abs(aheadMs) / 1000)
+        return Math.abs(aheadMs) < 2000 ? qsTr("as this machine's") : aheadMs > 0 ? qsTr("%1 ahead of this machine's").arg(by) : qsTr("%1 behind this machine's").arg(by)
+    }
+}

@@ -1,0 +1,186 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+import QtQuick
+import QtTest
+import Baton
+import Baton.Ui
+
+/// The button for the next step stands beside what is told, and what is told stays true.
+Item {
+    width: 10
+    height: 10
+    Main {
+        id: win
+        BatonCase {
+            name: "NextStep"
+            window: win
+
+            readonly property string master: "db-03.shop.example:3306"
+            readonly property string replica: "db-07.shop.example:3306"
+
+            function cleanup() {
+                Navigation.dialog = ""
+                Languages.current = "en"
+                find("workbench")?.change.close()
+                Session.disconnectNow()
+            }
+            function serve(key) {
+                Theme.move = Theme.quick = 0
+                Bench.playServed()
+                tryCompare(Session, "state", SessionState.Live)
+                Navigation.openServer(key)
+                tryVerify(() => find("canvas").topology.count > 0 && find("canvas").settled, patience)
+            }
+            function asks(path) { tryVerify(() => Bench.asked().includes(path), patience, path + " is among " + Bench.asked()) }
+            function stopping(hash) {
+                const server = { host: "db-07.shop.example", port: 3306 }
+                return { hash: hash, clusterName: master, summary: "Stop it.", order: { command: "stop-replica", server: server },
+                         stages: [{ steps: [{ kind: "stop-replication", target: server }] }] }
+            }
+            function tellChange(uid, by, plan) {
+                Bench.tell("plan-begun", { uid: uid, by: by, plan: plan })
+                Bench.tell("plan-ended", { uid: uid, by: by, plan: plan, successful: true })
+            }
+            function answer(code, message, details) { return JSON.stringify({ Code: code, Message: message, Details: details }) }
+
+            function test_aDeadMasterThatIsHeldHasItsButton() {
+                serve(master)
+                const finding = gate => ({ finding: { analysis: { AnalyzedInstanceKey: { Hostname: "db-03.shop.example", Port: 3306 }, Analysis: "DeadMaster",
+                                                                   Description: "It is dead." }, evidence: { gate: { gate: gate } } } })
+                Bench.tell("finding-opened", finding("filtered-out"))
+                tryVerify(() => find("failOverDead")?.text === "Fail over to db-07 now…", patience)
+                click("failOverDead")
+                asks("/api/force-master-failover/db-03.shop.example/3306?plan=1")
+                Bench.tell("finding-changed", finding("open"))
+                tryVerify(() => find("failOverDead") === null, patience)
+            }
+            function test_anOldMasterThatIsBack_data() {
+                return [{ tag: "may follow", said: answer("OK", ""), button: "letFollow", verb: "rejoin", text: "It has nothing that db-07 has not." },
+                        { tag: "has more", said: answer("ERROR", "It has 3 more."), button: "copyAnew", verb: "rebuild", text: "It has 3 more." }]
+            }
+            function test_anOldMasterThatIsBack(row) {
+                serve(master)
+                Bench.playOn(20000)
+                Bench.answerTo("/rejoin/", row.said)
+                Navigation.openServer(replica)
+                compare(find("returnedBanner"), null)
+                Bench.tell("instance-changed", { server: {
+                    instance: { Key: { Hostname: "db-03.shop.example", Port: 3306 }, ClusterName: master, ReadOnly: true }, observation: { contact: "answered" },
+                    marks: { downtime: { owner: "orchestrator", reason: "lost-in-recovery" } } } })
+                click(row.button)
+                compare(find("returnedBanner").text, "The old master db-03 is back. " + row.text)
+                compare([find("workbench").change.verb, find("workbench").change.serverKey], [row.verb, master])
+            }
+            function test_onlyTheChangesOfOthersAreAnnounced() {
+                serve(replica)
+                Bench.answerTo("/stop-replica/", answer("OK", "", stopping("mine")))
+                click("beside:stop-replica")
+                tryCompare(find("workbench").change, "state", ChangeState.Ready, patience)
+                click("confirmPlan")
+                tellChange("change:1", "ann", stopping("mine"))
+                tellChange("change:2", "Baton itself", stopping("own"))
+                compare(find("foreignBanner"), null)
+                tellChange("change:3", "orchestrator", stopping("mine"))
+                verify(/^Changed .* by another operator: db-07 · Replication: Stop$/.test(find("foreignBanner").text), find("foreignBanner").text)
+                click("closeForeign")
+                compare(find("foreignBanner"), null)
+            }
+            function test_undoStartsWhatWasStopped() {
+                serve(replica)
+                tellChange("change:1", "bob", stopping("a"))
+                find("canvas").forceActiveFocus()
+                keyClick(Qt.Key_Z, Qt.ControlModifier)
+                asks("/api/start-replica/db-07.shop.example/3306?plan=1")
+                compare(find("planUndoes").text, "This takes back: Stop it.")
+            }
+            function test_aSessionInTheWayCanBeEnded_data() {
+                return [{ tag: "named", why: master + " is in use: session 36 of app@h:1: locked tables", offered: true },
+                        { tag: "guessed", why: master + " is locked: LOCK TABLES, by one of these: session 36 of app@h:1", offered: false }]
+            }
+            function test_aSessionInTheWayCanBeEnded(row) {
+                serve(replica)
+                Bench.answerTo("plan=1", answer("OK", "", stopping("h")))
+                Bench.answerTo("confirm=", answer("ERROR", row.why))
+                click("beside:stop-replica")
+                tryCompare(find("workbench").change, "state", ChangeState.Ready, patience)
+                click("confirmPlan")
+                tryVerify(() => find("planAgain") !== null, patience)
+                compare(find("endObstacle") !== null, row.offered)
+                click(row.offered ? "endObstacle" : "planAgain")
+                tryVerify(() => Bench.asked().length === 3, patience)
+                compare(Bench.asked()[2], row.offered ? "/api/kill-session/db-03.shop.example/3306/36?plan=1" : Bench.asked()[0])
+            }
+            function test_whatCannotBeDoneIsGreyAndSaysWhy() {
+                serve(replica)
+                compare(find("beside:start-replica").whyNot, "It replicates already.")
+                click("beside:start-replica")
+                compare(find("workbench").change.state, ChangeState.Idle)
+                verify(!Acts.fits("gtid-errant-inject-empty", { flavor: "MariaDB" }) && Acts.fits("gtid-errant-inject-empty", { flavor: "MySQL" }))
+            }
+            function test_aReaderSeesThatNothingCanBeChanged() {
+                serve(replica)
+                Bench.answerTo("/v2/caller", '{"user":"bob","mayWrite":false}')
+                Bench.lose()
+                Session.retryNow()
+                tryVerify(() => find("readOnlyChip") !== null, patience)
+                compare(find("beside:stop-replica").whyNot, Words.readOnly())
+                verify(!find("canvas").moves.begin(replica, false))
+                find("canvas").forceActiveFocus()
+                keyClick(Qt.Key_D)
+                compare(Navigation.dialog, "")
+            }
+            function test_theFactsOfTheSelectedServerAreFetched() {
+                serve(replica)
+                Bench.answerTo("/v2/explain/instance/db-07", JSON.stringify({ server: {
+                    instance: { Key: { Hostname: "db-07.shop.example", Port: 3306 }, MasterKey: { Hostname: "db-03.shop.example", Port: 3306 }, ExecutedGtidSet: "fetched:1-9" },
+                    observation: { contact: "answered", answeredAgoMs: 0 } } }))
+                tryVerify(() => search(find("serverInspector"), item => item.value === "fetched:1-9") !== null, patience)
+            }
+            function test_aSwitchIsInTheMenuAndAmongTheCommands() {
+                serve(master)
+                click("moreButton")
+                tryVerify(() => find("serverMenu:switch") !== null, patience)
+                verify(!find("serverMenu:switch").enabled)
+                keyClick(Qt.Key_Escape)
+                Navigation.select(replica)
+                keyClick(Qt.Key_K, Qt.ControlModifier)
+                find("search").text = "graceful"
+                keyClick(Qt.Key_Return)
+                asks("/api/graceful-master-takeover-auto/db-03.shop.example/3306/db-07.shop.example/3306?plan=1")
+            }
+            function test_keysWorkAfterAChangeOfLanguageAndASearch() {
+                serve(master)
+                Languages.current = "zh_TW"
+                keyClick(Qt.Key_K, Qt.ControlModifier)
+                find("search").text = "db-07"
+                keyClick(Qt.Key_Return)
+                compare(Navigation.selectedKey, replica)
+                keyClick(Qt.Key_Left)
+                compare(Navigation.selectedKey, master)
+                keyClick(Qt.Key_D)
+                compare(Navigation.dialog, "downtime")
+            }
+            function test_anAliasIsChangedInPlace() {
+                serve(master)
+                Navigation.select("")
+                click("changeAlias")
+                find("aliasField").text = "orders"
+                keyClick(Qt.Key_Return)
+                asks("/api/set-cluster-alias/db-03.shop.example%3A3306?alias=orders")
+                tryVerify(() => find("aliasField") === null, patience)
+            }
+            function test_aServiceThatLetItsUserInIsSaved() {
+                serve(master)
+                const address = Session.address
+                Session.disconnectNow()
+                click("forgetSaved:" + address)
+                compare(Session.saved, [])
+            }
+            function test_sentencesAreForPeople() {
+                compare(Findings.sentence("ErrantGTIDStructureWarning", "No problem found."), "A replica has errant transactions.")
+                compare(Findings.sentence("IncompleteReplicaStructureWarning", "No problem found. These lack some."), "These lack some.")
+                compare(Phrases.of([], "Recovery 1767261600000000000:" + "ab".repeat(32) + " blocks it."), "Recovery ababab… blocks it.")
+            }
+        }
+    }
+}

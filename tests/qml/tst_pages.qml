@@ -1,0 +1,157 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+import QtQuick
+import QtTest
+import Baton
+import Baton.Ui
+
+/// Problems, audit, nodes, plots, sessions and time travel, on the demo fleet.
+Item {
+    width: 10
+    height: 10
+    Main {
+        id: win
+        BatonCase {
+            name: "Pages"
+            window: win
+
+            readonly property string dead: "db-03.shop.example:3306"
+            readonly property string successor: "db-07.shop.example:3306"
+
+            function cleanup() {
+                Navigation.dialog = ""
+                Navigation.showsCenters = Navigation.hidesNames = false
+                find("workbench")?.change.close()
+                Session.disconnectNow()
+            }
+            function named(prefix) { return all(item => item.objectName.startsWith(prefix)) }
+            function shown(name) { tryVerify(() => find(name) !== null, patience, name) }
+
+            function test_problemsAreSortedByUrgencyAndFiltered() {
+                openDemo()
+                keyClick(Qt.Key_3, Qt.ControlModifier)
+                shown("urgency:now")
+                shown("urgency:silenced")
+                const list = find("allProblems"), whole = list.count
+                verify(list.activeFocus)
+                const owner = list.model.owners[0]
+                click("filterOwner")
+                click("choice:" + owner)
+                tryVerify(() => list.count > 0 && list.count < whole && find("urgency:now") === null, patience)
+                compare(list.itemAtIndex(0).downtimeOwner, owner)
+                find("filterCluster").value = "no such cluster"
+                compare(list.count, 0)
+                find("filterCluster").value = ""
+                const key = list.model.data(list.model.index(0, 0), Qt.UserRole)
+                list.forceLayout()
+                list.currentIndex = 0
+                list.forceActiveFocus()
+                keyClick(Qt.Key_Return)
+                compare([Navigation.page, Navigation.selectedKey], ["topology", key])
+            }
+            function test_oneKeyTellsWhoChangedAServer() {
+                openDemo()
+                Bench.playOn(20000)
+                Navigation.openServer(dead)
+                find("canvas").forceActiveFocus()
+                keyClick(Qt.Key_H)
+                shown("act:recover-dead-master")
+                compare(find("auditSearch").text, dead)
+                compare(find("auditList").count, 1)
+                const table = find("auditPage").table()
+                compare([table.length, table[1][3], table[1][4]], [2, "recover-dead-master", dead])
+                keyClick(Qt.Key_Escape)
+                shown("act:begin-downtime")
+            }
+            function test_nodesAndSettings() {
+                openDemo()
+                click("rail:nodes")
+                shown("node:baton-2")
+                compare(named("node:").map(node => node.row.leads), [true, false])
+                shown("setting:MySQLOrchestratorHost")
+                verify(search(find("setting:MySQLOrchestratorHost"), item => item.text === "It does not count: BackendDB is sqlite") !== null)
+                compare(find("setting:InstancePollSeconds"), null)
+                find("settingSearch").text = "poll"
+                tryVerify(() => named("setting:").map(line => line.row.key).join() === "InstancePollSeconds", patience)
+            }
+            function test_plotsOfAServerAndOfACluster() {
+                openTopology(dead)
+                shown("plot:lagSeconds")
+                const plot = find("plot:lagSeconds")
+                verify(plot.lines.length > 1 && plot.ceiling >= plot.peak)
+                compare(plot.spanMs, 6 * 3600000)
+                compare(plot.runs([1, 2, -1, -1, 3]).map(run => run.length), [3, 2])
+                Navigation.select(dead)
+                tryVerify(() => find("plot:answerMs")?.lines.length === 1, patience)
+                compare(find("plot:lagSeconds"), null) // a master has none
+            }
+            function test_aSessionIsEndedByAPlan() {
+                openTopology(dead)
+                Navigation.select(successor)
+                find("canvas").forceActiveFocus()
+                keyClick(Qt.Key_S)
+                shown("session:5")
+                compare(find("endSession:5"), null) // replication's
+                tryVerify(() => find("session:5").height > Theme.row, patience, "a row without buttons shows its text")
+                click("endSession:36")
+                tryCompare(find("workbench").change, "state", ChangeState.Ready, patience)
+                compare(find("workbench").change.command, "baton -c kill-session -i " + successor + " -session 36")
+            }
+            function test_deletingLogsWantsTheServersName() {
+                openTopology(dead)
+                Navigation.select(successor)
+                click("beside:purge-binary-logs")
+                tryVerify(() => named("purgeBefore:").length > 1, patience)
+                const buttons = named("purgeBefore:")
+                compare(buttons[buttons.length - 1].whyNot, "This is the oldest one.")
+                compare(buttons[buttons.length - 2].text, "Delete the older 1.0 GiB…")
+                click(buttons[0].objectName)
+                shown("clusterName")
+                verify(!find("confirmPlan").enabled)
+                find("clusterName").text = "db-07"
+                verify(find("confirmPlan").enabled)
+            }
+            function test_timeTravel() {
+                openDemo()
+                Bench.playOn(20000)
+                Navigation.openCluster(successor)
+                click("travelButton")
+                tryVerify(() => find("pastCanvas")?.topology.count > 0, patience)
+                const past = find("pastCanvas").topology
+                const travel = findChild(find("timeTravel"), "travel")
+                compare([past.get(successor).role, past.get(dead).state], [ServerRole.Master, ServerState.Unreachable])
+                click("pinMoment")
+                find("travelSlider").forceActiveFocus()
+                for (let i = 0; i < travel.moments.length; ++i)
+                    keyClick(Qt.Key_Left)
+                compare(travel.atMs, travel.moments[0])
+                compare([past.get(successor).parentKey, past.get(dead).state], [dead, ServerState.Ok])
+                tryVerify(() => travel.rows().some(row => row.id === successor && row.before.master === "db-03" && row.after.master === ""), patience)
+                verify(!find("pastCanvas").moves.begin(successor, false))
+                verify(isNaN(find("timeTravel").timeOf("25:00")))
+                compare(find("timeTravel").timeOf("2020-02-29 03:00"), new Date(2020, 1, 29, 3, 0).getTime())
+                keyClick(Qt.Key_Escape)
+                tryVerify(() => find("canvas")?.activeFocus === true, patience)
+                compare(find("canvas").topology.get(successor).role, ServerRole.Master)
+            }
+            function test_theDrawingHidesNamesAndShowsDataCentres() {
+                openTopology(dead)
+                click("viewButton")
+                click("view:names")
+                tryVerify(() => named("server:").length > 0 && named("server:").every(node => /^server \d+$/.test(node.shownTitle)), patience)
+                compare(named("center:"), [])
+                Navigation.showsCenters = true
+                verify(!Qt.colorEqual(find("center:ams").color, find("center:fra").color))
+            }
+            function test_theDemoLetsItsUserKillAMaster() {
+                Session.tryDemo()
+                shown("demoGuide")
+                // The script kills it by itself after a while, and brings it back.
+                tryVerify(() => find("killMaster") !== null, 60000)
+                find("killMaster").clicked()
+                compare(Navigation.page, "topology")
+                tryVerify(() => find("demoGuide").text.includes("is the master now"), patience)
+            }
+        }
+    }
+}
