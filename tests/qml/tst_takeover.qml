@@ -39,7 +39,7 @@ Item {
                 says("All is well")
                 click("problemsButton")
                 tryVerify(() => find("problemsPanel") !== null || find("problemsList") !== null)
-                compare(find("unready:" + cluster), null)
+                tryVerify(() => find("unready:" + cluster) === null, patience)
                 keyClick(Qt.Key_Escape)
                 tellReadiness(cluster, ["anti-flapping"])
                 says("The next failover is held up")
