@@ -11,13 +11,15 @@ TestCase {
 
     required property Window window
     readonly property int patience: 30000 ///< milliseconds for what takes a few on an idle machine
+    /// All but one, which Qt 6.4 gives without harm when a list is emptied while it prepares a row out of view.
+    readonly property var warnings: /^(?!DelegateModel::cancel: index out range)./
 
     width: 1
     height: 1
     when: windowShown
 
     function init() {
-        failOnWarning(/./)
+        failOnWarning(warnings)
         window.requestActivate()
         tryCompare(window, "active", true)
     }

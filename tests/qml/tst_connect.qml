@@ -15,7 +15,7 @@ Item {
             window: win
 
             function init() {
-                failOnWarning(/./)
+                failOnWarning(warnings)
                 Session.disconnectNow()
                 win.requestActivate()
                 tryCompare(win, "active", true)
