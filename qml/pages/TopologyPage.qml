@@ -36,7 +36,7 @@ FocusScope {
             ClusterSwitch { Layout.maximumWidth: 260 }
             BText {
                 Layout.fillWidth: true
-                text: page.summary()
+                text: Navigation.travels ? "" : page.summary()
                 cuts: true
                 color: Theme.color.muted
             }
