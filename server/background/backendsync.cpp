@@ -106,6 +106,7 @@ void BackendSync::stand(const Standing &standing)
 void BackendSync::tell(const NodeFacts &facts)
 {
     const NodeFacts before = *m_node.get();
+    m_node.set(std::make_shared<const NodeFacts>(facts)); // first: a snapshot of the feed replaces earlier events
     const bool changed = before.healthy != facts.healthy || before.why != facts.why;
     if (changed || before.isLeader != facts.isLeader || before.globallyDisabled != facts.globallyDisabled
         || before.noQuorum != facts.noQuorum) {
@@ -115,7 +116,6 @@ void BackendSync::tell(const NodeFacts &facts)
             logInfo(QStringLiteral("The backend is back."));
         m_parts.events.publish(event::NodeHealth{facts});
     }
-    m_node.set(std::make_shared<const NodeFacts>(facts));
 }
 
 NodeFacts BackendSync::node() const

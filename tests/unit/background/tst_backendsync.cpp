@@ -15,6 +15,16 @@ class TstBackendSync : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    /// A reader of the feed that connects just then gets the snapshot instead of the event.
+    void whatIsPublishedIsInTheSnapshotAlready()
+    {
+        Synced node;
+        std::atomic<bool> wasLeader = false;
+        node.events.onEvent = [&](const Event &) { wasLeader = node.backendSync.node().isLeader; };
+        node.tick();
+        QVERIFY(wasLeader);
+    }
+
     void whoLeadsRecovers()
     {
         Synced node;
