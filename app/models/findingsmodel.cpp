@@ -145,7 +145,7 @@ QList<Trouble> FindingsModel::silenced() const
 {
     QSet<InstanceKey> servers;
     for (const QString &text : silencedBy()) {
-        if (const auto key = InstanceKey::parse(text); key.ok())
+        if (const auto key = InstanceKey::fromString(text); key.ok())
             servers << *key;
     }
     const Silence silence = silenceOf(fleet(), servers);

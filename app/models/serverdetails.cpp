@@ -137,7 +137,7 @@ void ServerDetails::readFinding()
     const FleetState &now = fleet();
     m_finding = now.findings.value(m_known.key());
     if (m_finding.key.host.isEmpty() && m_isKnown) {
-        const auto master = InstanceKey::parse(store()->digest(cluster()).summary.masterKey);
+        const auto master = InstanceKey::fromString(store()->digest(cluster()).summary.masterKey);
         if (master.ok())
             m_finding = now.findings.value(*master);
     }

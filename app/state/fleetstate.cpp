@@ -26,7 +26,7 @@ QString FleetState::sequenceText() const
 
 KnownServerPtr FleetState::find(const QString &key) const
 {
-    const auto parsed = InstanceKey::parse(key);
+    const auto parsed = InstanceKey::fromString(key);
     return parsed.ok() ? find(*parsed) : nullptr;
 }
 
