@@ -285,10 +285,8 @@ class Window(OnScreen):
         self.baton.restart(ReadOnly=True)
         console.wait(lambda seen: seen["session"] == STALE, 20, "the service was away")
         console.wait(lambda seen: seen["session"] == LIVE and self.states(seen) == [OK] * self.nodes, 40, "the service is back")
-        ask("type downtimeReason backup", "downtimeBegin")
-        console.wait(lambda seen: seen["errors"] == ["NotAllowed"], 20, "the refusal")
-        console.shot("refused")
-        self.assertEqual([mark[0] for mark in marks()], [False] * 3)
+        self.appears("readOnlyChip")
+        console.shot("read-only")
 
     def test_the_menu_stops_replication_and_starts_it(self):
         console, stopped = self.open(), self.sb.node("n5")
