@@ -3,12 +3,14 @@
 """Baton's own machine runs short of something. Servers must not look dead then, and a real death is recovered all the same."""
 
 import contextlib
+import os
 import pathlib
 import socket
 
 from .killing import Failover
 
-LIMIT = 48
+# Baton itself has about 36 files open here. The rest is for clients, and a quarter of the limit is spare.
+LIMIT = 96
 
 
 class Starving(Failover):
@@ -25,7 +27,7 @@ class Starving(Failover):
         self.begin()
 
     def clients(self, count: int) -> contextlib.ExitStack:
-        """Clients that have asked the API once and stay connected."""
+        """Clients that have asked the API once and stay connected. They never get the last files, not for a moment."""
         stack = contextlib.ExitStack()
         host, port = self.baton.settings["ListenAddress"].rsplit(":", 1)
         for _ in range(count):
@@ -33,6 +35,7 @@ class Starving(Failover):
             client.sendall(b"GET /api/_ping HTTP/1.1\r\nHost: baton\r\n\r\n")
             with contextlib.suppress(OSError):
                 client.recv(1000)
+            self.assertLess(len(os.listdir(f"/proc/{self.baton.pid}/fd")), LIMIT - 2, "the clients have taken the spare files")
         return stack
 
     def test_idle_clients_take_no_files_from_watching_and_recovering(self):

@@ -13,6 +13,7 @@
 #include <QTcpSocket>
 #include <QWebSocket>
 #include <algorithm>
+#include <fcntl.h>
 #include <unistd.h>
 
 namespace baton {
@@ -135,12 +136,25 @@ const QByteArray &HttpEdge::date()
     return m_date;
 }
 
+/// Moves a descriptor to the lowest free number, if that is lower.
+static qintptr lowered(qintptr descriptor)
+{
+    const int copy = ::fcntl(int(descriptor), F_DUPFD_CLOEXEC, 0);
+    if (copy < 0)
+        return descriptor;
+    ::close(std::max(copy, int(descriptor)));
+    return std::min(copy, int(descriptor));
+}
+
 void HttpEdge::accept(qintptr descriptor)
 {
+    const bool full = !mayTake(descriptor);
+    // It takes the number of the connection that gave way. Left free, that number would let in one more client, up to the limit.
+    if (isSpare(descriptor))
+        descriptor = lowered(descriptor);
     auto socket = m_tls ? std::make_unique<QSslSocket>() : std::make_unique<QTcpSocket>();
     if (!socket->setSocketDescriptor(descriptor))
         return;
-    const bool full = !mayTake(descriptor);
     if (!m_tls) {
         if (full)
             turnAway(socket.release());
@@ -304,10 +318,16 @@ int HttpEdge::closeWaiting(int count)
     return closed;
 }
 
-/// The system gives the lowest free descriptor, so a high one means that few are left. A first client is let in all the same.
+/// The system gives the lowest free descriptor, so a high one means that few are left.
+bool HttpEdge::isSpare(qintptr descriptor) const
+{
+    return descriptor >= fileLimit() - m_spareFiles;
+}
+
+/// A first client is let in even when few files are left.
 bool HttpEdge::mayTake(qintptr descriptor)
 {
-    const bool fewLeft = descriptor >= fileLimit() - m_spareFiles;
+    const bool fewLeft = isSpare(descriptor);
     const bool isFull = connections() >= m_limits.maxConnections;
     return (!isFull && (!fewLeft || connections() == 0)) || closeWaiting(1) > 0;
 }

@@ -88,6 +88,7 @@ private:
     void turnAway(QTcpSocket *socket);
     /// Closes at most `count` connections that wait for their clients, the longest wait first; returns how many.
     int closeWaiting(int count);
+    bool isSpare(qintptr descriptor) const;
     bool mayTake(qintptr descriptor);
     void handshaken();
     void sweep();
