@@ -12,7 +12,7 @@ struct Pattern {
     QList<QByteArray> segments;
 };
 
-/// Split once: it is asked some hundred thousand times.
+/// Split once: it is asked for every path.
 static const QList<Pattern> &patterns()
 {
     static const QList<Pattern> all = [] {
@@ -76,18 +76,20 @@ private Q_SLOTS:
     /// The tree answers as a list walked in order would, for every path that mixes the catalogue's words.
     void agreesWithFirstMatchWins()
     {
-        QSet<QByteArray> words{"x", "3306"};
-        for (const Operation &row : operations()) {
-            for (const std::string_view path : row.paths) {
-                for (const QByteArray &segment : QByteArray(path.data(), qsizetype(path.size())).split('/')) {
-                    if (!segment.isEmpty() && !segment.startsWith(':'))
-                        words.insert(segment);
-                }
+        // A word that no route has behind its first segment acts like "x" there.
+        QSet<QByteArray> words{"x", "3306"}, laterWords = words;
+        for (const auto &[row, segments] : patterns()) {
+            for (qsizetype at = 0; at < segments.size(); ++at) {
+                if (segments[at].isEmpty() || segments[at].startsWith(':'))
+                    continue;
+                words.insert(segments[at]);
+                if (at > 2)
+                    laterWords.insert(segments[at]);
             }
         }
         int found = 0;
         for (const QByteArray &a : words) {
-            for (const QByteArray &b : words) {
+            for (const QByteArray &b : laterWords) {
                 for (const QByteArray &tail :
                      {QByteArray(), QByteArray("/x"), QByteArray("/id"), QByteArray("/x/3306")}) {
                     const QByteArray path = "/api/" + a + '/' + b + tail;
