@@ -389,13 +389,19 @@ QString whoHoldsLocks(Session &session, const ServerVersion &version)
                           : QStringLiteral("LOCK TABLES, by one of these: %1").arg(nameSessions(idle));
 }
 
-QString whatHoldsApplier(Session &session, const ServerVersion &version)
+LockWait lockWaitOfApplier(Session &session)
 {
     const ServerSessions sessions = sessionsOf(session).valueOr({});
-    const bool waits = std::any_of(sessions.list.cbegin(), sessions.list.cend(), [](const ServerSession &one) {
-        return one.user == u"system user" && one.waitsForLock();
-    });
-    return waits ? whoHoldsLocks(session, version) : QString();
+    LockWait found = LockWait::None;
+    for (const ServerSession &one : sessions.list) {
+        if (one.user != u"system user")
+            continue;
+        if (one.waitsForLock())
+            return LockWait::Waits;
+        if (one.state.startsWith(u"Opening table", Qt::CaseInsensitive))
+            found = LockWait::Unclear;
+    }
+    return found;
 }
 
 QString nameSessions(const QStringList &sessions)

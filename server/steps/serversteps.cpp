@@ -86,17 +86,21 @@ Status awaitLocks(ServerJob &job, const Clock &clock)
     const Replication &link = job.instance.replication;
     // With parallel workers, "has read all" is said of the coordinator: a worker may still wait.
     const bool isIdle = link.applierHasReadAll && hasAppliedAll(job.instance);
-    while (link.sqlThread == ThreadState::Running && !isIdle) {
-        const QString holder = whatHoldsApplier(job.link, job.instance.version);
-        if (holder.isEmpty())
+    if (link.sqlThread != ThreadState::Running || isIdle)
+        return Done{};
+    bool hasWaited = false;
+    for (LockWait wait = lockWaitOfApplier(job.link); wait != LockWait::None; wait = lockWaitOfApplier(job.link)) {
+        hasWaited = hasWaited || wait == LockWait::Waits;
+        if (!patience.passed(clock.now()))
+            std::this_thread::sleep_for(hasWaited ? 50ms : 5ms);
+        else if (!hasWaited)
             break;
-        if (patience.passed(clock.now()))
+        else
             return Error{ErrorCode::Conflict,
                          QStringLiteral("the applier of %1 cannot stop while it waits for a lock: %2. End that session "
                                         "(KILL), or wait")
-                             .arg(job.instance.key.toString(), holder),
+                             .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)),
                          0};
-        std::this_thread::sleep_for(50ms);
     }
     return Done{};
 }

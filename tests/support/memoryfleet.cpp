@@ -374,7 +374,8 @@ bool MemoryFleet::apply(MemoryServer &replica)
 
 Answer MemoryFleet::answer(MemoryServer &server, const QString &statement)
 {
-    if (!isQuestion(statement) || statement.startsWith(u"SHOW GLOBAL STATUS")) // which tells the uptime
+    // The uptime and the state of a waiting applier change by themselves.
+    if (!isQuestion(statement) || statement.startsWith(u"SHOW GLOBAL STATUS") || server.waitsForLock())
         return answerTo(server, neighboursOf(server), statement);
     const auto [found, isNew] = m_answers.try_emplace({server.key, statement});
     if (isNew)

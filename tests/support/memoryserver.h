@@ -60,8 +60,9 @@ struct MemoryServer {
     bool knowsReplicas = true; ///< their account has logged in since it started; else a link without TLS needs its key
     bool isForbidden = false;  ///< the account of the connections may change nothing
     bool locksTables = false;  ///< another session holds a lock that its applier waits for
-    bool diskIsFull = false;   ///< commits wait for room, and read_only waits for them
-    bool isClosing = false;    ///< a session waits to make it read-only
+    mutable int listsOfSessions = 0;   ///< how many were asked for while its applier waited
+    bool diskIsFull = false;           ///< commits wait for room, and read_only waits for them
+    bool isClosing = false;            ///< a session waits to make it read-only
     std::map<qint64, QString> clients; ///< idle sessions and their users, of which `admin` ignores read_only
     std::set<qint64> privileged;       ///< those of them that may not be ended
     QStringList log;                   ///< its binary log: the GTIDs in the order of their commits

@@ -6,6 +6,15 @@ namespace baton::test {
 
 using namespace Qt::StringLiterals;
 
+/// A thread that waits for a metadata lock wakes once a second, and shows its former state until it waits again (seen on MariaDB 10.11).
+/// Here every fourth list of sessions meets that moment.
+static QString stateOfApplier(const MemoryServer &server)
+{
+    if (!server.waitsForLock())
+        return u"Applying batch of row changes (update)"_s;
+    return server.listsOfSessions++ % 4 == 0 ? u"Opening tables"_s : u"Waiting for table metadata lock"_s;
+}
+
 ResultSet processListOf(const MemoryServer &server, Mono now)
 {
     QList<ResultSet::Row> rows;
@@ -24,14 +33,8 @@ ResultSet processListOf(const MemoryServer &server, Mono now)
                                u"SET GLOBAL read_only = 'ON'"_s};
     const bool applies = server.link.applier == MemoryServer::Thread::Running && !server.link.relayLog.isEmpty();
     if (server.waitsForLock() || (applies && now < server.appliesAt))
-        rows << ResultSet::Row{
-            u"5"_s,
-            u"system user"_s,
-            QString(),
-            u"Connect"_s,
-            u"5"_s,
-            server.waitsForLock() ? u"Waiting for table metadata lock"_s : u"Applying batch of row changes (update)"_s,
-            std::nullopt};
+        rows << ResultSet::Row{u"5"_s, u"system user"_s,       QString(),   u"Connect"_s,
+                               u"5"_s, stateOfApplier(server), std::nullopt};
     return ResultSet({u"Id"_s, u"User"_s, u"Host"_s, u"Command"_s, u"Time"_s, u"State"_s, u"Info"_s}, rows);
 }
 

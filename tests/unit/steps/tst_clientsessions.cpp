@@ -239,15 +239,16 @@ private Q_SLOTS:
     /// Other sessions may wait while the applier goes on.
     void onlyAnApplierThatWaitsIsHeldUp()
     {
-        const auto held = [](const QString &user) {
+        const auto waitOf = [](const QString &user, const QString &state) {
             ScriptedSession session;
-            const QList<ResultSet::Row> rows{{u"3"_s, user, u""_s, u"Connect"_s, u"9"_s, kWaits, std::nullopt},
-                                             {u"6"_s, u"app"_s, u"h:6"_s, u"Sleep"_s, u"40"_s, u""_s, std::nullopt}};
-            session.then(sessions(rows)).then(sessions(rows)).then({transactions({})}).then(sessions(rows));
-            return whatHoldsApplier(session, kMariaDb);
+            session.then(sessions({{u"3"_s, user, u""_s, u"Connect"_s, u"9"_s, state, std::nullopt},
+                                   {u"6"_s, u"app"_s, u"h:6"_s, u"Sleep"_s, u"40"_s, u""_s, std::nullopt}}));
+            return lockWaitOfApplier(session);
         };
-        QVERIFY2(held(u"system user"_s).contains(u"session 6 of app@h:6"), qPrintable(held(u"system user"_s)));
-        QCOMPARE(held(u"other"_s), QString());
+        QCOMPARE(waitOf(u"system user"_s, kWaits), LockWait::Waits);
+        QCOMPARE(waitOf(u"system user"_s, u"Opening tables"_s), LockWait::Unclear);
+        QCOMPARE(waitOf(u"system user"_s, u"Commit"_s), LockWait::None);
+        QCOMPARE(waitOf(u"other"_s, kWaits), LockWait::None);
     }
 
     void threeSessionsAreNamedAndTheRestIsCounted()

@@ -168,7 +168,7 @@ private Q_SLOTS:
         }
     }
 
-    /// STOP would wait for that lock, too, and whatever came after it.
+    /// STOP would wait for that lock, too, and whatever came after it. Some of the step's looks do not show the wait.
     void anApplierThatWaitsForALockRunsOn()
     {
         ServerStage stage;
