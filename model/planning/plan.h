@@ -47,7 +47,7 @@ enum class StepKind {
     /// Delete the target's binary logs and set its GTIDs anew, without those in `text`. Undo, if only the first was done: set the GTIDs.
     EraseErrant,
     InjectEmpty,    ///< write the transactions in `text` as empty ones
-    PurgeLogs,      ///< delete the binary logs before `text`
+    PurgeLogs,      ///< delete the binary logs before `text`, a log or an age
     SetDelay,       ///< apply `text` seconds late; undo: as before
     ChangeSemiSync, ///< `text`: `master on` and the like
     EndStatement,   ///< end what session `text` executes

@@ -10,6 +10,7 @@
 #include "model/planning/rejoining.h"
 #include "model/planning/topologywalk.h"
 #include "model/planning/transactions.h"
+#include "model/simpleduration.h"
 
 namespace baton {
 
@@ -375,12 +376,25 @@ Status flushLogs(const Change &change)
     return Done{};
 }
 
+std::optional<Duration> ageOfLogs(const QString &value)
+{
+    const Result<Duration> age = parseSimpleDuration(value);
+    return age.ok() && !value.isEmpty() ? std::optional(*age) : std::nullopt;
+}
+
 Status purgeLogs(const Change &change)
 {
     say(change, QStringLiteral("Delete binary logs of %1."));
     BATON_CHECK(answersNow(*change.server));
+    const QString &asked = change.order.value;
+    const std::optional<Duration> age = ageOfLogs(asked);
+    // A log that is closed between this plan and its step must be too young to be deleted.
+    if (age && *age < 1h)
+        return Error{ErrorCode::InvalidArgument,
+                     QStringLiteral("an age of binary logs is 1h or more; to delete younger ones, name a log"), 0};
     const Coordinates now = change.server->instance.binlog;
-    const Coordinates first{change.order.value == u"latest" ? now.file : change.order.value, 0};
+    // Only the server knows how old its logs are, so an age is checked as if it reached up to the newest.
+    const Coordinates first{age || asked == u"latest" ? now.file : asked, 0};
     if (first.isEmpty())
         return Error{ErrorCode::InvalidArgument,
                      QStringLiteral("%1 needs the first binary log that is to stay: -binlog %2, or latest")
@@ -393,8 +407,9 @@ Status purgeLogs(const Change &change)
     if (!needed.isEmpty())
         return cannotPlan(QStringLiteral("a replica may need what is before %1: %2").arg(first.file, needed));
     Step &purge = only(change, QStringLiteral("Delete binary logs"), StepKind::PurgeLogs,
-                       QStringLiteral("%1 is the first one that stays.").arg(first.file));
-    purge.text = first.file;
+                       age ? QStringLiteral("Those written to within the last %1 stay.").arg(asked)
+                           : QStringLiteral("%1 is the first one that stays.").arg(first.file));
+    purge.text = age ? asked : first.file;
     purge.budget = kWriteBudget;
     return Done{};
 }

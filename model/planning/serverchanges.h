@@ -37,6 +37,8 @@ Status eraseErrant(const Change &change);
 /// Writes the server's errant transactions as empty ones on the master, so that every server has their GTIDs.
 Status injectEmpty(const Change &change);
 Status flushLogs(const Change &change);
+/// The age that the value of `purge-binary-logs` names, as `7d`; none for the name of a log, which always has a dot.
+std::optional<Duration> ageOfLogs(const QString &value);
 Status purgeLogs(const Change &change);
 Status makeReadOnly(const Change &change);
 Status makeWriteable(const Change &change);

@@ -3,6 +3,7 @@
 #include "server/steps/serversteps.h"
 
 #include "model/planning/planwords.h"
+#include "model/planning/serverchanges.h"
 #include "model/planning/transactions.h"
 #include "server/steps/attaching.h"
 #include "server/steps/clientsessions.h"
@@ -343,7 +344,11 @@ constexpr std::array kServerSteps{
             [](ServerJob &job, const Undoing &u) { return knowAgain(job, u.prior, u.step.text); }},
     StepRow{StepKind::InjectEmpty,
             [](ServerJob &job, const Task &t) { return injectEmpty(job, t.step.text, t.clock, t.deadline); }, stays},
-    StepRow{StepKind::PurgeLogs, [](ServerJob &job, const Task &t) { return purgeLogs(job, t.step.text, t.clock); },
+    StepRow{StepKind::PurgeLogs,
+            [](ServerJob &job, const Task &t) {
+                const std::optional<Duration> age = ageOfLogs(t.step.text);
+                return age ? purgeOldLogs(job, *age) : purgeLogs(job, t.step.text, t.clock);
+            },
             stays},
     StepRow{StepKind::SetDelay, [](ServerJob &job, const Task &t) { return setDelay(job, t.step.text.toLongLong()); },
             takeBackLink},

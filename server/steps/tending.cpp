@@ -199,6 +199,19 @@ StepOutcome purgeLogs(ServerJob &job, const QString &firstToStay, const Clock &c
     }
 }
 
+StepOutcome purgeOldLogs(ServerJob &job, Duration age)
+{
+    const qint64 seconds = std::chrono::duration_cast<std::chrono::seconds>(age).count();
+    // NOW() - INTERVAL would be an hour off across a change of daylight saving time.
+    const QString purge = QStringLiteral("PURGE BINARY LOGS BEFORE FROM_UNIXTIME(GREATEST(UNIX_TIMESTAMP() - %1, 1))");
+    if (const Status purged = job.link.execute(purge.arg(seconds)); !purged.ok())
+        return failed(purged.error());
+    const Answer logs = job.link.ask(QStringLiteral("SHOW BINARY LOGS"));
+    if (logs.error)
+        return failed(*logs.error);
+    return {Done{}, QStringLiteral("its binary logs begin with %1").arg(logs.sets.first().text(u"Log_name", 0))};
+}
+
 StepOutcome setDelay(ServerJob &job, qint64 seconds)
 {
     if (job.instance.replication.sqlDelay == seconds)

@@ -22,6 +22,8 @@ StepOutcome injectEmpty(ServerJob &job, const QString &gtids, const Clock &clock
 StepOutcome flushLogs(ServerJob &job, const QString &file);
 /// Deletes the binary logs before `firstToStay`. Tries for some seconds, because servers keep logs that are being read and do not say so.
 StepOutcome purgeLogs(ServerJob &job, const QString &firstToStay, const Clock &clock);
+/// Deletes the binary logs that were last written to more than `age` ago, by the server's clock.
+StepOutcome purgeOldLogs(ServerJob &job, Duration age);
 StepOutcome setDelay(ServerJob &job, qint64 seconds);
 /// `what`: `master on`, `replica off` and the like. A running receiver is started again,
 /// because its master learns of the change only then.

@@ -3,6 +3,8 @@
 """Changes by operators to one server that keeps its place: every command, and what it refuses."""
 
 import concurrent.futures
+import os
+import time
 
 from harness import ApiError
 
@@ -170,6 +172,15 @@ class Tending(Tender):
             self.sb.node("n3").sql(f"START {self.kind.replica_word}")
             self.assert_follows("n3")
         self.sb.caught_up("n3", "n1")
+        two_days_ago = time.time() - 2 * 86400
+        os.utime(master.data / first, (two_days_ago, two_days_ago))
+
+        def oldest_after_purging(age: str) -> str:
+            self.do("purge-binary-logs", "n1", "-binlog", age)
+            return next(iter(master.sql("SHOW BINARY LOGS")[0].values()))
+        self.assertEqual(oldest_after_purging("3d"), first)
+        second = f"{stem}.{int(number) + 1:0{len(number)}d}"
+        self.wait(lambda: oldest_after_purging("1d") == second, 15, "the old log is deleted, once no session reads it")
         self.do("purge-binary-logs", "n1", "-binlog", third)
         self.assertEqual(next(iter(master.sql("SHOW BINARY LOGS")[0].values())), third)
         self.do("set-writeable", "n3")

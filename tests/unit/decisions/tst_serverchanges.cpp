@@ -145,6 +145,13 @@ private Q_SLOTS:
                      s.instance.replication.executed = {u"binlog.000006"_s, 4};
                  }),
             u"latest"_s);
+        row(u"purge-binary-logs"_s, m, u"a replica may need what is before binlog.000007"_s,
+            with(b,
+                 [](Server &s) {
+                     s.instance.replication.executed = {u"binlog.000006"_s, 4};
+                 }),
+            u"7d"_s);
+        row(u"purge-binary-logs"_s, m, u"an age of binary logs is 1h or more"_s, nothing, u"59m"_s);
         for (const char *file : {"nope", "binlog.000008"})
             row(u"purge-binary-logs"_s, m,
                 u"m:3306 has no binary log %1; its newest is binlog.000007"_s.arg(QLatin1String(file)), nothing,
@@ -200,6 +207,7 @@ private Q_SLOTS:
         QTest::newRow("kill-session") << tidy << m << u"12"_s << u"12"_s;
         QTest::newRow("flush-binary-logs") << tidy << m << u"binlog.000009"_s << u"binlog.000009"_s;
         QTest::newRow("purge-binary-logs") << tidy << m << u"binlog.000005"_s << u"binlog.000005"_s;
+        QTest::newRow("purge-binary-logs by age") << tidy << m << u"7d"_s << u"7d"_s;
         QTest::newRow("enable-semi-sync-master") << with(m, available) << m << QString() << u"master on"_s;
         QTest::newRow("disable-semi-sync-replica") << with(a, available) << a << QString() << u"replica off"_s;
         QTest::newRow("gtid-errant-reset-master")
@@ -210,7 +218,8 @@ private Q_SLOTS:
         QFETCH(Untidy, make);
         QFETCH(QString, of);
         QFETCH(QString, value);
-        const Result<Plan> plan = planned(make, QString::fromLatin1(QTest::currentDataTag()), of, value);
+        const QString command = QString::fromLatin1(QTest::currentDataTag()).section(u' ', 0, 0);
+        const Result<Plan> plan = planned(make, command, of, value);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QString last;
         for (const Stage &stage : plan->stages) {

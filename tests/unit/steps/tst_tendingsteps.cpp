@@ -176,6 +176,15 @@ private Q_SLOTS:
         QVERIFY2(kept.text.contains(u"still begin with binlog.000003"), qPrintable(kept.text));
     }
 
+    void oldLogsAreDeletedByTheServersClock()
+    {
+        ScriptedJob one(u"9.7.4"_s);
+        one.session->then({}).then({logs(u"binlog.000003"_s)});
+        QCOMPARE(purgeOldLogs(one.job, 2h).text, u"its binary logs begin with binlog.000003"_s);
+        QCOMPARE(one.session->asked().first(),
+                 u"PURGE BINARY LOGS BEFORE FROM_UNIXTIME(GREATEST(UNIX_TIMESTAMP() - 7200, 1))"_s);
+    }
+
     /// An applier of MySQL 8.0 waits for the rest of a transaction that has come in part.
     void aTransactionThatHasComeInPartIsReceivedToItsEnd()
     {
