@@ -5,6 +5,7 @@
 #include "model/planning/changes.h"
 #include "model/planning/masterswitch.h"
 #include "model/planning/movemethods.h"
+#include "model/planning/rejoining.h"
 #include "model/planning/topologywalk.h"
 
 namespace baton {
@@ -59,6 +60,13 @@ QList<PossibleMaster> destinationsOf(const FleetSnapshot &fleet, const InstanceK
     const ServerPtr present = masterOf(fleet, moved->key());
     const QList<ServerPtr> replicas = fleet.replicasOf(moved->key());
     QList<PossibleMaster> places;
+    // A replaced master is no member of its successor's cluster.
+    const ServerPtr successor = itsReplicas || moved->instance.isReplica() ? nullptr : successorOf(fleet, server);
+    if (successor && successor->clusterName != moved->clusterName) {
+        const ChangeOrder following{kRejoinCommand.toString(), server, successor->key()};
+        const Result<Plan> plan = planChange(fleet, following, policy);
+        places << placeOf(successor->key(), plan.ok() ? Result<MoveMethod>(MoveMethod::Gtid) : plan.error(), following);
+    }
     for (const ServerPtr &place : clusterAround(fleet, moved->key()).servers) {
         const InstanceKey &key = place->key();
         if (key == moved->key())

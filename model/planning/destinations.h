@@ -17,7 +17,8 @@ struct PossibleMaster {
 };
 
 /// Judges every other server of the cluster as a new master for `server`, or for all its replicas together, on what is known of them. For
-/// the cluster's master, which `server` replicates from already, the order is to take over from it.
+/// the cluster's master, which `server` replicates from already, the order is to take over from it. A replaced master is
+/// also judged for following its successor.
 QList<PossibleMaster> destinationsOf(const FleetSnapshot &fleet, const InstanceKey &server, bool itsReplicas,
                                      const Policy &policy);
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes.h"
+#include "model/planning/destinations.h"
 #include "model/planning/rejoining.h"
 #include "tests/unit/decisions/replacedmaster.h"
 
@@ -182,6 +183,18 @@ private Q_SLOTS:
     {
         refuses(planChange(fleet([](FleetBuilder &) {}), {u"relocate"_s, keyOf(m), keyOf(a)}, Policy()),
                 u"to let it follow a:3306: rejoin -i m:3306 -d a:3306"_s);
+    }
+
+    void itsSuccessorIsADestination()
+    {
+        const QList<PossibleMaster> places = destinationsOf(fleet([](FleetBuilder &) {}), keyOf(m), false, {});
+        QCOMPARE(places.size(), 1);
+        QCOMPARE(places.first().order.toString(), u"rejoin -i m:3306 -d a:3306"_s);
+
+        const auto ahead = [](FleetBuilder &built) { built.find(m).gtids(upTo(1000)); };
+        const PossibleMaster refused = destinationsOf(fleet(ahead), keyOf(m), false, {}).first();
+        QVERIFY(refused.method == MoveMethod::None);
+        QVERIFY2(refused.why.contains(u"m:3306 has transactions that a:3306 has not"), qPrintable(refused.why));
     }
 
     void whoWasNeverReplacedNeedsAName()
