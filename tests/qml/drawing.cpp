@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// What the console's drawing costs, on standard output as lines of `name value`, times in milliseconds. The figures of
+// What the console's drawing costs, on standard output as lines of `name value`, in milliseconds or megabytes. The figures of
 // `./dev bench layout` and `./dev bench console`, which say what they mean.
 #include "app/layout/treelayout.h"
 #include "tests/qml/bench.h"
@@ -15,6 +15,7 @@
 #include <cstdio>
 #include <ctime>
 #include <functional>
+#include <sys/resource.h>
 
 // Made by qt_add_qml_module. The linker drops a static library's registration unless something refers to it.
 void qml_register_types_Baton_Ui();
@@ -106,6 +107,14 @@ public:
             QMetaObject::invokeMethod(m_canvas, "zoomBy", Q_ARG(QVariant, i % 20 < 10 ? 1.05 : 1 / 1.05));
         });
     }
+    /// From a new layout of all servers to the frame that shows it.
+    QList<double> relayouts(int count)
+    {
+        QObject *topology = m_canvas->property("topology").value<QObject *>();
+        topology->setProperty("moveMs", 0);
+        const double gap = topology->property("rowGap").toDouble();
+        return frames(count, [topology, gap](int i) { topology->setProperty("rowGap", gap + 1 - i % 2); });
+    }
     QList<double> processor;
     /// From a message of the feed to the frame that shows it.
     QList<double> changes(int count)
@@ -166,18 +175,21 @@ void layout(int servers)
     tell(QStringLiteral("zoomcpu.%1").arg(servers), share(drawing.processor, 0.5));
 }
 
-void changes(int servers)
+void console(int servers)
 {
     Drawing drawing(servers);
-    drawing.open();
+    tell(QStringLiteral("first.%1").arg(servers), drawing.open());
     for (int density = 2; density >= 0; --density) {
         drawing.show(density);
+        tell(QStringLiteral("pan%1.%2").arg(density).arg(servers), share(drawing.pan(80), 0.5));
+        tell(QStringLiteral("relayout%1.%2").arg(density).arg(servers), share(drawing.relayouts(20), 0.5));
         const QList<double> times = drawing.changes(200);
         tell(QStringLiteral("p50.%1.%2").arg(density).arg(servers), share(times, 0.5));
         tell(QStringLiteral("p99.%1.%2").arg(density).arg(servers), share(times, 0.99));
-        tell(QStringLiteral("own50.%1.%2").arg(density).arg(servers), share(drawing.processor, 0.5));
-        tell(QStringLiteral("own99.%1.%2").arg(density).arg(servers), share(drawing.processor, 0.99));
     }
+    rusage used{};
+    getrusage(RUSAGE_SELF, &used);
+    tell(QStringLiteral("resident.%1").arg(servers), double(used.ru_maxrss) / 1024);
 }
 
 } // namespace
@@ -189,9 +201,9 @@ int main(int argc, char **argv)
     const QStringList words = QCoreApplication::arguments();
     const int servers = words.value(2).toInt();
     if (servers < 42) {
-        std::fputs("bench_drawing layout|changes SERVERS (42 or more)\n", stderr);
+        std::fputs("bench_drawing layout|console SERVERS (42 or more)\n", stderr);
         return 2;
     }
-    words[1] == u"layout" ? layout(servers) : changes(servers);
+    words[1] == u"layout" ? layout(servers) : console(servers);
     return 0;
 }
