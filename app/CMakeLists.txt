@@ -9,20 +9,22 @@ baton_add_library(baton_console
     commandline.cpp console.cpp
     demo/demochanges.cpp demo/demofeed.cpp demo/demofleet.cpp demo/demoinsight.cpp demo/demomarks.cpp demo/demomessages.cpp demo/demomoves.cpp demo/demoreadiness.cpp demo/demoscenes.cpp
     demo/demoscript.cpp demo/demoservice.cpp
-    draw/overview.cpp
+    desktop/keyring.cpp
+    draw/overview.cpp draw/sheet.cpp
     feed/address.cpp feed/feed.h feed/feedclient.cpp feed/trust.cpp
     layout/edges.cpp layout/treelayout.cpp
-    models/clustersmodel.cpp models/edgesmodel.cpp models/factroles.cpp models/findingsmodel.cpp models/foreignchange.cpp
+    models/alarms.cpp models/clustersmodel.cpp models/edgesmodel.cpp models/factroles.cpp models/findingsmodel.cpp models/foreignchange.cpp
     models/latesttakeover.cpp models/polledmodel.cpp models/problemsmodel.cpp models/returnedmaster.cpp models/servicelists.cpp models/timetravel.cpp
     models/recoveriesmodel.cpp models/searchmodel.cpp models/serverdetails.cpp models/shownservers.cpp models/storemodel.cpp
     models/topologymodel.cpp
-    session/destinations.cpp session/discovery.cpp session/downloads.cpp session/downtiming.cpp session/languages.cpp session/markrequests.cpp
+    session/destinations.cpp session/discovery.cpp session/downloads.cpp session/downtiming.cpp session/drawingfiles.cpp
+    session/languages.cpp session/markrequests.cpp
     session/plannedchange.cpp session/preferences.cpp session/recoverydossier.cpp session/serverquestion.cpp session/serverrequests.cpp
     session/servicenodes.cpp session/servicewords.cpp session/session.cpp session/tagging.cpp
     state/clustersummary.cpp state/digest.cpp state/fleetstate.cpp state/statewriter.cpp state/knownplan.cpp state/reading.cpp state/reducer.cpp
     state/serverfacts.cpp state/silence.cpp state/span.cpp state/store.cpp state/words.h
   ALONE demo/demoreadiness.cpp models/foreignchange.cpp state/silence.cpp
-  LINK baton_model Qt6::Gui Qt6::Network Qt6::Qml Qt6::Quick Qt6::WebSockets)
+  LINK baton_model Qt6::Gui Qt6::Network Qt6::Qml Qt6::Quick Qt6::Svg Qt6::WebSockets qt6keychain)
 qt_add_qml_module(baton_console
   URI Baton
   VERSION 1.0
@@ -32,7 +34,7 @@ qt_add_qml_module(baton_console
 # The registration that qt_add_qml_module writes includes headers by their bare names.
 target_include_directories(baton_console PRIVATE draw models session state)
 
-qt_add_executable(baton-console main.cpp screenshots.cpp trace.cpp)
-target_link_libraries(baton-console PRIVATE baton_console baton_ui Qt6::Quick Qt6::QuickControls2)
+qt_add_executable(baton-console desktop/desktop.cpp main.cpp screenshots.cpp trace.cpp)
+target_link_libraries(baton-console PRIVATE baton_console baton_ui Qt6::DBus Qt6::Quick Qt6::QuickControls2)
 target_compile_definitions(baton-console PRIVATE BATON_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(baton-console REUSE_FROM baton_pch)

@@ -29,7 +29,7 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
     QCommandLineParser parser;
     parser.setApplicationDescription(QStringLiteral(
         "The desktop console of Baton: live topologies of MySQL and MariaDB replication.\n"
-        "The password for --user is taken from the environment: BATON_CONSOLE_PASSWORD.\n"
+        "The password for --user is taken from the environment: BATON_CONSOLE_PASSWORD; else from the keyring.\n"
         "There BATON_CONSOLE_SSL_CA_FILE names whom to trust on https besides the system's authorities,\n"
         "BATON_CONSOLE_SSL_CERT_FILE and BATON_CONSOLE_SSL_PRIVATE_KEY_FILE what to show."));
     const QList<QCommandLineOption> options{

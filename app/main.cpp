@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commandline.h"
 #include "app/console.h"
+#include "app/desktop/desktop.h"
 #include "app/feed/trust.h"
 #include "app/screenshots.h"
 #include "app/trace.h"
@@ -44,6 +45,7 @@ int run(const CommandLine &line)
         engine.rootObjects().isEmpty() ? nullptr : qobject_cast<QQuickWindow *>(engine.rootObjects().constFirst());
     if (!window)
         return 1;
+    const Desktop desktop(*window);
     std::unique_ptr<Trace> trace;
     if (line.trace)
         trace = std::make_unique<Trace>(*window, console);

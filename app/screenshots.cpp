@@ -17,6 +17,7 @@ constexpr int kPaceMs = 60;
 constexpr int kLeastLooks = 3;
 /// A picture that still changes after this many looks is taken as it is: it may contain a running clock.
 constexpr int kMostLooks = 40;
+const QString kLong = QStringLiteral("long");
 
 } // namespace
 
@@ -45,6 +46,8 @@ void Screenshots::start()
                 m_left << Shot{name, QString::fromLatin1(theme), language.toMap()[QStringLiteral("code")].toString()};
         }
     }
+    for (const QString &name : names)
+        m_left << Shot{name, QStringLiteral("light"), kLong};
     prepare();
 }
 
@@ -55,8 +58,13 @@ void Screenshots::prepare()
         return;
     }
     const Shot &shot = m_left.constFirst();
-    if (m_console.languages.current() != shot.language)
-        m_console.languages.use(shot.language);
+    if (shot.language != kLong) {
+        if (m_console.languages.current() != shot.language)
+            m_console.languages.use(shot.language);
+    } else if (m_console.languages.current() != u"en") {
+        QCoreApplication::installTranslator(&m_longer);
+        m_console.languages.use(QStringLiteral("en"));
+    }
     m_window.setProperty("theme", shot.theme);
     QMetaObject::invokeMethod(&m_window, "showShot", Q_ARG(QVariant, shot.name));
     m_before = {};

@@ -3,13 +3,14 @@
 #pragma once
 
 #include "app/console.h"
+#include "app/session/longertexts.h"
 
 #include <QQuickWindow>
 
 namespace baton {
 
 /// Renders every picture that the window offers (`shots`, `showShot()`), in both themes and all languages, into a folder:
-/// `NAME-THEME-LANGUAGE.png`. The demonstration stands still meanwhile.
+/// `NAME-THEME-LANGUAGE.png`; the language `long` is English with 40 % longer texts. The demonstration stands still meanwhile.
 class Screenshots final : public QObject
 {
     Q_OBJECT
@@ -30,6 +31,7 @@ private:
     QQuickWindow &m_window;
     Console &m_console;
     const QString m_folder;
+    LongerTexts m_longer;
     QList<Shot> m_left;
     QImage m_before;
     int m_frames = 0;

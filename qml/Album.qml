@@ -10,14 +10,14 @@ QtObject {
 
     required property Workbench workbench
     readonly property var names: ["connect", "clusters", "topology", "trouble", "server", "chips", "dots", "pair", "wide", "move", "plan", "switch", "ring", "downtime", "tending", "unrecovered", "recoveries", "takeover",
-                                  "problems", "audit", "nodes", "sessions", "purge", "travel"]
+                                  "problems", "audit", "nodes", "sessions", "purge", "travel", "promotion", "tags", "maintenance", "forget", "acknowledge", "recoverySwitch"]
     property bool atTheDoor: false ///< shows the connect page, though there is a picture
     property real stands: -1 ///< the moment of the demonstration, in milliseconds from its beginning
     readonly property ClusterFacts clusters: ClusterFacts {}
 
     /// The moment for a picture: most is visible just after the master has died; recoveries need a later one.
     function standFor(name) {
-        const moment = ["recoveries", "takeover", "audit", "travel"].includes(name) ? 20000 : 15700
+        const moment = ["recoveries", "takeover", "audit", "travel", "acknowledge"].includes(name) ? 20000 : 15700
         if (moment !== stands)
             Session.playDemoAt(moment)
         stands = moment
@@ -62,6 +62,14 @@ QtObject {
             Navigation.selectAll(["db-03.shop.example:3306", "db-12.shop.example:3306"])
             Navigation.dialog = "downtime"
             return
+        case "acknowledge":
+            Navigation.page = "recoveries"
+            return Navigation.acknowledge("", "db-03.shop.example:3306")
+        case "promotion":
+        case "tags":
+        case "maintenance":
+        case "forget":
+        case "recoverySwitch":
         case "sessions":
         case "purge":
         case "tending":

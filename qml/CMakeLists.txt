@@ -33,6 +33,7 @@ set(files
   components/ActButton.qml components/ActRow.qml components/AliasField.qml components/Commands.qml components/CurvesPart.qml
   components/DemoGuide.qml components/ForeignBanner.qml components/Plot.qml components/PurgeDialog.qml components/ReadingNote.qml
   components/ReturnedBanner.qml components/SavedNote.qml components/SessionsDialog.qml components/ViewButton.qml
+  components/Notices.qml components/PoolsPart.qml components/WindowButton.qml
   pages/AuditPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml
   pages/Inspector.qml pages/RecoveriesPage.qml pages/ServerInspector.qml pages/TopologyCanvas.qml pages/TopologyPage.qml)

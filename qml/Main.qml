@@ -20,11 +20,22 @@ ApplicationWindow {
     readonly property var shots: album.names
     readonly property bool hasPicture: Session.state === SessionState.Live || Session.state === SessionState.Stale
 
+    // For the program, which does these on the desktop.
+    signal noticed(string topic, string title, string text, bool isUrgent)
+    signal anotherWindowAsked
+
+    /// A notification was clicked.
+    function openNotice(topic) {
+        if (Navigation.dialog === "")
+            Navigation.openServer(topic)
+        raise()
+        requestActivate()
+    }
     function showShot(name) { album.show(name) }
     function select(keys) { Navigation.selectAll(keys) }
 
-    width: Preferences.windowWidth > 0 ? Math.min(Preferences.windowWidth, Screen.desktopAvailableWidth) : 1280
-    height: Preferences.windowHeight > 0 ? Math.min(Preferences.windowHeight, Screen.desktopAvailableHeight) : 800
+    width: fitted(Preferences.windowWidth || 1280, minimumWidth, Screen.desktopAvailableWidth)
+    height: fitted(Preferences.windowHeight || 800, minimumHeight, Screen.desktopAvailableHeight)
     visibility: Preferences.maximized ? Window.Maximized : Window.Windowed
     minimumWidth: 1024
     minimumHeight: 640
@@ -48,6 +59,8 @@ ApplicationWindow {
         const wanted = theme !== "" ? theme : Preferences.theme
         Theme.dark = wanted === "dark" || wanted === "" && systemPalette.window.hslLightness < 0.5
     }
+    /// No larger than the screen, unless the window cannot fit anyway.
+    function fitted(wanted, least, available) { return available < least ? wanted : Math.min(wanted, available) }
     function keepSize() {
         Preferences.maximized = visibility === Window.Maximized
         if (visibility !== Window.Windowed)
@@ -63,9 +76,17 @@ ApplicationWindow {
     onSelectedKeyChanged: Navigation.selectedKey = selectedKey
     Connections {
         target: Navigation
+        function onAnotherWindowAsked() { window.anotherWindowAsked() }
         function onPageChanged() { window.page = Navigation.page }
         function onClusterChanged() { window.cluster = Navigation.cluster }
         function onSelectedKeyChanged() { window.selectedKey = Navigation.selectedKey }
+    }
+    Notices {
+        objectName: "notices"
+        onNoticed: (topic, title, text, isUrgent) => {
+            if (Preferences.notifies && !window.active && !Session.isDemo)
+                window.noticed(topic, title, text, isUrgent)
+        }
     }
     Album { id: album; workbench: bench }
 
@@ -95,6 +116,7 @@ ApplicationWindow {
             onActivated: Navigation.page = Navigation.pages[index].name
         }
     }
+    Shortcut { sequence: "Ctrl+N"; autoRepeat: false; onActivated: window.anotherWindowAsked() }
     Shortcut { sequence: "Ctrl+D"; onActivated: Theme.choose(!Theme.dark) }
     Shortcut { sequences: [StandardKey.Quit]; onActivated: window.close() }
 }

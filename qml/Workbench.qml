@@ -70,6 +70,13 @@ FocusScope {
             text: Session.nodeWhy === "" ? qsTr("This node of the service is not healthy.")
                                          : qsTr("This node of the service is not healthy: %1").arg(Session.nodeWhy)
         }
+        BBanner {
+            objectName: "keyringBanner"
+            Layout.fillWidth: true
+            visible: Session.keyringError !== ""
+            text: Words.keyringError()
+            BButton { objectName: "dismissKeyring"; text: qsTr("Close"); onClicked: Session.dismissKeyringError() }
+        }
         TakeoverBanner { Layout.fillWidth: true; change: plan }
         ForeignBanner { Layout.fillWidth: true; change: plan }
         RowLayout {

@@ -100,12 +100,32 @@
         </message>
     </context>
     <context>
+        <name>Notices</name>
+        <message numerus="yes">
+            <source>%n new failure(s)</source>
+            <translation>
+                <numerusform>%n new failure</numerusform>
+                <numerusform>%n new failures</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>PlanChecks</name>
         <message numerus="yes">
             <source>%n transaction(s) would be lost</source>
             <translation>
                 <numerusform>%n transaction would be lost</numerusform>
                 <numerusform>%n transactions would be lost</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>PoolsPart</name>
+        <message numerus="yes">
+            <source>%n server(s)</source>
+            <translation>
+                <numerusform>%n server</numerusform>
+                <numerusform>%n servers</numerusform>
             </translation>
         </message>
     </context>
@@ -136,6 +156,16 @@
             <translation>
                 <numerusform>Promotion of %n server</numerusform>
                 <numerusform>Promotion of %n servers</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
+        <name>PurgeDialog</name>
+        <message numerus="yes">
+            <source>%n day(s)…</source>
+            <translation>
+                <numerusform>%n day…</numerusform>
+                <numerusform>%n days…</numerusform>
             </translation>
         </message>
     </context>

@@ -456,6 +456,10 @@
             <source>Dark or light</source>
             <translation>深色或浅色</translation>
         </message>
+        <message>
+            <source>Another service in a new window</source>
+            <translation>在新窗口中连接另一个服务</translation>
+        </message>
     </context>
     <context>
         <name>ConnectPage</name>
@@ -502,6 +506,14 @@
         <message>
             <source>Sign in</source>
             <translation>登录</translation>
+        </message>
+        <message>
+            <source>In the keyring</source>
+            <translation>已存入密钥环</translation>
+        </message>
+        <message>
+            <source>Keep the password in the desktop's keyring</source>
+            <translation>将密码保存在桌面密钥环中</translation>
         </message>
     </context>
     <context>
@@ -554,7 +566,7 @@
         </message>
         <message>
             <source>Chips</source>
-            <translation>标签</translation>
+            <translation>紧凑</translation>
         </message>
         <message>
             <source>Dots</source>
@@ -627,6 +639,10 @@
         <message>
             <source>Begin downtime</source>
             <translation>开始维护窗口</translation>
+        </message>
+        <message>
+            <source>planned work</source>
+            <translation>计划内作业</translation>
         </message>
     </context>
     <context>
@@ -1389,6 +1405,31 @@
         </message>
     </context>
     <context>
+        <name>Notices</name>
+        <message>
+            <source>No news from Baton</source>
+            <translation>没有 Baton 的消息</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n new failure(s)</source>
+            <translation>
+                <numerusform>%n 个新故障</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>The recovery of %1 has failed.</source>
+            <translation>%1 的恢复失败了。</translation>
+        </message>
+        <message>
+            <source>The recovery of %1 has ended.</source>
+            <translation>%1 的恢复已结束。</translation>
+        </message>
+        <message>
+            <source>%1 took over from %2.</source>
+            <translation>%1 已接替 %2。</translation>
+        </message>
+    </context>
+    <context>
         <name>Phrases</name>
         <message>
             <source>%1 was replaced, and somebody made it writable again: Baton leaves it so.</source>
@@ -2119,7 +2160,7 @@
         </message>
         <message>
             <source>Forget the master</source>
-            <translation>忘记主库</translation>
+            <translation>清除主库设置</translation>
         </message>
         <message>
             <source>Delay</source>
@@ -2270,6 +2311,19 @@
         </message>
     </context>
     <context>
+        <name>PoolsPart</name>
+        <message>
+            <source>Pools</source>
+            <translation>服务器池</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n server(s)</source>
+            <translation>
+                <numerusform>%n 台服务器</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>PresentDowntimes</name>
         <message>
             <source>In downtime now</source>
@@ -2416,6 +2470,20 @@
         <message>
             <source>This is the oldest one.</source>
             <translation>这是最早的一个。</translation>
+        </message>
+        <message>
+            <source>Delete those older than</source>
+            <translation>删除超过此时长的日志</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n day(s)…</source>
+            <translation>
+                <numerusform>%n 天…</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Nothing is older</source>
+            <translation>没有更早的日志</translation>
         </message>
     </context>
     <context>
@@ -2662,32 +2730,13 @@
             <source>Also the right mouse button on a server</source>
             <translation>也可以在服务器上点击鼠标右键</translation>
         </message>
-    </context>
-    <context>
-        <name>ServerCard</name>
         <message>
-            <source>last seen %1</source>
-            <translation>最近响应：%1</translation>
+            <source>Until tomorrow…</source>
+            <translation>到明天…</translation>
         </message>
         <message>
-            <source>in downtime</source>
-            <translation>处于维护窗口</translation>
-        </message>
-        <message>
-            <source>maintenance</source>
-            <translation>维护锁定</translation>
-        </message>
-        <message>
-            <source>delayed by %1</source>
-            <translation>延迟复制 %1</translation>
-        </message>
-        <message>
-            <source>read-only</source>
-            <translation>只读</translation>
-        </message>
-        <message>
-            <source>takes writes</source>
-            <translation>接受写入</translation>
+            <source>A downtime until 9:00 tomorrow, with the reason that you gave last</source>
+            <translation>维护窗口持续到明天 9:00，沿用上次填写的原因</translation>
         </message>
     </context>
     <context>
@@ -2980,7 +3029,7 @@
         </message>
         <message>
             <source>Acknowledge</source>
-            <translation>发送确认</translation>
+            <translation>确认</translation>
         </message>
         <message>
             <source>Allows the next failover of this cluster</source>
@@ -3085,7 +3134,7 @@
         </message>
         <message>
             <source>below %1</source>
-            <translation>移到 %1 之下</translation>
+            <translation>位于 %1 之下</translation>
         </message>
         <message>
             <source>read-only</source>
@@ -3196,6 +3245,29 @@
         <message>
             <source>Save the drawing as PNG</source>
             <translation>将图保存为 PNG</translation>
+        </message>
+        <message>
+            <source>Save the whole cluster as SVG</source>
+            <translation>将整个集群保存为 SVG</translation>
+        </message>
+        <message>
+            <source>Save it as PDF, to print</source>
+            <translation>保存为 PDF 以便打印</translation>
+        </message>
+    </context>
+    <context>
+        <name>WindowButton</name>
+        <message>
+            <source>Window</source>
+            <translation>窗口</translation>
+        </message>
+        <message>
+            <source>Another service in a new window</source>
+            <translation>在新窗口中连接另一个服务</translation>
+        </message>
+        <message>
+            <source>Notify on the desktop</source>
+            <translation>显示桌面通知</translation>
         </message>
     </context>
     <context>
@@ -3547,6 +3619,34 @@
             <source>Planned switch</source>
             <translation>计划内切换</translation>
         </message>
+        <message>
+            <source>last seen %1</source>
+            <translation>最近响应：%1</translation>
+        </message>
+        <message>
+            <source>in downtime</source>
+            <translation>处于维护窗口</translation>
+        </message>
+        <message>
+            <source>maintenance</source>
+            <translation>维护锁定</translation>
+        </message>
+        <message>
+            <source>takes writes</source>
+            <translation>接受写入</translation>
+        </message>
+        <message>
+            <source>delayed by %1</source>
+            <translation>延迟复制 %1</translation>
+        </message>
+        <message>
+            <source>read-only</source>
+            <translation>只读</translation>
+        </message>
+        <message>
+            <source>The desktop's keyring is locked or missing, so the password has to be typed: %1</source>
+            <translation>桌面密钥环已锁定或不存在，需要手动输入密码：%1</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
@@ -3581,6 +3681,10 @@
         <message>
             <source>Sign in…</source>
             <translation>登录…</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
         </message>
     </context>
 </TS>

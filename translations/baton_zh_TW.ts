@@ -456,6 +456,10 @@
             <source>Dark or light</source>
             <translation>深色或淺色</translation>
         </message>
+        <message>
+            <source>Another service in a new window</source>
+            <translation>在新視窗中連線另一個服務</translation>
+        </message>
     </context>
     <context>
         <name>ConnectPage</name>
@@ -502,6 +506,14 @@
         <message>
             <source>Sign in</source>
             <translation>登入</translation>
+        </message>
+        <message>
+            <source>In the keyring</source>
+            <translation>已存入鑰匙圈</translation>
+        </message>
+        <message>
+            <source>Keep the password in the desktop's keyring</source>
+            <translation>將密碼儲存在桌面鑰匙圈中</translation>
         </message>
     </context>
     <context>
@@ -554,7 +566,7 @@
         </message>
         <message>
             <source>Chips</source>
-            <translation>標籤</translation>
+            <translation>精簡</translation>
         </message>
         <message>
             <source>Dots</source>
@@ -627,6 +639,10 @@
         <message>
             <source>Begin downtime</source>
             <translation>開始維護時段</translation>
+        </message>
+        <message>
+            <source>planned work</source>
+            <translation>計畫性作業</translation>
         </message>
     </context>
     <context>
@@ -1389,6 +1405,31 @@
         </message>
     </context>
     <context>
+        <name>Notices</name>
+        <message>
+            <source>No news from Baton</source>
+            <translation>沒有 Baton 的消息</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n new failure(s)</source>
+            <translation>
+                <numerusform>%n 個新故障</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>The recovery of %1 has failed.</source>
+            <translation>%1 的復原失敗了。</translation>
+        </message>
+        <message>
+            <source>The recovery of %1 has ended.</source>
+            <translation>%1 的復原已結束。</translation>
+        </message>
+        <message>
+            <source>%1 took over from %2.</source>
+            <translation>%1 已接替 %2。</translation>
+        </message>
+    </context>
+    <context>
         <name>Phrases</name>
         <message>
             <source>%1 was replaced, and somebody made it writable again: Baton leaves it so.</source>
@@ -2119,7 +2160,7 @@
         </message>
         <message>
             <source>Forget the master</source>
-            <translation>忘記主節點</translation>
+            <translation>清除主節點設定</translation>
         </message>
         <message>
             <source>Delay</source>
@@ -2270,6 +2311,19 @@
         </message>
     </context>
     <context>
+        <name>PoolsPart</name>
+        <message>
+            <source>Pools</source>
+            <translation>伺服器集區</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n server(s)</source>
+            <translation>
+                <numerusform>%n 部伺服器</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>PresentDowntimes</name>
         <message>
             <source>In downtime now</source>
@@ -2416,6 +2470,20 @@
         <message>
             <source>This is the oldest one.</source>
             <translation>這是最早的一個。</translation>
+        </message>
+        <message>
+            <source>Delete those older than</source>
+            <translation>刪除超過此時間的記錄檔</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n day(s)…</source>
+            <translation>
+                <numerusform>%n 天…</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Nothing is older</source>
+            <translation>沒有更早的記錄檔</translation>
         </message>
     </context>
     <context>
@@ -2662,32 +2730,13 @@
             <source>Also the right mouse button on a server</source>
             <translation>也可以在伺服器上按滑鼠右鍵</translation>
         </message>
-    </context>
-    <context>
-        <name>ServerCard</name>
         <message>
-            <source>last seen %1</source>
-            <translation>最近回應：%1</translation>
+            <source>Until tomorrow…</source>
+            <translation>到明天…</translation>
         </message>
         <message>
-            <source>in downtime</source>
-            <translation>處於維護時段</translation>
-        </message>
-        <message>
-            <source>maintenance</source>
-            <translation>維護鎖定</translation>
-        </message>
-        <message>
-            <source>delayed by %1</source>
-            <translation>延後複寫 %1</translation>
-        </message>
-        <message>
-            <source>read-only</source>
-            <translation>唯讀</translation>
-        </message>
-        <message>
-            <source>takes writes</source>
-            <translation>接受寫入</translation>
+            <source>A downtime until 9:00 tomorrow, with the reason that you gave last</source>
+            <translation>維護時段持續到明天 9:00，沿用上次填寫的原因</translation>
         </message>
     </context>
     <context>
@@ -2980,7 +3029,7 @@
         </message>
         <message>
             <source>Acknowledge</source>
-            <translation>傳送確認</translation>
+            <translation>確認</translation>
         </message>
         <message>
             <source>Allows the next failover of this cluster</source>
@@ -3085,7 +3134,7 @@
         </message>
         <message>
             <source>below %1</source>
-            <translation>移到 %1 之下</translation>
+            <translation>位於 %1 之下</translation>
         </message>
         <message>
             <source>read-only</source>
@@ -3196,6 +3245,29 @@
         <message>
             <source>Save the drawing as PNG</source>
             <translation>將圖儲存為 PNG</translation>
+        </message>
+        <message>
+            <source>Save the whole cluster as SVG</source>
+            <translation>將整個叢集儲存為 SVG</translation>
+        </message>
+        <message>
+            <source>Save it as PDF, to print</source>
+            <translation>儲存為 PDF 以便列印</translation>
+        </message>
+    </context>
+    <context>
+        <name>WindowButton</name>
+        <message>
+            <source>Window</source>
+            <translation>視窗</translation>
+        </message>
+        <message>
+            <source>Another service in a new window</source>
+            <translation>在新視窗中連線另一個服務</translation>
+        </message>
+        <message>
+            <source>Notify on the desktop</source>
+            <translation>顯示桌面通知</translation>
         </message>
     </context>
     <context>
@@ -3547,6 +3619,34 @@
             <source>Planned switch</source>
             <translation>計畫性切換</translation>
         </message>
+        <message>
+            <source>last seen %1</source>
+            <translation>最近回應：%1</translation>
+        </message>
+        <message>
+            <source>in downtime</source>
+            <translation>處於維護時段</translation>
+        </message>
+        <message>
+            <source>maintenance</source>
+            <translation>維護鎖定</translation>
+        </message>
+        <message>
+            <source>takes writes</source>
+            <translation>接受寫入</translation>
+        </message>
+        <message>
+            <source>delayed by %1</source>
+            <translation>延後複寫 %1</translation>
+        </message>
+        <message>
+            <source>read-only</source>
+            <translation>唯讀</translation>
+        </message>
+        <message>
+            <source>The desktop's keyring is locked or missing, so the password has to be typed: %1</source>
+            <translation>桌面鑰匙圈已鎖定或不存在，需要手動輸入密碼：%1</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
@@ -3581,6 +3681,10 @@
         <message>
             <source>Sign in…</source>
             <translation>登入…</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>關閉</translation>
         </message>
     </context>
 </TS>

@@ -39,6 +39,16 @@ QJsonObject madeUpCurves(const QList<Server> &servers)
     return {{u"periodMs"_s, 30'000}, {u"servers"_s, servers.size()}, {u"curves"_s, curves}};
 }
 
+QJsonObject madeUpPools(const QList<Server> &servers)
+{
+    QJsonArray readers;
+    for (const Server &server : servers) {
+        if (server.instance.isReplica() && server.instance.replication.sqlDelay == 0 && readers.size() < 3)
+            readers << DemoMessages::key(server.key());
+    }
+    return readers.size() < 3 ? QJsonObject() : QJsonObject{{u"readers"_s, readers}};
+}
+
 QJsonValue parsed(const char *json)
 {
     return QJsonDocument::fromJson('[' + QByteArray(json) + ']').array().at(0);
@@ -131,6 +141,8 @@ QJsonValue DemoScript::insight(const QStringList &path, const QString &search) c
         }
         return list;
     }
+    if (route == u"cluster-pool-instances")
+        return madeUpPools(members);
     if (route == u"explain") {
         Server asked = server;
         if (asked.observation.valid())

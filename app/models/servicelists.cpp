@@ -3,6 +3,7 @@
 #include "app/models/servicelists.h"
 
 #include "app/models/factroles.h"
+#include "model/json/instancejson.h"
 
 #include <QJsonArray>
 #include <QJsonObject>
@@ -65,6 +66,24 @@ PolledModel::Rows BinaryLogsModel::read(const QJsonValue &told)
         rows.prepend(QVariantMap{
             {u"id"_s, log[u"name"].toString()}, {u"bytes"_s, log[u"bytes"].toDouble()}, {u"bytesBefore"_s, before}});
         before += log[u"bytes"].toDouble();
+    }
+    return rows;
+}
+
+PolledModel::Question PoolsModel::question() const
+{
+    return {subject().isEmpty() ? QStringList() : QStringList{u"cluster-pool-instances"_s, subject()}};
+}
+
+PolledModel::Rows PoolsModel::read(const QJsonValue &told)
+{
+    const QJsonObject pools = told.toObject();
+    Rows rows;
+    for (auto pool = pools.begin(); pool != pools.end(); ++pool) {
+        QStringList keys;
+        for (const QJsonValue &key : pool.value().toArray())
+            keys << keyFromJson(key).toString();
+        rows << QVariantMap{{u"id"_s, pool.key()}, {u"keys"_s, keys}};
     }
     return rows;
 }

@@ -54,6 +54,20 @@ private:
     Rows read(const QJsonValue &told) override;
 };
 
+/// The pools that have servers of the cluster `subject`, by name.
+class PoolsModel : public PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+
+public:
+    PoolsModel() : PolledModel(15s) {}
+
+private:
+    Question question() const override;
+    Rows read(const QJsonValue &told) override;
+};
+
 /// The nodes of the service.
 class NodesModel : public PolledModel
 {

@@ -21,6 +21,7 @@ class Preferences final : public QObject
     Q_PROPERTY(int windowWidth READ windowWidth WRITE setWindowWidth NOTIFY windowChanged)
     Q_PROPERTY(int windowHeight READ windowHeight WRITE setWindowHeight NOTIFY windowChanged)
     Q_PROPERTY(bool maximized READ maximized WRITE setMaximized NOTIFY windowChanged)
+    Q_PROPERTY(bool notifies READ notifies WRITE setNotifies NOTIFY windowChanged)
     Q_PROPERTY(QString owner READ owner WRITE setOwner NOTIFY ownerChanged)
     Q_PROPERTY(QStringList reasons READ reasons NOTIFY reasonsChanged)
 
@@ -40,6 +41,9 @@ public:
     void setWindowWidth(int width) { keep(kWidth, width); }
     void setWindowHeight(int height) { keep(kHeight, height); }
     void setMaximized(bool maximized) { keep(kMaximized, maximized); }
+    /// Whether failures are told on the desktop while the window is in the background.
+    bool notifies() const { return m_settings.value(kNotifies, true).toBool(); }
+    void setNotifies(bool notifies) { keep(kNotifies, notifies); }
 
     /// The name under which changes are recorded; at first that of the system's user.
     QString owner() const;
@@ -60,6 +64,7 @@ private:
     static inline const QString kWidth = QStringLiteral("ui/windowWidth");
     static inline const QString kHeight = QStringLiteral("ui/windowHeight");
     static inline const QString kMaximized = QStringLiteral("ui/maximized");
+    static inline const QString kNotifies = QStringLiteral("ui/notifies");
 
     QSettings &m_settings;
 };

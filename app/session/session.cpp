@@ -64,6 +64,7 @@ Session *Session::create(QQmlEngine *engine, QJSEngine *)
 Session::Session(Store &store, QSettings &settings)
     : m_store(store)
     , m_settings(settings)
+    , m_keyring(settings)
     , m_address(settings.value(kAddressSetting).toString())
     , m_user(settings.value(kUserSetting).toString())
     , m_now(store.now())
@@ -73,6 +74,9 @@ Session::Session(Store &store, QSettings &settings)
     m_tick.start(1000);
     m_nextNode.setSingleShot(true);
     connect(&m_nextNode, &QTimer::timeout, this, &Session::useNode);
+    connect(&m_keyring, &Keyring::failed, this, &Session::setKeyringError);
+    m_askRights.setInterval(10s); // a reload of the service's settings may change them
+    connect(&m_askRights, &QTimer::timeout, this, &Session::askRights);
     m_seekLeader.setInterval(2s);
     connect(&m_seekLeader, &QTimer::timeout, this, [this] {
         if (m_state == SessionState::Live && !isLeader())
@@ -86,6 +90,10 @@ void Session::letGo()
 {
     m_nextNode.stop();
     m_seekLeader.stop();
+    m_askRights.stop();
+    m_keyringQuestion.reset();
+    m_onSignedIn = {};
+    setKeyringError({});
     m_nodes.reset();
     m_callerCall = {};
     m_feed.reset();
@@ -111,7 +119,38 @@ void Session::begin(const QString &address, const QString &user, bool demo)
 void Session::connectTo(const QString &address, const QString &user, const QString &password)
 {
     begin(address.trimmed(), user, false);
-    Result<ServiceNodes> nodes = ServiceNodes::parse(address, user, password);
+    if (!password.isEmpty() || !hasPassword(address, user))
+        return open(password);
+    m_keyringQuestion = std::make_unique<QObject>();
+    m_keyring.read(Keyring::accountOf(m_address, user), m_keyringQuestion.get(),
+                   [this](const QString &kept) { open(kept); });
+}
+
+void Session::signIn(const QString &address, const QString &user, const QString &password, bool keeps)
+{
+    connectTo(address, user, password);
+    m_onSignedIn = [this, account = Keyring::accountOf(m_address, user), password, keeps] {
+        if (!keeps)
+            m_keyring.forget(account);
+        else if (!password.isEmpty())
+            m_keyring.keep(account, password);
+    };
+}
+
+bool Session::hasPassword(const QString &address, const QString &user) const
+{
+    return m_keyring.holds(Keyring::accountOf(address.trimmed(), user));
+}
+
+void Session::setKeyringError(const QString &why)
+{
+    if (std::exchange(m_keyringError, why) != why)
+        Q_EMIT keyringErrorChanged();
+}
+
+void Session::open(const QString &password)
+{
+    Result<ServiceNodes> nodes = ServiceNodes::parse(m_address, m_user, password);
     if (!nodes.ok()) {
         enter(SessionState::Failed, SessionError::BadAddress, nodes.error().message);
         return;
@@ -137,11 +176,29 @@ QVariantList Session::saved() const
     return m_settings.value(kSavedSetting).toList();
 }
 
-void Session::forgetSaved(const QString &address)
+static QVariantList servicesWithout(QVariantList services, const QString &address)
 {
-    QVariantList services = saved();
     services.removeIf(
         [&address](const QVariant &one) { return one.toMap().value(QStringLiteral("address")) == address; });
+    return services;
+}
+
+void Session::forgetSaved(const QString &address)
+{
+    save(servicesWithout(saved(), address));
+}
+
+/// The password of a service that leaves the list is deleted with it.
+void Session::save(const QVariantList &services)
+{
+    QStringList unlisted = m_keyring.accounts();
+    for (const QVariant &service : services) {
+        const QVariantMap one = service.toMap();
+        unlisted.removeAll(
+            Keyring::accountOf(one[QStringLiteral("address")].toString(), one[QStringLiteral("user")].toString()));
+    }
+    for (const QString &account : std::as_const(unlisted))
+        m_keyring.forget(account);
     m_settings.setValue(kSavedSetting, services);
     Q_EMIT savedChanged();
 }
@@ -150,16 +207,22 @@ void Session::forgetSaved(const QString &address)
 void Session::goLive()
 {
     if (m_nodes) {
-        forgetSaved(m_address);
         const QVariant service = QVariantMap{{QStringLiteral("address"), m_address}, {QStringLiteral("user"), m_user}};
-        m_settings.setValue(kSavedSetting, QVariantList{service} + saved().mid(0, kMostSaved - 1));
-        Q_EMIT savedChanged();
-        // An earlier version does not tell, and refuses what it has to.
-        m_callerCall =
-            m_api->ask(ApiMethod::Get, {QStringLiteral("v2"), QStringLiteral("caller")},
-                       [this](const ApiAnswer &answer) { setMayWrite(answer.details[u"mayWrite"].toBool(true)); });
+        save(QVariantList{service} + servicesWithout(saved(), m_address).mid(0, kMostSaved - 1));
+        if (const auto act = std::exchange(m_onSignedIn, {}))
+            act();
+        askRights();
+        m_askRights.start();
     }
     enter(SessionState::Live);
+}
+
+void Session::askRights()
+{
+    // An earlier version does not tell, and refuses what it has to.
+    m_callerCall =
+        m_api->ask(ApiMethod::Get, {QStringLiteral("v2"), QStringLiteral("caller")},
+                   [this](const ApiAnswer &answer) { setMayWrite(answer.details[u"mayWrite"].toBool(m_mayWrite)); });
 }
 
 void Session::setMayWrite(bool may)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "app/api/apiclient.h"
+#include "app/desktop/keyring.h"
 #include "app/models/storemodel.h"
 #include "app/session/servicenodes.h"
 
@@ -30,6 +31,7 @@ class Session final : public QObject, public StoreListener
     Q_PROPERTY(bool isDemo READ isDemo NOTIFY addressChanged)
     Q_PROPERTY(bool teaches READ teaches NOTIFY addressChanged)
     Q_PROPERTY(QVariantList saved READ saved NOTIFY savedChanged)
+    Q_PROPERTY(QString keyringError READ keyringError NOTIFY keyringErrorChanged)
     Q_PROPERTY(bool mayWrite READ mayWrite NOTIFY mayWriteChanged)
     Q_PROPERTY(QString nodeName READ nodeName NOTIFY nodeChanged)
     Q_PROPERTY(QString leaderName READ leaderName NOTIFY nodeChanged)
@@ -53,8 +55,12 @@ public:
     /// The engine's session, put there with giveSession().
     static Session *create(QQmlEngine *engine, QJSEngine *);
 
-    /// `address`: that of one node, or those of several with commas between them.
+    /// `address`: that of one node, or those of several with commas between them. Without a password, one that the keyring holds is used.
     Q_INVOKABLE void connectTo(const QString &address, const QString &user, const QString &password);
+    /// The same. Once the service has let the user in, the password is put into the keyring or, without `keeps`, taken out of it.
+    Q_INVOKABLE void signIn(const QString &address, const QString &user, const QString &password, bool keeps);
+    Q_INVOKABLE bool hasPassword(const QString &address, const QString &user) const;
+    Q_INVOKABLE void dismissKeyringError() { setKeyringError({}); }
     Q_INVOKABLE void tryDemo();
     /// The demonstration, stopped at one moment of it, for pictures.
     Q_INVOKABLE void playDemoAt(qint64 elapsedMs);
@@ -78,6 +84,7 @@ public:
     bool isDemo() const { return m_isDemo; }
     bool teaches() const { return m_teaches; }
     QVariantList saved() const;
+    QString keyringError() const { return m_keyringError; }
     bool mayWrite() const { return m_mayWrite; }
     QString nodeName() const { return node().hostname; }
     QString leaderName() const { return node().leader; }
@@ -107,6 +114,7 @@ Q_SIGNALS:
     void stateChanged();
     void addressChanged();
     void savedChanged();
+    void keyringErrorChanged();
     void mayWriteChanged();
     void nodeChanged();
     void ticked();
@@ -123,17 +131,25 @@ private:
     void enter(ui::SessionState::Value state, ui::SessionError::Value error = ui::SessionError::None,
                const QString &detail = {});
     void lost(ui::SessionError::Value error, const QString &detail, int retryInMs);
+    void open(const QString &password);
     void useNode();
     void goLive();
+    void save(const QVariantList &services);
+    void askRights();
+    void setKeyringError(const QString &why);
     void setMayWrite(bool may);
     void tick();
     Feed::Taker taker();
 
     Store &m_store;
     QSettings &m_settings;
+    Keyring m_keyring;
+    std::unique_ptr<QObject> m_keyringQuestion; ///< destroyed to ignore its answer
+    std::function<void()> m_onSignedIn;
+    QString m_keyringError;
     QNetworkAccessManager m_network;
     std::optional<ServiceNodes> m_nodes;
-    QTimer m_nextNode, m_seekLeader;
+    QTimer m_nextNode, m_seekLeader, m_askRights;
     std::optional<ApiClient> m_api;
     ApiCall m_callerCall;
     std::unique_ptr<Feed> m_feed;

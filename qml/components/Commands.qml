@@ -30,6 +30,7 @@ QtObject {
     readonly property var others: Navigation.pages.map((page, at) => ({ name: "page:" + page.name, iconName: page.iconName, key: "Ctrl+" + (at + 1), words: page.name, reads: true }))
         .concat([{ name: "travel", iconName: "delayed", words: "topology history", reads: true },
                  { name: "recoverySwitch", iconName: "gate", words: "disable-global-recoveries enable-global-recoveries" },
+                 { name: "window", iconName: "window", key: "Ctrl+N", words: "window connect", reads: true },
                  { name: "theme", iconName: "moon", key: "Ctrl+D", words: "theme", reads: true }])
     readonly property ServerDetails server: ServerDetails { key: Navigation.selectedKey }
     readonly property TextEdit copier: TextEdit {}
@@ -51,6 +52,7 @@ QtObject {
         case "copy": return qsTr("Copy name")
         case "travel": return qsTr("Time travel")
         case "recoverySwitch": return qsTr("Switch automatic recoveries on or off…")
+        case "window": return qsTr("Another service in a new window")
         case "theme": return qsTr("Dark or light")
         default: return Words.page(name.slice(5))
         }
@@ -77,6 +79,7 @@ QtObject {
         case "undo": return change.previewUndoOf(key)
         case "history": return Navigation.openAudit(key)
         case "travel": return Navigation.travel()
+        case "window": return Navigation.anotherWindowAsked()
         case "theme": return Theme.choose(!Theme.dark)
         case "copy":
             copier.text = Navigation.selection.join("\n")

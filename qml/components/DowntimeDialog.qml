@@ -21,6 +21,10 @@ ServerDialog {
         owner.text = Preferences.owner
         reason.text = reasons.size === 1 && downtiming.present.length === downtiming.keys.length ? Array.from(reasons)[0] : ""
         span.reset()
+        if (Navigation.untilTomorrow) {
+            reason.text = reason.text || (Preferences.reasons[0] ?? qsTr("planned work"))
+            span.usual = "tomorrow"
+        }
     }
 
     PresentDowntimes { width: parent.width; downtimes: downtiming.present }

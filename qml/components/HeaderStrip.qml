@@ -52,6 +52,7 @@ Rectangle {
             }
             ThemeButton {}
             LanguageButton {}
+            WindowButton {}
             BButton {
                 objectName: "leaveButton"
                 quiet: true

@@ -14,6 +14,8 @@ InspectorPart {
     visible: server.lagSeconds !== null || server.lagHistory.some(value => value >= 0)
     BText {
         objectName: "lagNow"
+        width: parent.width
+        wrapMode: Text.Wrap
         text: part.server.lagSeconds === null ? qsTr("unknown while it does not replicate") : Format.lag(part.server.lagSeconds)
         digits: part.server.lagSeconds !== null
         font.pixelSize: part.server.lagSeconds === null ? Theme.body : Theme.title

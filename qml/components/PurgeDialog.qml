@@ -6,7 +6,7 @@ import QtQuick.Layouts
 import Baton
 import Baton.Ui
 
-/// The binary logs of a server, newest first. A button opens the plan that deletes those before one.
+/// The binary logs of a server, newest first. A button opens the plan that deletes those before one, or those of an age.
 ServerDialog {
     id: dialog
 
@@ -16,6 +16,22 @@ ServerDialog {
 
     BinaryLogsModel { id: logs; subject: server.keys[0] ?? ""; active: dialog.visible }
 
+    Flow {
+        width: parent.width
+        spacing: Theme.gap
+        BText { height: 6 * Theme.unit; verticalAlignment: Text.AlignVCenter; text: qsTr("Delete those older than"); color: Theme.color.muted }
+        Repeater {
+            model: [1, 3, 7, 14, 30]
+            delegate: BButton {
+                required property int modelData
+                objectName: "purgeOlder:" + modelData
+                small: true
+                text: qsTr("%n day(s)…", "", modelData)
+                whyNot: Session.mayWrite ? "" : Words.readOnly()
+                onClicked: if (whyNot === "") Navigation.act(logs.subject, "purge-binary-logs", modelData + "d")
+            }
+        }
+    }
     ReadingNote { width: parent.width; list: logs }
     RowList {
         objectName: "logList"
@@ -33,7 +49,7 @@ ServerDialog {
                 BButton {
                     objectName: "purgeBefore:" + line.row.id
                     small: true
-                    text: qsTr("Delete the older %1…").arg(Format.bytes(line.row.bytesBefore))
+                    text: line.row.bytesBefore === 0 ? qsTr("Nothing is older") : qsTr("Delete the older %1…").arg(Format.bytes(line.row.bytesBefore))
                     whyNot: !Session.mayWrite ? Words.readOnly() : line.row.bytesBefore === 0 ? qsTr("This is the oldest one.") : ""
                     onClicked: if (whyNot === "") Navigation.act(logs.subject, "purge-binary-logs", line.row.id)
                 }

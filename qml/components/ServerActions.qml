@@ -29,6 +29,13 @@ Column {
             onClicked: if (whyNot === "") Navigation.dialog = "downtime"
         }
         BButton {
+            objectName: "untilTomorrow"
+            text: qsTr("Until tomorrow…")
+            tip: qsTr("A downtime until 9:00 tomorrow, with the reason that you gave last")
+            whyNot: Session.mayWrite ? "" : Words.readOnly()
+            onClicked: if (whyNot === "") Navigation.askDowntimeUntilTomorrow()
+        }
+        BButton {
             objectName: "moreButton"
             iconName: "chevron"
             iconAfter: true

@@ -13,37 +13,17 @@ Rectangle {
     readonly property Tokens tokens: node.tokens
     readonly property bool bad: node.severity >= Severity.Warning
     readonly property color ink: Words.severityInk(node.severity, tokens)
-    readonly property string about: [Navigation.showsCenters ? node.dataCenter : "", node.version.replace(/-.*/, ""), node.binlogFormat, node.gtid ? "GTID" : ""]
-                                        .filter(part => part !== "").join(" · ")
+    readonly property string about: Words.about(node)
     /// The only thing to say about it is its configured delay.
     readonly property bool isDelayed: node.delaySeconds > 0 && node.readOnly && node.state === ServerState.Ok && !node.downtimed && !node.maintenance
-    readonly property string stateText: {
-        const state = node.state
-        if (state === ServerState.Unknown || state === ServerState.Connecting || state === ServerState.NotReplicating
-                || state === ServerState.Lagging || state === ServerState.Refusing)
-            return Words.state(state)
-        if (node.isGone)
-            return node.lastSeenMs === null ? Words.state(state) : qsTr("last seen %1").arg(Format.ago(node.lastSeenMs))
-        if (node.downtimed)
-            return qsTr("in downtime")
-        if (node.maintenance)
-            return qsTr("maintenance")
-        if (!node.isTop && !node.readOnly)
-            return qsTr("takes writes")
-        if (node.delaySeconds > 0)
-            return qsTr("delayed by %1").arg(Format.duration(node.delaySeconds))
-        if (node.isTop && node.readOnly)
-            return qsTr("read-only")
-        return node.role === ServerRole.Replica ? "" : Words.role(node.role)
-    }
+    readonly property string stateText: Words.standing(node)
 
     // The Loader clears `parent` before it deletes this: the assignment replaces the binding, so that `node` stays valid.
     Component.onCompleted: node = parent.parent
     Accessible.role: Accessible.StaticText
     Accessible.name: Words.spoken(node)
     radius: Theme.radius
-    color: node.severity >= Severity.Critical ? tokens.criticalGround : node.severity === Severity.Warning ? tokens.warningGround
-         : tokens.surface
+    color: Words.severityGround(node.severity, tokens)
     border.width: bad || node.isTop ? 1.5 * stroke : stroke
     border.color: bad ? ink : node.isTop ? tokens.crown : tokens.outline
 

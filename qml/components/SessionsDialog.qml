@@ -47,7 +47,7 @@ ServerDialog {
                         code: true
                         cuts: true
                         font.pixelSize: Theme.small
-                        wrapMode: Text.WrapAnywhere
+                        wrapMode: Text.WrapAtWordBoundaryOrAnywhere
                         maximumLineCount: 3
                     }
                 }

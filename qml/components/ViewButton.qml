@@ -8,8 +8,9 @@ import Baton.Ui
 BButton {
     id: button
 
-    required property Item picture ///< what is saved
-    readonly property Downloads files: Downloads {}
+    required property Item picture ///< what is saved as PNG
+    required property TopologyCanvas canvas ///< the one in it
+    readonly property DrawingFiles files: DrawingFiles {}
 
     objectName: "viewButton"
     quiet: true
@@ -24,7 +25,33 @@ BButton {
         BMenuItem {
             objectName: "view:png"
             text: qsTr("Save the drawing as PNG")
-            onTriggered: button.picture.grabToImage(grabbed => button.files.savePng("baton-topology-" + Format.stamp(Session.nowMs) + ".png", grabbed.image))
+            onTriggered: button.picture.grabToImage(grabbed => button.files.savePng(button.fileName("png"), grabbed.image))
+        }
+        BMenuItem { objectName: "view:svg"; text: qsTr("Save the whole cluster as SVG"); onTriggered: button.saveSheet("svg") }
+        BMenuItem { objectName: "view:pdf"; text: qsTr("Save it as PDF, to print"); onTriggered: button.saveSheet("pdf") }
+    }
+    Component { id: asCards; TopologyModel { moveMs: 0 } }
+
+    function fileName(ending) { return "baton-topology-" + Format.stamp(Session.nowMs) + "." + ending }
+    function saveSheet(ending) {
+        const whole = asCards.createObject(button, { source: canvas.source, cluster: canvas.cluster, metrics: canvas.metricsOf(TopologyCanvas.Cards) })
+        const title = [Navigation.hidesNames ? "" : Session.aliasOf(Navigation.cluster), Format.dateTime(canvas.shownMs)].filter(part => part !== "")
+        files.saveSheet(fileName(ending), title.join("  ·  "), Theme.sans, whole, Array.from(whole.keys()).map(key => cardOf(whole.get(key))))
+        whole.destroy()
+    }
+    function cardOf(server) {
+        const isBad = server.severity >= Severity.Warning
+        const isTop = server.role === ServerRole.Master || server.role === ServerRole.CoMaster
+        return {
+            key: server.key,
+            title: canvas.titleOf(server.key, server.title),
+            about: Words.about(server),
+            state: Words.standing(server),
+            measure: Words.measure(server),
+            frame: isBad ? Words.severityInk(server.severity, Theme.day) : isTop ? Theme.day.crown : Theme.day.outline,
+            ground: Words.severityGround(server.severity, Theme.day),
+            isStrong: isBad || isTop,
+            center: Navigation.showsCenters && server.dataCenter !== "" ? Theme.series(Theme.numberOf(server.dataCenter)) : null
         }
     }
 }

@@ -137,5 +137,6 @@ Column {
             delegate: RecoveryLine { width: parent.width }
         }
     }
+    PoolsPart { width: parent.width; cluster: view.cluster; active: view.visible && Session.state === SessionState.Live }
     CurvesPart { width: parent.width; ofCluster: true; subject: view.cluster; active: view.visible && Session.state === SessionState.Live }
 }

@@ -12,22 +12,26 @@ FocusScope {
 
     readonly property bool connecting: Session.state === SessionState.Connecting
     readonly property bool wantsUser: Session.error === SessionError.NotAuthorized || Session.error === SessionError.Forbidden
+    readonly property bool isKept: visible && Session.saved.length > 0 && Session.hasPassword(address.text, user.text.trim())
+    property bool keeps: isKept ///< the password is to be in the keyring
 
-    /// Connects to a saved service, after asking for the password if it has a user.
+    /// Connects to a saved service, after asking for the password if it has a user and the keyring has none.
     function take(service) {
         address.text = service.address
         user.text = service.user
         password.clear()
-        if (service.user === "")
+        if (service.user === "" || isKept)
             go()
         else
             password.forceActiveFocus()
     }
     function go() {
         if (address.text.trim() !== "")
-            Session.connectTo(address.text.trim(), user.text.trim(), password.text)
+            Session.signIn(address.text.trim(), user.text.trim(), password.text, keeps)
     }
 
+    onIsKeptChanged: keeps = isKept
+    onVisibleChanged: password.clear()
     onWantsUserChanged: if (wantsUser) Qt.callLater(() => (user.text === "" ? user : password).forceActiveFocus())
 
     Rectangle { anchors.fill: parent; color: Theme.color.window }
@@ -127,11 +131,25 @@ FocusScope {
                 Layout.preferredWidth: 1
                 visible: user.text !== "" || page.wantsUser
                 echoMode: TextInput.Password
-                placeholderText: qsTr("Password")
+                placeholderText: page.isKept && !page.wantsUser ? qsTr("In the keyring") : qsTr("Password")
                 enabled: !page.connecting
                 onAccepted: page.go()
             }
         }
+        BButton {
+            objectName: "keepPassword"
+            Layout.maximumWidth: form.width
+            visible: password.visible
+            enabled: !page.connecting
+            small: true
+            quiet: true
+            iconName: page.keeps ? "ticked" : "unticked"
+            text: qsTr("Keep the password in the desktop's keyring")
+            Accessible.role: Accessible.CheckBox
+            Accessible.checked: page.keeps
+            onClicked: page.keeps = !page.keeps
+        }
+        Remark { objectName: "keyringNote"; Layout.fillWidth: true; text: Words.keyringError(); color: Theme.color.warning }
         ErrorNote {
             objectName: "connectError"
             Layout.fillWidth: true

@@ -12,6 +12,7 @@ FocusScope {
     id: view
 
     required property PlannedChange change
+    readonly property alias canvas: drawing
     readonly property real firstMs: travel.moments[0] ?? Session.nowMs - 1000
     readonly property real lastMs: Math.max(Session.nowMs, travel.moments[travel.moments.length - 1] ?? 0, firstMs + 1000)
 
@@ -26,10 +27,12 @@ FocusScope {
         rowSpacing: 0
         columnSpacing: 0
         TopologyCanvas {
+            id: drawing
             objectName: "pastCanvas"
             Layout.fillWidth: true
             Layout.fillHeight: true
             source: travel.past
+            shownMs: travel.atMs
             cluster: Navigation.cluster
             change: view.change
             onLeaving: Navigation.travels = false

@@ -15,6 +15,7 @@ FocusScope {
     property alias source: fleet.source ///< the store of a past, which is drawn instead of the present and cannot be changed
     readonly property TopologyModel topology: fleet
     property bool stale: false
+    property real shownMs: Session.staleSinceMs ?? Session.nowMs ///< the moment that it shows
     property PlannedChange change
     readonly property alias moves: mover
     readonly property Tokens tokens: stale ? Theme.faded : Theme.color
@@ -103,7 +104,7 @@ FocusScope {
             }
             delegate: ServerNode {
                 tokens: canvas.tokens
-                shownTitle: Navigation.hidesNames ? qsTr("server %1").arg(fleet.indexOf(key) + 1) : title
+                shownTitle: canvas.titleOf(key, title)
                 look: canvas.density === TopologyCanvas.Cards ? card : chip
                 later: canvas.moving
             }
@@ -208,6 +209,8 @@ FocusScope {
             event.accepted = false
     }
 
+    /// A number, while names are hidden.
+    function titleOf(key, title) { return Navigation.hidesNames ? qsTr("server %1").arg(fleet.indexOf(key) + 1) : title }
     /// The server at a point of the canvas; empty for none.
     function keyAt(point) {
         const place = content.mapFromItem(canvas, point.x, point.y)

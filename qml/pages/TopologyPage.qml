@@ -49,7 +49,7 @@ FocusScope {
                 tip: qsTr("Time travel")
                 onClicked: Navigation.travels = !Navigation.travels
             }
-            ViewButton { id: view; picture: Navigation.travels ? past : present }
+            ViewButton { id: view; picture: Navigation.travels ? past : present; canvas: past.item?.canvas ?? drawing }
         }
         Rectangle { Layout.fillWidth: true; implicitHeight: 1; color: Theme.color.line }
         BBanner {

@@ -19,14 +19,18 @@ QtObject {
     property var otherKeys: []  ///< the other selected servers
     property var recovery: ({ uid: "", failedKey: "" }) ///< the recovery that a dialog is about
     property string dialog      ///< the name of the open dialog; empty for none
+    property bool untilTomorrow: false ///< the downtime dialog opens filled in
     readonly property var selection: selectedKey === "" ? [] : [selectedKey].concat(otherKeys)
 
     /// Asks for the menu of the selected servers.
     signal menuAsked
+    /// Asks for a console beside this one, for another service.
+    signal anotherWindowAsked
     /// Asks for the plan of a change of one server.
     signal planAsked(string key, string verb, string value)
 
     onSelectedKeyChanged: otherKeys = []
+    onDialogChanged: if (dialog !== "downtime") untilTomorrow = false
 
     /// Asks for the acknowledgement of a recovery.
     function acknowledge(uid, failedKey) {
@@ -38,6 +42,10 @@ QtObject {
         dialog = verb === "purge-binary-logs" && value === "" ? "purge" : ""
         if (dialog === "")
             planAsked(key, verb, value)
+    }
+    function askDowntimeUntilTomorrow() {
+        untilTomorrow = true
+        dialog = "downtime"
     }
     function openAudit(words) {
         auditWords = words

@@ -52,6 +52,31 @@ QtObject {
         return [server.title, role(server.role), state(server.state), measure(server)].filter(part => part !== "").join(", ")
     }
     /// The icon of a state; none for OK.
+    /// The second line of a server's card.
+    function about(server) {
+        return [Navigation.showsCenters ? server.dataCenter : "", server.version.replace(/-.*/, ""), server.binlogFormat, server.gtid ? "GTID" : ""]
+            .filter(part => part !== "").join(" · ")
+    }
+    /// The third line: the most important thing about its state; empty for a replica that is well.
+    function standing(server) {
+        const isTop = server.role === ServerRole.Master || server.role === ServerRole.CoMaster
+        const isGone = server.state === ServerState.Unreachable || server.state === ServerState.Hanging
+        if (isGone && server.lastSeenMs !== null)
+            return qsTr("last seen %1").arg(Format.ago(server.lastSeenMs))
+        if (server.state !== ServerState.Ok)
+            return state(server.state)
+        if (server.downtimed)
+            return qsTr("in downtime")
+        if (server.maintenance)
+            return qsTr("maintenance")
+        if (!isTop && !server.readOnly)
+            return qsTr("takes writes")
+        if (server.delaySeconds > 0)
+            return qsTr("delayed by %1").arg(Format.duration(server.delaySeconds))
+        if (isTop && server.readOnly)
+            return qsTr("read-only")
+        return server.role === ServerRole.Replica ? "" : role(server.role)
+    }
     function stateIcon(value) {
         switch (value) {
         case ServerState.Ok: return ""
@@ -69,6 +94,9 @@ QtObject {
     }
     function severityInk(value, tokens) {
         return value >= Severity.Critical ? tokens.critical : value === Severity.Warning ? tokens.warning : tokens.muted
+    }
+    function severityGround(value, tokens) {
+        return value >= Severity.Critical ? tokens.criticalGround : value === Severity.Warning ? tokens.warningGround : tokens.surface
     }
     function severityIcon(value) {
         return value >= Severity.Critical ? "problem" : value === Severity.Warning ? "lagging"
@@ -188,6 +216,10 @@ QtObject {
         }
     }
     /// The result of a request to discover a server.
+    /// Empty while the keyring has not failed.
+    function keyringError() {
+        return Session.keyringError === "" ? "" : qsTr("The desktop's keyring is locked or missing, so the password has to be typed: %1").arg(Session.keyringError)
+    }
     function discovery(value, key) {
         switch (value) {
         case DiscoveryState.Asking: return qsTr("The service asks %1 for its master and its replicas.").arg(key)

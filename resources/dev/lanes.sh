@@ -77,6 +77,7 @@ prepare_lanes() {
   local groups=(build console demo)
   case " $1 " in *' lint '*) groups+=(lint) ;; esac
   case " $1 " in *' console '* | *' qml '*) groups+=(screen) ;; esac
+  case " $1 " in *' console '*) groups+=(desktop) ;; esac
   case " $1 " in *' packages '* | *' install '*) groups+=(package) ;; esac
   case " $1 " in *' chaos '*) groups+=(pointing) ;; esac
   case " $1 " in *' system-mysql56 '*) groups+=(npm) ;; esac

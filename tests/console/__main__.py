@@ -16,7 +16,7 @@ import unittest
 from system import stage
 from system.__main__ import conclude, run, sentence
 
-from . import OPTIONS, window
+from . import OPTIONS, desktop, window
 
 CANNOT_BE_HAD = 69
 
@@ -36,7 +36,7 @@ def main() -> int:
     stage.OPTIONS.flavor, stage.OPTIONS.baton = "mariadb", options.baton
     OPTIONS.console = options.console or str(pathlib.Path(options.baton).absolute().with_name("baton-console"))
     OPTIONS.keep = options.keep
-    tests = [test for group in unittest.defaultTestLoader.loadTestsFromModule(window) for test in group
+    tests = [test for module in (window, desktop) for group in unittest.defaultTestLoader.loadTestsFromModule(module) for test in group
              if not options.names or any(word in sentence(test) or word in test.id() for word in options.names)]
     return conclude(run(tests, 1))
 

@@ -33,6 +33,13 @@ class Screen:
             raise ScreenError(f"Xvfb did not start: {(folder / 'xvfb.log').read_text(errors='replace')}")
         self.display = f":{number}"
 
+    def environment(self, folder: pathlib.Path) -> dict[str, str]:
+        """For a program on this screen. Its home and its session bus, if there is one, are in `folder`: no real desktop is touched."""
+        return {"DISPLAY": self.display, "HOME": str(folder), "XDG_CONFIG_HOME": str(folder / "settings"),
+                "XDG_DATA_HOME": str(folder / "data"), "XDG_RUNTIME_DIR": str(folder),
+                "DBUS_SESSION_BUS_ADDRESS": f"unix:path={folder / 'bus'}", "WAYLAND_DISPLAY": "", "XDG_CURRENT_DESKTOP": "",
+                "LIBGL_ALWAYS_SOFTWARE": "1", "QT_QPA_PLATFORM": "xcb", "LC_ALL": "C.UTF-8"}
+
     def close(self) -> None:
         """Repeats SIGTERM: Xvfb misses one that comes just before it begins to wait for clients, and would then run for ever."""
         for _ in range(10):
@@ -53,8 +60,7 @@ class Console:
         self.folder = folder
         self.seen: dict = {}
         self._lines: queue.Queue = queue.Queue()
-        mine = {"DISPLAY": screen.display, "XDG_CONFIG_HOME": str(folder / "settings"), "XDG_RUNTIME_DIR": str(folder),
-                "LIBGL_ALWAYS_SOFTWARE": "1", "QT_QPA_PLATFORM": "xcb", "LC_ALL": "C.UTF-8"}
+        mine = screen.environment(folder)
         folder.chmod(0o700)
         self._log = open(folder / "console.log", "ab")
         self._process = subprocess.Popen([binary, "--trace", *arguments], env=os.environ | mine | environment, text=True,

@@ -39,6 +39,11 @@ class OnScreen(Scenario):
         self.addCleanup(self.console.close)
         return self.console
 
+    def appears(self, name: str, seconds: float = 30) -> None:
+        """Waits until an item of this name is on the screen."""
+        self.console.tell(f"watch {name}")
+        self.console.wait(lambda seen: name in seen["watched"], seconds, f"{name} is on the screen")
+
     def evidence(self) -> str:
         log = self.folder / "console.log"
         said = log.read_text(errors="replace") if log.exists() else ""
@@ -134,11 +139,6 @@ class Window(OnScreen):
         self.acknowledge(2)
         console.wait(lambda seen: not seen["takeover"], 10, "there is nothing more to tell")
 
-    def appears(self, name: str, seconds: float = 30) -> None:
-        """Waits until an item of this name is on the screen."""
-        self.console.tell(f"watch {name}")
-        self.console.wait(lambda seen: name in seen["watched"], seconds, f"{name} is on the screen")
-
     def confirm(self) -> None:
         self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
         if name := self.console.seen["plan"]["nameToType"]:
@@ -183,6 +183,41 @@ class Window(OnScreen):
         self.appears("act:rejoin")
         self.appears("act:recover-dead-master")
         console.shot("audit")
+
+    def test_an_old_master_that_is_dragged_onto_its_successor_follows_it(self):
+        self.baton.restart(ReplicationCredentialsQuery=f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'")
+        self.baton.wait_discovered("n1", self.nodes)
+        console, old = self.open(), self.sb.node("n1")
+        self.sb.fault("n1", "kill9")
+        successor = self.settled()
+        self.sb.fault("n1", "start")
+        self.appears("letFollow", 60)
+
+        def has_plan() -> bool:
+            """The banner moves the drawing, so a drag may miss."""
+            console.shot("dragged")
+            if not console.seen["plan"]:
+                console.tell(f"drag {old.address} {successor.address}")
+            return bool(console.seen["plan"])
+        self.wait(has_plan, 40, "a plan")
+        self.confirm()
+        self.wait(lambda: servers.one_master(self.sb.nodes) is successor, 20, "the old master follows its successor")
+
+    def test_a_pool_selects_its_members_and_the_cluster_is_saved_for_paper(self):
+        members = [self.sb.node(name).address for name in ("n3", "n4")]
+        self.wait_stored()
+        self.baton.get(f"submit-pool-instances/readers?instances={','.join(members)}")
+        console = self.open()
+        self.appears("pool:readers")
+        for step in ("press pool:readers", "press viewButton", "press view:svg", "press viewButton", "press view:pdf"):
+            console.tell(step)
+        downloads = self.folder / "Downloads"
+        self.wait(lambda: list(downloads.glob("*.pdf")), 20, "the PDF")
+        (svg,) = downloads.glob("*.svg")
+        for server in console.seen["servers"].values():
+            self.assertIn(f">{server['title']}</text>", svg.read_text())
+        console.tell("press downtimeButton")
+        console.wait(lambda seen: "2 servers" in seen["dialog"], 20, "a downtime for both members")
 
     def test_a_session_is_ended_from_its_list(self):
         console, node = self.open(), self.sb.node("n3")

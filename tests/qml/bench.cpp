@@ -9,6 +9,7 @@
 #include <QCoreApplication>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QXmlStreamReader>
 
 namespace baton {
 
@@ -24,18 +25,16 @@ InstanceKey big(int number)
 
 } // namespace
 
-QString PseudoTranslator::translate(const char *, const char *source, const char *, int) const
-{
-    const QString text = QString::fromUtf8(source);
-    return text + QString((text.size() * 2 + 4) / 5, u'~');
-}
-
 Bench::Bench(QQmlEngine &engine)
     : m_settings(m_folder.filePath(QStringLiteral("console.ini")), QSettings::IniFormat)
     , m_console(m_settings)
     , m_engine(engine)
 {
     m_console.attachTo(engine);
+    QFile folders(m_folder.filePath(QStringLiteral("user-dirs.dirs")));
+    if (folders.open(QIODevice::WriteOnly))
+        folders.write("XDG_DOWNLOAD_DIR=\"" + m_folder.path().toUtf8() + "\"\n");
+    qputenv("XDG_CONFIG_HOME", m_folder.path().toUtf8());
 }
 
 Bench::~Bench()
@@ -205,6 +204,28 @@ void Bench::lose()
 void Bench::settle()
 {
     m_console.store.flush();
+}
+
+static QByteArray bytesOf(const QString &name)
+{
+    QFile file(name);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+QStringList Bench::textsOfSvg(const QString &file) const
+{
+    QXmlStreamReader svg(bytesOf(file));
+    QStringList texts;
+    while (!svg.atEnd()) {
+        if (svg.readNext() == QXmlStreamReader::StartElement && svg.name() == u"text")
+            texts << svg.readElementText();
+    }
+    return svg.hasError() ? QStringList() : texts;
+}
+
+int Bench::pagesOfPdf(const QString &file) const
+{
+    return int(bytesOf(file).count("/Type /Page\n"));
 }
 
 void Bench::speakPseudo(bool on)

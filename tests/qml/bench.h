@@ -4,12 +4,12 @@
 
 #include "app/console.h"
 #include "app/demo/demoscript.h"
+#include "app/session/longertexts.h"
 #include "tests/support/answeringservice.h"
 
 #include <QPointer>
 #include <QQmlEngine>
 #include <QTemporaryDir>
-#include <QTranslator>
 
 namespace baton {
 
@@ -22,17 +22,6 @@ public:
     using Feed::Feed;
     void start() override { Q_EMIT live(); }
     void retryNow() override { Q_EMIT live(); }
-};
-
-/// Makes every text 40 % longer, with letters that every font has: a layout that holds with this holds in any language.
-class PseudoTranslator final : public QTranslator
-{
-    Q_OBJECT
-
-public:
-    using QTranslator::QTranslator;
-    bool isEmpty() const override { return false; }
-    QString translate(const char *context, const char *source, const char *disambiguation, int n) const override;
 };
 
 /// What the QML tests need besides the console's own types, as `Bench` in QML. Models, session and demo fleet are the real ones.
@@ -72,6 +61,9 @@ public:
     /// The models hear at once of what came.
     Q_INVOKABLE void settle();
     Q_INVOKABLE void speakPseudo(bool on);
+    /// The texts of an SVG file; none if it is not well-formed.
+    Q_INVOKABLE QStringList textsOfSvg(const QString &file) const;
+    Q_INVOKABLE int pagesOfPdf(const QString &file) const;
     /// The codes in which the service says why (model/analysis/phrase.h).
     Q_INVOKABLE QStringList phraseCodes() const;
 
@@ -81,7 +73,7 @@ private:
     QTemporaryDir m_folder;
     QSettings m_settings;
     Console m_console;
-    PseudoTranslator m_pseudo;
+    LongerTexts m_pseudo;
     DemoFleet m_large;
     DemoMessages m_messages{2};
     QQmlEngine &m_engine;

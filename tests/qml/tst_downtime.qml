@@ -61,6 +61,23 @@ Item {
                 compare(Preferences.owner, "maria")
                 compare(Preferences.reasons[0], "backup")
             }
+            function test_threeServersUntilTomorrowTakeFiveClicks() {
+                const keys = [shop, "db-07.shop.example:3306", "db-12.shop.example:3306"]
+                openServed(shop, [])
+                for (const key of keys) {
+                    tryVerify(() => find("server:" + key) !== null && isLaidOut(), patience)
+                    const server = find("server:" + key)
+                    mouseClick(server, server.width / 2, server.height / 2, Qt.LeftButton, Qt.ControlModifier)
+                    tryVerify(() => Navigation.selection.includes(key), patience)
+                }
+                click("untilTomorrow")
+                tryVerify(() => find("span:tomorrow")?.on, patience)
+                click("downtimeBegin")
+                tryVerify(() => Bench.asked().length === 3 && find("dialogTitle") === null, patience)
+                click("downtimeButton")
+                opened()
+                verify(find("span:30m").on)
+            }
             function test_byKeyboard() {
                 openServed(shop, [shop])
                 keyClick(Qt.Key_D)

@@ -111,6 +111,19 @@ Item {
                 find("clusterName").text = "db-07"
                 verify(find("confirmPlan").enabled)
             }
+            function test_logsAreDeletedByAge() {
+                openTopology(dead)
+                Navigation.select(successor)
+                click("beside:purge-binary-logs")
+                click("purgeOlder:7")
+                shown("clusterName")
+                verify(find("workbench").change.command.includes("-binlog 7d"), find("workbench").change.command)
+            }
+            function test_aPoolSelectsItsMembers() {
+                openTopology(dead)
+                click("pool:readers")
+                compare(Navigation.selection.length, 3)
+            }
             function test_timeTravel() {
                 openDemo()
                 Bench.playOn(20000)
@@ -142,6 +155,38 @@ Item {
                 compare(named("center:"), [])
                 Navigation.showsCenters = true
                 verify(!Qt.colorEqual(find("center:ams").color, find("center:fra").color))
+            }
+            /// Returns the name of the file.
+            function save(ending) {
+                const files = find("viewButton").files
+                files.reset()
+                click("viewButton")
+                click("view:" + ending)
+                tryVerify(() => files.saved.endsWith(ending), patience)
+                tryVerify(() => find("view:" + ending) === null, patience)
+                return files.saved
+            }
+            function test_theWholeClusterIsSavedAsCards() {
+                const canvas = openTopology(dead)
+                canvas.showDensity(TopologyCanvas.Dots)
+                const texts = Array.from(Bench.textsOfSvg(save("svg")))
+                for (const key of canvas.topology.keys())
+                    verify(texts.includes(Session.titleOf(key)), key)
+                compare(Bench.pagesOfPdf(save("pdf")), 1)
+                Navigation.hidesNames = true
+                const hidden = Bench.textsOfSvg(save("svg")).join("\n")
+                verify(hidden.includes("server 1") && !hidden.includes("db-") && !hidden.includes("shop"), hidden)
+                Navigation.hidesNames = false
+                const name = "r&d <1>"
+                find("viewButton").files.saveSheet("odd.svg", name, "", canvas.topology, [])
+                compare(Array.from(Bench.textsOfSvg(find("viewButton").files.saved)), [name])
+            }
+            function test_aLargeClusterIsPrintedOnSeveralPages() {
+                Bench.playLarge(200)
+                tryCompare(Session, "state", SessionState.Live)
+                Navigation.openCluster("big-0001.big.example:3306")
+                tryVerify(() => find("canvas")?.settled, patience)
+                verify(Bench.pagesOfPdf(save("pdf")) > 1)
             }
             function test_theDemoLetsItsUserKillAMaster() {
                 Session.tryDemo()

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/models/alarms.h"
+
+#include "app/models/findingsmodel.h"
+
+namespace baton {
+
+void Alarms::refresh(const Changes &)
+{
+    // What the first picture of a service holds is on the screen, and no news.
+    const bool isNews = std::exchange(m_hadPicture, fleet().complete);
+    tellFindings(isNews);
+    tellRecoveries(isNews);
+}
+
+void Alarms::tellFindings(bool isNews)
+{
+    QSet<QString> standing;
+    QVariantList alarms;
+    for (const Trouble &trouble : store() ? troublesOf(*store()) : QList<Trouble>()) {
+        if (trouble.severity < ui::Severity::Critical)
+            continue;
+        const QString name = trouble.id + u' ' + trouble.code;
+        standing << name;
+        if (isNews && !m_standing.contains(name))
+            alarms << QVariantMap{{QStringLiteral("key"), trouble.id},
+                                  {QStringLiteral("title"), trouble.facts.title},
+                                  {QStringLiteral("clusterAlias"), trouble.clusterAlias},
+                                  {QStringLiteral("state"), int(trouble.facts.state)},
+                                  {QStringLiteral("code"), trouble.code},
+                                  {QStringLiteral("sentence"), trouble.sentence}};
+    }
+    m_standing = standing;
+    if (!alarms.isEmpty())
+        Q_EMIT raised(alarms);
+}
+
+void Alarms::tellRecoveries(bool isNews)
+{
+    QSet<QString> ended;
+    for (const KnownRecovery &recovery : fleet().recoveries) {
+        if (recovery.state == ui::RecoveryState::Running || recovery.planned)
+            continue;
+        ended << recovery.uid;
+        if (isNews && !m_ended.contains(recovery.uid))
+            Q_EMIT recoveryEnded(recovery.failedKey, recovery.successorKey,
+                                 recovery.state == ui::RecoveryState::Succeeded);
+    }
+    m_ended = ended;
+}
+
+} // namespace baton
