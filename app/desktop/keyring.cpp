@@ -25,11 +25,13 @@ QStringList Keyring::accounts() const
 
 void Keyring::note(const QString &account, bool isHeld)
 {
+    m_settings.sync(); // other consoles share the list
     QStringList all = accounts();
     all.removeAll(account);
     if (isHeld)
         all << account;
     m_settings.setValue(kKeyringAccounts, all);
+    m_settings.sync();
 }
 
 void Keyring::keep(const QString &account, const QString &password)
@@ -70,6 +72,15 @@ void Keyring::forget(const QString &account)
             Q_EMIT failed(job->errorString());
     });
     job->start();
+}
+
+void Keyring::forgetAllBut(const QStringList &addresses)
+{
+    for (const QString &account : accounts()) {
+        const auto isFor = [&account](const QString &address) { return account.endsWith(accountOf(address, {})); };
+        if (std::none_of(addresses.cbegin(), addresses.cend(), isFor))
+            forget(account);
+    }
 }
 
 } // namespace baton

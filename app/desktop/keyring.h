@@ -30,13 +30,15 @@ public:
     /// `found` gets an empty text when the keyring does not tell. It is not called once `context` is destroyed.
     void read(const QString &account, const QObject *context, const std::function<void(const QString &)> &found);
     void forget(const QString &account);
-    QStringList accounts() const;
+    /// Deletes the passwords for all other services, of every user.
+    void forgetAllBut(const QStringList &addresses);
 
 Q_SIGNALS:
     /// A password could not be stored, read or deleted; `why` is in the keyring's words.
     void failed(const QString &why);
 
 private:
+    QStringList accounts() const;
     void note(const QString &account, bool isHeld);
 
     QSettings &m_settings;

@@ -185,21 +185,19 @@ static QVariantList servicesWithout(QVariantList services, const QString &addres
 
 void Session::forgetSaved(const QString &address)
 {
+    m_settings.sync();
     save(servicesWithout(saved(), address));
 }
 
-/// The password of a service that leaves the list is deleted with it.
+/// The passwords for a service that leaves the list are deleted with it.
 void Session::save(const QVariantList &services)
 {
-    QStringList unlisted = m_keyring.accounts();
-    for (const QVariant &service : services) {
-        const QVariantMap one = service.toMap();
-        unlisted.removeAll(
-            Keyring::accountOf(one[QStringLiteral("address")].toString(), one[QStringLiteral("user")].toString()));
-    }
-    for (const QString &account : std::as_const(unlisted))
-        m_keyring.forget(account);
+    QStringList addresses;
+    for (const QVariant &service : services)
+        addresses << service.toMap().value(QStringLiteral("address")).toString();
+    m_keyring.forgetAllBut(addresses);
     m_settings.setValue(kSavedSetting, services);
+    m_settings.sync();
     Q_EMIT savedChanged();
 }
 
@@ -208,6 +206,7 @@ void Session::goLive()
 {
     if (m_nodes) {
         const QVariant service = QVariantMap{{QStringLiteral("address"), m_address}, {QStringLiteral("user"), m_user}};
+        m_settings.sync(); // another console may have added to the list
         save(QVariantList{service} + servicesWithout(saved(), m_address).mid(0, kMostSaved - 1));
         if (const auto act = std::exchange(m_onSignedIn, {}))
             act();

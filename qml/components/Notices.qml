@@ -12,10 +12,12 @@ QtObject {
         onRaised: alarms => notices.tellAlarms(alarms)
         onRecoveryEnded: (failedKey, successorKey, hasSucceeded) => notices.tellRecovery(failedKey, successorKey, hasSucceeded)
     }
+    /// A property of its own: each failed attempt to connect signals the state again, which would start the timer again.
+    readonly property bool isAway: Session.state === SessionState.Stale
     /// A connection that is back within this time, as after an election, is not worth an interruption.
     readonly property Timer silence: Timer {
         interval: 15000
-        running: Session.state === SessionState.Stale
+        running: notices.isAway
         onTriggered: notices.noticed("", qsTr("No news from Baton"), Words.sessionError(Session.error, Session.address), true)
     }
 

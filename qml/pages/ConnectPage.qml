@@ -20,6 +20,7 @@ FocusScope {
         address.text = service.address
         user.text = service.user
         password.clear()
+        keeps = isKept
         if (service.user === "" || isKept)
             go()
         else

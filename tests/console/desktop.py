@@ -74,6 +74,21 @@ class Desktop(OnScreen):
         console.tell(f"press {forget}")
         self.wait(lambda: self.secrets() == 0, 30, "the keyring has lost it")
 
+    def test_two_windows_keep_each_others_services(self):
+        first = self.show()
+        first.wait(lambda seen: seen["session"] == LIVE, 30, "the picture")
+        alias = f"http://{self.baton.settings['ListenAddress']}"
+        second = self.show("--connect", alias)
+        second.wait(lambda seen: seen["session"] == LIVE, 30, "the second picture")
+        second.close()
+        self.console = first
+        self.baton.stop()
+        first.wait(lambda seen: seen["session"] != LIVE, 30, "the service is away")
+        self.baton.start()
+        first.wait(lambda seen: seen["session"] == LIVE, 60, "the service is found again")
+        first.tell("press leaveButton")
+        self.appears(f"saved:{alias}")
+
     def test_without_a_keyring_the_password_is_kept_nowhere_and_the_console_says_so(self):
         console = self.sign_in_and_keep()
         self.appears("keyringBanner")

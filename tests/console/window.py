@@ -139,6 +139,13 @@ class Window(OnScreen):
         self.acknowledge(2)
         console.wait(lambda seen: not seen["takeover"], 10, "there is nothing more to tell")
 
+    def await_rest(self) -> None:
+        """Waits until no server glides: two pictures in a row find them at the same places."""
+        def places() -> dict[str, tuple[float, float]]:
+            self.console.shot("rest")
+            return {key: (server["x"], server["y"]) for key, server in self.console.seen["servers"].items()}
+        self.wait(lambda: places() == places(), 20, "the drawing stands still")
+
     def confirm(self) -> None:
         self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
         if name := self.console.seen["plan"]["nameToType"]:
@@ -192,14 +199,9 @@ class Window(OnScreen):
         successor = self.settled()
         self.sb.fault("n1", "start")
         self.appears("letFollow", 60)
-
-        def has_plan() -> bool:
-            """The banner moves the drawing, so a drag may miss."""
-            console.shot("dragged")
-            if not console.seen["plan"]:
-                console.tell(f"drag {old.address} {successor.address}")
-            return bool(console.seen["plan"])
-        self.wait(has_plan, 40, "a plan")
+        console.wait(lambda seen: seen["servers"][successor.address]["role"] == MASTER, 20, "the successor is drawn as the master")
+        self.await_rest()
+        console.tell(f"drag {old.address} {successor.address}")
         self.confirm()
         self.wait(lambda: servers.one_master(self.sb.nodes) is successor, 20, "the old master follows its successor")
 

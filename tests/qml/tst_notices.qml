@@ -74,6 +74,15 @@ Item {
                 failOver()
                 compare(onDesktop.count, 0)
             }
+            function test_aServiceThatIsAwayIsToldOnce() {
+                connect()
+                const silence = noticed.target.silence
+                silence.interval = 1
+                Bench.lose()
+                tryVerify(() => Array.from(noticed.signalArguments).some(one => one[1] === "No news from Baton"), patience)
+                Bench.lose()
+                verify(!silence.running)
+            }
             function test_manyFailuresAreOneNotice() {
                 connect()
                 noticed.target.tellAlarms([1, 2, 3, 4].map(number => ({ title: "db" + number })))

@@ -171,7 +171,8 @@ class Tending(Tender):
             self.refuses("purge-binary-logs", "n1", "a replica may need what is before", "/latest")
             self.sb.node("n3").sql(f"START {self.kind.replica_word}")
             self.assert_follows("n3")
-        self.sb.caught_up("n3", "n1")
+        for replica in ("n2", "n3"):
+            self.sb.caught_up(replica, "n1")
         two_days_ago = time.time() - 2 * 86400
         os.utime(master.data / first, (two_days_ago, two_days_ago))
 
