@@ -2622,11 +2622,11 @@
         </message>
         <message>
             <source>Switch on</source>
-            <translation>开启</translation>
+            <translation>开启自动恢复</translation>
         </message>
         <message>
             <source>Switch off</source>
-            <translation>关闭</translation>
+            <translation>停用自动恢复</translation>
         </message>
     </context>
     <context>

@@ -2622,11 +2622,11 @@
         </message>
         <message>
             <source>Switch on</source>
-            <translation>開啟</translation>
+            <translation>開啟自動復原</translation>
         </message>
         <message>
             <source>Switch off</source>
-            <translation>關閉</translation>
+            <translation>停用自動復原</translation>
         </message>
     </context>
     <context>

@@ -40,7 +40,8 @@ FocusScope {
                 cuts: true
                 color: Theme.color.muted
             }
-            DensitySwitch { canvas: drawing; visible: !Navigation.travels }
+            // Not hidden by `visible`: Qt 6.4 would give it no room when it comes back while another page is shown.
+            DensitySwitch { objectName: "densitySwitch"; canvas: drawing; enabled: !Navigation.travels; opacity: enabled ? 1 : 0 }
             BButton {
                 objectName: "travelButton"
                 quiet: true

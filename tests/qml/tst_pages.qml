@@ -147,6 +147,16 @@ Item {
                 tryVerify(() => find("canvas")?.activeFocus === true, patience)
                 compare(find("canvas").topology.get(successor).role, ServerRole.Master)
             }
+            function test_theButtonsAboveTheDrawingAreBackAfterATimeTravel() {
+                openTopology(dead)
+                const place = () => find("travelButton").mapToItem(null, 0, 0).x - find("densitySwitch").mapToItem(null, 0, 0).x
+                tryVerify(isLaidOut, patience)
+                const before = place()
+                click("travelButton")
+                click("rail:clusters")
+                Navigation.openCluster(dead)
+                tryVerify(() => isLaidOut() && place() === before, patience)
+            }
             function test_theDrawingHidesNamesAndShowsDataCentres() {
                 openTopology(dead)
                 click("viewButton")
