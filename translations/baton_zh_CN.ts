@@ -1403,6 +1403,10 @@
             <source>%1 behind this machine's</source>
             <translation>比本机慢 %1</translation>
         </message>
+        <message>
+            <source>not known: connect with its address, too</source>
+            <translation>未知：连接时请同时填写它的地址</translation>
+        </message>
     </context>
     <context>
         <name>Notices</name>

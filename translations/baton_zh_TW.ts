@@ -1403,6 +1403,10 @@
             <source>%1 behind this machine's</source>
             <translation>比本機慢 %1</translation>
         </message>
+        <message>
+            <source>not known: connect with its address, too</source>
+            <translation>未知：連線時請一併填寫它的位址</translation>
+        </message>
     </context>
     <context>
         <name>Notices</name>

@@ -4,6 +4,7 @@
 // What the made-up service tells besides its feed.
 #include "app/demo/demoscript.h"
 
+#include <QDateTime>
 #include <QJsonDocument>
 #include <cmath>
 
@@ -141,6 +142,9 @@ QJsonValue DemoScript::insight(const QStringList &path, const QString &search) c
         }
         return list;
     }
+    if (route == u"caller")
+        return QJsonObject{
+            {u"node"_s, QJsonObject{{u"token"_s, u"baton-1"_s}, {u"timeMs"_s, QDateTime::currentMSecsSinceEpoch()}}}};
     if (route == u"cluster-pool-instances")
         return madeUpPools(members);
     if (route == u"explain") {

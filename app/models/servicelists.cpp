@@ -3,10 +3,13 @@
 #include "app/models/servicelists.h"
 
 #include "app/models/factroles.h"
+#include "app/session/session.h"
 #include "model/json/instancejson.h"
 
+#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonObject>
+#include <QQmlEngine>
 
 namespace baton {
 
@@ -88,22 +91,46 @@ PolledModel::Rows PoolsModel::read(const QJsonValue &told)
     return rows;
 }
 
+/// Each node is asked itself: only it knows its machine's clock.
+void NodesModel::askClocks()
+{
+    m_clockCalls.clear();
+    const QQmlEngine *engine = qmlEngine(this);
+    Session *session = engine ? sessionOf(*engine) : nullptr;
+    for (const ApiClient &api : session ? session->apiOfEachNode() : std::vector<ApiClient>()) {
+        const qint64 asked = QDateTime::currentMSecsSinceEpoch();
+        m_clockCalls.push_back(api.ask(ApiMethod::Get, {u"v2"_s, u"caller"_s}, [this, asked](const ApiAnswer &answer) {
+            const QJsonValue node = answer.details[u"node"];
+            if (!node.isObject())
+                return;
+            // The time on the way is not counted against the node.
+            const qint64 told = node[u"timeMs"].toInteger();
+            const qint64 nearest = std::max(asked, std::min(told, QDateTime::currentMSecsSinceEpoch()));
+            m_clocks.insert(node[u"token"].toString(), told - nearest);
+            Q_EMIT clocksChanged();
+        }));
+    }
+}
+
 PolledModel::Rows NodesModel::read(const QJsonValue &told)
 {
+    if (told.isObject())
+        askClocks();
     const bool isRaft = !told[u"RaftAdvertise"].toString().isEmpty();
     const QJsonValue active = told[u"ActiveNode"];
     Rows rows;
     for (const QJsonValue &node : told[u"AvailableNodes"].toArray()) {
         const bool isConnected = node[u"Token"] == told[u"Token"];
         const bool leads = isConnected ? told[u"IsActiveNode"].toBool() : node[u"Token"] == active[u"Token"];
-        rows << QVariantMap{{u"id"_s, node[u"Token"].toString()},
-                            {u"name"_s, node[u"Hostname"].toString()},
-                            {u"isConnected"_s, isConnected},
-                            {u"leads"_s, leads},
-                            {u"version"_s, node[u"AppVersion"].toString()},
-                            {u"backend"_s, node[u"DBBackend"].toString()},
-                            {u"upSinceMs"_s, timeOf(node[u"FirstSeenActive"])},
-                            {u"leadsSinceMs"_s, timeOf(leads && !isRaft ? active[u"FirstSeenActive"] : QJsonValue())}};
+        rows << QVariantMap{
+            {u"id"_s, node[u"Token"].toString()},
+            {u"name"_s, node[u"Hostname"].toString()},
+            {u"isConnected"_s, isConnected},
+            {u"leads"_s, leads},
+            {u"version"_s, node[u"AppVersion"].toString()},
+            {u"backend"_s, node[u"DBBackend"].toString()},
+            {u"upSinceMs"_s, timeOf(node[u"FirstSeenActive"])},
+            {u"leadsSinceMs"_s, timeOf(leads && (isConnected || !isRaft) ? active[u"FirstSeenActive"] : QJsonValue())}};
     }
     return rows;
 }

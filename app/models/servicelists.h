@@ -73,16 +73,21 @@ class NodesModel : public PolledModel
 {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(double clockAheadMs READ clockAheadMs NOTIFY answerChanged)
+    Q_PROPERTY(QVariantMap clocks MEMBER m_clocks NOTIFY clocksChanged)
 
 public:
     NodesModel() : PolledModel(3s) {}
-    /// How far the clock of the connected node is ahead of this machine's.
-    double clockAheadMs() const { return double(-fleet().clockAhead); }
+
+Q_SIGNALS:
+    void clocksChanged();
 
 private:
     Question question() const override { return {{QStringLiteral("health")}}; }
     Rows read(const QJsonValue &told) override;
+    void askClocks();
+
+    QVariantMap m_clocks; ///< by a node's token: the milliseconds by which its clock is ahead of this machine's
+    std::vector<ApiCall> m_clockCalls;
 };
 
 /// The settings of the connected node: those that are set or, with a `subject`, all that have these words.

@@ -14,6 +14,7 @@ public:
     static Result<ServiceNodes> parse(const QString &typed, const QString &user, const QString &password);
 
     const FeedTarget &used() const { return m_nodes.at(m_used); }
+    const QList<FeedTarget> &all() const { return m_nodes; }
     bool hasOthers() const { return m_nodes.size() > 1; }
     /// Goes on to the next one. True when that begins a new round.
     bool useNext();

@@ -171,6 +171,18 @@ void Session::useNode()
         m_nodes->used(), taker(), [this] { return m_nodes->hasOthers() ? QString() : feedState().sequenceText(); }));
 }
 
+std::vector<ApiClient> Session::apiOfEachNode()
+{
+    std::vector<ApiClient> apis;
+    if (m_nodes) {
+        for (const FeedTarget &node : m_nodes->all())
+            apis.emplace_back(m_network, node);
+    } else if (m_api) {
+        apis.push_back(*m_api);
+    }
+    return apis;
+}
+
 QVariantList Session::saved() const
 {
     return m_settings.value(kSavedSetting).toList();

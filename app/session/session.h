@@ -107,6 +107,9 @@ public:
     /// The operations of the connected service; those of the demo fleet are made up. Null while disconnected.
     const ApiClient *api() const { return m_api ? &*m_api : nullptr; }
 
+    /// One for each node that the user has named.
+    std::vector<ApiClient> apiOfEachNode();
+
     /// Plays `feed` instead of connecting to an address.
     void play(std::unique_ptr<Feed> feed);
 

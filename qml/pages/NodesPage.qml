@@ -45,7 +45,13 @@ FocusScope {
                         FactRow { width: parent.width; name: qsTr("Version"); value: card.row.version }
                         FactRow { width: parent.width; name: qsTr("Started"); value: Format.ago(card.row.upSinceMs) }
                         FactRow { width: parent.width; name: qsTr("Backend"); value: card.row.backend }
-                        FactRow { width: parent.width; name: qsTr("Clock"); value: card.row.isConnected ? page.clockText(nodes.clockAheadMs) : "" }
+                        FactRow {
+                            readonly property string text: page.clockText(nodes.clocks[card.row.id])
+                            objectName: "clock:" + card.row.id
+                            width: parent.width
+                            name: qsTr("Clock")
+                            value: text
+                        }
                     }
                 }
             }
@@ -108,6 +114,8 @@ FocusScope {
         return !node.leads ? qsTr("follows") : node.leadsSinceMs === null ? qsTr("leads") : qsTr("leads since %1").arg(Format.moment(node.leadsSinceMs))
     }
     function clockText(aheadMs) {
+        if (aheadMs === undefined)
+            return qsTr("not known: connect with its address, too")
         const by = Format.duration(Math.abs(aheadMs) / 1000)
         return Math.abs(aheadMs) < 2000 ? qsTr("as this machine's") : aheadMs > 0 ? qsTr("%1 ahead of this machine's").arg(by) : qsTr("%1 behind this machine's").arg(by)
     }

@@ -5,6 +5,7 @@
 #include "server/api/markhandling.h"
 #include "server/config/settingstext.h"
 
+#include <QDateTime>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <cmath>
@@ -156,10 +157,13 @@ QJsonObject settingJson(const SettingInForce &setting)
 
 void bindInsightHandlers(Api &api, const HandlerParts &parts)
 {
-    api.bind(OperationId::Caller, [&api](const ApiRequest &request, const Responder &responder) {
-        api.mayWrite(request, [responder, user = request.user()](const Result<bool> &may) {
-            responder.answer(may ? compactReply(QJsonObject{{u"user"_s, user}, {u"mayWrite"_s, *may}})
-                                 : errorReply(may.error()));
+    api.bind(OperationId::Caller, [&api, &node = parts.node](const ApiRequest &request, const Responder &responder) {
+        // The machine's own clock: the one that the nodes share would hide a node whose clock is wrong.
+        const QJsonObject here{{u"token"_s, node.node().token}, {u"timeMs"_s, QDateTime::currentMSecsSinceEpoch()}};
+        api.mayWrite(request, [responder, user = request.user(), here](const Result<bool> &may) {
+            responder.answer(
+                may ? compactReply(QJsonObject{{u"user"_s, user}, {u"mayWrite"_s, *may}, {u"node"_s, here}})
+                    : errorReply(may.error()));
         });
     });
     if (parts.ports.records) {

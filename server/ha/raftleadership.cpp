@@ -116,6 +116,8 @@ LeaderState RaftLeadership::state() const
         state.leader.emplace();
     if (state.leader) // as orchestrator names it; nodes may share a host name
         state.leader->host = now->leader;
+    if (state.leader && state.leadsUntil != kNever) // as in a shared backend's active_node
+        state.leader->firstSeen = lease->since;
     return state;
 }
 
@@ -167,7 +169,9 @@ Outcome RaftLeadership::pulse(quint64 term)
     const Outcome outcome =
         m_node.commit(entryOf(storeCommand(StoreOperation::Lead, m_self.host, m_self.token, now()), now()), term);
     if (outcome.applied()) {
-        m_lease.set(std::make_shared<const Lease>(Lease{term, asked + NodeTable::kTrusted}));
+        const auto before = m_lease.get();
+        m_lease.set(std::make_shared<const Lease>(
+            Lease{term, asked + NodeTable::kTrusted, before->term == term ? before->since : m_clock.wall()}));
         m_wellAt = m_clock.now();
     }
     return outcome;

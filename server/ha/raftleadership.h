@@ -65,6 +65,7 @@ private:
     struct Lease {
         quint64 term = 0;
         Mono until = kNever;
+        Wall since{}; ///< when the first one of this term began
     };
     void noticeStatus();
     Status lead(quint64 term);

@@ -2,9 +2,11 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What is on the screen while things happen to real servers and a real service."""
 
+import datetime
 import pathlib
 import tempfile
 
+from harness.wrongclock import mistime
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from system import servers
 from system.electing import Grouped
@@ -418,6 +420,28 @@ class AtAFollower(OnScreen, Grouped):
         console.tell("watch node:")
         console.wait(lambda seen: len(seen["watched"]) == len(nodes) - 1, 30, "the nodes that are left are listed")
         console.shot("nodes")
+
+    def test_the_nodes_page_names_a_wrong_clock_and_since_when_the_leader_leads(self):
+        wrong = self.group.others(self.baton)[0]
+        began = datetime.datetime.now(datetime.UTC).replace(microsecond=0)
+        wrong.stop()
+        mistime(wrong, 630)
+        self.group.start()
+        self.baton = self.group.lead_by(self.group.others(self.baton)[1])
+
+        def leads_since_then() -> bool:
+            since = self.baton.get("health")["Details"]["ActiveNode"]["FirstSeenActive"]  # empty during an election
+            return bool(since) and datetime.datetime.fromisoformat(since) >= began
+        self.wait(leads_since_then, 30, "it tells when it began to lead")
+        console = self.show("--connect", ",".join(node.settings["ListenAddress"] for node in self.group.nodes))
+        console.wait(lambda seen: seen["session"] == LIVE and seen["atLeader"], 30, "it has found the leader")
+        console.tell("page nodes")
+        console.tell("watch clock:")
+
+        def clocks(seen: dict) -> list[str]:
+            return sorted("ahead" if text.startswith("10 min") and "ahead" in text else text for text in seen["watched"].values())
+        console.wait(lambda seen: clocks(seen) == ["ahead", "as this machine's", "as this machine's"], 30, "the three clocks")
+        console.shot("clocks")
 
 
 class FirstServer(OnScreen):

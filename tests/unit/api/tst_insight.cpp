@@ -42,14 +42,20 @@ private Q_SLOTS:
             options.access.method = AccessMethod::Proxy;
             options.access.powerUsers = {u"ann"_s};
         });
-        QCOMPARE(fixture.ask("GET /api/v2/caller", "X-Forwarded-User: ann\r\n").body,
+        const auto rightsIn = [](const QByteArray &body) {
+            QJsonObject told = QJsonDocument::fromJson(body).object();
+            told.remove(u"node");
+            return QJsonDocument(told).toJson(QJsonDocument::Compact);
+        };
+        QCOMPARE(rightsIn(fixture.ask("GET /api/v2/caller", "X-Forwarded-User: ann\r\n").body),
                  R"({"mayWrite":true,"user":"ann"})");
-        QCOMPARE(fixture.ask("GET /api/v2/caller", "X-Forwarded-User: bob\r\n").body,
+        QCOMPARE(rightsIn(fixture.ask("GET /api/v2/caller", "X-Forwarded-User: bob\r\n").body),
                  R"({"mayWrite":false,"user":"bob"})");
         for (const char *request : {"POST /api/v2/settings", "POST /api/v2/sessions/db1/3301"})
             QVERIFY(fixture.ask(request, "X-Forwarded-User: bob\r\n").body.contains("Unauthorized"));
-        QCOMPARE(ServiceFixture([](HttpOptions &options) { options.readOnly = true; }).get("/api/v2/caller").body,
-                 R"({"mayWrite":false,"user":""})");
+        QCOMPARE(
+            rightsIn(ServiceFixture([](HttpOptions &options) { options.readOnly = true; }).get("/api/v2/caller").body),
+            R"({"mayWrite":false,"user":""})");
     }
 
     void settingsHoldNoSecretAndSayWhetherTheyCount()
