@@ -37,7 +37,7 @@ Item {
     property Component look ///< ServerCard or ServerChip
     property bool later: false ///< may be made in a later frame
 
-    readonly property bool isTop: role === ServerRole.Master || role === ServerRole.CoMaster
+    readonly property bool isTop: Words.isTopRole(role)
     readonly property bool isGone: state === ServerState.Unreachable || state === ServerState.Hanging
 
     width: w

@@ -41,7 +41,7 @@ BButton {
     }
     function cardOf(server) {
         const isBad = server.severity >= Severity.Warning
-        const isTop = server.role === ServerRole.Master || server.role === ServerRole.CoMaster
+        const isTop = Words.isTopRole(server.role)
         return {
             key: server.key,
             title: canvas.titleOf(server.key, server.title),

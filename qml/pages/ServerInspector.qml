@@ -11,7 +11,7 @@ Column {
 
     property alias key: server.key
     readonly property bool bad: server.severity >= Severity.Warning
-    readonly property bool isTop: server.role === ServerRole.Master || server.role === ServerRole.CoMaster
+    readonly property bool isTop: Words.isTopRole(server.role)
 
     objectName: "serverInspector"
     spacing: Theme.wide

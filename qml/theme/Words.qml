@@ -19,6 +19,7 @@ QtObject {
     function readOnly() { return qsTr("Your user may only read, or the service is read-only.") }
     /// The reason of a recovery: its analysis code, unless an operator asked for it.
     function occasion(recovery) { return recovery.planned ? qsTr("Planned switch") : recovery.code }
+    function isTopRole(value) { return value === ServerRole.Master || value === ServerRole.CoMaster }
     function role(value) {
         switch (value) {
         case ServerRole.Master: return qsTr("master")
@@ -59,7 +60,7 @@ QtObject {
     }
     /// The third line: the most important thing about its state; empty for a replica that is well.
     function standing(server) {
-        const isTop = server.role === ServerRole.Master || server.role === ServerRole.CoMaster
+        const isTop = isTopRole(server.role)
         const isGone = server.state === ServerState.Unreachable || server.state === ServerState.Hanging
         if (isGone && server.lastSeenMs !== null)
             return qsTr("last seen %1").arg(Format.ago(server.lastSeenMs))
