@@ -215,7 +215,7 @@ const std::vector<ChangeCommand> &changeCommands()
          "Begin a new binary log", "As many as it takes to the one that -binlog names.",
          {OperationId::FlushBinaryLogs, Answer::Server, {"/api/flush-binary-logs/:host/:port"}}},
         {"purge-binary-logs", "", "Binary logs", kLogs, Destination::None, Scope::Neighbours,
-         "Delete the binary logs before -binlog", "Or those older than it, as 7d; latest stands for the newest one. Refused while a replica may need them.",
+         "Delete the binary logs before -binlog", "It names a log, latest for the newest one, or an age such as 7d. Refused while a replica may need them.",
          {OperationId::PurgeBinaryLogs, Answer::Server, {"/api/purge-binary-logs/:host/:port/:logFile"},
           "Delete the binary logs before one, or older than an age like `7d`; `latest` stands for the newest", Twice::IsOnce, {kForce}}},
         {"make-master", "", kRecovery, kSelf, Destination::None, Scope::Neighbours,
