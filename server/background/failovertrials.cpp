@@ -85,19 +85,18 @@ void FailoverTrials::reconfigure(const HookSettings &hooks)
     m_attempts.forgetPauses();
 }
 
-void FailoverTrials::tryServer(const Cluster &cluster, const Server &replica, bool isSuccessor)
+void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor)
 {
-    m_attempts.begin(replica.key(),
-                     [this, key = replica.key(), version = replica.instance.version,
-                      accounts = accountsNeededAt(cluster, replica), isSuccessor]() -> Attempts::End {
-                         if (m_stopping)
-                             return {};
-                         const auto trial = trialOf(*m_connect(key), version, accounts);
-                         note(key, trial);
-                         if (trial && !trial->isGood())
-                             return {kTroubleAgain, textOf(key, *trial)};
-                         return {isSuccessor ? kSuccessorAgain : kOtherAgain};
-                     });
+    m_attempts.begin(replica->key(), [this, cluster, replica, isSuccessor]() -> Attempts::End {
+        if (m_stopping)
+            return {};
+        const InstanceKey key = replica->key();
+        const auto trial = trialOf(*m_connect(key), replica->instance.version, accountsNeededAt(*cluster, *replica));
+        note(key, trial);
+        if (trial && !trial->isGood())
+            return {kTroubleAgain, textOf(key, *trial)};
+        return {isSuccessor ? kSuccessorAgain : kOtherAgain};
+    });
 }
 
 void FailoverTrials::tryMaster(const Server &master)

@@ -25,7 +25,7 @@ public:
     void reconfigure(const HookSettings &hooks);
     /// Tries a replica of a living master, in the background, when its last trial is long enough ago: a minute for the successor, ten
     /// for others, half a minute where something was wrong.
-    void tryServer(const Cluster &cluster, const Server &replica, bool isSuccessor);
+    void tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor);
     /// Asks a master each minute which accounts could write there after another one has taken over.
     void tryMaster(const Server &master);
     void tryHooks();

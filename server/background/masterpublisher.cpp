@@ -3,7 +3,6 @@
 #include "server/background/masterpublisher.h"
 
 #include "server/core/log.h"
-#include "server/store/keyvaluetable.h"
 
 namespace baton {
 
@@ -121,7 +120,7 @@ void MasterPublisher::tick(bool leads)
     // Taken before all evidence, so that what a suspended process decides afterwards is older than what others did meanwhile.
     const Wall decided = m_parts.clock.wall();
     const Mono asked = m_parts.clock.now();
-    const Result<PublishedMasters> recorded = KeyValueTable(m_parts.database).masters();
+    const Result<PublishedMasters> recorded = m_table.masters();
     if (!recorded.ok())
         return; // BackendSync reports a backend that is away
     readAddresses();

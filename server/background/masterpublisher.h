@@ -5,12 +5,11 @@
 #include "server/core/events.h"
 #include "server/publishing/destinationsync.h"
 #include "server/store/decisionlog.h"
+#include "server/store/keyvaluetable.h"
 #include "server/store/nametable.h"
 #include "server/usecases/ports.h"
 
 namespace baton {
-
-class Database;
 
 /// Decides which master each cluster's name leads to, records that in the backend, and lets stores and proxies follow. A promotion counts
 /// at once; every other change is found in the fleet by the leader.
@@ -84,7 +83,8 @@ private:
     void record(bool leads);
 
     const Parts m_parts;
-    Mono m_addressesDue = kNever; ///< used by tick() alone, as is the next one
+    KeyValueTable m_table{m_parts.database}; ///< used by tick() alone, as are the next two
+    Mono m_addressesDue = kNever;
     QString m_recordTrouble;
     std::atomic<Wall> m_promoted{}; ///< when the step of the newest promotion by this process began
     mutable std::mutex m_mutex;     ///< guards what follows; never held while the backend is asked

@@ -45,15 +45,15 @@ std::optional<Readiness> ReadinessKeeper::judge(const Cluster &cluster, const Ga
 
 /// Tries what a failover would need, but not while the master does not answer: then a
 /// failover may be in progress, which must not wait for this.
-void ReadinessKeeper::tryOut(const Cluster &cluster, const Readiness &readiness)
+void ReadinessKeeper::tryOut(const ClusterPtr &cluster, const Readiness &readiness)
 {
-    const ServerPtr master = cluster.find(readiness.master);
+    const ServerPtr master = cluster->find(readiness.master);
     if (!master || !master->observation.valid())
         return;
     m_trials.tryMaster(*master);
-    for (const ServerPtr &replica : cluster.replicasOf(master->key())) {
+    for (const ServerPtr &replica : cluster->replicasOf(master->key())) {
         if (replica->observation.valid())
-            m_trials.tryServer(cluster, *replica, replica->key() == readiness.successor);
+            m_trials.tryServer(cluster, replica, replica->key() == readiness.successor);
     }
 }
 
@@ -74,21 +74,26 @@ static bool looksTheSame(const Cluster &before, const Cluster &now)
                                    is.replication.sqlThread, is.semiSync.masterStatus, is.gtidErrant, server->marks),
                           server->observation.valid());
     };
-    return std::ranges::equal(before.servers, now.servers, {}, outline, outline);
+    return std::ranges::equal(before.servers, now.servers, [&outline](const ServerPtr &one, const ServerPtr &other) {
+        return one == other || outline(one) == outline(other);
+    });
 }
 
-/// Judging compares each replica with each other one. So a large cluster pauses by the square of its size, while it looks the same.
-bool ReadinessKeeper::isDue(const ClusterPtr &cluster)
+/// Judging compares each replica with each other one. So a cluster that looks the same pauses by the square of its size, or by the size of
+/// the fleet if that is longer.
+bool ReadinessKeeper::isDue(const ClusterPtr &cluster, qsizetype fleetSize)
 {
-    constexpr Duration kEachPair = 500us, kLongest = 20s;
+    constexpr Duration kEachPair = 500us, kLongest = 20s, kEachServer = 5ms, kLongestByFleet = 5s;
     const qsizetype size = cluster->servers.size();
-    const Duration pause = std::min<Duration>(size * size * kEachPair, kLongest);
+    const Duration pause = std::max(std::min<Duration>(size * size * kEachPair, kLongest),
+                                    std::min<Duration>(fleetSize * kEachServer, kLongestByFleet));
     if (pause < 1s)
         return true;
     Judged &last = m_judged[cluster->name];
-    if (last.cluster && m_clock.now() < last.until && looksTheSame(*last.cluster, *cluster))
+    const ClusterPtr before = std::exchange(last.cluster, cluster);
+    if (before && m_clock.now() < last.until && (before == cluster || looksTheSame(*before, *cluster)))
         return false;
-    last = {cluster, m_clock.now() + pause};
+    last.until = m_clock.now() + pause;
     return true;
 }
 
@@ -121,12 +126,12 @@ void ReadinessKeeper::tick(bool leads)
     const Mono began = m_clock.now();
     while (!m_waiting.isEmpty() && m_clock.now() - began < kMoment) {
         const ClusterPtr cluster = fleet->clusters.value(m_waiting.takeFirst());
-        if (!cluster || !isDue(cluster))
+        if (!cluster || !isDue(cluster, fleet->servers.size()))
             continue;
         for (const ClusterPtr &tree : withFedTrees(cluster)) {
             const auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);
             if (leads && readiness)
-                tryOut(*tree, *readiness);
+                tryOut(tree, *readiness);
             keep(tree->name, readiness);
         }
     }

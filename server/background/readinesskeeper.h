@@ -26,9 +26,9 @@ public:
                     const Policy &policy, EventSink &events, Metrics &metrics);
 
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
-    /// Every second on the store's thread: judges as many clusters as a moment allows, the others next time; a large one in which nothing
-    /// has happened less often. `leads`: this node would make the failovers, so it tries beforehand what they need, and stores for commands
-    /// what is wrong with it.
+    /// Every second on the store's thread: judges as many clusters as a moment allows, the others next time. In a large cluster or
+    /// fleet, a cluster in which nothing has happened is judged less often. `leads`: this node would make the failovers, so it tries
+    /// beforehand what they need, and stores for commands what is wrong with it.
     void tick(bool leads);
     /// By cluster name. Any thread.
     QList<Readiness> all() const;
@@ -42,15 +42,15 @@ private:
         Rehearsal rehearsal;
         bool operator==(const Circumstances &) const = default;
     };
-    /// A large cluster as it was judged last.
+    /// A cluster that pauses, as it was seen last.
     struct Judged {
         ClusterPtr cluster;
         Mono until;
     };
-    bool isDue(const ClusterPtr &cluster);
+    bool isDue(const ClusterPtr &cluster, qsizetype fleetSize);
     GateContext contextFor(const Cluster &cluster, const NodeFacts &node, const QList<Recovery> &standing) const;
     std::optional<Readiness> judge(const Cluster &cluster, const GateContext &context, const Rehearsal &rehearsal);
-    void tryOut(const Cluster &cluster, const Readiness &readiness);
+    void tryOut(const ClusterPtr &cluster, const Readiness &readiness);
     void note(const Rehearsal &rehearsal, bool leads);
     void keep(const QString &cluster, const std::optional<Readiness> &now);
 

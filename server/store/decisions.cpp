@@ -63,12 +63,11 @@ Status readClusterNames(Database &database, StandingDecisions &d)
         [&](const auto &entry) { return given.contains(entry.value()) && !d.aliasOverride.contains(entry.key()); });
     BATON_CHECK(database.read(QStringLiteral("select cluster_name, domain_name from cluster_domain_name"), {},
                               [&](const Row &row) { d.clusterDomain.insert(row.text(0), row.text(1)); }));
-    BATON_CHECK(database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),
-                              {kFormerNamesUnder.toString() + u'%'}, [&](const Row &row) {
-                                  const QStringList names = row.text(1).split(u',', Qt::SkipEmptyParts);
-                                  if (!names.isEmpty())
-                                      d.formerNames.insert(row.text(0).mid(kFormerNamesUnder.size()), names);
-                              }));
+    BATON_TRY(former, KeyValueTable(database).valuesUnder(kFormerNamesUnder.toString()));
+    for (const auto &[key, text] : former.asKeyValueRange()) {
+        if (const QStringList names = text.split(u',', Qt::SkipEmptyParts); !names.isEmpty())
+            d.formerNames.insert(key.mid(kFormerNamesUnder.size()), names);
+    }
     return Done{};
 }
 

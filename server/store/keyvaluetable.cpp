@@ -23,15 +23,24 @@ Result<std::optional<QString>> KeyValueTable::value(const QString &key)
 Result<QHash<QString, QString>> KeyValueTable::valuesUnder(const QString &prefix)
 {
     QHash<QString, QString> values;
-    BATON_CHECK(m_database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),
-                                {prefix + u'%'},
-                                [&values](const Row &row) { values.insert(row.text(0), row.text(1)); }));
+    const auto take = [&values](const Row &row) { values.insert(row.text(0), row.text(1)); };
+    // For LIKE, SQLite reads the whole table and compiles the statement anew each time.
+    if (m_database.engine() == Engine::Sqlite)
+        BATON_CHECK(m_database.read(
+            QStringLiteral("select store_key, store_value from kv_store where store_key >= ? and store_key < ?"),
+            {prefix, prefix + QChar(0xfffd)}, take));
+    else
+        BATON_CHECK(
+            m_database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),
+                            {prefix + u'%'}, take));
     return values;
 }
 
 Result<PublishedMasters> KeyValueTable::masters()
 {
     BATON_TRY(values, valuesUnder(kMastersUnder.toString()));
+    if (values == m_masterRows)
+        return m_masters;
     PublishedMasters entries;
     for (const QString &text : std::as_const(values)) {
         const QJsonObject json = jsonFrom(text);
@@ -43,6 +52,8 @@ Result<PublishedMasters> KeyValueTable::masters()
         if (entry.master.isValid())
             entries.insert(entry.name, entry);
     }
+    m_masterRows = values;
+    m_masters = entries;
     return entries;
 }
 

@@ -30,7 +30,7 @@ public:
     /// By key. `prefix` has neither `%` nor `_`.
     Result<QHash<QString, QString>> valuesUnder(const QString &prefix);
 
-    /// What applications are told.
+    /// What applications are told. Rows that are as at the last call are not parsed again, so one thread at a time may call it.
     Result<PublishedMasters> masters();
     /// The rows that record one of them: orchestrator's keys below `prefix`, and last the one that masters() reads.
     static QList<KeyValue> rowsOf(const QString &prefix, const PublishedMaster &entry);
@@ -42,6 +42,8 @@ public:
 
 private:
     Database &m_database;
+    QHash<QString, QString> m_masterRows; ///< as masters() read them last
+    PublishedMasters m_masters;
 };
 
 } // namespace baton

@@ -120,6 +120,29 @@ private Q_SLOTS:
         QVERIFY(!room.keeper.all().value(0).ready());
     }
 
+    void inALargeFleetASmallClusterPausesToo()
+    {
+        Room room({});
+        for (int number = 0; number < 1000; ++number)
+            room.fleet.servers.insert({u"other%1"_s.arg(number), 3306}, std::make_shared<const Server>());
+        const auto successorWith = [&room](const std::function<void(Server &)> &ofFirst) {
+            FleetBuilder builder;
+            builder.master(u"m"_s);
+            builder.replica(u"r1"_s).with(ofFirst);
+            builder.replica(u"r2"_s);
+            room.add(builder);
+            room.keeper.tick(false);
+            return room.keeper.all().value(0).successor.host;
+        };
+        const auto unlogged = [](Server &one) { one.instance.logReplicaUpdates = false; };
+        QCOMPARE(successorWith([](Server &) {}), u"r1"_s);
+        room.clock.pass(4s);
+        QCOMPARE(successorWith(unlogged), u"r1"_s);
+        room.clock.pass(1s);
+        QCOMPARE(successorWith(unlogged), u"r2"_s);
+        QCOMPARE(successorWith([](Server &one) { one.marks.promotionRule = PromotionRule::Prefer; }), u"r1"_s);
+    }
+
     void changesAreToldOnce()
     {
         Room room({u"m"_s});
