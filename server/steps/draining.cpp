@@ -144,7 +144,7 @@ StepOutcome awaitApplied(ServerJob &job, Backlog &backlog, const Clock &clock, D
                                .arg(job.instance.key.toString(), toHumanText(now - began), job.instance.gtidExecuted,
                                     backlog.goal()),
                            0});
-        std::this_thread::sleep_for(2ms);
+        std::this_thread::sleep_for(pauseAfter(now - began));
         if (const Status looked = job.look(); !looked.ok())
             return failed(looked.error());
     }

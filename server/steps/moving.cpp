@@ -247,6 +247,7 @@ StepOutcome align(ServerJob &job, const Place &to, bool orFurther, const Clock &
         if (const Status started = job.link.execute(wordsFor(job.instance).startUntil(place)); !started.ok())
             return failed(started.error());
     }
+    const Mono began = clock.now();
     while (!hasComeTo(job.instance, to) && job.instance.replication.executed < place) {
         const Replication &link = job.instance.replication;
         if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0)
@@ -257,7 +258,7 @@ StepOutcome align(ServerJob &job, const Place &to, bool orFurther, const Clock &
                            QStringLiteral("%1 has come to %2 of its master's log in time, not to %3")
                                .arg(name, link.executed.toString(), place.toString()),
                            0});
-        std::this_thread::sleep_for(2ms);
+        std::this_thread::sleep_for(pauseAfter(clock.now() - began));
         if (const Status looked = job.look(); !looked.ok())
             return failed(looked.error());
     }

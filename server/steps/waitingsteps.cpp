@@ -52,6 +52,11 @@ Status runAll(ServerJob &job, const QStringList &statements)
     return Done{};
 }
 
+Duration pauseAfter(Duration waited)
+{
+    return std::clamp<Duration>(waited / 50, 2ms, 50ms);
+}
+
 Status stopThreads(ServerJob &job)
 {
     (void)dropUnfinished(job);

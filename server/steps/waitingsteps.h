@@ -20,6 +20,10 @@ Status executeEither(ServerJob &job, const QString &hung, const QString &plain);
 /// Runs statements one after another; the first error ends it.
 Status runAll(ServerJob &job, const QStringList &statements);
 
+/// The pause before the next look at an applier that has been awaited for so long. It grows with the wait: the looks cost the server time
+/// that its applier needs.
+Duration pauseAfter(Duration waited);
+
 /// Stops both threads of the link. An applier that holds an unfinished transaction drops it first where that is possible: STOP would wait.
 Status stopThreads(ServerJob &job);
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/steps/waitingsteps.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/steps/serverstage.h"
@@ -34,6 +35,14 @@ class TstDrainingSteps : public QObject
 
 private Q_SLOTS:
     void initTestCase_data() { addFlavors(); }
+
+    void aLongWaitHasFewLooksAndEndsHardlyLater()
+    {
+        int looks = 0;
+        for (Duration waited = 0s; waited < 10s; waited += pauseAfter(waited), ++looks)
+            QVERIFY(pauseAfter(waited) <= std::max<Duration>(2ms, waited / 50));
+        QVERIFY(looks < 500);
+    }
 
     /// MySQL also lists as received a transaction that was on its way when the connection broke.
     void whatIsMissingFromTheRelayLogIsNoticed()
