@@ -7,6 +7,8 @@
 #include <QHash>
 #include <QRegularExpression>
 #include <algorithm>
+#include <mutex>
+#include <unordered_map>
 
 namespace baton::test {
 
@@ -30,7 +32,9 @@ constexpr int kTransactionSize = 100;
 
 QRegularExpressionMatch matched(const QString &pattern, const QString &text)
 {
-    thread_local QHash<QString, QRegularExpression> compiled; // compiling costs more than all the rest
+    static std::mutex mutex;
+    static QHash<QString, QRegularExpression> compiled; // compiling costs more than all the rest
+    const std::lock_guard lock(mutex);
     const auto known = compiled.constFind(pattern);
     if (known != compiled.cend())
         return known->match(text);
@@ -249,14 +253,13 @@ QString positionAt(const MemoryServer &server, qint64 place)
 /// The items of a SELECT and their names. Baton asks the same again and again.
 const QList<std::pair<QString, QString>> &itemsOf(const QString &text)
 {
-    thread_local QHash<QString, QList<std::pair<QString, QString>>> known;
-    auto found = known.find(text);
-    if (found == known.end()) {
-        found = known.insert(text, {});
-        for (const QString &item : split(text, u','))
-            *found << std::pair(item, matched(u" AS (\\w+)$"_s, item).captured(1));
-    }
-    return *found;
+    static std::mutex mutex;
+    static std::unordered_map<QString, QList<std::pair<QString, QString>>> known;
+    const std::lock_guard lock(mutex);
+    const auto [found, isNew] = known.try_emplace(text);
+    for (const QString &item : isNew ? split(text, u',') : QStringList())
+        found->second << std::pair(item, matched(u" AS (\\w+)$"_s, item).captured(1));
+    return found->second;
 }
 
 /// As SELECT tells it, unlike SHOW.
@@ -275,7 +278,9 @@ Answer select(const MemoryServer &server, const Neighbours &others, const QStrin
         const QString &name = asked.second;
         const auto fact =
             std::find_if(facts.cbegin(), facts.cend(), [&name](const auto &one) { return one.first == name; });
-        if (item.startsWith(u'\''))
+        if (item.startsWith(u"@@global.") && fact != facts.cend()) // most items of a probe
+            cells << *fact;
+        else if (item.startsWith(u'\''))
             cells << std::pair(name, unquoted(item.section(u" AS "_s, 0, 0)));
         else if (item == u"1")
             cells << std::pair(item, item);
