@@ -18,6 +18,19 @@ inline Wall at(qint64 seconds)
     return Wall(std::chrono::seconds(1772366400 + seconds));
 }
 
+/// The bytes of a SQLite store that was just migrated. Copying them is much quicker than migrating, above all under a sanitizer.
+inline const QByteArray &migratedSqlite()
+{
+    static const QByteArray bytes = [] {
+        const QTemporaryDir folder;
+        QFile file(folder.filePath(QStringLiteral("store.sqlite3")));
+        if (const auto database = Database::open(file.fileName()); !database.ok() || !migrate(**database).ok())
+            throw std::runtime_error("no store can be made");
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }();
+    return bytes;
+}
+
 /// A migrated store of its own; gone with the object.
 struct TempStore {
     QTemporaryDir folder; ///< for other files of the test
@@ -30,7 +43,10 @@ struct TempStore {
     {
         if (!left.isEmpty() && !QFile::copy(left, file))
             throw std::runtime_error("the store cannot be copied");
-        (void)QFile::copy(left + QStringLiteral("-wal"), file + QStringLiteral("-wal"));
+        if (!left.isEmpty())
+            (void)QFile::copy(left + QStringLiteral("-wal"), file + QStringLiteral("-wal"));
+        else if (QFile fresh(file); backend.isSqlite() && fresh.open(QIODevice::WriteOnly))
+            fresh.write(migratedSqlite());
         database = backend.connect();
         if (const Status migrated = migrate(*database); !migrated.ok())
             throw std::runtime_error(migrated.error().message.toStdString());
