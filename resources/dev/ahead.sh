@@ -61,6 +61,7 @@ run_beside() {
   (
     set +m
     renice -n 5 -p $BASHPID >/dev/null
+    [ "$*" != "$lanes_all" ] || has_time=yes
     for lane in "${mine[@]}"; do
       run_lane "$lane" >"build/lanes/$lane.said" 2>&1
       printf '%s\n' "$passed" "$failed" "$skipped" "$seconds" "$why" >"build/lanes/$lane.new"
@@ -70,6 +71,12 @@ run_beside() {
   beside_lanes=$!
   set +m
   trap end_beside EXIT
+}
+
+# Beside a whole run, tests take half of the processors and so last about as long as the run: they use what all other lanes leave idle,
+# instead of slowing the first ones down. After a long build they take all.
+tests_at_once() {
+  if [ -n "${has_time:-}" ] && [ $SECONDS -lt 1200 ]; then echo $((($(nproc) + 1) / 2)); else nproc; fi
 }
 
 # result_from_beside LANE: waits for its result, and sets what run_lane sets; false for one that does not run beside.

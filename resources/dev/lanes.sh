@@ -227,9 +227,10 @@ sanitized() {
 # ctest_lane PRESET LABELS (with `only`, a pattern of test names): counts Qt Test's own lines; a binary that dies counts as one
 # failure. Runs through the caller's `beside` command, if it has one.
 ctest_lane() {
-  local preset=$1 labels=$2 status=0 through=("${beside[@]}")
+  local preset=$1 labels=$2 status=0 at_once through=("${beside[@]}")
   lane_build || return 0
-  sanitized "$preset" "${through[@]}" ctest --test-dir "build/$preset" -L "^($labels)\$" ${only:+-R "$only"} -V -j "$(nproc)" >"$log" 2>&1 || status=$?
+  at_once=$(tests_at_once)
+  sanitized "$preset" "${through[@]}" ctest --test-dir "build/$preset" -L "^($labels)\$" ${only:+-R "$only"} -V -j "$at_once" >"$log" 2>&1 || status=$?
   passed=$(grep -cE '^[0-9]+: (PASS   : .*|case .*: passed$)' "$log" || true)
   passed=$((passed - $(grep -cE '^[0-9]+: PASS   : .*::(init|cleanup)TestCase\(\)' "$log" || true)))
   failed=$(grep -cE '^[0-9]+: (FAIL!  |XPASS  |case .*: FAILED)' "$log" || true)
