@@ -10,6 +10,7 @@
 // NOLINTBEGIN(bugprone-reserved-identifier, readability-identifier-naming): the sanitizer's own names
 extern "C" void __tsan_acquire(void *address);
 extern "C" void __interceptor_free(void *block);
+extern "C" void *__interceptor_realloc(void *block, size_t size);
 // NOLINTEND(bugprone-reserved-identifier, readability-identifier-naming)
 
 /// The sanitizer frees memory while it starts, when it cannot be called yet.
@@ -26,6 +27,14 @@ extern "C" [[clang::disable_sanitizer_instrumentation]] void free(void *block) n
     if (isSanitizerReady && block != nullptr)
         __tsan_acquire(block);
     __interceptor_free(block);
+}
+
+/// The same for a block that grows in place: Qt reads its reference count without an order, and finds that other threads have let it go.
+extern "C" [[clang::disable_sanitizer_instrumentation]] void *realloc(void *block, size_t size) noexcept
+{
+    if (isSanitizerReady && block != nullptr)
+        __tsan_acquire(block);
+    return __interceptor_realloc(block, size);
 }
 
 /// Gives the child of a QProcess memory of its own, as after fork(). The sanitizer switches itself off in such a child. In shared memory
