@@ -49,9 +49,12 @@ class Desktop(OnScreen):
     def settings_text(self) -> str:
         return "".join(path.read_text() for path in (self.folder / "settings").rglob("*.ini"))
 
-    def sign_in_and_keep(self):
-        self.baton.restart(AuthenticationMethod="basic", HTTPAuthUser="ann", HTTPAuthPassword=PASSWORD)
-        console = self.show("--user", "ann")
+    def launch_keyring(self) -> None:
+        self.launch("org.freedesktop.secrets", "gnome-keyring-daemon", "--foreground", "--unlock", "--components=secrets", reads=b"login")
+
+    def sign_in_and_keep(self, user: str = "ann"):
+        self.baton.restart(AuthenticationMethod="basic", HTTPAuthUser=user, HTTPAuthPassword=PASSWORD)
+        console = self.show("--user", user)
         console.wait(lambda seen: seen["session"] == FAILED, 30, "the question for the password")
         for step in (f"type password {PASSWORD}", "press keepPassword", "press connect"):
             console.tell(step)
@@ -59,7 +62,7 @@ class Desktop(OnScreen):
         return console
 
     def test_a_password_is_kept_in_the_keyring_until_its_service_is_taken_off_the_list(self):
-        self.launch("org.freedesktop.secrets", "gnome-keyring-daemon", "--foreground", "--unlock", "--components=secrets", reads=b"login")
+        self.launch_keyring()
         console = self.sign_in_and_keep()
         self.wait(lambda: self.secrets() == 1 and "inKeyring" in self.settings_text(), 30, "the keyring has it")
         console.close()
@@ -73,6 +76,13 @@ class Desktop(OnScreen):
         console.shot("kept")
         console.tell(f"press {forget}")
         self.wait(lambda: self.secrets() == 0, 30, "the keyring has lost it")
+
+    def test_signing_in_keeps_the_password_of_another_user(self):
+        self.launch_keyring()
+        for count, user in enumerate(("ann", "bob"), 1):
+            console = self.sign_in_and_keep(user)
+            self.wait(lambda: self.secrets() == count and f"{user} @" in self.settings_text(), 30, f"the keyring has {count}")
+            console.close()
 
     def test_two_windows_keep_each_others_services(self):
         first = self.show()

@@ -43,6 +43,15 @@ Item {
                 compare(find("password").echoMode, TextInput.Password)
                 find("user").text = ""
             }
+            function test_aWishToKeepThePasswordDoesNotCarryOverToAnotherService() {
+                const page = find("connectPage")
+                find("user").text = "jo"
+                click("keepPassword")
+                verify(page.keeps)
+                page.take({ address: "other:3000", user: "jo" })
+                verify(!page.keeps)
+                find("user").text = ""
+            }
             function test_errors_data() {
                 return [
                     { tag: "no address", address: "http://", code: "BadAddress" },
