@@ -158,8 +158,8 @@ lane_qml() { ctest_lane dev qml; }
 lane_sandbox() { python_lane sandbox.selftest; }
 lane_fleet() { python_lane system --fleet --flavor mariadb; }
 lane_fleet_mysql97() { python_lane system --fleet --flavor mysql97; }
-# One at a time: each scenario has up to six more programs beside its servers.
-lane_publishing() { python_lane system --publishing --jobs 1; }
+# Two at a time: each scenario has up to six more programs beside its servers.
+lane_publishing() { python_lane system --publishing --jobs 2; }
 lane_system_mariadb() { python_lane system --flavor mariadb; }
 lane_system_mariadb118() { python_lane system --flavor mariadb118; }
 lane_system_mysql97() { python_lane system --flavor mysql97; }
@@ -281,12 +281,12 @@ python_lane() {
   run_python_lane dev "$package" "$@"
 }
 
-# A service under a sanitizer; `-k` chooses scenarios. Whatever is waited for may take three times as long.
+# A service under a sanitizer; `-k` chooses scenarios. Whatever is waited for may take three times as long, so four run at once.
 sanitized_system_lane() {
   local preset=$1
   shift
   lane_build || return 0
-  BATON_PATIENCE=3 run_python_lane "$preset" system --flavor mariadb --sanitized "$@"
+  BATON_PATIENCE=3 run_python_lane "$preset" system --flavor mariadb --sanitized --jobs 4 "$@"
 }
 
 run_python_lane() {

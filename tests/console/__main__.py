@@ -38,7 +38,7 @@ def main() -> int:
     OPTIONS.keep = options.keep
     tests = [test for module in (window, desktop) for group in unittest.defaultTestLoader.loadTestsFromModule(module) for test in group
              if not options.names or any(word in sentence(test) or word in test.id() for word in options.names)]
-    return conclude(run(tests, 1))
+    return conclude(run(tests, 2))
 
 
 if __name__ == "__main__":

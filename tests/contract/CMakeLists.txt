@@ -11,6 +11,7 @@ baton_add_test(contract
     ${tables}/tst_auditoutputs.cpp ${tables}/tst_coordinatestable.cpp ${tables}/tst_nametable.cpp
     ${tables}/tst_replicatedstore.cpp ${tables}/tst_storedrows.cpp ${tables}/tst_topologyhistory.cpp ${tables}/tst_writebehind.cpp
   ALONE tst_annotations.cpp ${tables}/tst_replicatedstore.cpp ${tables}/tst_recoverytable.cpp ${tables}/tst_storedecisionlog.cpp ${tables}/tst_marktables.cpp
+  PARTS 2
   LINK baton_store)
 target_compile_definitions(tst_contract PRIVATE BATON_TEST_EVERY_BACKEND
   BATON_TEST_DATA="tests/data")

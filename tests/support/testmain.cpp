@@ -44,7 +44,8 @@ void announce(const QString &backend)
 } // namespace
 
 /// Runs every registered class, or only those named by `BATON_TEST_CLASS` (comma-separated), on each backend; of `BATON_TEST_PARTS`
-/// parts only the one numbered `BATON_TEST_PART`. Fails when nothing ran.
+/// parts only the one numbered `BATON_TEST_PART`. Parts share the backends if there are several, so that no two use one server, and
+/// otherwise the classes. Fails when nothing ran.
 int main(int argc, char **argv)
 {
     // The service must not die of SIGPIPE. Ignoring the signal is not enough here: Qt Test would catch it and have gdb
@@ -66,13 +67,16 @@ int main(int argc, char **argv)
     int failed = 0;
     int ran = 0;
     const QStringList where = backends();
+    const bool sharesBackends = where.size() > 1;
     for (const QString &backend : where) {
+        if (sharesBackends && where.indexOf(backend) % parts != part)
+            continue;
         qputenv("BATON_TEST_BACKEND", backend.toUtf8());
-        if (where.size() > 1)
+        if (sharesBackends)
             announce(backend);
         int number = 0;
         for (auto *create : baton::test::tests()) {
-            if (number++ % parts != part)
+            if (!sharesBackends && number++ % parts != part)
                 continue;
             const std::unique_ptr<QObject> test(create());
             if (!wanted.isEmpty() && !wanted.contains(QString::fromLatin1(test->metaObject()->className())))
