@@ -281,12 +281,12 @@ python_lane() {
   run_python_lane dev "$package" "$@"
 }
 
-# A service under a sanitizer; `-k` chooses scenarios. Whatever is waited for may take three times as long, so four run at once.
+# A service under a sanitizer; `-k` chooses scenarios. Whatever is waited for may take three times as long.
 sanitized_system_lane() {
   local preset=$1
   shift
   lane_build || return 0
-  BATON_PATIENCE=3 run_python_lane "$preset" system --flavor mariadb --sanitized --jobs 4 "$@"
+  BATON_PATIENCE=3 run_python_lane "$preset" system --flavor mariadb --sanitized "$@"
 }
 
 run_python_lane() {
