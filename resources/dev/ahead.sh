@@ -73,8 +73,8 @@ run_beside() {
   trap end_beside EXIT
 }
 
-# Beside a whole run, tests take half of the processors and so last about as long as the run: they use what all other lanes leave idle,
-# instead of slowing the first ones down. After a long build they take all.
+# Beside a whole run, tests take half of the processors, so that they slow the first lanes down less. After a long build they take all:
+# otherwise the run would end up waiting for them.
 tests_at_once() {
   if [ -n "${has_time:-}" ] && [ $SECONDS -lt 1200 ]; then echo $((($(nproc) + 1) / 2)); else nproc; fi
 }

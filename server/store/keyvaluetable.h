@@ -19,8 +19,8 @@ constexpr QStringView kEventsUnder = u"baton/events/";
 /// Before a server's name: the key that tells whether commits there wait for acknowledgements, or ought to.
 constexpr QStringView kSemiSyncUnder = u"baton/semi-sync/";
 
-/// `kv_store`, the internal key-value store, and `hostname_ips`, which its values come from. Any thread. Writing goes through
-/// DecisionLog.
+/// `kv_store`, the internal key-value store, and `hostname_ips`, which its values come from. Any thread, but see
+/// masters(). Writing goes through DecisionLog.
 class KeyValueTable
 {
 public:
@@ -30,7 +30,7 @@ public:
     /// By key. `prefix` has neither `%` nor `_`.
     Result<QHash<QString, QString>> valuesUnder(const QString &prefix);
 
-    /// What applications are told. Rows that are as at the last call are not parsed again, so one thread at a time may call it.
+    /// What applications are told. It keeps the parsed rows until they change, so only one thread at a time may call it.
     Result<PublishedMasters> masters();
     /// The rows that record one of them: orchestrator's keys below `prefix`, and last the one that masters() reads.
     static QList<KeyValue> rowsOf(const QString &prefix, const PublishedMaster &entry);

@@ -278,9 +278,7 @@ Answer select(const MemoryServer &server, const Neighbours &others, const QStrin
         const QString &name = asked.second;
         const auto fact =
             std::find_if(facts.cbegin(), facts.cend(), [&name](const auto &one) { return one.first == name; });
-        if (item.startsWith(u"@@global.") && fact != facts.cend()) // most items of a probe
-            cells << *fact;
-        else if (item.startsWith(u'\''))
+        if (item.startsWith(u'\''))
             cells << std::pair(name, unquoted(item.section(u" AS "_s, 0, 0)));
         else if (item == u"1")
             cells << std::pair(item, item);

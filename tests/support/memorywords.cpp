@@ -54,11 +54,7 @@ int refusalOfMySql(const MemoryServer::Link &link, const QStringList &options)
 QString binlogState(const MemoryServer &server)
 {
     QStringList last;
-    GtidSet logged = server.executed;
-    for (const QString &gtid : server.log) {
-        if (!logged.contains(setOf(gtid)))
-            logged = logged.united(setOf(gtid));
-    }
+    const GtidSet logged = server.executed.united(setOf(server.log));
     for (const GtidSet::Origin &origin : logged.origins())
         last << u"%1:%2"_s.arg(origin.uuid).arg(logged.newest(origin));
     if (last.removeAll(server.lastLogged()) > 0)
