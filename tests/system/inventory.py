@@ -84,7 +84,7 @@ class Metadata(Scenario):
         info = self.wait(lambda: next((one for one in self.baton.get("clusters-info") if one["ClusterAlias"] == "shop"), None),
                          15, "the cluster has its alias")
         self.assertEqual(info["ClusterDomain"], "shop.example")
-        self.assertEqual(self.command("which-cluster-master", "-alias", "shop"), f"{self.sb.master.address}\n")
+        self.wait_printed(f"{self.sb.master.address}\n", 10, "which-cluster-master", "-alias", "shop")
         rules = {rule for rule, in self.store("SELECT promotion_rule FROM candidate_database_instance")}
         self.assertEqual(rules, {"prefer"})
 

@@ -99,7 +99,7 @@ class Killing(Failover):
             mine = found.get(successor.address)
             return mine and mine["ClusterAlias"] == "shop" and mine["CountInstances"] == 3
         self.wait(followed, 10, "the alias follows the new master")
-        self.assertEqual(self.command("which-cluster-master", "-alias", "shop"), f"{successor.address}\n")
+        self.wait_printed(f"{successor.address}\n", 10, "which-cluster-master", "-alias", "shop")
 
 
 class Halfway(Failover):
@@ -237,7 +237,7 @@ class OnceInThePeriod(Failover):
                                         "the first recovery blocks another one")
             why = f"recovery {first['UID']} blocks another one of cluster {successor.address} for "
             self.assertIn(why, blocked["evidence"]["gate"]["why"])
-            self.assertIn(why, self.command("explain", "-i", successor.address))
+            self.wait_printed(why, 10, "explain", "-i", successor.address)
             self.holds_for(3, lambda: self.baton.finding(successor.name)["evidence"]["gate"]["gate"] == "anti-flapping",
                            "it is not tried again and again")
             self.assertEqual(len(self.baton.recoveries()), 1)

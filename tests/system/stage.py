@@ -137,7 +137,10 @@ class Scenario(unittest.TestCase):
 
     # ---- asking ------------------------------------------------------------------------------------
     def command(self, *arguments: str) -> str:
-        """What a command prints, run on the same store while the service runs."""
+        """What a command prints, run on the same store while the service runs.
+
+        The service stores what it observes later than its API tells it: for such facts, use `wait_printed`.
+        """
         return self.said(0, *arguments).stdout
 
     def wait_printed(self, words: str, seconds: float, *arguments: str) -> None:
