@@ -35,6 +35,7 @@ cmd_test() {
     case " $lanes_all $lanes_named " in *" $lane "*) ;; *) die "there is no lane '$lane': $lanes_all $lanes_named" ;; esac
   done
   prepare_lanes "$chosen"
+  keep_files_in_memory
   build_ahead $chosen
   run_beside $chosen
   run_lanes "$chosen" $require
@@ -83,6 +84,17 @@ prepare_lanes() {
   case " $1 " in *' system-mysql56 '*) groups+=(npm) ;; esac
   case " $1 " in *'asan '* | *'tsan '* | *' fuzz '*) (need "${groups[@]}" clang) && return ;; esac
   need "${groups[@]}"
+}
+
+# Servers and backends otherwise spend a fifth of a lane on the disk. No test can tell: they kill processes, not the machine. A
+# container's /dev/shm is often too small, or runs no hook scripts. A folder that the caller names stays.
+keep_files_in_memory() {
+  local memory=/dev/shm needed_kib=$((4 * 1024 * 1024))
+  [ -z "${TMPDIR:-}${BATON_SANDBOX_DIR:-}" ] && [ -w $memory ] || return 0
+  [ "$(df --output=avail $memory | tail -n 1)" -ge $needed_kib ] || return 0
+  [ "$(awk '$1 == "MemAvailable:" { print $2 }' /proc/meminfo)" -ge $((2 * needed_kib)) ] || return 0
+  [[ $(findmnt -no OPTIONS --target $memory) != *noexec* ]] || return 0
+  export TMPDIR=$memory BATON_SANDBOX_DIR=$memory/baton-sandbox-$UID
 }
 
 # run_lane LANE: sets passed, failed, skipped, seconds, and why if it could not run.
@@ -168,7 +180,8 @@ lane_system_mysql80() { python_lane system --flavor mysql80; }
 lane_system_mysql8020() { python_lane system --flavor mysql8020; }
 lane_system_mysql56() { python_lane system --flavor mysql56; }
 # All that system-mariadb leaves out, and more: a service under AddressSanitizer is hardly slower where servers are what takes the time.
-lane_system_asan() { sanitized_system_lane asan; }
+# Four at a time: many of its scenarios wait for leases and elections.
+lane_system_asan() { sanitized_system_lane asan --jobs 4; }
 lane_console() { python_lane console; }
 # What is in the packages does not depend on how it was optimised.
 lane_packages() { counted packages_of dev; }

@@ -55,6 +55,7 @@ private:
 
 void TstSession::init()
 {
+    m_settings.reset(); // it writes as it ends, and would make its removed folder again
     m_folder = std::make_unique<QTemporaryDir>();
     m_settings = std::make_unique<QSettings>(m_folder->filePath(words("console.ini")), QSettings::IniFormat);
     m_now = kNow;
