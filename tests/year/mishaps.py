@@ -195,6 +195,7 @@ def in_rebuild(mishap: Mishap, fleet: RaftFleet, which: int) -> None:
     master, replica = fleet.master(), fleet.replica(which)
     if any(fleet.above(node) is replica for node in fleet.running):
         raise Impossible(f"{replica.name} has replicas")
+    fleet.changed = None  # undo would take back this rebuild
     if fleet.command("reset-replica", "-i", replica.address).code != 0:
         faults.attach(fleet, replica)
         raise Impossible(f"{replica.name} was not taken out")
