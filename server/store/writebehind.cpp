@@ -54,6 +54,13 @@ bool WriteBehind::post(std::function<void()> job)
     return m_jobs.post(std::move(job));
 }
 
+bool WriteBehind::awaitWritten(Duration patience)
+{
+    const auto until = std::chrono::steady_clock::now() + patience;
+    const auto written = std::make_shared<Mailbox<bool>>(); // the job may run after this call has given up
+    return post([this, written] { written->post(flush()); }) && written->take(until).value_or(false);
+}
+
 QSet<InstanceKey> WriteBehind::known() const
 {
     const std::lock_guard lock(m_mutex);

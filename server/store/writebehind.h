@@ -27,7 +27,7 @@ struct StoreState {
 
 /// Writes observations behind the service's back: one thread of its own, one transaction per tick, the newest value of
 /// each server only (so it holds at most one per server). What cannot be written is kept and tried again, once a second.
-/// Nothing here blocks the caller.
+/// Only awaitWritten() and stop() block the caller.
 class WriteBehind
 {
 public:
@@ -52,6 +52,9 @@ public:
     /// Runs `job` on the store thread, in order: for callers that must not wait for the backend (reading decisions every
     /// second). Dropped (false) after stop(). Any thread.
     bool post(std::function<void()> job);
+    /// Has what is pending written now, and waits for that. False when the backend refuses, or takes longer than `patience`: the
+    /// observations then stay pending. Not on the store thread.
+    bool awaitWritten(Duration patience);
     /// Servers that were written and not dropped since: when one of them has no row, it was deleted outside this process. Any
     /// thread.
     QSet<InstanceKey> known() const;

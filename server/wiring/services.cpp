@@ -148,6 +148,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    watch.awaitSeen(keys, clock.now());
                    // Cluster names go with the master: the next request must find the cluster by them.
                    (void)backendSync.catchUp({});
+                   // The next command may read the backend, as does the next process if this one is killed.
+                   (void)store.awaitWritten(1s);
                },
                [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
                [this](const InstanceKey &key) { recoverer.noteAsMaster(key); }, ServerJobs::connectLink,

@@ -165,6 +165,20 @@ class Moving(Mover):
         self.assert_complete()
 
 
+class StoredSeldom(Mover):
+    """What the service observes reaches its store only once an hour."""
+
+    nodes, same_everywhere = 3, True
+    settings = {"InstanceFlushIntervalMilliseconds": 3_600_000}
+
+    def test_a_command_sees_the_change_that_the_api_has_just_answered(self):
+        self.move("relocate", "n3", "n2")
+        self.assertEqual(self.command("which-master", "-i", self.address("n3")), f"{self.address('n2')}\n")
+        self.move("graceful-master-takeover-auto", "n1", "n2")
+        self.assertEqual(self.command("which-cluster-master", "-i", self.address("n3")), f"{self.address('n2')}\n")
+        self.assertIn("two masters would", self.said(1, "set-writeable", "-i", self.address("n1")).stderr)
+
+
 class WithoutTheMaster(Mover):
     """The master is dead, and there is no failover."""
 

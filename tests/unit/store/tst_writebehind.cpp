@@ -40,6 +40,8 @@ private Q_SLOTS:
     void stopWritesWhatIsPending();
     void theNewestValueOfEachServerIsWrittenOnce();
     void aTickWritesWithoutBeingAsked();
+    void aCallerMayWaitForTheWrite();
+    void aCallerWaitsNoLongerThanItWants();
     void whatFailsIsKeptAndReported();
     void theForgottenAreNotWritten();
     void jobsRunInOrderOnOneThread();
@@ -79,6 +81,35 @@ void TstWriteBehind::aTickWritesWithoutBeingAsked()
     writer.observe({seen("db1", at(0))});
     QTRY_COMPARE(writer.state().written, quint64(1));
     QVERIFY(writer.state().available);
+}
+
+void TstWriteBehind::aCallerMayWaitForTheWrite()
+{
+    TempStore store;
+    WriteBehind writer(store.db(), 1h);
+    writer.observe({seen("db1", at(0))});
+    QVERIFY(writer.awaitWritten(1min));
+    QCOMPARE(InstanceTable(store.db()).keys()->size(), 1);
+    VERIFY_OK(store.db().write(QStringLiteral("alter table database_instance rename to away")));
+    writer.observe({seen("db2", at(1))});
+    QVERIFY(!writer.awaitWritten(1min));
+    QCOMPARE(writer.state().pending, size_t(1));
+    writer.stop();
+    QVERIFY(!writer.awaitWritten(1min));
+}
+
+void TstWriteBehind::aCallerWaitsNoLongerThanItWants()
+{
+    TempStore store;
+    Mailbox<bool> goOn;
+    WriteBehind writer(store.db(), 1h);
+    writer.post([&goOn] { goOn.take(); });
+    writer.observe({seen("db1", at(0))});
+    const bool isWritten = writer.awaitWritten(1ms);
+    goOn.close();
+    QVERIFY(!isWritten);
+    waitForJobs(writer);
+    QCOMPARE(InstanceTable(store.db()).keys()->size(), 1);
 }
 
 void TstWriteBehind::whatFailsIsKeptAndReported()
