@@ -11,6 +11,7 @@ class Fenced(Switcher):
 
     def test_a_fenced_cluster_stays_so_until_somebody_ends_it(self):
         master = self.sb.master
+        self.wait_stored()
         with self.sb.writer(rate=100) as writer:
             writer.await_ack(0, 5)
             self.wait_printed("would take over from", 10, "readiness", "-i", self.address("n1"))

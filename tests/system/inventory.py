@@ -48,8 +48,8 @@ class OwnNames(Scenario):
         self.wait(all_by_name, 20, "everybody is known by its own name, in one cluster")
         self.wait(lambda: dict(self.store("SELECT hostname, resolved_hostname FROM hostname_resolve")), 10,
                   "the name is stored")
-        rows = {f"{host}:{port}" for host, port in self.store("SELECT hostname, port FROM database_instance")}
-        self.assertEqual(rows, expected)
+        self.wait(lambda: {f"{host}:{port}" for host, port in self.store("SELECT hostname, port FROM database_instance")} == expected,
+                  10, "the store has each server by its own name, and no other")
 
     def test_a_name_that_leads_nowhere_is_not_taken(self):
         self.rename(self.sb.master, "no-such-host.invalid")

@@ -115,6 +115,8 @@ class Moving(Mover):
         self.assert_complete()
 
     def test_every_command_does_what_it_says(self):
+        self.wait_stored()
+
         def command(name: str, server: str, *more: str) -> str:
             said = self.command(name, "-i", self.address(server), *more).strip()
             for node in self.sb.nodes:
