@@ -99,7 +99,7 @@ class Node:
     def fault(self, what: str) -> float:
         """Does something to the server; returns the moment (CLOCK_MONOTONIC, seconds) just before it was done.
 
-        kill9 and stop return when the process has ended, start when the server answers.
+        kill9 and stop return when the process has ended, hang when it has stopped, start when the server answers.
         """
         began = time.monotonic()
         if what == "start":

@@ -74,6 +74,8 @@ def send(pid: int | None, mark: str, number: int, await_end: float | None = None
         if state(pid, mark) == "dead":
             return False
         signal.pidfd_send_signal(handle, number)
+        if number == signal.SIGSTOP:  # it takes effect only when the process next gets a processor
+            wait_until(lambda: state(pid, mark) != "running", 30, f"process {pid} stops", pause=0.001)
         if await_end is not None and not _ended(handle, await_end):
             raise TooLate(f"process {pid} did not end within {await_end:.0f} s")
         if await_end is not None:
