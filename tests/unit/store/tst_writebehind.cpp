@@ -94,6 +94,7 @@ void TstWriteBehind::aCallerMayWaitForTheWrite()
     writer.observe({seen("db2", at(1))});
     QVERIFY(!writer.awaitWritten(1min));
     QCOMPARE(writer.state().pending, size_t(1));
+    VERIFY_OK(store.db().write(QStringLiteral("alter table away rename to database_instance")));
     writer.stop();
     QVERIFY(!writer.awaitWritten(1min));
 }
