@@ -28,7 +28,7 @@ Result<QHash<QString, QString>> KeyValueTable::valuesUnder(const QString &prefix
     if (m_database.engine() == Engine::Sqlite)
         BATON_CHECK(m_database.read(
             QStringLiteral("select store_key, store_value from kv_store where store_key >= ? and store_key < ?"),
-            {prefix, prefix + QChar(0xfffd)}, take));
+            {prefix, prefix.chopped(1) + QChar(prefix.back().unicode() + 1)}, take));
     else
         BATON_CHECK(
             m_database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),

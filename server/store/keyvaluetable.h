@@ -27,7 +27,7 @@ public:
     explicit KeyValueTable(Database &database) : m_database(database) {}
     Result<std::optional<QString>> value(const QString &key);
 
-    /// By key. `prefix` has neither `%` nor `_`.
+    /// By key. `prefix` is ASCII, not empty, and has neither `%` nor `_`.
     Result<QHash<QString, QString>> valuesUnder(const QString &prefix);
 
     /// What applications are told. It keeps the parsed rows until they change, so only one thread at a time may call it.

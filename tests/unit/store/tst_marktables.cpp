@@ -247,6 +247,18 @@ private Q_SLOTS:
         QCOMPARE(store.addressesOf(QStringLiteral("db2"))->ipv4, QString());
     }
 
+    void aPrefixFindsItsKeysWhateverFollowsIt()
+    {
+        Marked m;
+        QList<KeyValue> pairs;
+        for (const char *key : {"a/", "a/b", "a/\U00020BB7", "a", "a0", "b/a/"})
+            pairs << KeyValue{QString::fromUtf8(key), QString::number(pairs.size())};
+        m.decide(decision::putKeyValues(kMe, at(0), pairs));
+        QStringList found = KeyValueTable(m.store.db()).valuesUnder(QStringLiteral("a/"))->values();
+        found.sort();
+        QCOMPARE(found.join(u' '), QStringLiteral("0 1 2"));
+    }
+
     void blockedRecoveriesAreListedByCluster()
     {
         Marked m;
