@@ -46,6 +46,7 @@ class OnServer(Kept, Failover):
         replica = next(node for node in self.sb.nodes if node.name not in ("n1", successor.name))
         self.wait_printed(f"{successor.address}\n", 10, "which-cluster-master", "-i", replica.address)
         self.command("begin-downtime", "-i", replica.address, "--owner", "me", "--reason", "disk", "--duration", "1h")
+        self.assertEqual(self.command("which-cluster-master", "-i", replica.address).strip(), successor.address)
         self.wait(lambda: self.baton.instance(replica.name)["IsDowntimed"], 5, "the service reads what was decided")
         # Rows that another program writes into these tables are obeyed as well.
         self.kept("INSERT INTO database_instance_downtime (hostname, port, downtime_active, begin_timestamp, end_timestamp, "

@@ -14,7 +14,7 @@ class Fenced(Switcher):
         self.wait_stored()
         with self.sb.writer(rate=100) as writer:
             writer.await_ack(0, 5)
-            self.wait_printed("would take over from", 10, "readiness", "-i", self.address("n1"))
+            self.assertIn("would take over from", self.command("readiness", "-i", self.address("n1")))
             self.wait(lambda: any(one["ready"] for one in self.baton.get(f"v2/readiness/{self.address('n2')}")), 10, "the service says so, too")
             self.command("fence", "-i", self.address("n2"))
             self.assertIn("the cluster is fenced", self.said(1, "readiness", "-i", self.address("n1")).stdout)

@@ -85,6 +85,7 @@ class Metadata(Scenario):
                          15, "the cluster has its alias")
         self.assertEqual(info["ClusterDomain"], "shop.example")
         self.wait_printed(f"{self.sb.master.address}\n", 10, "which-cluster-master", "-alias", "shop")
+        self.assertEqual(self.command("which-cluster-master", "-alias", "shop"), f"{self.sb.master.address}\n")
         rules = {rule for rule, in self.store("SELECT promotion_rule FROM candidate_database_instance")}
         self.assertEqual(rules, {"prefer"})
 

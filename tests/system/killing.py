@@ -100,6 +100,7 @@ class Killing(Failover):
             return mine and mine["ClusterAlias"] == "shop" and mine["CountInstances"] == 3
         self.wait(followed, 10, "the alias follows the new master")
         self.wait_printed(f"{successor.address}\n", 10, "which-cluster-master", "-alias", "shop")
+        self.assertEqual(self.command("which-cluster-master", "-alias", "shop"), f"{successor.address}\n")
 
 
 class Halfway(Failover):
