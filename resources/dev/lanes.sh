@@ -86,8 +86,8 @@ prepare_lanes() {
   need "${groups[@]}"
 }
 
-# Servers and backends otherwise spend a fifth of a lane on the disk. No test can tell: they kill processes, not the machine. A
-# container's /dev/shm is often too small, or runs no hook scripts. A folder that the caller names stays.
+# On a disk, servers and backends wait for it during a fifth of a lane. Tests kill processes, never the machine, so files in memory
+# last long enough. A container's /dev/shm is often too small, or forbids running hook scripts. A folder that the caller names is used.
 keep_files_in_memory() {
   local memory=/dev/shm needed_kib=$((4 * 1024 * 1024))
   [ -z "${TMPDIR:-}${BATON_SANDBOX_DIR:-}" ] && [ -w $memory ] || return 0
