@@ -7,8 +7,8 @@
 #include "server/core/process.h"
 #include "server/core/randomtoken.h"
 #include "server/core/wakeup.h"
-#include "server/store/accesstokentable.h"
-#include "server/store/schema.h"
+#include "server/store/schema/schema.h"
+#include "server/store/tables/accesstokentable.h"
 #include "server/wiring/services.h"
 
 #include <QCoreApplication>

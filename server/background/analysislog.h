@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/events.h"
-#include "server/store/analysistable.h"
+#include "server/store/recoveries/analysistable.h"
 #include "server/store/writebehind.h"
 
 #include <QHash>

@@ -5,7 +5,7 @@
 #include "model/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/steps/disabledevents.h"
-#include "server/store/keyvaluetable.h"
+#include "server/store/tables/keyvaluetable.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

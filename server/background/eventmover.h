@@ -6,7 +6,7 @@
 #include "server/background/attempts.h"
 #include "server/background/jobcontext.h"
 #include "server/core/mailbox.h"
-#include "server/store/decisionlog.h"
+#include "server/store/decisions/decisionlog.h"
 
 #include <QJsonObject>
 

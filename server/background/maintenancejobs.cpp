@@ -5,9 +5,9 @@
 #include "model/clusternaming.h"
 #include "model/planning/rejoining.h"
 #include "server/core/log.h"
-#include "server/store/decisions.h"
-#include "server/store/instancecolumns.h"
-#include "server/store/nametable.h"
+#include "server/store/decisions/decisions.h"
+#include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/nametable.h"
 
 namespace baton {
 

@@ -5,11 +5,11 @@
 #include "server/core/mailbox.h"
 #include "server/discovery/hostnameresolver.h"
 #include "server/discovery/watch.h"
-#include "server/store/clusternametable.h"
-#include "server/store/coordinatestable.h"
-#include "server/store/decisionlog.h"
-#include "server/store/instancetable.h"
-#include "server/store/topologyhistory.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/tables/clusternametable.h"
+#include "server/store/tables/coordinatestable.h"
+#include "server/store/tables/instancetable.h"
+#include "server/store/tables/topologyhistory.h"
 #include "server/store/writebehind.h"
 
 namespace baton {

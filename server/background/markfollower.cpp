@@ -3,7 +3,7 @@
 #include "server/background/markfollower.h"
 
 #include "server/core/log.h"
-#include "server/store/instancecolumns.h"
+#include "server/store/tables/instancecolumns.h"
 
 #include <QJsonArray>
 

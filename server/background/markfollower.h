@@ -4,8 +4,8 @@
 
 #include "server/background/backendsync.h"
 #include "server/core/eventbus.h"
-#include "server/store/audittable.h"
-#include "server/store/decisionlog.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/tables/audittable.h"
 
 namespace baton {
 

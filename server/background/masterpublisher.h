@@ -4,9 +4,9 @@
 
 #include "server/core/events.h"
 #include "server/publishing/destinationsync.h"
-#include "server/store/decisionlog.h"
-#include "server/store/keyvaluetable.h"
-#include "server/store/nametable.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/tables/keyvaluetable.h"
+#include "server/store/tables/nametable.h"
 #include "server/usecases/ports.h"
 
 namespace baton {

@@ -4,8 +4,8 @@
 
 #include "model/json/jsontext.h"
 #include "server/core/log.h"
-#include "server/store/instancecolumns.h"
-#include "server/store/keyvaluetable.h"
+#include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/keyvaluetable.h"
 
 #include <QUuid>
 

@@ -4,7 +4,7 @@
 
 #include "server/background/recordnotices.h"
 #include "server/publishing/webhook.h"
-#include "server/store/decisionlog.h"
+#include "server/store/decisions/decisionlog.h"
 
 namespace baton {
 

@@ -6,7 +6,7 @@
 #include "server/core/events.h"
 #include "server/core/mailbox.h"
 #include "server/core/metrics.h"
-#include "server/store/recoveryquestions.h"
+#include "server/store/recoveries/recoveryquestions.h"
 #include "server/usecases/notedrehearsal.h"
 
 #include <functional>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/recoverycount.h"
 
-#include "server/store/recoverytable.h"
+#include "server/store/recoveries/recoverytable.h"
 
 #include <optional>
 

@@ -3,7 +3,7 @@
 #include "server/background/semisynckeeper.h"
 
 #include "model/fleetquestions.h"
-#include "server/store/row.h"
+#include "server/store/sql/row.h"
 
 #include <algorithm>
 

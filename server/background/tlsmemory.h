@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/tlsrequirements.h"
-#include "server/store/tlstable.h"
+#include "server/store/tables/tlstable.h"
 #include "server/store/writebehind.h"
 
 namespace baton {

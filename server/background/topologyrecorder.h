@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/store/topologytable.h"
+#include "server/store/tables/topologytable.h"
 
 #include <atomic>
 

@@ -5,7 +5,7 @@
 #include "server/background/readinesskeeper.h"
 #include "server/discovery/watch.h"
 #include "server/recovery/failuremonitor.h"
-#include "server/store/instancetable.h"
+#include "server/store/tables/instancetable.h"
 #include "server/store/writebehind.h"
 #include "server/usecases/ports.h"
 

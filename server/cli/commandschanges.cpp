@@ -8,7 +8,7 @@
 #include "server/config/settings.h"
 #include "server/core/log.h"
 #include "server/steps/freshlook.h"
-#include "server/store/instancetable.h"
+#include "server/store/tables/instancetable.h"
 #include "server/usecases/changing.h"
 
 #include <QSysInfo>

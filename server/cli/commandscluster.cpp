@@ -6,7 +6,7 @@
 #include "model/topologytext.h"
 #include "server/cli/command.h"
 #include "server/config/settings.h"
-#include "server/store/topologyhistory.h"
+#include "server/store/tables/topologyhistory.h"
 #include "server/usecases/clusters.h"
 #include "server/usecases/notedfindings.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/command.h"
-#include "server/store/topologyhistory.h"
+#include "server/store/tables/topologyhistory.h"
 #include "server/usecases/happenings.h"
 
 namespace baton {

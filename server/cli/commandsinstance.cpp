@@ -5,8 +5,8 @@
 #include "server/cli/climarks.h"
 #include "server/cli/command.h"
 #include "server/config/settings.h"
-#include "server/store/instancetable.h"
-#include "server/store/nametable.h"
+#include "server/store/tables/instancetable.h"
+#include "server/store/tables/nametable.h"
 
 namespace baton {
 

@@ -4,7 +4,7 @@
 #include "server/cli/frontdoor.h"
 #include "server/config/settings.h"
 #include "server/config/settingsrows.h"
-#include "server/store/schema.h"
+#include "server/store/schema/schema.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 #include "server/cli/climarks.h"
 #include "server/config/settings.h"
 #include "server/discovery/namelookup.h"
-#include "server/store/nametable.h"
+#include "server/store/tables/nametable.h"
 
 #include <QNetworkProxy>
 #include <QTcpSocket>

@@ -6,7 +6,7 @@
 #include "server/cli/command.h"
 #include "server/config/settings.h"
 #include "server/mysql/restartstatements.h"
-#include "server/store/instancetable.h"
+#include "server/store/tables/instancetable.h"
 
 namespace baton {
 

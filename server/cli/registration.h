@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/clock.h"
-#include "server/store/nodetable.h"
+#include "server/store/tables/nodetable.h"
 
 #include <condition_variable>
 #include <mutex>

@@ -12,7 +12,7 @@
 #include "server/core/log.h"
 #include "server/core/sharedclock.h"
 #include "server/core/systemuser.h"
-#include "server/store/schema.h"
+#include "server/store/schema/schema.h"
 
 namespace baton {
 

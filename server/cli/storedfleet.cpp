@@ -4,9 +4,9 @@
 
 #include "server/discovery/fleetstate.h"
 #include "server/discovery/observing.h"
-#include "server/store/decisions.h"
-#include "server/store/instancetable.h"
-#include "server/store/nametable.h"
+#include "server/store/decisions/decisions.h"
+#include "server/store/tables/instancetable.h"
+#include "server/store/tables/nametable.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/result.h"
-#include "server/store/nametable.h"
+#include "server/store/tables/nametable.h"
 
 namespace baton {
 

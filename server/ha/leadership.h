@@ -4,7 +4,7 @@
 
 #include "model/result.h"
 #include "model/time.h"
-#include "server/store/nodetable.h"
+#include "server/store/tables/nodetable.h"
 
 #include <functional>
 #include <mutex>

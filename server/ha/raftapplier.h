@@ -4,7 +4,7 @@
 
 #include "server/core/mailbox.h"
 #include "server/ha/raftentries.h"
-#include "server/store/replicatedstore.h"
+#include "server/store/raft/replicatedstore.h"
 
 #include <atomic>
 #include <future>

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/isolation.h"
-#include "server/store/nodetable.h"
-#include "server/store/replicatedstore.h"
+#include "server/store/raft/replicatedstore.h"
+#include "server/store/tables/nodetable.h"
 
 namespace baton {
 

@@ -4,9 +4,9 @@
 
 #include "server/core/log.h"
 #include "server/core/process.h"
-#include "server/store/instancecolumns.h"
-#include "server/store/instancetable.h"
-#include "server/store/storecommands.h"
+#include "server/store/raft/storecommands.h"
+#include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/instancetable.h"
 
 #include <QSslKey>
 

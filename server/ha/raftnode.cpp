@@ -5,7 +5,7 @@
 #include "server/core/log.h"
 #include "server/core/process.h"
 #include "server/ha/raftloop.h"
-#include "server/store/storecommands.h"
+#include "server/store/raft/storecommands.h"
 
 #include <QEventLoop>
 

@@ -6,8 +6,8 @@
 #include "model/policy.h"
 #include "server/core/events.h"
 #include "server/steps/serversteps.h"
-#include "server/store/decisionlog.h"
-#include "server/store/plantable.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/recoveries/plantable.h"
 
 #include <atomic>
 

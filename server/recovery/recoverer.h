@@ -9,8 +9,8 @@
 #include "server/recovery/demotedmasters.h"
 #include "server/recovery/recoverydelegate.h"
 #include "server/steps/endwriting.h"
-#include "server/store/audittable.h"
-#include "server/store/recoverytable.h"
+#include "server/store/recoveries/recoverytable.h"
+#include "server/store/tables/audittable.h"
 
 #include <atomic>
 #include <mutex>

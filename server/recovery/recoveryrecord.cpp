@@ -4,7 +4,7 @@
 
 #include "model/planning/planners.h"
 #include "server/core/log.h"
-#include "server/store/recoverytable.h"
+#include "server/store/recoveries/recoverytable.h"
 
 #include <QCryptographicHash>
 #include <QRandomGenerator>

@@ -4,7 +4,7 @@
 
 #include "server/config/settings.h"
 #include "server/core/systemlog.h"
-#include "server/store/audittable.h"
+#include "server/store/tables/audittable.h"
 
 #include <QDateTime>
 #include <QFile>

@@ -4,7 +4,7 @@
 #include "server/store/writebehind.h"
 
 #include "server/core/process.h"
-#include "server/store/instancetable.h"
+#include "server/store/tables/instancetable.h"
 
 namespace baton {
 namespace {

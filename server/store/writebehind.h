@@ -5,7 +5,7 @@
 #include "model/fleet.h"
 #include "server/core/mailbox.h"
 #include "server/core/metrics.h"
-#include "server/store/database.h"
+#include "server/store/sql/database.h"
 
 #include <QHash>
 #include <QList>

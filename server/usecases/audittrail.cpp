@@ -4,8 +4,8 @@
 
 #include "model/planning/planners.h"
 #include "server/recovery/recoverer.h"
-#include "server/store/audittable.h"
-#include "server/store/plantable.h"
+#include "server/store/recoveries/plantable.h"
+#include "server/store/tables/audittable.h"
 
 namespace baton {
 

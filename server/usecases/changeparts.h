@@ -5,8 +5,8 @@
 #include "server/plans/planclaims.h"
 #include "server/recovery/hooks.h"
 #include "server/steps/serverjobs.h"
-#include "server/store/audittable.h"
-#include "server/store/requesttable.h"
+#include "server/store/tables/audittable.h"
+#include "server/store/tables/requesttable.h"
 
 namespace baton {
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/store/analysistable.h"
-#include "server/store/audittable.h"
+#include "server/store/recoveries/analysistable.h"
+#include "server/store/tables/audittable.h"
 #include "server/usecases/clusters.h"
 
 namespace baton {

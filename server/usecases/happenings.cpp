@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/happenings.h"
 
-#include "server/store/audittable.h"
-#include "server/store/recoveryquestions.h"
+#include "server/store/recoveries/recoveryquestions.h"
+#include "server/store/tables/audittable.h"
 #include "server/usecases/explaining.h"
 
 #include <algorithm>

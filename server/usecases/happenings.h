@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/fleet.h"
-#include "server/store/database.h"
+#include "server/store/sql/database.h"
 
 namespace baton {
 

@@ -5,9 +5,9 @@
 #include "model/serverstatus.h"
 #include "server/config/settings.h"
 #include "server/publishing/destinations.h"
-#include "server/store/accesstokentable.h"
-#include "server/store/instancetable.h"
-#include "server/store/tagtable.h"
+#include "server/store/tables/accesstokentable.h"
+#include "server/store/tables/instancetable.h"
+#include "server/store/tables/tagtable.h"
 
 #include <algorithm>
 #include <tuple>

@@ -6,13 +6,13 @@
 #include "model/tag.h"
 #include "server/core/mailbox.h"
 #include "server/publishing/destination.h"
-#include "server/store/attributetable.h"
-#include "server/store/audittable.h"
-#include "server/store/blockedtable.h"
-#include "server/store/candidatetable.h"
-#include "server/store/maintenancetable.h"
-#include "server/store/nodetable.h"
-#include "server/store/pooltable.h"
+#include "server/store/recoveries/blockedtable.h"
+#include "server/store/tables/attributetable.h"
+#include "server/store/tables/audittable.h"
+#include "server/store/tables/candidatetable.h"
+#include "server/store/tables/maintenancetable.h"
+#include "server/store/tables/nodetable.h"
+#include "server/store/tables/pooltable.h"
 
 namespace baton {
 

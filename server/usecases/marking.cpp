@@ -4,9 +4,9 @@
 
 #include "server/core/log.h"
 #include "server/publishing/destinations.h"
-#include "server/store/accesstokentable.h"
-#include "server/store/instancecolumns.h"
-#include "server/store/keyvaluetable.h"
+#include "server/store/tables/accesstokentable.h"
+#include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/keyvaluetable.h"
 
 #include <QJsonArray>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/store/decisionlog.h"
+#include "server/store/decisions/decisionlog.h"
 #include "server/usecases/markbook.h"
 
 #include <functional>

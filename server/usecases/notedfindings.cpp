@@ -4,7 +4,7 @@
 
 #include "model/analysis/analyzer.h"
 #include "model/analysis/rules.h"
-#include "server/store/recoverycodec.h"
+#include "server/store/recoveries/recoverycodec.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

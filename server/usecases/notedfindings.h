@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/events.h"
-#include "server/store/database.h"
+#include "server/store/sql/database.h"
 
 #include <QHash>
 #include <QList>

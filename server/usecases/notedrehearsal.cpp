@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/notedrehearsal.h"
 
-#include "server/store/keyvaluetable.h"
+#include "server/store/tables/keyvaluetable.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -8,8 +8,8 @@
 #include "model/result.h"
 #include "server/core/events.h"
 #include "server/publishing/destinationsync.h"
-#include "server/store/recoverytable.h"
-#include "server/store/requesttable.h"
+#include "server/store/recoveries/recoverytable.h"
+#include "server/store/tables/requesttable.h"
 
 #include <QList>
 #include <QStringList>

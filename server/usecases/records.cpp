@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/records.h"
 
-#include "server/store/coordinatestable.h"
-#include "server/store/nametable.h"
+#include "server/store/tables/coordinatestable.h"
+#include "server/store/tables/nametable.h"
 #include "server/usecases/replicationtrouble.h"
 
 namespace baton {

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/store/recoveryquestions.h"
-#include "server/store/topologyhistory.h"
-#include "server/store/topologytable.h"
+#include "server/store/recoveries/recoveryquestions.h"
+#include "server/store/tables/topologyhistory.h"
+#include "server/store/tables/topologytable.h"
 #include "server/usecases/audittrail.h"
 #include "server/usecases/explaining.h"
 #include "server/usecases/happenings.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/store/plantable.h"
-#include "server/store/recoverytable.h"
+#include "server/store/recoveries/plantable.h"
+#include "server/store/recoveries/recoverytable.h"
 #include "server/usecases/ports.h"
 
 namespace baton {

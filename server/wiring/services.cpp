@@ -7,7 +7,7 @@
 #include "server/core/log.h"
 #include "server/core/randomtoken.h"
 #include "server/publishing/destinations.h"
-#include "server/store/keyvaluetable.h"
+#include "server/store/tables/keyvaluetable.h"
 #include "server/usecases/marking.h"
 
 namespace baton {

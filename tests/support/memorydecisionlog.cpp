@@ -3,9 +3,9 @@
 
 #include "tests/support/memorydecisionlog.h"
 
-#include "server/store/decisionhandlers.h"
-#include "server/store/instancecolumns.h"
-#include "server/store/recoverycodec.h"
+#include "server/store/decisions/decisionhandlers.h"
+#include "server/store/recoveries/recoverycodec.h"
+#include "server/store/tables/instancecolumns.h"
 
 namespace baton::test {
 namespace {

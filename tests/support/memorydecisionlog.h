@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/store/decisionlog.h"
-#include "server/store/decisions.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/decisions/decisions.h"
 
 #include <QHash>
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/store/decisionhandlers.h"
-#include "server/store/instancecolumns.h"
+#include "server/store/decisions/decisionhandlers.h"
+#include "server/store/tables/instancecolumns.h"
 #include "tests/support/memorydecisionlog.h"
 
 #include <QJsonArray>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memorygroup.h"
 
-#include "server/store/storecommands.h"
-#include "server/store/storeimage.h"
+#include "server/store/raft/storecommands.h"
+#include "server/store/raft/storeimage.h"
 
 namespace baton::test {
 

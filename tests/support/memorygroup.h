@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/fleet.h"
-#include "server/store/replicatedstore.h"
+#include "server/store/raft/replicatedstore.h"
 #include "tests/unit/store/tempstore.h"
 
 #include <deque>

@@ -4,9 +4,9 @@
 
 #include "model/lostservers.h"
 #include "model/planning/rejoining.h"
-#include "server/store/keyvaluetable.h"
-#include "server/store/nodetable.h"
-#include "server/store/storecommands.h"
+#include "server/store/raft/storecommands.h"
+#include "server/store/tables/keyvaluetable.h"
+#include "server/store/tables/nodetable.h"
 
 #include <future>
 

@@ -7,7 +7,7 @@
 #include "server/background/rejoiner.h"
 #include "server/background/semisynckeeper.h"
 #include "server/background/stragglers.h"
-#include "server/store/decisions.h"
+#include "server/store/decisions/decisions.h"
 #include "server/usecases/changing.h"
 #include "tests/support/bothflavors.h"
 #include "tests/support/eventlog.h"

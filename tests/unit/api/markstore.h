@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/store/instancetable.h"
-#include "server/store/schema.h"
+#include "server/store/schema/schema.h"
+#include "server/store/tables/instancetable.h"
 #include "server/usecases/marking.h"
 
 #include <QFile>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/edge/forwarding.h"
-#include "server/store/plantable.h"
+#include "server/store/recoveries/plantable.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/servicefixture.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/store/recoverytable.h"
+#include "server/store/recoveries/recoverytable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/servicefixture.h"
 

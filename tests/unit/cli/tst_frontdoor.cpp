@@ -4,7 +4,7 @@
 #include "server/config/settings.h"
 #include "server/core/clock.h"
 #include "server/core/log.h"
-#include "server/store/database.h"
+#include "server/store/sql/database.h"
 #include "tests/support/testmain.h"
 
 #include <QTemporaryDir>

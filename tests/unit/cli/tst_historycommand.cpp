@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/store/audittable.h"
-#include "server/store/instancetable.h"
-#include "server/store/recoverytable.h"
-#include "server/store/schema.h"
+#include "server/store/recoveries/recoverytable.h"
+#include "server/store/schema/schema.h"
+#include "server/store/tables/audittable.h"
+#include "server/store/tables/instancetable.h"
 #include "tests/unit/cli/commandtest.h"
 
 using namespace baton;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/registration.h"
-#include "server/store/schema.h"
+#include "server/store/schema/schema.h"
 #include "tests/support/testmain.h"
 
 #include <QTemporaryDir>

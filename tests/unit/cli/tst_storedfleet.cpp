@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/storedfleet.h"
 #include "server/discovery/observing.h"
-#include "server/store/decisions.h"
+#include "server/store/decisions/decisions.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;

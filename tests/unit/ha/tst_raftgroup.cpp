@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/core/clock.h"
 #include "server/ha/raftleadership.h"
-#include "server/store/decisionlog.h"
+#include "server/store/decisions/decisionlog.h"
 #include "tests/support/testmain.h"
 #include "tests/support/virtualtime.h"
 #include "tests/unit/store/tempstore.h"

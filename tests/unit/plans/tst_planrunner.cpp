@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/deadmaster.h"
-#include "server/store/decisions.h"
+#include "server/store/decisions/decisions.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/plans/stagehand.h"
 

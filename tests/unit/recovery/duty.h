@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/recovery/recoverer.h"
-#include "server/store/nodetable.h"
+#include "server/store/tables/nodetable.h"
 #include "tests/support/bothflavors.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/handclock.h"

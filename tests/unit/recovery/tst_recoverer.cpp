@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/watch.h"
 #include "server/recovery/recoverer.h"
-#include "server/store/blockedtable.h"
-#include "server/store/nodetable.h"
+#include "server/store/recoveries/blockedtable.h"
+#include "server/store/tables/nodetable.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/decisions/planscenario.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/rejoining.h"
 #include "server/recovery/recoveryrecord.h"
-#include "server/store/decisions.h"
+#include "server/store/decisions/decisions.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/plans/stagehand.h"
 #include "tests/unit/recovery/duty.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/serverstatus.h"
-#include "server/store/keyvaluetable.h"
+#include "server/store/tables/keyvaluetable.h"
 #include "server/usecases/clusters.h"
 #include "tests/unit/service/memorylife.h"
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/store/decisionlog.h"
-#include "server/store/nodetable.h"
-#include "server/store/recoverytable.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/recoveries/recoverytable.h"
+#include "server/store/tables/nodetable.h"
 #include "tests/unit/store/tempstore.h"
 
 namespace baton::test {

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/recovery.h"
-#include "server/store/database.h"
-#include "server/store/schema.h"
+#include "server/store/schema/schema.h"
+#include "server/store/sql/database.h"
 #include "tests/support/testbackend.h"
 
 #include <QFile>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/config/settings.h"
 #include "server/core/log.h"
-#include "server/store/audittable.h"
+#include "server/store/tables/audittable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

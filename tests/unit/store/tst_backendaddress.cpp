@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/config/settings.h"
-#include "server/store/backendaddress.h"
+#include "server/store/sql/backendaddress.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;

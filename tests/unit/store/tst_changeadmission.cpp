@@ -3,8 +3,8 @@
 
 #include "model/planning/changes.h"
 #include "model/planning/rejoining.h"
-#include "server/store/decisionlog.h"
-#include "server/store/plantable.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/recoveries/plantable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/store/coordinatestable.h"
+#include "server/store/tables/coordinatestable.h"
 
-#include "server/store/clusternametable.h"
-#include "server/store/decisionlog.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/tables/clusternametable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

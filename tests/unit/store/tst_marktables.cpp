@@ -1,16 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/store/accesstokentable.h"
-#include "server/store/attributetable.h"
-#include "server/store/blockedtable.h"
-#include "server/store/candidatetable.h"
-#include "server/store/decisionlog.h"
-#include "server/store/decisions.h"
-#include "server/store/keyvaluetable.h"
-#include "server/store/maintenancetable.h"
-#include "server/store/pooltable.h"
-#include "server/store/tagtable.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/decisions/decisions.h"
+#include "server/store/recoveries/blockedtable.h"
+#include "server/store/tables/accesstokentable.h"
+#include "server/store/tables/attributetable.h"
+#include "server/store/tables/candidatetable.h"
+#include "server/store/tables/keyvaluetable.h"
+#include "server/store/tables/maintenancetable.h"
+#include "server/store/tables/pooltable.h"
+#include "server/store/tables/tagtable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/store/audittable.h"
-#include "server/store/nodetable.h"
+#include "server/store/tables/audittable.h"
+#include "server/store/tables/nodetable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/store/decisionlog.h"
-#include "server/store/decisions.h"
-#include "server/store/plantable.h"
-#include "server/store/recoverytable.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/decisions/decisions.h"
+#include "server/store/recoveries/plantable.h"
+#include "server/store/recoveries/recoverytable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

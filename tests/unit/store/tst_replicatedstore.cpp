@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/store/clusternametable.h"
-#include "server/store/decisions.h"
-#include "server/store/instancetable.h"
-#include "server/store/nametable.h"
-#include "server/store/replicatedstore.h"
-#include "server/store/requesttable.h"
-#include "server/store/storecommands.h"
-#include "server/store/storeimage.h"
+#include "server/store/decisions/decisions.h"
+#include "server/store/raft/replicatedstore.h"
+#include "server/store/raft/storecommands.h"
+#include "server/store/raft/storeimage.h"
+#include "server/store/tables/clusternametable.h"
+#include "server/store/tables/instancetable.h"
+#include "server/store/tables/nametable.h"
+#include "server/store/tables/requesttable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

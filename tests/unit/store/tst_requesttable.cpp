@@ -4,8 +4,8 @@
 #include "model/planning/changes.h"
 #include "model/planning/rejoining.h"
 #include "server/core/clock.h"
-#include "server/store/decisionlog.h"
-#include "server/store/requesttable.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/tables/requesttable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "server/config/settings.h"
-#include "server/store/schema.h"
+#include "server/store/schema/schema.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

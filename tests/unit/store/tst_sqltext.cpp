@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/store/sqltext.h"
+#include "server/store/sql/sqltext.h"
 #include "tests/support/testmain.h"
 
 #include <limits>

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/store/decisionhandlers.h"
-#include "server/store/decisionlog.h"
-#include "server/store/decisions.h"
-#include "server/store/instancetable.h"
+#include "server/store/decisions/decisionhandlers.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/decisions/decisions.h"
+#include "server/store/tables/instancetable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/store/coordinatestable.h"
-#include "server/store/instancetable.h"
+#include "server/store/tables/coordinatestable.h"
+#include "server/store/tables/instancetable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/store/instancetable.h"
+#include "server/store/tables/instancetable.h"
 #include "server/store/writebehind.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"

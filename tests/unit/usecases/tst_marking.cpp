@@ -3,9 +3,9 @@
 #include "server/usecases/marking.h"
 
 #include "server/config/settings.h"
-#include "server/store/instancetable.h"
-#include "server/store/recoverytable.h"
-#include "server/store/schema.h"
+#include "server/store/recoveries/recoverytable.h"
+#include "server/store/schema/schema.h"
+#include "server/store/tables/instancetable.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
 #include "tests/support/memorydecisionlog.h"

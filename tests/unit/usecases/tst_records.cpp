@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/store/coordinatestable.h"
+#include "server/store/tables/coordinatestable.h"
 #include "server/usecases/measures.h"
 #include "server/usecases/notedfindings.h"
 #include "server/usecases/notedrehearsal.h"

@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/store/raft/replicatedstore.h"
+
+#include "server/core/log.h"
+#include "server/store/decisions/decisionhandlers.h"
+#include "server/store/raft/storecommands.h"
+#include "server/store/raft/storeimage.h"
+
+#include <QDateTime>
+#include <QJsonDocument>
+#include <QSaveFile>
+
+namespace baton {
+namespace {
+
+using namespace Qt::StringLiterals;
+
+const QString kPositionKey = u"baton/position"_s;
+/// An image is this byte and compressed JSON; a command is JSON, and begins with a bracket.
+constexpr char kImageMark = 'I';
+
+Result<LogPosition> storedPosition(Database &database)
+{
+    LogPosition position;
+    BATON_CHECK(
+        database.read(u"select store_value from raft_store where store_key = ?"_s, {kPositionKey}, [&](const Row &row) {
+            const QStringList parts = row.text(0).split(u' ');
+            position = {parts.value(0).toULongLong(), parts.value(1).toULongLong(), parts.value(2).toULongLong()};
+        }));
+    return position;
+}
+
+Status storePosition(Database &database, const LogPosition &position)
+{
+    const Binds row{u"%1 %2 %3"_s.arg(position.group).arg(position.node).arg(position.index), kPositionKey};
+    BATON_TRY(updated, database.write(u"update raft_store set store_value = ? where store_key = ?"_s, row));
+    if (updated.rows == 0)
+        BATON_CHECK(database.write(u"insert into raft_store (store_value, store_key) values (?, ?)"_s, row));
+    return Done{};
+}
+
+} // namespace
+
+Result<StoreWeight> ReplicatedStore::weight()
+{
+    BATON_TRY(position, storedPosition(m_database));
+    BATON_TRY(rows, countReplicatedRows(m_database));
+    return StoreWeight{position.index, rows};
+}
+
+Result<QByteArray> ReplicatedStore::image()
+{
+    QJsonObject json;
+    BATON_CHECK(m_database.snapshot([&]() -> Status {
+        BATON_TRY(read, imageOf(m_database));
+        json = read;
+        return Done{};
+    }));
+    return kImageMark + qCompress(QJsonDocument(json).toJson(QJsonDocument::Compact));
+}
+
+Result<Outcome> ReplicatedStore::apply(const LogPosition &position, const QByteArray &entry)
+{
+    if (entry.startsWith(kImageMark))
+        return applyOnce(position, [&](bool isMember) { return restore(entry, isMember); });
+    const Result<Outcome> outcome = applyOnce(position, [&](bool) { return runEntry(m_database, entry); });
+    if (outcome.ok() || (outcome.error().code == ErrorCode::Storage && !m_database.breaksConstraint(outcome.error())))
+        return outcome;
+    // Every store refuses it alike, and trying again would stop the group for good. What it had written is rolled back.
+    return applyOnce(position, [&](bool) -> Result<Outcome> { return refusal(outcome.error()); });
+}
+
+Result<Outcome> ReplicatedStore::applyOnce(const LogPosition &position,
+                                           const std::function<Result<Outcome>(bool isMember)> &run)
+{
+    Outcome outcome;
+    LogPosition reached;
+    BATON_CHECK(m_database.replay([&]() -> Status {
+        BATON_TRY(stored, storedPosition(m_database));
+        // It is `position` when the answer to the last commit was lost.
+        if (m_stored && stored != *m_stored && stored != position)
+            return Error{ErrorCode::Storage,
+                         u"%1 was changed behind this node: each raft node needs a backend of its own. If the backend "
+                         "was restored or emptied, restart Baton"_s.arg(m_database.name())};
+        const bool isMember = stored.group == position.group;
+        if (isMember && stored.index >= position.index) {
+            outcome = {Outcome::State::Unknown, u"the backend's answer was lost"_s, {}};
+            reached = stored;
+            return Done{};
+        }
+        BATON_TRY(now, run(isMember));
+        outcome = now;
+        reached = position;
+        return storePosition(m_database, position);
+    }));
+    m_stored = reached;
+    return outcome;
+}
+
+Result<Outcome> ReplicatedStore::restore(const QByteArray &entry, bool isMember)
+{
+    const QJsonObject image = QJsonDocument::fromJson(qUncompress(entry.sliced(1))).object();
+    if (!isMember)
+        BATON_CHECK(saveAside(image));
+    BATON_CHECK(restoreImage(m_database, image));
+    return applied();
+}
+
+Status ReplicatedStore::saveAside(const QJsonObject &replacement)
+{
+    BATON_TRY(rows, countReplicatedRows(m_database));
+    BATON_TRY(own, imageOf(m_database));
+    if (rows == 0 || own == replacement)
+        return Done{};
+    QSaveFile file(
+        u"%1/replaced-%2.json"_s.arg(m_folder, QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd-HHmmss")));
+    if (!file.open(QIODevice::WriteOnly) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
+        || file.write(QJsonDocument(own).toJson()) < 0 || !file.commit())
+        return Error{ErrorCode::Storage, u"%1 cannot be written: %2"_s.arg(file.fileName(), file.errorString())};
+    logWarning(u"The raft group's marks and records replace those in %1. What it held is saved in %2."_s.arg(
+        m_database.name(), file.fileName()));
+    return Done{};
+}
+
+Status ReplicatedStore::leaveGroup(Database &database)
+{
+    BATON_TRY(position, storedPosition(database));
+    if (position.group != 0)
+        BATON_CHECK(database.write(u"delete from raft_store where store_key = ?"_s, {kPositionKey}));
+    return Done{};
+}
+
+} // namespace baton

@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+// What PlanTable tells of plans and steps that have ended.
+#include "model/planning/changes.h"
+#include "model/planning/rejoining.h"
+#include "server/store/recoveries/plantable.h"
+#include "server/store/recoveries/recoveryquestions.h"
+#include "server/store/tables/instancecolumns.h"
+
+#include <QJsonDocument>
+
+namespace baton {
+
+/// Whether `undo` reversed a move of `done`.
+static bool takesBack(const Plan &undo, const Plan &done)
+{
+    return std::any_of(undo.moves.cbegin(), undo.moves.cend(), [&done](const Move &back) {
+        return done.moves.contains(Move{back.server, back.to, back.from});
+    });
+}
+
+Result<QList<RecordedPlan>> PlanTable::newest(int most, const QString &exceptKind)
+{
+    struct Stored {
+        QString json, state;
+        Wall at;
+    };
+    QList<Stored> stored;
+    BATON_CHECK(m_database.read(
+        QStringLiteral(
+            "select json, created_at, state from baton_plan where kind <> ? and state <> ? order by created_at desc limit ?"),
+        {exceptKind, toString(PlanState::Superseded), most}, [&stored](const Row &row) {
+            stored << Stored{row.text(0), row.text(2), fromMicroseconds(row.number(1))};
+        }));
+    // Parsed afterwards: a failover may be waiting for the connection.
+    QList<RecordedPlan> plans;
+    for (const Stored &one : std::as_const(stored)) {
+        if (const Result<Plan> plan = planFromJson(QJsonDocument::fromJson(one.json.toUtf8()).object()); plan.ok())
+            plans << RecordedPlan{*plan, one.at, parsePlanState(one.state).valueOr(PlanState::Failed)};
+    }
+    return plans;
+}
+
+Result<Plan> PlanTable::lastMoveOf(const InstanceKey &server)
+{
+    std::optional<Plan> last;
+    QList<Plan> undone; // undo plans whose change is still to come: the newest plan is read first
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select json from baton_plan where kind = 'change' and state = 'done' order by "
+                       "created_at desc limit 1000"),
+        {}, [&](const Row &row) {
+            if (last)
+                return;
+            Plan plan = planFromJson(QJsonDocument::fromJson(row.text(0).toUtf8()).object()).valueOr({});
+            if (!isOrderedByPerson(plan))
+                return;
+            if (plan.order.command == kUndoCommand)
+                return undone.append(std::move(plan));
+            const auto back =
+                std::find_if(undone.begin(), undone.end(), [&plan](const Plan &undo) { return takesBack(undo, plan); });
+            if (back != undone.end()) {
+                undone.erase(back);
+                return;
+            }
+            const bool moved = std::any_of(plan.moves.cbegin(), plan.moves.cend(), [&](const Move &move) {
+                return move.from != move.to && (move.server == server || move.to == server || move.from == server);
+            });
+            if (moved)
+                last = std::move(plan);
+        }));
+    if (last)
+        return *last;
+    return Error{ErrorCode::NotFound,
+                 QStringLiteral("nobody has moved %1, or a server below it, with Baton").arg(server.toString()), 0};
+}
+
+Result<Promotion> PlanTable::promotionOver(const InstanceKey &master)
+{
+    BATON_TRY(recoveries, RecoveryQuestions(m_database).ofServer(master));
+    for (const Recovery &one : recoveries) {
+        if (one.oldMaster != master || !one.successful || !one.successor.isValid())
+            continue;
+        BATON_TRY(done, steps(one.uid));
+        return Promotion{one.successor, placeOfPromotion(done, one.successor)};
+    }
+    return Promotion();
+}
+
+Result<bool> PlanTable::wasAttachedSince(const InstanceKey &server, Wall since)
+{
+    BATON_TRY(rows,
+              m_database.read(QStringLiteral("select 1 from baton_step where target = ? and kind in (?, ?, ?) and "
+                                             "state = 'done' and started_at >= ?"),
+                              {sqlText(keyToText(server)), toString(StepKind::Attach), toString(StepKind::PointTo),
+                               toString(StepKind::Match), toMicroseconds(since)},
+                              [](const Row &) {}));
+    return rows > 0;
+}
+
+Result<std::optional<Wall>> PlanTable::lastPromotionOf(const InstanceKey &server)
+{
+    QList<std::pair<QString, Wall>> openings;
+    // In any state: the server takes writes before the step's end is recorded.
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select recovery_uid, started_at from baton_step where target = ? and kind = ? order by "
+                       "started_at desc"),
+        {sqlText(keyToText(server)), toString(StepKind::SetWriteable)}, [&](const Row &row) {
+            openings.append({row.text(0), fromMicroseconds(row.number(1))});
+        }));
+    for (const auto &[uid, at] : std::as_const(openings)) {
+        BATON_TRY(by, plan(uid));
+        if (by.successor == server && by.oldMaster != server)
+            return std::optional(at);
+    }
+    return std::optional<Wall>();
+}
+
+Result<std::optional<Wall>> PlanTable::becameMasterAt(const InstanceKey &server, Wall since)
+{
+    QString uid;
+    Wall at;
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select recovery_uid, ended_at from baton_step where target = ? and kind = ? and state = 'done' "
+                       "and ended_at > ? order by ended_at desc limit 1"),
+        {sqlText(keyToText(server)), toString(StepKind::ResetReplication), toMicroseconds(since)}, [&](const Row &row) {
+            uid = row.text(0);
+            at = fromMicroseconds(row.number(1));
+        }));
+    if (uid.isEmpty())
+        return std::optional<Wall>();
+    BATON_TRY(by, plan(uid));
+    return by.successor == server ? std::optional(at) : std::nullopt;
+}
+
+Result<std::optional<Wall>> PlanTable::closedByHand(const InstanceKey &server)
+{
+    QString uid;
+    bool isClosed = false;
+    Wall at;
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select recovery_uid, kind, ended_at from baton_step where target = ? and kind in (?, ?) and "
+                       "state = 'done' order by started_at desc limit 1"),
+        {sqlText(keyToText(server)), toString(StepKind::SetReadOnly), toString(StepKind::SetWriteable)},
+        [&](const Row &row) {
+            uid = row.text(0);
+            isClosed = row.text(1) == toString(StepKind::SetReadOnly);
+            at = fromMicroseconds(row.number(2));
+        }));
+    if (!isClosed)
+        return std::optional<Wall>();
+    BATON_TRY(by, plan(uid));
+    return by.order.command == kCloseCommand ? std::optional(at) : std::nullopt;
+}
+
+} // namespace baton

@@ -1,0 +1,124 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/store/recoveries/planlog.h"
+#include "server/store/sql/database.h"
+
+#include <QList>
+
+namespace baton {
+
+enum class PlanState {
+    Open, ///< being run, or its process died
+    Done,
+    Failed, ///< ended without its goal, nothing left to do
+    Undone,
+    Superseded, ///< replaced at a checkpoint
+    Shadow,     ///< recorded only (--noop)
+};
+QString toString(PlanState state);
+Result<PlanState> parsePlanState(const QString &text);
+
+/// A plan that a process left open.
+struct UnfinishedPlan {
+    QString uid;
+    Plan plan;               ///< the newest revision
+    QList<StepRecord> steps; ///< of all revisions, in the order they began
+    Recovery recovery;       ///< default-constructed when there is no such row (a plan made by hand)
+};
+
+struct RecordedPlan {
+    Plan plan; ///< the newest revision
+    Wall at;
+    PlanState state = PlanState::Open;
+};
+
+/// The process that runs plans.
+struct PlanOwner {
+    QString host;
+    QString token;         ///< random per process start
+    bool isService = true; ///< false for a command that works on the backend beside it
+};
+
+/// The servers that an open plan keeps other processes from changing.
+enum class Holding {
+    Servers, ///< those that it names: for all others they are in maintenance, also for orchestrator's commands
+    Nothing, ///< none: for a test, which must never hold up a recovery
+};
+
+/// baton_plan, baton_step, the processes that run plans, and the servers that plans hold. Step ids are unique within a revision of
+/// the plan; a step is known by its id, kind and target. Any thread; each function is one transaction.
+///
+/// Without an `owner` no process is recorded as running a plan, and none is asked for.
+class PlanTable final : public PlanLog
+{
+public:
+    explicit PlanTable(Database &database, std::optional<PlanOwner> owner = std::nullopt)
+        : m_database(database)
+        , m_owner(std::move(owner))
+    {
+    }
+
+    /// The first revision; Conflict when the uid has one, or when another plan holds one of its servers. A plan whose `state` is
+    /// not Open is a record only. For a change by hand the rules are stricter: meanwhile no other change may move the masters above
+    /// its destination, and it does not touch servers that are in maintenance.
+    Status savePlan(const QString &uid, const Plan &plan, Wall at, PlanState state = PlanState::Open,
+                    Holding holding = Holding::Servers);
+    Status replacePlan(const QString &uid, const Plan &plan, Wall at) override;
+    Status beginStep(const StepRecord &step) override;
+    Status endStep(const StepRecord &step) override;
+    Status stillOurs(const QString &uid) override;
+    bool isReplicated() const override { return m_database.isReplicated(); }
+    Result<Promotion> promotionOver(const InstanceKey &master) override;
+    /// Ends it, and lets go of its servers.
+    Status closePlan(const QString &uid, PlanState state, Wall at);
+
+    Result<Plan> plan(const QString &uid);
+    /// The newest plans that are not of that kind, newest first.
+    Result<QList<RecordedPlan>> newest(int most, const QString &exceptKind);
+    /// Whether an open plan of any process makes `server` a master.
+    Result<bool> isBeingPromoted(const InstanceKey &server);
+    /// The newest change by hand that succeeded, was not undone, and moved `server` or a replica to or from it; NotFound when there
+    /// is none.
+    Result<Plan> lastMoveOf(const InstanceKey &server);
+    /// When an operator made that server read-only with set-read-only; nothing when Baton has made it writeable since.
+    Result<std::optional<Wall>> closedByHand(const InstanceKey &server);
+    /// When the newest step began that made `server` writeable in place of another master; nothing when there is none.
+    Result<std::optional<Wall>> lastPromotionOf(const InstanceKey &server);
+    /// When `server` last forgot its master as the successor in a plan, if that was after `since`.
+    Result<std::optional<Wall>> becameMasterAt(const InstanceKey &server, Wall since);
+    /// Whether a step has attached `server` to a master since then. A replaced master that was is a replica again: attaching takes
+    /// for granted that it has no transactions which its new master lacks.
+    Result<bool> wasAttachedSince(const InstanceKey &server, Wall since);
+    /// Conflict when a change or a recovery is under way on one of the servers: says whose, since when and for what.
+    Status areFree(const QList<InstanceKey> &servers) { return refuseHeld(QStringLiteral(""), servers); }
+    /// In the order they began, all revisions.
+    Result<QList<StepRecord>> steps(const QString &uid);
+
+    /// Open plans that no other living process runs, oldest first: those of this process, whether they run or not, and those of
+    /// dead ones.
+    Result<QList<UnfinishedPlan>> unfinished();
+    /// Takes over one of those; false when another process was quicker.
+    Result<bool> claimPlan(const QString &uid);
+    /// For a service that is alone on its backend: plans that an earlier service left can be taken over at once.
+    Status freeServicesPlans();
+
+private:
+    Status recorded(const QString &uid, const std::function<Status()> &body);
+    Status renew(const QString &uid);
+    Status own(const QString &uid);
+    Status refuseHeld(const QString &uid, const QList<InstanceKey> &servers);
+    Status refuseNeeded(const QString &uid, const QList<InstanceKey> &servers);
+    Status refuseMaintained(const QList<InstanceKey> &servers);
+    Status admit(const QString &uid, const Plan &plan);
+    Status hold(const QString &uid, const Plan &plan, Wall at);
+    Error taken(const QString &uid);
+    QString now() const;
+    QString silentSince() const;
+
+    Database &m_database;
+    const std::optional<PlanOwner> m_owner;
+};
+
+} // namespace baton

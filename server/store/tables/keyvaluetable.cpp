@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+#include "server/store/tables/keyvaluetable.h"
+
+#include "model/json/jsontext.h"
+
+#include <QCryptographicHash>
+
+namespace baton {
+
+/// Before a hash of the name, which may be longer than a key and is not always ASCII.
+constexpr QStringView kMastersUnder = u"baton/masters/";
+
+Result<std::optional<QString>> KeyValueTable::value(const QString &key)
+{
+    std::optional<QString> value;
+    BATON_CHECK(m_database.read(QStringLiteral("select store_value from kv_store where store_key = ?"),
+                                {m_database.asciiText(key)}, [&](const Row &row) { value = row.text(0); }));
+    return value;
+}
+
+Result<QHash<QString, QString>> KeyValueTable::valuesUnder(const QString &prefix)
+{
+    QHash<QString, QString> values;
+    const auto take = [&values](const Row &row) { values.insert(row.text(0), row.text(1)); };
+    // For LIKE, SQLite reads the whole table and compiles the statement anew each time.
+    if (m_database.engine() == Engine::Sqlite)
+        BATON_CHECK(m_database.read(
+            QStringLiteral("select store_key, store_value from kv_store where store_key >= ? and store_key < ?"),
+            {prefix, prefix.chopped(1) + QChar(prefix.back().unicode() + 1)}, take));
+    else
+        BATON_CHECK(
+            m_database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),
+                            {prefix + u'%'}, take));
+    return values;
+}
+
+Result<PublishedMasters> KeyValueTable::masters()
+{
+    BATON_TRY(values, valuesUnder(kMastersUnder.toString()));
+    if (values == m_masterRows)
+        return m_masters;
+    PublishedMasters entries;
+    for (const QString &text : std::as_const(values)) {
+        const QJsonObject json = jsonFrom(text);
+        const PublishedMaster entry{json[u"name"].toString(),
+                                    {json[u"host"].toString(), json[u"port"].toInt()},
+                                    json[u"generation"].toInteger(),
+                                    json[u"ipv4"].toString(),
+                                    json[u"ipv6"].toString()};
+        if (entry.master.isValid())
+            entries.insert(entry.name, entry);
+    }
+    m_masterRows = values;
+    m_masters = entries;
+    return entries;
+}
+
+QList<KeyValue> KeyValueTable::rowsOf(const QString &prefix, const PublishedMaster &entry)
+{
+    QList<KeyValue> rows;
+    for (const auto &[key, text] : keysOf(prefix + entry.name, entry))
+        rows << KeyValue{key, text};
+    const QJsonObject json{
+        {QStringLiteral("name"), entry.name},        {QStringLiteral("host"), entry.master.host},
+        {QStringLiteral("port"), entry.master.port}, {QStringLiteral("generation"), entry.generation},
+        {QStringLiteral("ipv4"), entry.ipv4},        {QStringLiteral("ipv6"), entry.ipv6}};
+    const QByteArray hash = QCryptographicHash::hash(entry.name.toUtf8(), QCryptographicHash::Sha256).toHex();
+    return rows << KeyValue{kMastersUnder.toString() + QString::fromLatin1(hash), jsonText(json)};
+}
+
+Result<KeyValueTable::Addresses> KeyValueTable::addressesOf(const QString &host)
+{
+    Addresses addresses;
+    BATON_CHECK(m_database.read(QStringLiteral("select ipv4, ipv6 from hostname_ips where hostname = ?"), {host},
+                                [&](const Row &row) {
+                                    addresses = {row.text(0), row.text(1)};
+                                }));
+    return addresses;
+}
+
+} // namespace baton
