@@ -46,5 +46,5 @@ set(BATON_MODEL_DECISIONS
   planning/replacement.cpp
   planning/serverchanges.cpp
   planning/stragglers.cpp
-  planning/transactions.cpp
+  gtid/transactions.cpp
 )

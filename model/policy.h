@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/instancekey.h"
-#include "model/logmatching.h"
+#include "model/binlog/logmatching.h"
 #include "model/time.h"
+#include "model/topology/instancekey.h"
 
 #include <QList>
 #include <QMap>

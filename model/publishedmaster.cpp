@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/publishedmaster.h"
 
-#include "model/fleetquestions.h"
+#include "model/topology/fleetquestions.h"
 
 namespace baton {
 

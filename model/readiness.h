@@ -3,9 +3,9 @@
 #pragma once
 
 #include "model/analysis/gate.h"
-#include "model/fleet.h"
 #include "model/policy.h"
 #include "model/recovery.h"
+#include "model/topology/fleet.h"
 
 #include <QStringList>
 #include <optional>

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "model/analysis/finding.h"
-#include "model/coordinates.h"
-#include "model/instancekey.h"
+#include "model/binlog/coordinates.h"
 #include "model/planning/plan.h"
 #include "model/time.h"
+#include "model/topology/instancekey.h"
 
 #include <QString>
 #include <QStringList>

@@ -2,23 +2,23 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 set(BATON_MODEL_VALUES
   clienttrouble.cpp
-  clusternaming.cpp
-  coordinates.cpp
-  divergence.cpp
-  errant.cpp
-  errantgtids.cpp
-  fedmasters.cpp
-  fleet.cpp
-  fleetquestions.cpp
-  grouptext.cpp
-  gtidset.cpp
-  identity.cpp
-  instance.cpp
-  instancekey.cpp
-  mariadbgtid.cpp
-  nearestword.cpp
-  printable.cpp
-  multisource.cpp
+  topology/clusternaming.cpp
+  binlog/coordinates.cpp
+  gtid/divergence.cpp
+  gtid/errant.cpp
+  gtid/errantgtids.cpp
+  topology/fedmasters.cpp
+  topology/fleet.cpp
+  topology/fleetquestions.cpp
+  text/grouptext.cpp
+  gtid/gtidset.cpp
+  topology/identity.cpp
+  topology/instance.cpp
+  topology/instancekey.cpp
+  gtid/mariadbgtid.cpp
+  text/nearestword.cpp
+  text/printable.cpp
+  topology/multisource.cpp
   json/clusterjson.cpp
   json/evidencejson.cpp
   json/findingjson.cpp
@@ -29,21 +29,21 @@ set(BATON_MODEL_VALUES
   json/recoveryjson.cpp
   json/responsejson.cpp
   json/wire.cpp
-  logevent.cpp
-  logmatching.cpp
-  lostservers.cpp
+  binlog/logevent.cpp
+  binlog/logmatching.cpp
+  topology/lostservers.cpp
   notices.cpp
-  placement.cpp
+  topology/placement.cpp
   policy.cpp
   publishedmaster.cpp
-  quotedtext.cpp
+  text/quotedtext.cpp
   recovery.cpp
-  serverstatus.cpp
-  serverversion.cpp
-  simpleduration.cpp
-  tag.cpp
-  textwidth.cpp
+  topology/serverstatus.cpp
+  topology/serverversion.cpp
+  text/simpleduration.cpp
+  topology/tag.cpp
+  text/textwidth.cpp
   time.cpp
-  topologychange.cpp
-  topologytext.cpp
+  topology/topologychange.cpp
+  text/topologytext.cpp
 )

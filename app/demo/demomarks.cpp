@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/demo/demoscript.h"
-#include "model/simpleduration.h"
+#include "model/text/simpleduration.h"
 
 namespace baton {
 

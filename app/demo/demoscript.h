@@ -4,7 +4,7 @@
 
 #include "app/demo/demomessages.h"
 #include "app/demo/demomoves.h"
-#include "model/topologychange.h"
+#include "model/topology/topologychange.h"
 
 #include <QMultiMap>
 #include <functional>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/models/polledmodel.h"
-#include "model/topologychange.h"
+#include "model/topology/topologychange.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 #include "app/session/discovery.h"
 
 #include "app/session/session.h"
-#include "model/instancekey.h"
+#include "model/topology/instancekey.h"
 
 #include <QQmlEngine>
 

@@ -4,7 +4,7 @@
 
 #include "app/state/knownplan.h"
 #include "app/state/words.h"
-#include "model/fleet.h"
+#include "model/topology/fleet.h"
 
 #include <QHash>
 #include <QList>

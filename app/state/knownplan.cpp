@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/state/knownplan.h"
 
-#include "model/instancekey.h"
+#include "model/topology/instancekey.h"
 
 #include <QJsonArray>
 #include <algorithm>

@@ -3,7 +3,7 @@
 #include "app/state/facts.h"
 
 #include "app/state/span.h"
-#include "model/gtidset.h"
+#include "model/gtid/gtidset.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/state/span.h"
 
-#include "model/simpleduration.h"
+#include "model/text/simpleduration.h"
 
 #include <QDateTime>
 

@@ -5,7 +5,7 @@
 #include "model/analysis/facts.h"
 #include "model/analysis/rules.h"
 #include "model/analysis/testimony.h"
-#include "model/fedmasters.h"
+#include "model/topology/fedmasters.h"
 
 #include <algorithm>
 #include <optional>

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "model/analysis/phrase.h"
-#include "model/fleet.h"
-#include "model/instancekey.h"
 #include "model/time.h"
+#include "model/topology/fleet.h"
+#include "model/topology/instancekey.h"
 
 #include <QList>
 #include <QString>

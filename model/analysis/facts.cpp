@@ -4,9 +4,9 @@
 
 #include "model/analysis/analyzer.h"
 #include "model/analysis/receivererror.h"
-#include "model/fleetquestions.h"
-#include "model/multisource.h"
-#include "model/planning/transactions.h"
+#include "model/gtid/transactions.h"
+#include "model/topology/fleetquestions.h"
+#include "model/topology/multisource.h"
 
 #include <algorithm>
 #include <set>

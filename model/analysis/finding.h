@@ -3,9 +3,9 @@
 #pragma once
 
 #include "model/analysis/evidence.h"
-#include "model/coordinates.h"
-#include "model/instancekey.h"
+#include "model/binlog/coordinates.h"
 #include "model/time.h"
+#include "model/topology/instancekey.h"
 #include "model/writetrouble.h"
 
 #include <QList>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/clienttrouble.h"
-#include "model/instance.h"
+#include "model/topology/instance.h"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/testimony.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/deadmaster.h"
-#include "model/planning/transactions.h"
 
 #include <algorithm>
 #include <tuple>

@@ -3,7 +3,7 @@
 #include "model/analysis/testimony.h"
 
 #include "model/analysis/receivererror.h"
-#include "model/planning/transactions.h"
+#include "model/gtid/transactions.h"
 
 #include <algorithm>
 

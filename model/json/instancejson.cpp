@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/instancejson.h"
 
-#include "model/quotedtext.h"
-#include "model/serverstatus.h"
+#include "model/text/quotedtext.h"
+#include "model/topology/serverstatus.h"
 
 namespace baton {
 

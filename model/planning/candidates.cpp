@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/multisource.h"
 #include "model/planning/deadmaster.h"
 #include "model/planning/donors.h"
+#include "model/topology/multisource.h"
 
 #include <algorithm>
 #include <bit>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changeorder.h"
 
-#include "model/quotedtext.h"
+#include "model/text/quotedtext.h"
 
 namespace baton {
 

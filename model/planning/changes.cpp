@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes.h"
 
+#include "model/gtid/transactions.h"
 #include "model/planning/channels.h"
 #include "model/planning/clusterfence.h"
 #include "model/planning/deadmaster.h"
@@ -12,7 +13,6 @@
 #include "model/planning/rejoining.h"
 #include "model/planning/serverchanges.h"
 #include "model/planning/topologywalk.h"
-#include "model/planning/transactions.h"
 
 #include <QRegularExpression>
 #include <algorithm>

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "model/api/changecommands.h"
-#include "model/fleet.h"
 #include "model/planning/plan.h"
 #include "model/policy.h"
+#include "model/topology/fleet.h"
 
 namespace baton {
 

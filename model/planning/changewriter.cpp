@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changewriter.h"
 
-#include "model/fleetquestions.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/channels.h"
 #include "model/planning/deadmaster.h"
 #include "model/planning/donors.h"
 #include "model/planning/topologywalk.h"
-#include "model/planning/transactions.h"
+#include "model/topology/fleetquestions.h"
 
 namespace baton {
 

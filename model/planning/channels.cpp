@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/channels.h"
 
-#include "model/gtidset.h"
-#include "model/mariadbgtid.h"
-#include "model/multisource.h"
+#include "model/gtid/gtidset.h"
+#include "model/gtid/mariadbgtid.h"
+#include "model/topology/multisource.h"
 
 #include <algorithm>
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/fleet.h"
 #include "model/planning/plan.h"
 #include "model/policy.h"
+#include "model/topology/fleet.h"
 
 #include <QList>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/gtid/transactions.h"
 #include "model/planning/plan.h"
-#include "model/planning/transactions.h"
 #include "model/policy.h"
 
 namespace baton {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/planning/transactions.h"
+#include "model/gtid/transactions.h"
 
 namespace baton {
 

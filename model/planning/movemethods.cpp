@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/movemethods.h"
 
-#include "model/mariadbgtid.h"
-#include "model/multisource.h"
+#include "model/gtid/mariadbgtid.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/channels.h"
 #include "model/planning/deadmaster.h"
 #include "model/planning/topologywalk.h"
-#include "model/planning/transactions.h"
+#include "model/topology/multisource.h"
 
 namespace baton {
 

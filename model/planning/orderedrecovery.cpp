@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/orderedrecovery.h"
 
-#include "model/fedmasters.h"
-#include "model/fleetquestions.h"
 #include "model/planning/channels.h"
 #include "model/planning/masterswitch.h"
 #include "model/planning/planners.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/fedmasters.h"
+#include "model/topology/fleetquestions.h"
 
 namespace baton {
 

@@ -2,12 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/rebuilding.h"
 
-#include "model/divergence.h"
+#include "model/gtid/divergence.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/deadmaster.h"
 #include "model/planning/masterswitch.h"
 #include "model/planning/rejoining.h"
 #include "model/planning/topologywalk.h"
-#include "model/planning/transactions.h"
 
 #include <algorithm>
 

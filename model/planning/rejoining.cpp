@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/rejoining.h"
 
-#include "model/divergence.h"
-#include "model/fedmasters.h"
+#include "model/gtid/divergence.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/deadmaster.h"
 #include "model/planning/topologywalk.h"
-#include "model/planning/transactions.h"
+#include "model/topology/fedmasters.h"
 
 namespace baton {
 

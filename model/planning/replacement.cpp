@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/replacement.h"
 
-#include "model/fleetquestions.h"
 #include "model/planning/deadmaster.h"
+#include "model/topology/fleetquestions.h"
 
 #include <algorithm>
 #include <functional>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/replicafates.h"
 
-#include "model/multisource.h"
 #include "model/planning/channels.h"
 #include "model/planning/donors.h"
+#include "model/topology/multisource.h"
 
 namespace baton {
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/gtid/transactions.h"
 #include "model/planning/deadmaster.h"
 #include "model/planning/lossestimate.h"
-#include "model/planning/transactions.h"
 
 namespace baton {
 

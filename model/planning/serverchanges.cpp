@@ -2,15 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/serverchanges.h"
 
-#include "model/divergence.h"
-#include "model/gtidset.h"
+#include "model/gtid/divergence.h"
+#include "model/gtid/gtidset.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/clusterfence.h"
 #include "model/planning/donors.h"
 #include "model/planning/masterswitch.h"
 #include "model/planning/rejoining.h"
 #include "model/planning/topologywalk.h"
-#include "model/planning/transactions.h"
-#include "model/simpleduration.h"
+#include "model/text/simpleduration.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/stragglers.h"
 
-#include "model/divergence.h"
+#include "model/gtid/divergence.h"
 #include "model/planning/rejoining.h"
 #include "model/planning/topologywalk.h"
 

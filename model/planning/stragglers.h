@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/fleet.h"
 #include "model/result.h"
+#include "model/topology/fleet.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/api.h"
 
-#include "model/instancekey.h"
+#include "model/topology/instancekey.h"
 #include "server/api/leaderproxy.h"
 #include "server/api/reply.h"
 #include "server/api/sites.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/instance.h"
 #include "model/json/jsonwriter.h"
+#include "model/topology/instance.h"
 
 namespace baton {
 

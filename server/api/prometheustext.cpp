@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/prometheustext.h"
 
-#include "model/fleetquestions.h"
+#include "model/topology/fleetquestions.h"
 
 #include <map>
 #include <prometheus/metric_family.h>

@@ -3,7 +3,7 @@
 #include "server/api/reply.h"
 
 #include "model/json/responsejson.h"
-#include "model/printable.h"
+#include "model/text/printable.h"
 
 namespace baton {
 

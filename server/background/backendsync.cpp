@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/backendsync.h"
 
-#include "model/lostservers.h"
+#include "model/topology/lostservers.h"
 #include "server/core/log.h"
 
 #include <condition_variable>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/eventmover.h"
 
-#include "model/fleetquestions.h"
+#include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/steps/disabledevents.h"
 #include "server/store/tables/keyvaluetable.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/isolationfence.h"
 
-#include "model/fleetquestions.h"
 #include "model/readiness.h"
+#include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/endwriting.h"

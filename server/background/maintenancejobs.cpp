@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/maintenancejobs.h"
 
-#include "model/clusternaming.h"
 #include "model/planning/rejoining.h"
+#include "model/topology/clusternaming.h"
 #include "server/core/log.h"
 #include "server/store/decisions/decisions.h"
 #include "server/store/tables/instancecolumns.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/readinesskeeper.h"
 
-#include "model/fedmasters.h"
+#include "model/topology/fedmasters.h"
 
 namespace baton {
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/recoverydispatcher.h"
 
-#include "model/fedmasters.h"
 #include "model/planning/planners.h"
+#include "model/topology/fedmasters.h"
 #include "server/core/log.h"
 #include "server/recovery/findingviews.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/semisynckeeper.h"
 
-#include "model/fleetquestions.h"
+#include "model/topology/fleetquestions.h"
 #include "server/store/sql/row.h"
 
 #include <algorithm>

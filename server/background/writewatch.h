@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/analysis/hangingwrites.h"
-#include "model/fleet.h"
+#include "model/topology/fleet.h"
 #include "server/background/jobcontext.h"
 #include "server/core/mailbox.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/arguments.h"
 
-#include "model/nearestword.h"
+#include "model/text/nearestword.h"
 
 #include <QRegularExpression>
 #include <algorithm>

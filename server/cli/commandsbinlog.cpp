@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/divergence.h"
-#include "model/errant.h"
+#include "model/gtid/divergence.h"
+#include "model/gtid/errant.h"
 #include "model/planning/rejoining.h"
 #include "server/cli/command.h"
 #include "server/mysql/logsearch.h"

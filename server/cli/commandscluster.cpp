@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
-#include "model/printable.h"
-#include "model/textwidth.h"
-#include "model/topologytext.h"
+#include "model/text/printable.h"
+#include "model/text/textwidth.h"
+#include "model/text/topologytext.h"
 #include "server/cli/command.h"
 #include "server/config/settings.h"
 #include "server/store/tables/topologyhistory.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/fleetquestions.h"
+#include "model/topology/fleetquestions.h"
 #include "server/cli/command.h"
 #include "server/config/settings.h"
 

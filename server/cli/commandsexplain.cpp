@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
-#include "model/fedmasters.h"
 #include "model/readiness.h"
+#include "model/topology/fedmasters.h"
 #include "server/cli/climarks.h"
 #include "server/cli/command.h"
 #include "server/config/settings.h"

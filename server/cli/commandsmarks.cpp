@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/fleetquestions.h"
-#include "model/printable.h"
+#include "model/text/printable.h"
+#include "model/topology/fleetquestions.h"
 
 #include "server/cli/climarks.h"
 #include "server/cli/registration.h"

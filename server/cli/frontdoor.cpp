@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/frontdoor.h"
 
-#include "model/nearestword.h"
+#include "model/text/nearestword.h"
 #include "server/cli/help.h"
 #include "server/cli/hookscommand.h"
 #include "server/cli/owncommands.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/help.h"
 
-#include "model/nearestword.h"
+#include "model/text/nearestword.h"
 #include "server/cli/command.h"
 #include "server/cli/manual.h"
 #include "server/mysql/grants.h"

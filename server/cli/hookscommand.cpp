@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/hookscommand.h"
 
-#include "model/nearestword.h"
+#include "model/text/nearestword.h"
 #include "server/recovery/hooks.h"
 
 #include <QTextStream>

@@ -3,7 +3,7 @@
 #include "server/cli/plantext.h"
 
 #include "model/planning/changetext.h"
-#include "model/quotedtext.h"
+#include "model/text/quotedtext.h"
 
 namespace baton {
 

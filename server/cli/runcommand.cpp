@@ -3,7 +3,7 @@
 #include "server/cli/runcommand.h"
 
 #include "model/api/operation.h"
-#include "model/nearestword.h"
+#include "model/text/nearestword.h"
 #include "server/cli/checkflags.h"
 #include "server/cli/command.h"
 #include "server/cli/help.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/clientarguments.h"
 
-#include "model/nearestword.h"
+#include "model/text/nearestword.h"
 #include "server/client/clientcommands.h"
 #include "server/core/systemuser.h"
 

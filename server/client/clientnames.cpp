@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/nearestword.h"
+#include "model/text/nearestword.h"
 #include "server/client/clientcommands.h"
 
 #include <QMap>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/quotedtext.h"
+#include "model/text/quotedtext.h"
 #include "server/client/clientarguments.h"
 
 #include <QRegularExpression>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/clientcommands.h"
 
-#include "model/instancekey.h"
-#include "model/simpleduration.h"
+#include "model/text/simpleduration.h"
+#include "model/topology/instancekey.h"
 
 #include <QRegularExpression>
 #include <QUrl>

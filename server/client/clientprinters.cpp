@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/clientprinters.h"
 
-#include "model/instance.h"
-#include "model/printable.h"
+#include "model/text/printable.h"
+#include "model/topology/instance.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

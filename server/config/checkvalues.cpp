@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/instancekey.h"
+#include "model/topology/instancekey.h"
 
 #include "server/config/effects.h"
 #include "server/config/goexpressions.h"

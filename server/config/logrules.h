@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/logmatching.h"
+#include "model/binlog/logmatching.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 
 #include "server/config/settingsrows.h"
 
-#include "model/nearestword.h"
+#include "model/text/nearestword.h"
 
 #include "server/config/rowlists.h"
 

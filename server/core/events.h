@@ -4,10 +4,10 @@
 
 #include "model/analysis/finding.h"
 #include "model/analysis/gate.h"
-#include "model/fleet.h"
 #include "model/planning/plan.h"
 #include "model/readiness.h"
 #include "model/recovery.h"
+#include "model/topology/fleet.h"
 
 #include <QStringList>
 #include <optional>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/instancekey.h"
 #include "model/time.h"
+#include "model/topology/instancekey.h"
 #include "server/core/counters.h"
 
 #include <QList>

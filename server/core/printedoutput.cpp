@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/core/printedoutput.h"
 
-#include "model/printable.h"
+#include "model/text/printable.h"
 
 #include <cerrno>
 

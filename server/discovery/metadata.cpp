@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/metadata.h"
 
-#include "model/clusternaming.h"
-#include "model/multisource.h"
+#include "model/topology/clusternaming.h"
+#include "model/topology/multisource.h"
 #include "server/discovery/leftoverlink.h"
 
 namespace baton {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/servernames.h"
 
-#include "model/identity.h"
+#include "model/topology/identity.h"
 #include "server/core/log.h"
 
 #include <tuple>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/errantgtids.h"
+#include "model/gtid/errantgtids.h"
 #include "model/policy.h"
 #include "server/core/log.h"
 #include "server/discovery/electedprimary.h"

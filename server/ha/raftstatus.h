@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/instancekey.h"
+#include "model/topology/instancekey.h"
 #include "server/ha/raftgreeting.h"
 
 #include <QSslConfiguration>

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/coordinates.h"
-#include "model/instance.h"
-#include "model/instancekey.h"
+#include "model/binlog/coordinates.h"
 #include "model/planning/plan.h"
-#include "model/serverversion.h"
+#include "model/topology/instance.h"
+#include "model/topology/instancekey.h"
+#include "model/topology/serverversion.h"
 #include "server/mysql/linksettings.h"
 
 #include <QString>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/gtidset.h"
+#include "model/gtid/gtidset.h"
 #include "server/mysql/session.h"
 
 #include <QStringList>

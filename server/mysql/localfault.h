@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/clienttrouble.h"
-#include "model/instancekey.h"
 #include "model/result.h"
+#include "model/topology/instancekey.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/logevent.h"
+#include "model/binlog/logevent.h"
 #include "server/mysql/dialect.h"
 #include "server/mysql/session.h"
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/gtidset.h"
-#include "model/instance.h"
-#include "model/logmatching.h"
+#include "model/binlog/logmatching.h"
+#include "model/gtid/gtidset.h"
+#include "model/topology/instance.h"
 #include "server/mysql/logreader.h"
 
 namespace baton {

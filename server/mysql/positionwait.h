@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/coordinates.h"
-#include "model/instance.h"
+#include "model/binlog/coordinates.h"
+#include "model/topology/instance.h"
 #include "server/core/clock.h"
 #include "server/mysql/session.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/instance.h"
+#include "model/topology/instance.h"
 #include "server/mysql/session.h"
 
 #include <QList>

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Makes demoted masters read-only, and counts the transactions that only they have.
-#include "model/divergence.h"
-#include "model/fleetquestions.h"
-#include "model/gtidset.h"
+#include "model/gtid/divergence.h"
+#include "model/gtid/gtidset.h"
+#include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/mysql/dialect.h"
 #include "server/mysql/errantlogs.h"

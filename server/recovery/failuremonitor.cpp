@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/failuremonitor.h"
 
-#include "model/fleetquestions.h"
 #include "model/planning/planners.h"
+#include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/recovery/findingviews.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/plannedswitch.h"
 
-#include "model/divergence.h"
+#include "model/gtid/divergence.h"
 #include "server/steps/handover.h"
 
 #include <thread>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/fleet.h"
+#include "model/topology/fleet.h"
 #include "server/recovery/takeoverrecord.h"
 
 namespace baton {

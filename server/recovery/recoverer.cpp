@@ -3,11 +3,11 @@
 #include "server/recovery/recoverer.h"
 
 #include "model/analysis/facts.h"
-#include "model/fedmasters.h"
 #include "model/planning/channels.h"
 #include "model/planning/logservers.h"
 #include "model/planning/planners.h"
 #include "model/planning/rejoining.h"
+#include "model/topology/fedmasters.h"
 #include "server/core/log.h"
 #include "server/recovery/failover.h"
 #include "server/steps/freshlook.h"

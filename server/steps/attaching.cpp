@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/attaching.h"
 
-#include "model/divergence.h"
+#include "model/gtid/divergence.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/movemethods.h"
-#include "model/planning/transactions.h"
 #include "server/steps/waitingsteps.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/serverversion.h"
+#include "model/topology/serverversion.h"
 #include "server/mysql/session.h"
 
 namespace baton {

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/draining.h"
 
-#include "model/planning/transactions.h"
+#include "model/gtid/transactions.h"
 #include "server/mysql/dialect.h"
 #include "server/steps/unfinishedtransaction.h"
 #include "server/steps/waitingsteps.h"

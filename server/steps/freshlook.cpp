@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/freshlook.h"
 
-#include "model/errantgtids.h"
-#include "model/multisource.h"
+#include "model/gtid/errantgtids.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/topologywalk.h"
-#include "model/planning/transactions.h"
+#include "model/topology/multisource.h"
 
 #include <future>
 

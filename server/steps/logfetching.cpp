@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/logfetching.h"
 
-#include "model/planning/transactions.h"
+#include "model/gtid/transactions.h"
 #include "server/steps/draining.h"
 #include "server/steps/waitingsteps.h"
 

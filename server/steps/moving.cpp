@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/moving.h"
 
-#include "model/planning/transactions.h"
+#include "model/gtid/transactions.h"
 #include "server/mysql/logsearch.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/draining.h"

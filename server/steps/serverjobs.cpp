@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/serverjobs.h"
 
-#include "model/multisource.h"
+#include "model/topology/multisource.h"
 #include "server/mysql/servererror.h"
 
 namespace baton {

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/serversteps.h"
 
+#include "model/gtid/transactions.h"
 #include "model/planning/planwords.h"
 #include "model/planning/serverchanges.h"
-#include "model/planning/transactions.h"
 #include "server/steps/attaching.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/cloning.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/tending.h"
 
-#include "model/gtidset.h"
-#include "model/mariadbgtid.h"
+#include "model/gtid/gtidset.h"
+#include "model/gtid/mariadbgtid.h"
 #include "server/steps/waitingsteps.h"
 
 #include <QRegularExpression>

@@ -3,7 +3,7 @@
 #include "server/steps/waitingsteps.h"
 
 #include "model/analysis/receivererror.h"
-#include "model/planning/transactions.h"
+#include "model/gtid/transactions.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/unfinishedtransaction.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explaining.h"
 
-#include "model/fedmasters.h"
+#include "model/topology/fedmasters.h"
 #include "server/usecases/analysing.h"
 #include "server/usecases/notedfindings.h"
 #include "server/usecases/replicationtrouble.h"

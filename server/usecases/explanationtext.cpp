@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/rules.h"
-#include "model/grouptext.h"
-#include "model/multisource.h"
-#include "model/printable.h"
+#include "model/text/grouptext.h"
+#include "model/text/printable.h"
+#include "model/topology/multisource.h"
 #include "server/usecases/explaining.h"
 
 namespace baton {

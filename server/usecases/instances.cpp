@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/instances.h"
 
-#include "model/fleetquestions.h"
-#include "model/serverstatus.h"
+#include "model/topology/fleetquestions.h"
+#include "model/topology/serverstatus.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/markbook.h"
 
-#include "model/serverstatus.h"
+#include "model/topology/serverstatus.h"
 #include "server/config/settings.h"
 #include "server/publishing/destinations.h"
 #include "server/store/tables/accesstokentable.h"

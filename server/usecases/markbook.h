@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/fleet.h"
-#include "model/tag.h"
+#include "model/topology/fleet.h"
+#include "model/topology/tag.h"
 #include "server/core/mailbox.h"
 #include "server/publishing/destination.h"
 #include "server/store/recoveries/blockedtable.h"

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/fleet.h"
 #include "model/planning/plan.h"
 #include "model/recovery.h"
 #include "model/result.h"
+#include "model/topology/fleet.h"
 #include "server/core/events.h"
 #include "server/publishing/destinationsync.h"
 #include "server/store/recoveries/recoverytable.h"

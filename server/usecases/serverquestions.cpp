@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/serverquestions.h"
 
-#include "model/gtidset.h"
+#include "model/gtid/gtidset.h"
 #include "server/config/logrules.h"
 #include "server/mysql/errantlogs.h"
 #include "server/mysql/logsearch.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/fleet.h"
-#include "model/logmatching.h"
+#include "model/binlog/logmatching.h"
+#include "model/topology/fleet.h"
 #include "server/core/mailbox.h"
 #include "server/discovery/hostnameresolver.h"
 #include "server/mysql/session.h"

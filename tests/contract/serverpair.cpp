@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/contract/serverpair.h"
 
-#include "model/mariadbgtid.h"
+#include "model/gtid/mariadbgtid.h"
 
 #include <QFile>
 #include <QJsonArray>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/coordinates.h"
-#include "model/instancekey.h"
+#include "model/binlog/coordinates.h"
+#include "model/topology/instancekey.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace baton;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/gtidset.h"
+#include "model/gtid/gtidset.h"
 #include "tests/fuzz/fuzz.h"
 
 using namespace baton;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/instancejson.h"
 #include "model/planning/plan.h"
-#include "model/quotedtext.h"
+#include "model/text/quotedtext.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <QJsonArray>

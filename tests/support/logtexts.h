@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/logevent.h"
+#include "model/binlog/logevent.h"
 
 namespace baton::test {
 

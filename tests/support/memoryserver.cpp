@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memoryserver.h"
 
-#include "model/mariadbgtid.h"
+#include "model/gtid/mariadbgtid.h"
 #include "server/mysql/dialect.h"
 
 #include <QHash>

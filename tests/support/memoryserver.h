@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/gtidset.h"
-#include "model/instancekey.h"
-#include "model/serverversion.h"
+#include "model/gtid/gtidset.h"
 #include "model/time.h"
+#include "model/topology/instancekey.h"
+#include "model/topology/serverversion.h"
 
 #include <QStringList>
 #include <map>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memoryservice.h"
 
-#include "model/lostservers.h"
 #include "model/planning/rejoining.h"
+#include "model/topology/lostservers.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/nodetable.h"

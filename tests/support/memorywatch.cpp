@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memorywatch.h"
 
-#include "model/errantgtids.h"
+#include "model/gtid/errantgtids.h"
 
 namespace baton::test {
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/instance.h"
 #include "model/recovery.h"
 #include "model/time.h"
+#include "model/topology/instance.h"
 #include "server/store/raft/replicatedlog.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoverytable.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/coordinates.h"
+#include "model/binlog/coordinates.h"
 #include "model/json/recoveryjson.h"
 #include "server/store/recoveries/recoverytable.h"
 

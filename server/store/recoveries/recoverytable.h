@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/analysis/gate.h"
-#include "model/fleet.h"
 #include "model/recovery.h"
+#include "model/topology/fleet.h"
 #include "server/store/sql/database.h"
 
 #include <QList>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/tables/instancecolumns.h"
 
-#include "model/quotedtext.h"
+#include "model/text/quotedtext.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/instancekey.h"
-#include "model/tag.h"
+#include "model/topology/instancekey.h"
+#include "model/topology/tag.h"
 #include "server/store/sql/database.h"
 
 #include <QHash>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
 #include "model/analysis/gate.h"
-#include "model/fedmasters.h"
 #include "model/planning/planners.h"
 #include "model/readiness.h"
+#include "model/topology/fedmasters.h"
 #include "tests/unit/decisions/planscenario.h"
 
 using namespace baton;

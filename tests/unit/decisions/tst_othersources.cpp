@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/changes.h"
 #include "model/planning/channels.h"
 #include "model/planning/deadintermediate.h"
 #include "model/planning/masterswitch.h"
-#include "model/planning/transactions.h"
 #include "tests/unit/decisions/planscenario.h"
 #include "tests/unit/decisions/story.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/logmatching.h"
+#include "model/binlog/logmatching.h"
 #include "tests/support/logtexts.h"
 #include "tests/support/testmain.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/nearestword.h"
-#include "model/printable.h"
+#include "model/text/nearestword.h"
+#include "model/text/printable.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;

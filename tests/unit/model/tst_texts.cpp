@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/quotedtext.h"
-#include "model/textwidth.h"
+#include "model/text/quotedtext.h"
+#include "model/text/textwidth.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/serverstatus.h"
+#include "model/topology/serverstatus.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/usecases/clusters.h"
 #include "tests/unit/service/memorylife.h"

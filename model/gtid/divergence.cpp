@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/gtid/divergence.h"
+
+#include "model/gtid/gtidset.h"
+#include "model/gtid/mariadbgtid.h"
+
+namespace baton {
+
+namespace {
+
+std::optional<Divergence> byBinlogState(const QList<ServerPtr> &others, const Instance &server)
+{
+    const auto own = MariaDbBinlogState::parse(server.gtidBinlogState);
+    MariaDbBinlogState theirs;
+    for (const ServerPtr &other : others) {
+        if (const auto state = MariaDbBinlogState::parse(other->instance.gtidBinlogState); state.ok())
+            theirs = theirs.merged(*state);
+    }
+    if (!own.ok() || theirs.isEmpty())
+        return std::nullopt;
+    QStringList newest;
+    for (auto it = own->last().cbegin(); it != own->last().cend(); ++it) {
+        if (it.value() > theirs.last().value(it.key()))
+            newest << QStringLiteral("%1-%2-%3").arg(it.key().first).arg(it.key().second).arg(it.value());
+    }
+    return Divergence{qint64(theirs.countMissingFrom(*own)), newest.join(u',')};
+}
+
+} // namespace
+
+std::optional<Divergence> divergenceFrom(const QList<ServerPtr> &others, const Instance &server)
+{
+    if (server.version.isMariaDb())
+        return byBinlogState(others, server);
+    const auto own = GtidSet::parse(server.gtidExecuted);
+    GtidSet theirs;
+    for (const ServerPtr &other : others) {
+        if (const auto set = GtidSet::parse(other->instance.gtidExecuted); set.ok())
+            theirs = theirs.united(*set);
+    }
+    if (!own.ok() || theirs.isEmpty())
+        return std::nullopt;
+    const GtidSet alone = own->subtracted(theirs);
+    return Divergence{alone.count(), alone.toString()};
+}
+
+} // namespace baton

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/fleet.h"
+
+#include <optional>
+
+namespace baton {
+
+/// Transactions that a server has and others have not.
+struct Divergence {
+    qint64 count = 0;
+    QString gtids; ///< as the server writes them; on MariaDB the newest of each domain and server
+};
+
+/// The transactions that `server` has and none of `others` has; std::nullopt when their GTIDs do not tell.
+std::optional<Divergence> divergenceFrom(const QList<ServerPtr> &others, const Instance &server);
+
+} // namespace baton

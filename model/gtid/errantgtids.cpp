@@ -1,0 +1,104 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/gtid/errantgtids.h"
+
+#include "model/gtid/gtidset.h"
+#include "model/gtid/mariadbgtid.h"
+
+namespace baton {
+
+namespace {
+
+bool areCoMasters(const Server &one, const Server &other)
+{
+    return one.instance.replication.master == other.key() && other.instance.replication.master == one.key();
+}
+
+/// Whether the server already followed this master at its previous answer, and the master has answered since. Then its own writes that the
+/// master lacks were made while it was a replica. (A master that was just demoted may have writes that its successor does not count yet.)
+bool wroteAsReplica(const Server &before, const Server &after, const Server &master)
+{
+    const Mono then = before.observation.lastComplete;
+    return !areCoMasters(after, master) && before.instance.replication.master == master.key() && then != kNever
+        && master.observation.lastComplete >= then;
+}
+
+/// The transactions of `uuid` that are newer than the newest one that `master` has.
+GtidSet newerThan(const GtidSet &master, const GtidSet &missing, const QString &uuid)
+{
+    GtidSet newer;
+    for (const GtidSet::Origin &origin : missing.onlyUuid(uuid).origins()) {
+        const qint64 newest = missing.newest(origin);
+        const qint64 known = master.newest(origin);
+        if (newest > known)
+            newer.add(origin, {known + 1, newest});
+    }
+    return newer;
+}
+
+QString errantOfMySql(const Server &before, const Server &after, const Server &master)
+{
+    const Instance &replica = after.instance;
+    if (replica.gtidExecuted.isEmpty() || master.instance.gtidExecuted.isEmpty()
+        || replica.gtidExecuted == master.instance.gtidExecuted)
+        return {};
+    const auto has = GtidSet::parse(replica.gtidExecuted);
+    const auto known = GtidSet::parse(master.instance.gtidExecuted);
+    if (!has.ok() || !known.ok())
+        return {};
+    const GtidSet missing = has->subtracted(*known);
+    if (missing.isEmpty())
+        return {};
+    // A transaction that was found errant once stays so as long as the master lacks it.
+    GtidSet settled = GtidSet::parse(before.instance.gtidErrant).valueOr({});
+    GtidSet own = missing.onlyUuid(replica.serverUuid);
+    if (areCoMasters(after, master))
+        own = {};
+    else if (!wroteAsReplica(before, after, master))
+        own = own.intersected(settled);
+    if (replica.isMultiSource())
+        return own.toString();
+    const QString masterUuid = master.instance.serverUuid;
+    const GtidSet masters = missing.onlyUuid(masterUuid).subtracted(newerThan(*known, missing, masterUuid));
+    GtidSet others = missing.withoutUuid(replica.serverUuid).withoutUuid(masterUuid);
+    // Others become errant only if the replica had them at least a second before the master was probed.
+    const Mono then = before.observation.lastComplete;
+    if (then != kNever && master.observation.lastComplete >= then + 1s)
+        settled = settled.united(GtidSet::parse(before.instance.gtidExecuted).valueOr({}));
+    others = others.intersected(settled);
+    return own.united(masters).united(others).toString();
+}
+
+QString errantOfMariaDb(const Server &before, const Server &after, const Server &master)
+{
+    if (!wroteAsReplica(before, after, master))
+        return areCoMasters(after, master) ? QString() : before.instance.gtidErrant;
+    const auto wrote = MariaDbBinlogState::parse(after.instance.gtidBinlogState);
+    QMap<std::pair<quint32, quint32>, quint64> own = wrote.valueOr({}).last();
+    own.removeIf([&after](const auto &last) { return last.key().second != after.instance.serverId; });
+    if (own.isEmpty()) // most replicas write nothing themselves
+        return {};
+    const auto known = MariaDbBinlogState::parse(master.instance.gtidBinlogState);
+    if (!known.ok())
+        return {};
+    QStringList errant;
+    for (auto it = own.cbegin(); it != own.cend(); ++it) {
+        const auto [domain, server] = it.key();
+        if (it.value() > known->last().value(it.key(), 0))
+            errant << QStringLiteral("%1-%2-%3").arg(domain).arg(server).arg(it.value());
+    }
+    return errant.join(u',');
+}
+
+} // namespace
+
+QString errantGtids(const Server &before, const Server &after, const Server &master)
+{
+    if (!after.instance.isReplica() || !master.everSeen)
+        return {};
+    if (after.instance.version.isMariaDb())
+        return errantOfMariaDb(before, after, master);
+    return errantOfMySql(before, after, master);
+}
+
+} // namespace baton

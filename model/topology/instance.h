@@ -1,0 +1,200 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/binlog/coordinates.h"
+#include "model/time.h"
+#include "model/topology/instancekey.h"
+#include "model/topology/serverversion.h"
+
+#include <QList>
+#include <QMap>
+#include <QString>
+#include <optional>
+
+namespace baton {
+
+/// The state of a replication thread; the numbers are those of the wire and the backend.
+enum class ThreadState { None = -1, Stopped = 0, Running = 1, Other = 2 };
+
+/// How a replica finds its place in its master's binary log: by MySQL's or MariaDB's GTIDs, or by coordinates (None).
+enum class GtidUse { None, MySql, MariaDb };
+
+/// One replica link as SHOW REPLICA/SLAVE STATUS shows it.
+struct Replication {
+    QString channel;    ///< its name (channel, or connection on MariaDB); empty for the default one
+    InstanceKey master; ///< by the name that Baton knows it by; port 0 and an empty host when the server is no replica
+    InstanceKey masterGiven; ///< the same as configured on the replica (Master_Host, Master_Port)
+    QString masterUuid;      ///< Master_UUID; empty where the server does not report it (MariaDB)
+    ThreadState ioThread = ThreadState::None;
+    ThreadState sqlThread = ThreadState::None;
+    Coordinates read;     ///< how far the receiver got in the master's log
+    Coordinates executed; ///< how far the applier got in the master's log
+    Coordinates relayLog;
+    int lastIoErrno = 0;
+    int lastSqlErrno = 0;
+    QString lastIoError;
+    QString lastSqlError;
+    /// Seconds since the receiver's last error by the server's own clock, when it reports a time (MySQL 5.6+).
+    std::optional<qint64> lastIoErrorAgeSeconds;
+    std::optional<qint64> secondsBehindMaster;
+    qint64 sqlDelay = 0; ///< seconds
+    GtidUse gtidUse = GtidUse::None;
+    QString usingGtid;     ///< MariaDB's Using_Gtid (`Slave_Pos`, `Current_Pos`), which a CHANGE MASTER has to repeat
+    QString retrievedGtid; ///< Retrieved_Gtid_Set, or Gtid_IO_Pos on MariaDB
+    qint64 receivedHeartbeats = 0; ///< grows while the connection to the master works, even when the master is idle
+    bool stopsAtPlace = false;     ///< the applier was started with UNTIL: once it has come there, it stops; not stored
+    bool applierHasReadAll = false; ///< the applier has read the whole relay log (workers may still apply)
+    /// Its receiver lost the master within a transaction, and its appliers are parallel ones of MySQL 8.0 or later. Not stored.
+    bool lacksRest = false;
+    qint64 connectRetrySeconds = 60;
+    bool hasFilters = false;
+    QString filters;             ///< the filters in the server's words (`Replicate_Do_DB=shop`); not stored
+    bool hasCredentials = false; ///< Master_User is set
+    bool usesTls = false;
+    QString user; ///< Master_User
+    bool operator==(const Replication &) const = default;
+};
+
+struct SemiSync {
+    bool available = false;
+    int priority = 0; ///< 0 = asynchronous replica, larger = preferred
+    bool masterEnabled = false;
+    bool masterStatus = false; ///< active, not fallen back
+    bool replicaEnabled = false;
+    bool replicaStatus = false;
+    quint64 masterTimeoutMs = 0;
+    int waitForReplicaCount = 0;
+    int clients = 0;
+    bool sourceWords = false; ///< its variables are named `…_source_…` and `…_replica_…` (MySQL 8.0.26+ plugins)
+    /// A master whose commits wait for more acknowledgements than it has replicas to give them.
+    bool lacksReplicas() const
+    {
+        return masterEnabled && masterStatus && waitForReplicaCount > 0 && clients < waitForReplicaCount;
+    }
+    bool operator==(const SemiSync &) const = default;
+};
+
+/// What one member of a group says of another (or of itself).
+struct GroupMember {
+    InstanceKey key;
+    QString uuid;
+    QString state; ///< ONLINE, RECOVERING, UNREACHABLE, ERROR
+    QString role;  ///< PRIMARY, SECONDARY; empty where it is not known
+    bool operator==(const GroupMember &) const = default;
+};
+
+struct Group {
+    QString name;
+    bool singlePrimary = true;
+    QString memberState;
+    QString memberRole;
+    QList<InstanceKey> members;
+    InstanceKey primary;
+    QList<GroupMember> view; ///< every member that this one sees, itself included, ordered by key; not stored
+    bool isMember() const { return !name.isEmpty() && memberState != u"OFFLINE"; }
+    bool operator==(const Group &) const = default;
+};
+
+/// What one server said of itself in its last complete answer. A plain value; when that was is in Observation.
+struct Instance {
+    InstanceKey key;
+    QString alias;
+    qint64 uptimeSeconds = 0;
+    quint32 serverId = 0;
+    QString serverUuid;    ///< empty on MariaDB
+    QString reportedHost;  ///< @@hostname
+    QString reportHost;    ///< @@report_host
+    int reportPort = 0;    ///< @@report_port
+    int listenPort = 0;    ///< @@port, whatever port it was reached by; not stored
+    QString dataDirectory; ///< @@datadir; not stored
+    ServerVersion version;
+    QString versionComment;
+    bool readOnly = false;
+    bool superReadOnly = false;
+    QString binlogFormat;
+    QString binlogRowImage;
+    bool logBin = false;
+    bool logReplicaUpdates = false;
+    Coordinates binlog;   ///< own current binary log position
+    QString gtidMode;     ///< `ON`, `OFF`, …; empty on MariaDB
+    QString gtidExecuted; ///< gtid_executed; on MariaDB gtid_current_pos
+    QString gtidPurged;
+    QString gtidBinlogPos;   ///< MariaDB's gtid_binlog_pos
+    QString gtidBinlogState; ///< MariaDB's gtid_binlog_state
+    /// MariaDB's gtid_slave_pos: what its appliers have committed. Not stored.
+    std::optional<QString> gtidReplicaPos;
+    /// MariaDB: the GTID position at which the oldest binary log begins (MySQL has gtidPurged). Only set where it was queried; not stored.
+    std::optional<QString> gtidLogStart;
+    bool logsUnseen = false; ///< it was queried for that, and did not answer in time; not stored
+    bool logsInPart = false; ///< binlog_do_db or binlog_ignore_db is set. Only known where it was queried; not stored
+    QString gtidErrant;
+    bool gtidStrict = false; ///< MariaDB's gtid_strict_mode
+    bool usingPseudoGtid = false;
+    Replication replication; ///< the link that places it in its tree
+    /// The other links of a replica with several masters (multi-source), by name. They do not count for its place in a tree; not stored.
+    QList<Replication> otherChannels;
+    SemiSync semiSync;
+    Group group;
+    QList<InstanceKey> replicas;      ///< connected replicas as this server names them
+    std::optional<qint64> lagSeconds; ///< the lag query's answer, else secondsBehindMaster
+    QString suggestedClusterAlias;
+    QString clusterDomain;
+    QString dataCenter;
+    QString region;
+    QString physicalEnvironment;
+    bool replicationCredentialsAvailable = false;
+    QString detectedPromotionRule; ///< the answer of DetectPromotionRuleQuery; may be empty
+    QStringList refused;           ///< what this server refused to tell Baton, each with the missing grant
+
+    /// A replica: has a master (even a detached one), and a log file or GTID to read on from.
+    bool isReplica() const;
+    bool isMaster() const;
+    bool isMultiSource() const { return !otherChannels.isEmpty(); }
+    bool isBinlogServer() const { return version.flavor() == Flavor::MaxScale; }
+    bool replicaRunning() const;
+    bool threadsExist() const;
+    bool sqlThreadUpToDate() const { return replication.read == replication.executed; }
+    bool supportsMySqlGtid() const { return !gtidMode.isEmpty() && gtidMode != u"OFF"; }
+    bool usesGtid() const { return replication.gtidUse != GtidUse::None; }
+    bool operator==(const Instance &) const = default;
+};
+
+enum class PromotionRule { Must, Prefer, Neutral, PreferNot, MustNot };
+QString toString(PromotionRule rule);
+/// Accepts `must`, since it may be stored; the caller decides whether a user may give it.
+Result<PromotionRule> parsePromotionRule(const QString &text);
+
+struct Downtime {
+    QString owner;
+    QString reason;
+    Wall begin;
+    Wall end;
+    bool operator==(const Downtime &) const = default;
+};
+
+/// What people decided about a server: authoritative in the store, carried in the snapshot.
+struct Marks {
+    std::optional<Downtime> downtime; ///< active only
+    bool inMaintenance = false;
+    PromotionRule promotionRule = PromotionRule::Neutral;
+    QMap<QString, QString> tags; ///< by name; only kFenceTag decides anything
+    QString virtualName;         ///< the host name that its replicas are given (hostname_unresolve); empty for none
+    bool operator==(const Marks &) const = default;
+};
+
+/// The reason of the downtime that a recovery gives to the servers that it replaced or lost (upstream's word, also in its backend).
+constexpr QStringView kLostInRecovery = u"lost-in-recovery";
+inline bool isLostInRecovery(const Marks &marks)
+{
+    return marks.downtime && marks.downtime->reason == kLostInRecovery;
+}
+
+/// The tag of a server that an operator keeps from taking writes (the command `fence`); its value is the operator's name.
+constexpr QStringView kFenceTag = u"baton-fenced";
+inline bool isFenced(const Marks &marks)
+{
+    return marks.tags.contains(kFenceTag.toString());
+}
+
+} // namespace baton

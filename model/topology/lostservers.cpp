@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/topology/lostservers.h"
+
+#include "model/planning/rejoining.h"
+#include "model/planning/topologywalk.h"
+#include "model/topology/serverstatus.h"
+
+#include <algorithm>
+
+namespace baton {
+
+static constexpr Duration kYear = std::chrono::hours(24 * 365);
+/// Renewing once a day is enough, and every renewal is a write.
+static constexpr Duration kRenewBefore = kYear - std::chrono::hours(24);
+
+/// How many roots suggest each alias.
+static QHash<QString, int> rootsPerAlias(const FleetSnapshot &fleet)
+{
+    QHash<QString, int> roots;
+    for (const ServerPtr &server : fleet.servers) {
+        if (server->depth == 0)
+            ++roots[server->instance.suggestedClusterAlias];
+    }
+    return roots;
+}
+
+/// A replica of a replaced master gets no new writes. Nor does a former master, unless it replicates from its successor.
+static bool followsWhoWrites(const FleetSnapshot &fleet, const Server &server, const ServerPtr &successor)
+{
+    const ServerPtr master = fleet.find(server.instance.replication.master);
+    return server.instance.replicaRunning() && !(master && isLostInRecovery(master->marks))
+        && (!successor || mastersAbove(fleet, server.key()).contains(successor->key()));
+}
+
+QList<InstanceKey> foundAgain(const FleetSnapshot &fleet, const Policy &policy, Mono now, Wall wallNow)
+{
+    QList<InstanceKey> found;
+    const QHash<QString, int> roots = rootsPerAlias(fleet);
+    for (const ServerPtr &server : fleet.servers) {
+        if (!isLostInRecovery(server->marks) || wallNow - server->marks.downtime->begin < kLostAtLeast
+            || !freshnessOf(server->observation, policy, now, wallNow).valid)
+            continue;
+        const ServerPtr successor = successorOf(fleet, server->key());
+        const QString &alias = server->instance.suggestedClusterAlias;
+        // Not a replaced master: its configured alias may simply follow from its host name, although another server has taken over.
+        const bool onlyRoot = !successor && server->depth == 0 && !alias.isEmpty() && roots.value(alias) == 1;
+        if (followsWhoWrites(fleet, *server, successor) || onlyRoot)
+            found.append(server->key());
+    }
+    std::sort(found.begin(), found.end());
+    return found;
+}
+
+bool lostNeedRenewal(const FleetSnapshot &fleet, const Policy &policy, Wall wallNow)
+{
+    if (policy.lostDowntime < kYear)
+        return false;
+    return std::any_of(fleet.servers.begin(), fleet.servers.end(), [&](const ServerPtr &server) {
+        return isLostInRecovery(server->marks) && server->marks.downtime->end < wallNow + kRenewBefore;
+    });
+}
+
+} // namespace baton

@@ -1,0 +1,100 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/binlog/coordinates.h"
+#include "model/time.h"
+#include "model/writetrouble.h"
+
+#include <QString>
+#include <QStringList>
+
+namespace baton {
+
+/// How the newest attempt to talk to a server ended.
+enum class Contact {
+    Never,    ///< not tried in this process; what the store knows of the server is never evidence
+    Answered, ///< a complete answer
+    Alive,    ///< no answer to the probe, but proof of life: 1040 too many connections, 1045 access denied, a lock…
+    Unreachable, ///< refused, reset, name unknown, connect timed out
+    Hanging,     ///< a connection or query has passed the short deadline without an answer, or timed out
+};
+
+/// How far a server had written its binary log at one of its answers.
+struct LogMark {
+    Mono at = kNever; ///< when the probe was sent
+    QString gtids;
+    Coordinates binlog;
+};
+
+/// When and how a master became read-only.
+struct Closing {
+    Mono seen = kNever;     ///< when it was first seen read-only; kNever when it was never seen writeable before that
+    bool byRestart = false; ///< it was restarted, and its configuration makes it read-only
+};
+
+/// What this Baton itself knows about talking to one server, by its own boot clock. All times are of this process.
+struct Observation {
+    Contact contact = Contact::Never;
+    Mono lastSent = kNever;     ///< when the newest finished probe was sent: an answer is as old as its question
+    Mono lastAnswered = kNever; ///< when the server last answered anything, `Alive` included
+    Mono lastComplete = kNever; ///< when the last probe with a complete answer was *sent* (age of the Instance)
+    Mono failingSince = kNever; ///< first failure since lastAnswered; kNever while it answers
+    /// Hanging: since when Baton has tried to open a new connection without success; kNever before that and after an answer.
+    Mono triedAnew = kNever;
+    bool waits = false;   ///< Alive: it answers over new connections, but a query of the probe waits for a lock
+    bool partial = false; ///< the newest answer broke off after its essential part
+    int errorNumber = 0;  ///< client or server error of the newest failure
+    /// The newest failure in words for a person, with the remedy: `discover`, `explain` and instance details show it.
+    QString errorText;
+    /// Further troubles of a server that answers, such as a configured query that fails or is slow, or a useless host name.
+    QStringList troubles;
+
+    // The server as a witness of its master; kept by comparing successive answers.
+    Mono ioErrorFirstSeen = kNever; ///< when the current receiver error was first seen here; kNever without one
+    /// When the newest probe that did not yet show the current receiver error was sent: the error happened after that. kNever without
+    /// such a probe; then the error cannot be dated.
+    Mono ioErrorAbsent = kNever;
+    /// A time after which its receiver certainly received something new: when the probe before the one that showed new events was sent.
+    /// (Events that are first seen after the master was lost may have arrived before that.)
+    Mono receivedLast = kNever;
+    Mono ioStoppedSeen = kNever;       ///< when the receiver was first seen stopped; kNever while it is not
+    Mono receiverTested = kNever;      ///< when Baton restarted its receiver to test the master
+    bool testedWhileConnected = false; ///< it claimed to run before that; otherwise it only retried sooner
+    Mono testAnswered = kNever;        ///< when the receiver was first seen connected (`Yes`) after that
+    Mono noTestUntil = kNever; ///< its receiver could not be restarted: Baton does not try again before this time
+
+    /// Since when its semi-sync commits lack acknowledgements while its own binary log does not move; kNever when they do not.
+    Mono semiSyncStuckSince = kNever;
+
+    /// Set for a master that is read-only.
+    Closing closing;
+
+    /// When its errant transactions were last seen to change.
+    Mono wroteOwn = kNever;
+
+    /// Why a master that answers cannot write. While it cannot, its replicas are checked for the same.
+    WriteTrouble writeTrouble;
+
+    /// Only read from the store: since when its binary log has not moved while its semi-sync commits wait.
+    Wall semiSyncStuckWall;
+
+    Wall lastSeenWall; ///< for records and the wire only
+    Wall lastCheckedWall;
+    Wall lastAttemptedWall;
+    Duration latency = Duration::zero(); ///< of the newest complete answer
+
+    /// ReplicationLagQuery runs on a connection of its own, because it is too slow for this server's probes or cannot be part of them.
+    bool asksLagApart = false;
+
+    /// Its last known lag, since a replica reports none while its master is away; 0 once everything received is applied.
+    qint64 knownLagSeconds = 0;
+
+    /// What it had written at two earlier answers, some seconds apart: see LossEstimate.
+    LogMark written, writtenBefore;
+
+    bool valid() const { return contact == Contact::Answered; }
+    bool receiverWasTested() const { return receiverTested != kNever || noTestUntil != kNever; }
+};
+
+} // namespace baton
