@@ -16,35 +16,35 @@ set(BATON_MODEL_DECISIONS
   isolation.cpp
   readiness.cpp
   readonlyrights.cpp
-  planning/candidates.cpp
-  planning/changeorder.cpp
-  planning/changetext.cpp
-  planning/changes.cpp
+  planning/failover/candidates.cpp
+  planning/changes/changeorder.cpp
+  planning/changes/changetext.cpp
+  planning/changes/changes.cpp
   planning/channels.cpp
-  planning/changewriter.cpp
-  planning/clusterfence.cpp
+  planning/changes/changewriter.cpp
+  planning/changes/clusterfence.cpp
   planning/compatibility.cpp
-  planning/deadintermediate.cpp
-  planning/deadmaster.cpp
-  planning/destinations.cpp
-  planning/donors.cpp
-  planning/plantexts.cpp
-  planning/replicafates.cpp
+  planning/failover/deadintermediate.cpp
+  planning/failover/deadmaster.cpp
+  planning/changes/destinations.cpp
+  planning/failover/donors.cpp
+  planning/plan/plantexts.cpp
+  planning/failover/replicafates.cpp
   planning/topologywalk.cpp
-  planning/logservers.cpp
+  planning/failover/logservers.cpp
   planning/mixedlinks.cpp
-  planning/masterswitch.cpp
-  planning/orderedrecovery.cpp
-  planning/masterrepair.cpp
-  planning/lossestimate.cpp
-  planning/movemethods.cpp
-  planning/plan.cpp
-  planning/planners.cpp
-  planning/planjson.cpp
-  planning/rebuilding.cpp
-  planning/rejoining.cpp
-  planning/replacement.cpp
-  planning/serverchanges.cpp
-  planning/stragglers.cpp
+  planning/switchover/masterswitch.cpp
+  planning/failover/orderedrecovery.cpp
+  planning/failover/masterrepair.cpp
+  planning/failover/lossestimate.cpp
+  planning/changes/movemethods.cpp
+  planning/plan/plan.cpp
+  planning/failover/planners.cpp
+  planning/plan/planjson.cpp
+  planning/changes/rebuilding.cpp
+  planning/changes/rejoining.cpp
+  planning/failover/replacement.cpp
+  planning/changes/serverchanges.cpp
+  planning/failover/stragglers.cpp
   gtid/transactions.cpp
 )

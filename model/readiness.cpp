@@ -4,7 +4,7 @@
 
 #include "model/analysis/facts.h"
 #include "model/isolation.h"
-#include "model/planning/deadmaster.h"
+#include "model/planning/failover/deadmaster.h"
 #include "model/readonlyrights.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 
 #include "model/analysis/finding.h"
 #include "model/binlog/coordinates.h"
-#include "model/planning/plan.h"
+#include "model/planning/plan/plan.h"
 #include "model/time.h"
 #include "model/topology/instancekey.h"
 

@@ -3,7 +3,7 @@
 // Changes that the user makes to the made-up fleet, besides the scenes of DemoScript.
 #include "app/demo/demoscript.h"
 
-#include "model/planning/changes.h"
+#include "model/planning/changes/changes.h"
 
 namespace baton {
 

@@ -3,8 +3,8 @@
 #include "app/demo/demomoves.h"
 
 #include "app/demo/demomessages.h"
-#include "model/planning/changes.h"
-#include "model/planning/destinations.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/destinations.h"
 
 namespace baton {
 

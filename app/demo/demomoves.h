@@ -3,7 +3,7 @@
 #pragma once
 
 #include "app/demo/demofleet.h"
-#include "model/planning/plan.h"
+#include "model/planning/plan/plan.h"
 
 #include <QJsonArray>
 

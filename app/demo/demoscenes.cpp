@@ -3,7 +3,7 @@
 // The scenes of DemoScript: a master dies, a replica takes over, the dead one comes back.
 #include "app/demo/demoscript.h"
 
-#include "model/planning/plan.h"
+#include "model/planning/plan/plan.h"
 #include "model/recovery.h"
 
 namespace baton {

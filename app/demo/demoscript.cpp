@@ -3,7 +3,7 @@
 #include "app/demo/demoscript.h"
 
 #include "model/analysis/phrase.h"
-#include "model/planning/plan.h"
+#include "model/planning/plan/plan.h"
 
 namespace baton {
 

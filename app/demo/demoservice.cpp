@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/demo/demoservice.h"
 
-#include "model/planning/changes.h"
+#include "model/planning/changes/changes.h"
 
 #include <QJsonDocument>
 #include <QNetworkReply>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/models/foreignchange.h"
 
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rejoining.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/testimony.h"
 #include "model/gtid/transactions.h"
-#include "model/planning/deadmaster.h"
+#include "model/planning/failover/deadmaster.h"
 
 #include <algorithm>
 #include <tuple>

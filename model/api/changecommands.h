@@ -35,7 +35,7 @@ struct ChangeRoute {
 };
 
 /// A command that changes servers, or which server replicates from which: one row. The API, the command line, the client and help
-/// are made from it. Its planner is a row of the same name in model/planning/changes.cpp.
+/// are made from it. Its planner is a row of the same name in model/planning/changes/changes.cpp.
 struct ChangeCommand {
     enum class Destination {
         None,

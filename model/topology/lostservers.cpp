@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/lostservers.h"
 
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/serverstatus.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/maintenancejobs.h"
 
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/topology/clusternaming.h"
 #include "server/core/log.h"
 #include "server/store/decisions/decisions.h"

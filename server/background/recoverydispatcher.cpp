@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/recoverydispatcher.h"
 
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "model/topology/fedmasters.h"
 #include "server/core/log.h"
 #include "server/recovery/findingviews.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/stragglers.h"
 
-#include "model/planning/stragglers.h"
+#include "model/planning/failover/stragglers.h"
 
 namespace baton {
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/divergence.h"
 #include "model/gtid/errant.h"
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rejoining.h"
 #include "server/cli/command.h"
 #include "server/mysql/logsearch.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/changes.h"
-#include "model/planning/masterswitch.h"
-#include "model/planning/orderedrecovery.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/failover/orderedrecovery.h"
+#include "model/planning/switchover/masterswitch.h"
 #include "server/cli/command.h"
 #include "server/cli/plantext.h"
 #include "server/config/settings.h"

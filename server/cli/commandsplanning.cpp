@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/deadmaster.h"
-#include "model/planning/replacement.h"
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/failover/replacement.h"
 #include "model/topology/fleetquestions.h"
 #include "server/cli/command.h"
 #include "server/config/settings.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/plantext.h"
 
-#include "model/planning/changetext.h"
+#include "model/planning/changes/changetext.h"
 #include "model/text/quotedtext.h"
 
 namespace baton {

@@ -3,9 +3,9 @@
 #include "server/client/client.h"
 
 #include "model/api/operation.h"
-#include "model/planning/changes.h"
-#include "model/planning/changetext.h"
-#include "model/planning/orderedrecovery.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/changetext.h"
+#include "model/planning/failover/orderedrecovery.h"
 #include "server/client/clientcommands.h"
 #include "server/client/clienttls.h"
 #include "server/client/httpcaller.h"

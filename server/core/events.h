@@ -4,7 +4,7 @@
 
 #include "model/analysis/finding.h"
 #include "model/analysis/gate.h"
-#include "model/planning/plan.h"
+#include "model/planning/plan/plan.h"
 #include "model/readiness.h"
 #include "model/recovery.h"
 #include "model/topology/fleet.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/binlog/coordinates.h"
-#include "model/planning/plan.h"
+#include "model/planning/plan/plan.h"
 #include "model/topology/instance.h"
 #include "model/topology/instancekey.h"
 #include "model/topology/serverversion.h"

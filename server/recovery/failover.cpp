@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/failover.h"
 
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "server/steps/disabledevents.h"
 
 #include <thread>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/failuremonitor.h"
 
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/recovery/findingviews.h"

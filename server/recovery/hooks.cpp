@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/hooks.h"
 
-#include "model/planning/deadmaster.h"
-#include "model/planning/rebuilding.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/failover/deadmaster.h"
 #include "server/config/settings.h"
 #include "server/core/tlsfiles.h"
 

@@ -3,10 +3,10 @@
 #include "server/recovery/recoverer.h"
 
 #include "model/analysis/facts.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/planning/channels.h"
-#include "model/planning/logservers.h"
-#include "model/planning/planners.h"
-#include "model/planning/rejoining.h"
+#include "model/planning/failover/logservers.h"
+#include "model/planning/failover/planners.h"
 #include "model/topology/fedmasters.h"
 #include "server/core/log.h"
 #include "server/recovery/failover.h"

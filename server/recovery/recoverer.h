@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "server/core/events.h"
 #include "server/discovery/fleetwatch.h"
 #include "server/plans/planclaims.h"

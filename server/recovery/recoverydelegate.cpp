@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/recoverydelegate.h"
 
-#include "model/planning/deadmaster.h"
+#include "model/planning/failover/deadmaster.h"
 
 namespace baton {
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rejoining.h"
 #include "server/core/log.h"
 #include "server/recovery/recoverer.h"
 #include "server/steps/handover.h"

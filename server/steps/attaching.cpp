@@ -4,7 +4,7 @@
 
 #include "model/gtid/divergence.h"
 #include "model/gtid/transactions.h"
-#include "model/planning/movemethods.h"
+#include "model/planning/changes/movemethods.h"
 #include "server/steps/waitingsteps.h"
 
 #include <algorithm>

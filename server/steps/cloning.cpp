@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/cloning.h"
 
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rejoining.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/attaching.h"

@@ -3,8 +3,8 @@
 #include "server/steps/serversteps.h"
 
 #include "model/gtid/transactions.h"
-#include "model/planning/planwords.h"
-#include "model/planning/serverchanges.h"
+#include "model/planning/changes/serverchanges.h"
+#include "model/planning/plan/planwords.h"
 #include "server/steps/attaching.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/cloning.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/audittrail.h"
 
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "server/recovery/recoverer.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/tables/audittable.h"

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/changing.h"
 
-#include "model/planning/changes.h"
-#include "model/planning/masterswitch.h"
-#include "model/planning/rebuilding.h"
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/readonlyrights.h"
 #include "server/core/log.h"

@@ -3,8 +3,8 @@
 #include "server/usecases/masterreplacement.h"
 
 #include "model/planning/channels.h"
-#include "model/planning/orderedrecovery.h"
-#include "model/planning/planners.h"
+#include "model/planning/failover/orderedrecovery.h"
+#include "model/planning/failover/planners.h"
 #include "model/planning/topologywalk.h"
 #include "server/recovery/failover.h"
 #include "server/recovery/plannedswitch.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/wiring/services.h"
 
-#include "model/planning/rebuilding.h"
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/changes/rejoining.h"
 #include "server/core/log.h"
 #include "server/core/randomtoken.h"
 #include "server/publishing/destinations.h"

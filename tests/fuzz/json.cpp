@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/instancejson.h"
-#include "model/planning/plan.h"
+#include "model/planning/plan/plan.h"
 #include "model/text/quotedtext.h"
 #include "tests/fuzz/fuzz.h"
 

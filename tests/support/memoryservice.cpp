@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memoryservice.h"
 
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/topology/lostservers.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/tables/keyvaluetable.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 // What PlanTable tells of plans and steps that have ended.
-#include "model/planning/changes.h"
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/rejoining.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/store/tables/instancecolumns.h"

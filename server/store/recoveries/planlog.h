@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/planning/plan.h"
+#include "model/planning/plan/plan.h"
 #include "model/recovery.h"
 
 namespace baton {

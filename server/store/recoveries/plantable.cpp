@@ -4,7 +4,7 @@
 #include "server/store/recoveries/plantable.h"
 
 #include "model/json/jsontext.h"
-#include "model/planning/changes.h"
+#include "model/planning/changes/changes.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/recoveries/recoverytable.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "model/planning/clusterfence.h"
+#include "model/planning/changes/clusterfence.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/tables/maintenancetable.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/planning/deadmaster.h"
+#include "model/planning/failover/deadmaster.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
 #include "model/analysis/gate.h"
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "model/readiness.h"
 #include "model/topology/fedmasters.h"
 #include "tests/unit/decisions/planscenario.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/stragglers.h"
+#include "model/planning/failover/stragglers.h"
 #include "tests/unit/decisions/replacedmaster.h"
 
 using namespace baton;

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/masterrepair.h"
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/failover/masterrepair.h"
 #include "tests/unit/decisions/planscenario.h"
 
 using namespace baton;

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
 #include "model/gtid/transactions.h"
-#include "model/planning/changes.h"
+#include "model/planning/changes/changes.h"
 #include "model/planning/channels.h"
-#include "model/planning/deadintermediate.h"
-#include "model/planning/masterswitch.h"
+#include "model/planning/failover/deadintermediate.h"
+#include "model/planning/switchover/masterswitch.h"
 #include "tests/unit/decisions/planscenario.h"
 #include "tests/unit/decisions/story.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/changes.h"
-#include "model/planning/planners.h"
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/failover/planners.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/decisions/untidyfleets.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/changes.h"
-#include "model/planning/rebuilding.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/rebuilding.h"
 #include "tests/unit/decisions/replacedmaster.h"
 
 using namespace baton;

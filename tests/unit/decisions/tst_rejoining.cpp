@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/changes.h"
-#include "model/planning/destinations.h"
-#include "model/planning/rejoining.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/destinations.h"
+#include "model/planning/changes/rejoining.h"
 #include "tests/unit/decisions/replacedmaster.h"
 
 using namespace baton;

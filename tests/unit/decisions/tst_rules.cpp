@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
 #include "model/analysis/rules.h"
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/decisions/factletters.h"
 #include "tests/unit/decisions/rulecases.h"

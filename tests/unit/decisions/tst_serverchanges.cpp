@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/changes.h"
+#include "model/planning/changes/changes.h"
 #include "tests/unit/decisions/planscenario.h"
 
 using namespace baton;

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/deadmaster.h"
+#include "model/planning/failover/deadmaster.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/plans/plantown.h"
 

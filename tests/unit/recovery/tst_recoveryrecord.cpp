@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "server/recovery/hooks.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/recovery/takeoverrecord.h"

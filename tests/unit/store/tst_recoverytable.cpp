@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "model/planning/planners.h"
+#include "model/planning/failover/planners.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/recoveries.h"
 

@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/changetext.h"
+
+namespace baton {
+
+QString describePlan(const Plan &plan, const QString &command)
+{
+    QStringList lines{plan.summary};
+    if (plan.method != MoveMethod::None) {
+        lines << QStringLiteral("Method: %1").arg(toString(plan.method));
+        for (const MethodNotChosen &other : plan.otherMethods)
+            lines << QStringLiteral("  not %1: %2").arg(toString(other.method), other.why);
+    }
+    int number = 0;
+    for (const Stage &stage : plan.stages) {
+        lines << (stage.pointOfNoReturn ? QStringLiteral("%1 (from here on nothing is taken back)").arg(stage.title)
+                                        : stage.title);
+        for (const Step &step : stage.steps) {
+            const QString other = step.other.isValid() ? QStringLiteral(" → %1").arg(step.other.toString()) : QString();
+            lines << QStringLiteral("  %1. %2 %3%4: %5")
+                         .arg(QString::number(++number), toString(step.kind), step.target.toString(), other, step.why);
+        }
+    }
+    for (const QString &warning : plan.warnings)
+        lines << QStringLiteral("Note: %1").arg(warning);
+    lines << QStringLiteral("To have exactly this done: %1").arg(command);
+    return lines.join(u'\n');
+}
+
+} // namespace baton

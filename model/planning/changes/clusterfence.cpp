@@ -1,0 +1,93 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/clusterfence.h"
+
+#include "model/planning/topologywalk.h"
+
+namespace baton {
+
+namespace {
+
+QString clusterNameOf(const Cluster &cluster)
+{
+    return cluster.alias.isEmpty() ? cluster.name : cluster.alias;
+}
+
+QString namesOf(const QList<ServerPtr> &servers)
+{
+    QStringList names;
+    for (const ServerPtr &server : servers)
+        names << server->key().toString();
+    return names.join(QStringLiteral(", "));
+}
+
+} // namespace
+
+QString whyFenced(const InstanceKey &master)
+{
+    return QStringLiteral("the cluster is fenced, so no server may take writes there; end that first: unfence -i %1")
+        .arg(master.toString());
+}
+
+Status notFenced(const Server &master)
+{
+    return isFenced(master.marks) ? cannotPlan(whyFenced(master.key())) : Status(Done{});
+}
+
+Status fenceCluster(const Change &change)
+{
+    const Cluster cluster = clusterAround(change.fleet, change.server->key());
+    QList<ServerPtr> writers = cluster.servers;
+    writers.removeIf([](const ServerPtr &one) { return one->instance.readOnly || one->instance.isBinlogServer(); });
+    if (writers.isEmpty())
+        return cannotPlan(QStringLiteral("no server in cluster %1 takes writes").arg(clusterNameOf(cluster)));
+    PlanWriter &stages = change.writer.stages();
+    stages.stage(QStringLiteral("Remember it"), true);
+    for (const ServerPtr &writer : std::as_const(writers))
+        stages
+            .step(StepKind::PutTag, writer->key(),
+                  QStringLiteral("It stays read-only when it is started again, and no replica takes over from it."),
+                  OnFailure::Abort)
+            .text = QStringLiteral("%1=%2").arg(kFenceTag, change.order.by);
+    stages.stage(QStringLiteral("Stop writes"), true);
+    for (const ServerPtr &writer : std::as_const(writers)) {
+        // A server that hangs may still take writes, so the step is tried there as well, with a warning.
+        stages.step(StepKind::EndWriting, writer->key(),
+                    QStringLiteral("Sessions that keep it from being read-only are ended."), OnFailure::Abort);
+        if (!answersNow(*writer).ok())
+            change.writer.plan().warnings << QStringLiteral("%1 does not answer; it is made read-only when it is back")
+                                                 .arg(writer->key().toString());
+    }
+    change.writer.plan().outage = kUntilEnded;
+    change.writer.plan().warnings << QStringLiteral("nobody can write until somebody allows it again: unfence -i %1")
+                                         .arg(writers.first()->key().toString());
+    change.writer.plan().summary =
+        QStringLiteral("Fence cluster %1: %2 becomes read-only.").arg(clusterNameOf(cluster), namesOf(writers));
+    return Done{};
+}
+
+Status unfenceCluster(const Change &change)
+{
+    const Cluster cluster = clusterAround(change.fleet, change.server->key());
+    QList<ServerPtr> fenced = cluster.servers;
+    fenced.removeIf([](const ServerPtr &one) { return !isFenced(one->marks); });
+    if (fenced.isEmpty())
+        return cannotPlan(QStringLiteral("cluster %1 is not fenced").arg(clusterNameOf(cluster)));
+    PlanWriter &stages = change.writer.stages();
+    stages.stage(QStringLiteral("Forget it"), true);
+    for (const ServerPtr &one : std::as_const(fenced))
+        stages.step(StepKind::DeleteTag, one->key(), QStringLiteral("It may take writes again."), OnFailure::Abort)
+            .text = kFenceTag.toString();
+    stages.stage(QStringLiteral("Allow writes"), true);
+    for (const ServerPtr &one : std::as_const(fenced)) {
+        if (answersNow(*one).ok() && !isLostInRecovery(one->marks))
+            stages.step(StepKind::SetWriteable, one->key(), QStringLiteral("It took writes before."), OnFailure::Abort);
+        else
+            change.writer.plan().warnings << QStringLiteral("%1 stays as it is").arg(one->key().toString());
+    }
+    change.writer.plan().summary = QStringLiteral("End the fence of cluster %1: %2 takes writes again.")
+                                       .arg(clusterNameOf(cluster), namesOf(fenced));
+    return Done{};
+}
+
+} // namespace baton

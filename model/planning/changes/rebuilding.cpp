@@ -1,0 +1,201 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/rebuilding.h"
+
+#include "model/gtid/divergence.h"
+#include "model/gtid/transactions.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/switchover/masterswitch.h"
+#include "model/planning/topologywalk.h"
+
+#include <algorithm>
+
+namespace baton {
+
+namespace {
+
+/// An error for a server that is in use, since all of its data will be replaced.
+Status checkIsIdle(const Change &change)
+{
+    const Instance &server = change.server->instance;
+    BATON_CHECK(answersNow(*change.server));
+    if (server.group.isMember())
+        return cannotPlan(QStringLiteral("%1 is a member of a replication group, which copies its members itself")
+                              .arg(change.name()));
+    if (const InstanceKey &above = server.replication.master;
+        above.isValid() && !above.isDetached() && !successorOfMaster(change.fleet, *change.server))
+        return cannotPlan(
+            QStringLiteral("%1 replicates from %2. If it is to be copied anew all the same, detach it first: "
+                           "detach-replica -i %1")
+                .arg(change.name(), above.toString()));
+    const QList<ServerPtr> below = change.fleet.replicasOf(change.server->key());
+    if (!below.isEmpty())
+        return cannotPlan(QStringLiteral("%1 has replicas, %2 among them; give them another master first: "
+                                         "relocate-replicas -i %1 -d HOST:PORT")
+                              .arg(change.name(), below.first()->key().toString()));
+    if (!server.readOnly)
+        return cannotPlan(QStringLiteral("%1 takes writes, which would be lost. If nobody needs them, make it "
+                                         "read-only first: set-read-only -i %1")
+                              .arg(change.name()));
+    return Done{};
+}
+
+/// Whether `donor` can be copied, and its copy would be complete and without errant transactions.
+Status mayGive(const Change &change, const Server &donor)
+{
+    BATON_CHECK(answersNow(donor));
+    if (!change.policy.hasHooksToRebuild)
+        BATON_CHECK(canClone(change.server->instance, donor.instance));
+    if (!donor.instance.gtidErrant.isEmpty())
+        return cannotPlan(QStringLiteral("%1 has errant transactions, which its copy would have as well: %2")
+                              .arg(donor.key().toString(), donor.instance.gtidErrant));
+    if (leavesOutData(donor.instance))
+        return cannotPlan(QStringLiteral("%1 leaves out parts of the data").arg(donor.key().toString()));
+    return Done{};
+}
+
+/// Whether a replica may be slowed down by being copied: it keeps up, and is neither delayed nor marked.
+bool isAtLeisure(const Server &replica, const Policy &policy)
+{
+    const Instance &instance = replica.instance;
+    return instance.replicaRunning() && instance.replication.sqlDelay == 0 && !replica.marks.inMaintenance
+        && !replica.marks.downtime && instance.lagSeconds.value_or(0) <= policy.reasonableLagSeconds;
+}
+
+/// Being copied slows a server down, so a replica is chosen rather than the master, if possible one in the same data centre.
+Result<ServerPtr> chooseDonor(const Change &change, const ServerPtr &master)
+{
+    if (change.destination.isValid()) {
+        BATON_TRY(named, change.writer.known(change.destination));
+        BATON_CHECK(mayGive(change, *named));
+        return named;
+    }
+    QList<ServerPtr> replicas = change.fleet.replicasOf(master->key());
+    replicas.removeIf(
+        [&](const ServerPtr &one) { return !isAtLeisure(*one, change.policy) || !mayGive(change, *one).ok(); });
+    const QString here = change.server->instance.dataCenter;
+    const auto near = std::find_if(replicas.cbegin(), replicas.cend(),
+                                   [&](const ServerPtr &one) { return one->instance.dataCenter == here; });
+    if (near != replicas.cend())
+        return *near;
+    if (!replicas.isEmpty())
+        return replicas.first();
+    BATON_CHECK(mayGive(change, *master));
+    change.writer.plan().warnings << QStringLiteral(
+                                         "no replica of %1 can give the copy, so that server does, beside its work")
+                                         .arg(master->key().toString());
+    return master;
+}
+
+Result<ServerPtr> masterToFollow(const Change &change)
+{
+    if (change.destination.isValid())
+        return masterInOffice(change.fleet, change.destination);
+    if (const ServerPtr successor = successorOfMaster(change.fleet, *change.server))
+        return successor;
+    if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
+        return successor;
+    return cannotPlan(
+        QStringLiteral("no server is known to have taken over from %1; name the server to be copied: -d HOST:PORT")
+            .arg(change.name()));
+}
+
+/// Warns of the transactions that will be lost, and returns their GTIDs.
+Result<QString> nameLoss(const Change &change, const ServerPtr &master)
+{
+    const Instance &server = change.server->instance;
+    Plan &plan = change.writer.plan();
+    const std::optional<Divergence> own =
+        server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
+    if (own && own->count == 0) {
+        plan.warnings << QStringLiteral("%1 has nothing that %2 has not, and can follow it as it is, unless the binary "
+                                        "logs that it needs are gone: rejoin -i %1")
+                             .arg(change.name(), master->key().toString());
+        return QString();
+    }
+    plan.knownLoss = own ? own->count : 0;
+    plan.warnings << (own ? QStringLiteral("what only %1 has will be gone, %2 transactions: %3")
+                                .arg(change.name(), QString::number(own->count), own->gtids)
+                          : QStringLiteral(
+                                "everything on %1 will be gone, and Baton cannot tell what only that server has")
+                                .arg(change.name()));
+    return own ? own->gtids : QString();
+}
+
+void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost)
+{
+    PlanWriter &stages = change.writer.stages();
+    if (change.server->instance.isReplica()) {
+        stages.stage(QStringLiteral("Stop its replication"));
+        stages.step(StepKind::StopReplication, change.server->key(), QStringLiteral("Its master was replaced."),
+                    OnFailure::Abort);
+    }
+    stages.stage(QStringLiteral("Copy the data"), true);
+    const bool byHooks = change.policy.hasHooksToRebuild;
+    Step &copy = stages.step(byHooks ? StepKind::RunHooks : StepKind::Clone, change.server->key(),
+                             byHooks ? QStringLiteral("They copy the server anew, or rewind it.")
+                                     : QStringLiteral("Everything on it is replaced, and it starts anew."),
+                             OnFailure::Abort, kCopyBudget);
+    copy.other = donor->key();
+    // The donor is only read. If it counted as changed, a failover would have to wait for the copy.
+    change.writer.plan().stays << donor->key();
+    if (byHooks) {
+        copy.hooks = kRebuildHooks.toString();
+        copy.text = lost;
+    }
+}
+
+} // namespace
+
+Status canClone(const Instance &server, const Instance &donor)
+{
+    for (const Instance *one : {&server, &donor}) {
+        if (!one->version.isMySqlFamily() || !one->version.isAtLeast(8, 0, 17))
+            return cannotPlan(
+                QStringLiteral("%1 runs %2, and only MySQL 8.0.17 and later can copy each other. Set "
+                               "RebuildOldMasterProcesses to what copies it, or do that by hand, and then: rejoin")
+                    .arg(one->key.toString(), one->version.text()));
+        if (!one->supportsMySqlGtid())
+            return cannotPlan(QStringLiteral("%1 has no GTIDs: gtid_mode is off").arg(one->key.toString()));
+    }
+    // Since 8.0.37 a copy goes from any release of a series to any other one. (MySQL 8.0 manual, "Clone Plugin Limitations".)
+    const bool anyRelease = server.version.isAtLeast(8, 0, 37) && donor.version.isAtLeast(8, 0, 37);
+    const bool sameSeries = ServerVersion::compareMajor(server.version, donor.version) == 0;
+    if (sameSeries && (anyRelease || server.version.patch() == donor.version.patch()))
+        return Done{};
+    return cannotPlan(
+        QStringLiteral("%1 runs %2 and %3 runs %4: a copy needs the same series, and before 8.0.37 the same release")
+            .arg(server.key.toString(), server.version.text(), donor.key.toString(), donor.version.text()));
+}
+
+Status rebuild(const Change &change)
+{
+    BATON_CHECK(checkIsIdle(change));
+    BATON_TRY(master, masterToFollow(change));
+    BATON_CHECK(answersNow(*master));
+    BATON_CHECK(canReplicateFrom(*change.server, *master, change.policy));
+    BATON_TRY(lost, nameLoss(change, master));
+    BATON_TRY(donor, chooseDonor(change, master));
+    writeCopy(change, donor, lost);
+    PlanWriter &stages = change.writer.stages();
+    stages.stage(QStringLiteral("Look at the copy"));
+    constexpr Duration kReturn = 10min;
+    stages
+        .step(StepKind::AwaitCopy, change.server->key(), QStringLiteral("It may have nothing that its master has not."),
+              OnFailure::Abort, kReturn)
+        .other = master->key();
+    // After the restart it may be a semi-sync master again, if its configuration says so.
+    Server restarted = *change.server;
+    restarted.instance.semiSync.masterEnabled = restarted.instance.semiSync.available;
+    change.writer.attachFormerMaster(restarted, master->key(), OnFailure::Abort).by =
+        accountHolder(change.fleet, master);
+    stages.stage(QStringLiteral("End its downtime"));
+    stages.step(StepKind::EndDowntime, change.server->key(), QStringLiteral("It can take over again."),
+                OnFailure::Continue);
+    change.writer.plan().summary = QStringLiteral("Copy %1 anew from %2, and let it follow %3.")
+                                       .arg(change.name(), donor->key().toString(), master->key().toString());
+    return Done{};
+}
+
+} // namespace baton

@@ -1,0 +1,169 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/rejoining.h"
+
+#include "model/gtid/divergence.h"
+#include "model/gtid/transactions.h"
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/topologywalk.h"
+#include "model/topology/fedmasters.h"
+
+namespace baton {
+
+namespace {
+
+Result<ServerPtr> newMaster(const Change &change)
+{
+    if (change.destination.isValid())
+        return change.writer.known(change.destination);
+    if (const ServerPtr successor = successorOfMaster(change.fleet, *change.server))
+        return successor;
+    if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
+        return successor;
+    return cannotPlan(QStringLiteral("no server is known to have taken over from %1; name the new master: -d HOST:PORT")
+                          .arg(change.name()));
+}
+
+/// An error when `master` gets its data from `former`. A successor that hooks have promoted may still name its old master: it takes
+/// writes and receives nothing, so that link does not count.
+Status checkMakesNoRing(const FleetSnapshot &fleet, const InstanceKey &former, const InstanceKey &master)
+{
+    ServerPtr below = fleet.find(master);
+    for (const InstanceKey &above : mastersAbove(fleet, master)) {
+        if (!below || (!below->instance.readOnly && below->instance.replication.ioThread == ThreadState::Stopped))
+            break;
+        if (above == former)
+            return cannotPlan(QStringLiteral("%1 replicates from %2, directly or through others: that would be a ring")
+                                  .arg(master.toString(), former.toString()));
+        below = fleet.find(above);
+    }
+    return Done{};
+}
+
+} // namespace
+
+Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
+{
+    const QString name = former.key.toString();
+    const QString above = master->key().toString();
+    // Without a GTID position it would begin with the oldest transaction that its master still has.
+    const std::optional<Divergence> own =
+        former.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, former);
+    if (!own)
+        return cannotPlan(
+            QStringLiteral(
+                "without GTIDs Baton cannot tell whether %1 has more than %2: copy it anew from there: rebuild -i %1")
+                .arg(name, above));
+    if (own->count > 0)
+        return cannotPlan(
+            (former.supportsMySqlGtid()
+                 ? QStringLiteral(
+                     "%1 has transactions that %2 has not, %3 in all: %4. Save what is needed of them, then copy it "
+                     "anew from there: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
+                 : QStringLiteral(
+                     "%1 has transactions that %2 has not, %3 in all: %4. Save what is needed of them, then copy it "
+                     "anew from there: rebuild -i %1"))
+                .arg(name, above, QString::number(own->count), own->gtids));
+    return Done{};
+}
+
+InstanceKey accountHolder(const FleetSnapshot &fleet, const ServerPtr &master)
+{
+    for (const ServerPtr &replica : fleet.replicasOf(master->key())) {
+        if (answersNow(*replica).ok())
+            return replica->key();
+    }
+    return master->key();
+}
+
+/// The master of the cluster that was once named after `former`. Several clusters may have had that name: a successor that was replaced
+/// itself may be left alone in one. The largest cluster counts.
+ServerPtr successorOf(const FleetSnapshot &fleet, const InstanceKey &former)
+{
+    ServerPtr best;
+    qsizetype most = 0;
+    for (const ClusterPtr &known : fleet.clusters) {
+        for (const ClusterPtr &cluster : known->formerNamesWithin.isEmpty() ? QList{known} : withFedTrees(known)) {
+            const ServerPtr master = cluster->master();
+            if (!master || master->key() == former || cluster->servers.size() <= most
+                || !cluster->formerNames.contains(former.toString()))
+                continue;
+            most = cluster->servers.size();
+            best = fleet.find(master->key()); // as it was seen last: clusters may be older
+        }
+    }
+    return best;
+}
+
+QStringList formerMastersWriting(const FleetSnapshot &fleet, const Cluster &cluster)
+{
+    QStringList writers;
+    for (const QString &name : cluster.formerNames) {
+        const auto key = InstanceKey::parse(name);
+        const ServerPtr former = key.ok() ? fleet.find(*key) : nullptr;
+        if (former && !cluster.find(former->key()) && answersNow(*former).ok() && !former->instance.readOnly)
+            writers << former->key().toString();
+    }
+    return writers;
+}
+
+ServerPtr successorOfMaster(const FleetSnapshot &fleet, const Server &replica)
+{
+    const InstanceKey &above = replica.instance.replication.master;
+    const ServerPtr successor =
+        above.isValid() && !above.isDetached() ? successorOf(fleet, fleet.keyOf(above)) : nullptr;
+    // A former master that follows its successor hands on all new writes, so its replicas are not cut off.
+    const bool isCutOff = successor && successor->key() != replica.key()
+        && !mastersAbove(fleet, replica.key()).contains(successor->key());
+    return isCutOff ? successor : nullptr;
+}
+
+/// The rejoin of a replica that still replicates from a master that was replaced.
+static Status rejoinReplica(const Change &change, const ServerPtr &master)
+{
+    const InstanceKey key = change.server->key();
+    BATON_CHECK(answersNow(*master));
+    BATON_CHECK(checkHasNothingOfItsOwn(change.server->instance, master));
+    return change.writer.move({key}, master->key(), change.methods, Unable::EndsIt);
+}
+
+Status rejoin(const Change &change)
+{
+    const Server &former = *change.server;
+    const QString name = change.name();
+    BATON_CHECK(answersNow(former));
+    if (const InstanceKey &above = former.instance.replication.master; above.isValid() && !above.isDetached()) {
+        if (successorOfMaster(change.fleet, former)) {
+            BATON_TRY(master, newMaster(change));
+            return rejoinReplica(change, master);
+        }
+        return cannotPlan(QStringLiteral("%1 replicates from %2 already").arg(name, above.toString()));
+    }
+    BATON_TRY(master, newMaster(change));
+    BATON_CHECK(answersNow(*master));
+    BATON_CHECK(checkMakesNoRing(change.fleet, former.key(), master->key()));
+    BATON_CHECK(canReplicateFrom(former, *master, change.policy));
+    BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
+    // MySQL would refuse it by itself.
+    if (const qint64 gone = master->instance.gtidLogStart ? goneFrom(master->instance, former.instance) : 0; gone > 0)
+        return cannotPlan(
+            QStringLiteral("%2 has purged %3 transactions that %1 lacks. Name a server that has them (-d), or copy it "
+                           "anew: rebuild -i %1")
+                .arg(name, master->key().toString(), QString::number(gone)));
+    if (const QString doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
+        return cannotPlan(doubt);
+    BATON_CHECK(knowsItsPlace(former.instance, master->instance));
+    PlanWriter &stages = change.writer.stages();
+    stages.stage(QStringLiteral("Stop writes"));
+    if (!former.instance.readOnly)
+        stages.step(StepKind::EndWriting, former.key(), QStringLiteral("Its successor takes the writes."),
+                    OnFailure::Abort);
+    change.writer.attachFormerMaster(former, master->key(), OnFailure::Abort).by = accountHolder(change.fleet, master);
+    stages.stage(QStringLiteral("End its downtime"));
+    stages.step(StepKind::EndDowntime, former.key(), QStringLiteral("It can take over again."), OnFailure::Continue);
+    change.writer.plan().summary =
+        QStringLiteral("Let %1 follow %2, which has taken over from it.").arg(name, master->key().toString());
+    return Done{};
+}
+
+} // namespace baton

@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/planning/changes/serverchanges.h"
+
+namespace baton {
+
+/// The command by which a master that was replaced follows its successor.
+constexpr QStringView kRejoinCommand = u"rejoin";
+
+/// ChangeOrder::by of changes that Baton makes by itself: the setting that allows them. `undo` passes over them.
+constexpr QStringView kRejoinsByItself = u"RejoinOldMaster";
+/// The same for changes that no setting names.
+constexpr QStringView kBatonItself = u"Baton itself";
+/// Whether an operator's command ordered the change, and not Baton.
+inline bool isOrderedByPerson(const Plan &plan)
+{
+    return plan.isByHand() && plan.order.by != kRejoinsByItself && plan.order.by != kBatonItself;
+}
+
+/// The server that took over from `former`, as far as the former names of clusters tell; null when none is known.
+ServerPtr successorOf(const FleetSnapshot &fleet, const InstanceKey &former);
+
+/// The successor of the master that a server replicates from; null when that master was not replaced, or follows its successor.
+ServerPtr successorOfMaster(const FleetSnapshot &fleet, const Server &replica);
+
+/// Whether a former master can follow `master`: it must have no transactions that `master` lacks. The error names them.
+Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master);
+
+/// The server to ask for the account that replicas of `master` use: one of these replicas, or `master` itself when none answers.
+InstanceKey accountHolder(const FleetSnapshot &fleet, const ServerPtr &master);
+
+/// Plans the rejoin: the server becomes read-only and continues where it stopped. Refused when it has transactions that its successor
+/// lacks.
+Status rejoin(const Change &change);
+
+/// Former masters of the cluster that are in another cluster now, answer and take writes.
+QStringList formerMastersWriting(const FleetSnapshot &fleet, const Cluster &cluster);
+
+} // namespace baton

@@ -1,0 +1,508 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/serverchanges.h"
+
+#include "model/gtid/divergence.h"
+#include "model/gtid/gtidset.h"
+#include "model/gtid/transactions.h"
+#include "model/planning/changes/clusterfence.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/failover/donors.h"
+#include "model/planning/switchover/masterswitch.h"
+#include "model/planning/topologywalk.h"
+#include "model/text/simpleduration.h"
+
+namespace baton {
+
+namespace {
+
+constexpr Duration kWriteBudget = 60s; ///< many transactions or binary logs
+
+/// An error unless the server answers and is a replica.
+Status checkReplicates(const Change &change)
+{
+    BATON_CHECK(answersNow(*change.server));
+    if (change.server->instance.isReplica())
+        return Done{};
+    return cannotPlan(QStringLiteral("%1 is no replica").arg(change.name()));
+}
+
+/// Sets the plan's summary; `%1` in `sentence` stands for the server.
+void say(const Change &change, const QString &sentence)
+{
+    change.writer.plan().summary = sentence.arg(change.name());
+}
+
+/// Adds a stage with a single step on the server that the order names.
+Step &only(const Change &change, const QString &stage, StepKind kind, const QString &why)
+{
+    change.writer.stages().stage(stage);
+    return change.writer.stages().step(kind, change.server->key(), why, OnFailure::Abort);
+}
+
+Step &stopThreads(const Change &change, const QString &why)
+{
+    return only(change, QStringLiteral("Stop replication"), StepKind::StopReplication, why);
+}
+
+/// Starts replication again if it ran before.
+void startAgain(const Change &change)
+{
+    if (threadsLeftRunning(*change.server) == Threads::Both)
+        only(change, QStringLiteral("Start replication"), StepKind::StartReplication,
+             QStringLiteral("It ran before, too."));
+}
+
+Status checkAppliesAtOnce(const Change &change)
+{
+    const qint64 delay = change.server->instance.replication.sqlDelay;
+    if (delay == 0 || hasAppliedAll(change.server->instance))
+        return Done{};
+    return cannotPlan(QStringLiteral("%1 is delayed by %2 s on purpose, and would have to apply everything now")
+                          .arg(change.name())
+                          .arg(delay));
+}
+
+/// Warns if commits on the master would hang without the acknowledgements of this replica.
+void warnOfMissingAcknowledgements(const Change &change)
+{
+    const ServerPtr master = masterOf(change.fleet, change.server->key());
+    if (!master || !master->instance.semiSync.masterEnabled || !change.server->instance.semiSync.replicaEnabled)
+        return;
+    const SemiSync &semiSync = master->instance.semiSync;
+    const int needed = std::max(1, semiSync.waitForReplicaCount);
+    if (semiSync.clients - 1 < needed)
+        change.writer.plan().warnings
+            << QStringLiteral("commits on %1 will wait: it needs %2 acknowledgements, and %3 replicas are "
+                              "left to give them")
+                   .arg(master->key().toString())
+                   .arg(needed)
+                   .arg(std::max(0, semiSync.clients - 1));
+}
+
+/// Stops the receiver, and applies everything received.
+Status applyReceived(const Change &change)
+{
+    BATON_CHECK(checkReplicates(change));
+    BATON_CHECK(checkAppliesAtOnce(change));
+    const Replication &link = change.server->instance.replication;
+    if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0 && !hasAppliedAll(change.server->instance))
+        return cannotPlan(
+            QStringLiteral("%1 cannot apply what it has received: %2. Mend that, or leave the transaction out: "
+                           "skip-query -i %1")
+                .arg(change.name(), link.lastSqlError));
+    warnOfMissingAcknowledgements(change);
+    only(change, QStringLiteral("Stop receiving"), StepKind::StopReceiver,
+         QStringLiteral("What it has received must not change any more."))
+        .text = kWholeTransactions;
+    Step &drain = only(change, QStringLiteral("Apply what it has received"), StepKind::Drain,
+                       QStringLiteral("Nothing is left to be applied when it stops."));
+    drain.text = change.server->instance.replication.retrievedGtid;
+    drain.budget = change.policy.drainTimeout;
+    return Done{};
+}
+
+/// An error if transactions would be lost because changing a replica's link deletes its relay logs: those not applied must come again from
+/// the master.
+Status checkCanReceiveAgain(const Change &change)
+{
+    const ServerPtr master = masterOf(change.fleet, change.server->key());
+    if (hasAppliedAll(change.server->instance) || (master && answersNow(*master).ok()))
+        return Done{};
+    return cannotPlan(
+        QStringLiteral("%1 has received what it has not applied, and its master does not answer to give it again")
+            .arg(change.name()));
+}
+
+/// MariaDB deletes the relay logs of a replica that uses GTID when it starts after both threads were stopped.
+Status checkMayStartAnew(const Change &change)
+{
+    const Instance &instance = change.server->instance;
+    const Status may = instance.replication.gtidUse == GtidUse::MariaDb ? checkCanReceiveAgain(change) : Status(Done{});
+    return may.ok()
+        ? may
+        : cannotPlan(QStringLiteral("%1; START SLAVE SQL_THREAD there applies it").arg(may.error().message));
+}
+
+Result<qint64> numberGiven(const Change &change, const QString &what)
+{
+    bool isNumber = false;
+    const qint64 number = change.order.value.toLongLong(&isNumber);
+    if (isNumber && number >= 0)
+        return number;
+    return Error{ErrorCode::InvalidArgument, QStringLiteral("%1 needs %2").arg(change.order.command, what), 0};
+}
+
+/// The server that took over from this one, if a recovery replaced it and it does not replicate since; else null.
+ServerPtr formerly(const Change &change)
+{
+    const bool isAlone = isLostInRecovery(change.server->marks) && !change.server->instance.isReplica();
+    return isAlone ? successorOf(change.fleet, change.server->key()) : nullptr;
+}
+
+/// The server's errant transactions. An error when it has none, or does not use the GTIDs of MySQL.
+Result<GtidSet> errantOf(const Change &change)
+{
+    const Instance &instance = change.server->instance;
+    const auto refuse = [&](const QString &why) {
+        return cannotPlan(
+            QStringLiteral("%1 will not operate on %2: %3").arg(change.order.command, change.name(), why));
+    };
+    BATON_CHECK(answersNow(*change.server));
+    if (!instance.supportsMySqlGtid())
+        return refuse(QStringLiteral("it does not use the GTIDs of MySQL"));
+    // A replaced master that does not replicate has no gtidErrant, so it is compared with its successor.
+    const ServerPtr successor = formerly(change);
+    const std::optional<Divergence> own = successor ? divergenceFrom({successor}, instance) : std::nullopt;
+    BATON_TRY(errant, GtidSet::parse(own ? own->gtids : instance.gtidErrant));
+    if (errant.isEmpty())
+        return refuse(QStringLiteral("it has no errant transactions"));
+    return errant;
+}
+
+Status changeGtidUse(const Change &change, bool on)
+{
+    say(change, on ? QStringLiteral("Let %1 replicate by GTID.") : QStringLiteral("Let %1 replicate by coordinates."));
+    BATON_CHECK(checkReplicates(change));
+    const Instance &instance = change.server->instance;
+    if (instance.usesGtid() == on)
+        return cannotPlan(on ? QStringLiteral("%1 uses GTID already").arg(change.name())
+                             : QStringLiteral("%1 does not use GTID").arg(change.name()));
+    const bool has = instance.version.isMariaDb() || instance.supportsMySqlGtid();
+    if (on && !has)
+        return cannotPlan(QStringLiteral("%1 has no GTIDs: gtid_mode is off").arg(change.name()));
+    BATON_CHECK(applyReceived(change));
+    stopThreads(change, QStringLiteral("Its link is changed."));
+    only(change, QStringLiteral("Change its link"), StepKind::ChangeGtidUse,
+         on ? QStringLiteral("It names what it has, and gets the rest.")
+            : QStringLiteral("It goes on from its place in its master's binary log."))
+        .text = on ? QStringLiteral("on") : QStringLiteral("off");
+    startAgain(change);
+    return Done{};
+}
+
+/// Names a replica that may still need binary logs before `file`; empty when none does.
+QString needsOlderThan(const Change &change, const Coordinates &file)
+{
+    for (const ServerPtr &replica : change.fleet.replicasOf(change.server->key())) {
+        const Coordinates &executed = replica->instance.replication.executed;
+        if (executed.isEmpty() || executed < file || executed == file)
+            return executed.isEmpty()
+                ? QStringLiteral("it is not known how far %1 has applied it").arg(replica->key().toString())
+                : QStringLiteral("%1 has applied it up to %2").arg(replica->key().toString(), executed.toString());
+    }
+    return {};
+}
+
+/// The master that took over from this server and takes writes, if this server replicates from it; else null. Also null for co-masters,
+/// since both may be meant to take writes.
+ServerPtr followedSuccessor(const Change &change)
+{
+    const InstanceKey &key = change.server->key();
+    // Just after a switch the cluster is still known by its old master's name.
+    const bool isOldName = change.server->clusterName == key.toString();
+    const ServerPtr successor = isOldName ? masterOf(change.fleet, key) : successorOf(change.fleet, key);
+    const bool follows = successor && mastersAbove(change.fleet, key).contains(successor->key())
+        && !mastersAbove(change.fleet, successor->key()).contains(key);
+    return follows && !successor->instance.readOnly ? successor : nullptr;
+}
+
+} // namespace
+
+Status startReplica(const Change &change)
+{
+    say(change, QStringLiteral("Start the replication of %1."));
+    BATON_CHECK(checkReplicates(change));
+    if (change.server->instance.replication.sqlThread == ThreadState::Stopped)
+        BATON_CHECK(checkMayStartAnew(change));
+    only(change, QStringLiteral("Start replication"), StepKind::StartReplication, QStringLiteral("It was asked for."))
+        .text = kUntilItApplies;
+    return Done{};
+}
+
+Status stopReplica(const Change &change)
+{
+    say(change, QStringLiteral("Stop the replication of %1."));
+    BATON_CHECK(checkReplicates(change));
+    warnOfMissingAcknowledgements(change);
+    stopThreads(change, QStringLiteral("It was asked for."));
+    return Done{};
+}
+
+Status stopReplicaNicely(const Change &change)
+{
+    say(change, QStringLiteral("Stop the replication of %1 once it has applied what it has received."));
+    BATON_CHECK(applyReceived(change));
+    stopThreads(change, QStringLiteral("It was asked for."));
+    return Done{};
+}
+
+Status restartReplica(const Change &change)
+{
+    BATON_CHECK(checkMayStartAnew(change));
+    BATON_CHECK(stopReplica(change));
+    BATON_CHECK(startReplica(change));
+    say(change, QStringLiteral("Stop and start the replication of %1."));
+    return Done{};
+}
+
+Status resetReplica(const Change &change)
+{
+    say(change, QStringLiteral("Let %1 forget its master."));
+    BATON_CHECK(applyReceived(change));
+    only(change, QStringLiteral("Forget its master"), StepKind::ResetReplication,
+         QStringLiteral("It has no master any more."));
+    change.writer.plan().warnings << QStringLiteral(
+                                         "its account and its place in the binary log of %1 are forgotten, so "
+                                         "nobody can take this back")
+                                         .arg(change.server->instance.replication.master.toString());
+    return Done{};
+}
+
+Status skipQuery(const Change &change)
+{
+    BATON_CHECK(checkReplicates(change));
+    const Replication &link = change.server->instance.replication;
+    if (link.sqlThread != ThreadState::Stopped || link.lastSqlErrno == 0)
+        return cannotPlan(QStringLiteral("the applier of %1 has not stopped by an error, so there is nothing to skip")
+                              .arg(change.name()));
+    BATON_CHECK(checkCanReceiveAgain(change));
+    only(change, QStringLiteral("Skip"), StepKind::SkipTransaction,
+         QStringLiteral("Its applier stopped there: %1").arg(link.lastSqlError));
+    change.writer.plan().warnings
+        << QStringLiteral("%1 will lack what it skips, the rest of that transaction too").arg(change.name());
+    BATON_CHECK(startReplica(change));
+    say(change, QStringLiteral("Let %1 leave out the transaction that it stopped at."));
+    return Done{};
+}
+
+Status enableGtid(const Change &change)
+{
+    return changeGtidUse(change, true);
+}
+
+Status disableGtid(const Change &change)
+{
+    return changeGtidUse(change, false);
+}
+
+Status delayReplication(const Change &change)
+{
+    BATON_CHECK(checkReplicates(change));
+    BATON_TRY(seconds, numberGiven(change, QStringLiteral("a delay in seconds (-duration 10m, or 0s for none)")));
+    BATON_CHECK(checkCanReceiveAgain(change));
+    change.writer.plan().summary = QStringLiteral("Delay %1 by %2 s.").arg(change.name(), change.order.value);
+    stopThreads(change, QStringLiteral("Its link is changed."));
+    only(change, QStringLiteral("Change its link"), StepKind::SetDelay,
+         seconds == 0 ? QStringLiteral("It applies everything at once.")
+                      : QStringLiteral("It applies everything %1 s late.").arg(seconds))
+        .text = QString::number(seconds);
+    startAgain(change);
+    return Done{};
+}
+
+Status eraseErrant(const Change &change)
+{
+    say(change, QStringLiteral("Erase the errant transactions of %1 from its binary logs."));
+    BATON_TRY(errant, errantOf(change));
+    const QList<ServerPtr> replicas = change.fleet.replicasOf(change.server->key());
+    if (!replicas.isEmpty())
+        return cannotPlan(QStringLiteral("%1 will not operate on %2: it has replicas, which read its binary logs (%3)")
+                              .arg(change.order.command, change.name(), replicas.first()->key().toString()));
+    if (change.server->instance.isReplica())
+        stopThreads(change, QStringLiteral("Nothing may be written meanwhile."));
+    Step &erase = only(change, QStringLiteral("Begin its binary logs anew"), StepKind::EraseErrant,
+                       QStringLiteral("No replica will ask for %1 any more.").arg(errant.toString()));
+    erase.text = errant.toString();
+    erase.budget = kWriteBudget;
+    if (change.server->instance.isReplica())
+        startAgain(change);
+    change.writer.plan().warnings << QStringLiteral("all binary logs of %1 are deleted; its data stay as they are, "
+                                                    "what these transactions changed included")
+                                         .arg(change.name());
+    return Done{};
+}
+
+Status injectEmpty(const Change &change)
+{
+    say(change, QStringLiteral("Write the errant transactions of %1 as empty ones on its master."));
+    BATON_TRY(errant, errantOf(change));
+    const ServerPtr successor = formerly(change);
+    BATON_TRY(master, masterInOffice(change.fleet, successor ? successor->key() : change.server->key()));
+    BATON_CHECK(answersNow(*master));
+    constexpr int kMost = 10'000;
+    if (errant.count() > kMost)
+        return cannotPlan(
+            QStringLiteral("%1 has %2 errant transactions, and more than %3 are too many to be written one by one; "
+                           "gtid-errant-reset-master erases them")
+                .arg(change.name())
+                .arg(errant.count())
+                .arg(kMost));
+    change.writer.stages().stage(QStringLiteral("Write empty transactions"));
+    Step &inject = change.writer.stages().step(StepKind::InjectEmpty, master->key(),
+                                               QStringLiteral("Every server gets them, and no data change."),
+                                               OnFailure::Abort, kWriteBudget);
+    inject.text = errant.toString();
+    change.writer.plan().warnings << QStringLiteral(
+                                         "what these transactions changed on %1 stays there, and its replication stops "
+                                         "where others use the same keys: compare its data with its master's")
+                                         .arg(change.name());
+    return Done{};
+}
+
+/// `mysql-bin` of `mysql-bin.000042`.
+QString logStem(const Coordinates &place)
+{
+    return place.file.section(u'.', 0, -2);
+}
+
+Status flushLogs(const Change &change)
+{
+    say(change, QStringLiteral("Begin a new binary log on %1."));
+    BATON_CHECK(answersNow(*change.server));
+    const Coordinates now = change.server->instance.binlog;
+    const Coordinates until{change.order.value, 0};
+    constexpr int kMost = 1000;
+    if (!until.isEmpty()
+        && (logStem(until) != logStem(now) || until.fileNumber() < now.fileNumber()
+            || until.fileNumber() > now.fileNumber() + kMost))
+        return cannotPlan(QStringLiteral("%1 writes to %2 now; name that one or a later one, at most %3 further")
+                              .arg(change.name(), now.file)
+                              .arg(kMost));
+    Step &flush = only(change, QStringLiteral("Begin a new binary log"), StepKind::FlushLogs,
+                       QStringLiteral("It was asked for."));
+    flush.text = until.file;
+    flush.budget = kWriteBudget;
+    return Done{};
+}
+
+std::optional<Duration> ageOfLogs(const QString &value)
+{
+    const Result<Duration> age = parseSimpleDuration(value);
+    return age.ok() && !value.isEmpty() ? std::optional(*age) : std::nullopt;
+}
+
+Status purgeLogs(const Change &change)
+{
+    say(change, QStringLiteral("Delete binary logs of %1."));
+    BATON_CHECK(answersNow(*change.server));
+    const QString &asked = change.order.value;
+    const std::optional<Duration> age = ageOfLogs(asked);
+    // A log that is closed between this plan and its step must be too young to be deleted.
+    if (age && *age < 1h)
+        return Error{ErrorCode::InvalidArgument,
+                     QStringLiteral("an age of binary logs is 1h or more; to delete younger ones, name a log"), 0};
+    const Coordinates now = change.server->instance.binlog;
+    // Only the server knows how old its logs are, so an age is checked as if it reached up to the newest.
+    const Coordinates first{age || asked == u"latest" ? now.file : asked, 0};
+    if (first.isEmpty())
+        return Error{ErrorCode::InvalidArgument,
+                     QStringLiteral("%1 needs the first binary log that is to stay: -binlog %2, or latest")
+                         .arg(change.order.command, now.file),
+                     0};
+    if (logStem(first) != logStem(now) || first.fileNumber() > now.fileNumber())
+        return cannotPlan(
+            QStringLiteral("%1 has no binary log %2; its newest is %3").arg(change.name(), first.file, now.file));
+    const QString needed = change.order.force ? QString() : needsOlderThan(change, first);
+    if (!needed.isEmpty())
+        return cannotPlan(QStringLiteral("a replica may need what is before %1: %2").arg(first.file, needed));
+    Step &purge = only(change, QStringLiteral("Delete binary logs"), StepKind::PurgeLogs,
+                       age ? QStringLiteral("Those written to within the last %1 stay.").arg(asked)
+                           : QStringLiteral("%1 is the first one that stays.").arg(first.file));
+    purge.text = age ? asked : first.file;
+    purge.budget = kWriteBudget;
+    return Done{};
+}
+
+Status makeReadOnly(const Change &change)
+{
+    say(change, QStringLiteral("Make %1 read-only."));
+    BATON_CHECK(answersNow(*change.server));
+    only(change, QStringLiteral("Stop writes"), StepKind::SetReadOnly, QStringLiteral("It was asked for."));
+    if (!change.server->instance.isReplica() && !change.server->instance.readOnly) {
+        change.writer.plan().outage = kUntilEnded;
+        change.writer.plan().warnings << QStringLiteral(
+                                             "nobody can write until somebody allows it again: set-writeable -i %1")
+                                             .arg(change.name());
+    }
+    return Done{};
+}
+
+Status makeWriteable(const Change &change)
+{
+    BATON_CHECK(notFenced(*change.server));
+    if (isLostInRecovery(change.server->marks))
+        return cannotPlan(
+            QStringLiteral("%1 was replaced in a recovery, and two masters would take writes. If it is to be used "
+                           "again all the same, end its downtime first: end-downtime -i %1")
+                .arg(change.name()));
+    const ServerPtr successor = followedSuccessor(change);
+    if (successor && !successor->observation.valid())
+        return cannotPlan(
+            QStringLiteral("%1 was the master before %2, which does not answer and may take writes. To replace "
+                           "%2: recover -i %2")
+                .arg(change.name(), successor->key().toString()));
+    if (successor)
+        return cannotPlan(
+            QStringLiteral("%1 was the master before %2, which takes writes, and two masters would. To make it the "
+                           "master again, switch to it: graceful-master-takeover-auto -i %2 -d %1; to use it apart, "
+                           "let it forget its master first: reset-replica -i %1")
+                .arg(change.name(), successor->key().toString()));
+    say(change, QStringLiteral("Let %1 take writes."));
+    BATON_CHECK(answersNow(*change.server));
+    only(change, QStringLiteral("Allow writes"), StepKind::SetWriteable, QStringLiteral("It was asked for."));
+    const ServerPtr master = masterOf(change.fleet, change.server->key());
+    if (master && !master->instance.readOnly)
+        change.writer.plan().warnings << QStringLiteral(
+                                             "its master %1 takes writes as well: what is written on %2 is only there")
+                                             .arg(master->key().toString(), change.name());
+    return Done{};
+}
+
+Status changeSemiSync(const Change &change)
+{
+    BATON_CHECK(answersNow(*change.server));
+    const SemiSync &semiSync = change.server->instance.semiSync;
+    if (!semiSync.available)
+        return cannotPlan(QStringLiteral("%1 has no semi-sync: install its plugin").arg(change.name()));
+    const bool on = change.order.command.startsWith(u"enable");
+    const bool ofMaster = change.order.command.endsWith(u"master");
+    if (!on && !ofMaster)
+        warnOfMissingAcknowledgements(change);
+    say(change,
+        QStringLiteral("Switch semi-sync of %1 as %2 %3.")
+            .arg(QStringLiteral("%1"), ofMaster ? u"master" : u"replica", on ? u"on" : u"off"));
+    only(change, QStringLiteral("Semi-sync"), StepKind::ChangeSemiSync,
+         ofMaster ? QStringLiteral("As master: whether commits wait for acknowledgements.")
+                  : QStringLiteral("As replica: whether it acknowledges what it receives."))
+        .text = QStringLiteral("%1 %2").arg(ofMaster ? u"master" : u"replica", on ? u"on" : u"off");
+    if (on && ofMaster && semiSync.clients < std::max(1, semiSync.waitForReplicaCount))
+        change.writer.plan().warnings << QStringLiteral("%1 replicas acknowledge, and %2 are needed: commits will wait")
+                                             .arg(semiSync.clients)
+                                             .arg(std::max(1, semiSync.waitForReplicaCount));
+    return Done{};
+}
+
+Status endStatement(const Change &change)
+{
+    say(change, QStringLiteral("End a statement on %1."));
+    BATON_CHECK(answersNow(*change.server));
+    BATON_TRY(session, numberGiven(change, QStringLiteral("the number of a session: -session 12")));
+    only(change, QStringLiteral("End a statement"), StepKind::EndStatement,
+         QStringLiteral("What session %1 runs is broken off.").arg(session))
+        .text = QString::number(session);
+    return Done{};
+}
+
+Status endSession(const Change &change)
+{
+    say(change, QStringLiteral("End a session on %1."));
+    BATON_CHECK(answersNow(*change.server));
+    BATON_TRY(session, numberGiven(change, QStringLiteral("the number of a session: -session 12")));
+    only(change, QStringLiteral("End a session"), StepKind::EndSession,
+         QStringLiteral("Session %1 is ended, and its open transaction is rolled back.").arg(session))
+        .text = QString::number(session);
+    return Done{};
+}
+
+} // namespace baton

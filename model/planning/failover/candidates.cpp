@@ -1,0 +1,253 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/failover/donors.h"
+#include "model/topology/multisource.h"
+
+#include <algorithm>
+#include <bit>
+#include <tuple>
+
+namespace baton {
+
+namespace {
+
+/// One replica as it is compared with the others. The server's key is compared last, so the order is strict.
+struct Standing : Holding {
+    explicit Standing(const Holding &holding) : Holding(holding) {}
+    QString veto;
+    ServerPtr donor;      ///< the replica from which it can fetch what it lacks
+    qint64 lost = 0;      ///< transactions that it cannot fetch from any replica
+    int ahead = 0;        ///< how many replicas got further in the master's log, where only coordinates tell
+    int lower = 0;        ///< how many replicas run a lower major version
+    int stranded = 0;     ///< how many reachable siblings could not replicate from it
+    bool applied = false; ///< it has applied everything that it has received
+    bool stopped = false; ///< an operator had stopped its replication, maybe for work on that server
+};
+
+int formatRank(const QString &format)
+{
+    constexpr std::array<QStringView, 3> kOrder{u"STATEMENT", u"MIXED", u"ROW"};
+    int rank = 0;
+    while (rank < int(kOrder.size()) && format.compare(kOrder[rank], Qt::CaseInsensitive) != 0)
+        ++rank;
+    return rank;
+}
+
+QString vetoOfMarks(const Server &replica, const Policy &policy)
+{
+    if (replica.marks.promotionRule == PromotionRule::MustNot)
+        return QStringLiteral("its promotion rule is must_not");
+    if (hostMatches(policy.promotionIgnoreHosts, replica.key()))
+        return QStringLiteral("PromotionIgnoreHostnameFilters names it");
+    return {};
+}
+
+/// Rules out replicas that failed at a step of this failover, and replicas that leave out data, unless an operator asked for that one.
+QString vetoOfTerms(const Server &replica, const FailoverTerms &terms)
+{
+    const auto unable = terms.lessons.unable.constFind(replica.key());
+    if (unable != terms.lessons.unable.cend())
+        return *unable;
+    if (leavesOutData(replica.instance) && terms.successor != replica.key())
+        return QStringLiteral("it leaves out parts of the data (%1)")
+            .arg(replica.instance.replication.hasFilters ? QStringLiteral("replication filters")
+                                                         : QStringLiteral("binlog_do_db or binlog_ignore_db"));
+    return {};
+}
+
+QString vetoOfLogs(const Standing &standing)
+{
+    const Server &replica = *standing.server;
+    const Instance &instance = replica.instance;
+    if (!replica.observation.valid())
+        return QStringLiteral("it does not answer");
+    if (const WriteTrouble &trouble = replica.observation.writeTrouble; trouble.hindrance == WriteHindrance::Storage)
+        return QStringLiteral("it could not write either: %1").arg(trouble.text);
+    if (instance.isBinlogServer())
+        return QStringLiteral("it is a binlog server");
+    if (instance.isMultiSource())
+        return QStringLiteral("it replicates from other masters too: %1").arg(describeOtherChannels(instance));
+    if (!instance.logBin)
+        return QStringLiteral("it has no binary log");
+    if (!instance.logReplicaUpdates)
+        return QStringLiteral("it does not log what it replicates (log_replica_updates)");
+    if (!standing.received.readable)
+        return QStringLiteral("its GTID position cannot be read");
+    const Replication &link = instance.replication;
+    if (link.sqlThread != ThreadState::Running && link.lastSqlErrno != 0 && !standing.applied) {
+        return QStringLiteral("its applier stopped by error %1 and cannot apply what it received")
+            .arg(link.lastSqlErrno);
+    }
+    return {};
+}
+
+/// Why a ban on failovers out of a data centre or region rules out a replica; empty when it does not. An unknown place rules it out as
+/// well, since the failover might leave the data centre or region.
+QString vetoOfPlace(const QString &kind, const QString &own, const QString &failed, const QString &ban)
+{
+    if (own.isEmpty() || failed.isEmpty())
+        return QStringLiteral("the %1 of %2 is unknown (%3)")
+            .arg(kind, own.isEmpty() ? QStringLiteral("this replica") : QStringLiteral("its master"), ban);
+    return own == failed ? QString()
+                         : QStringLiteral("it is in %1 \"%2\", not \"%3\" (%4)").arg(kind, own, failed, ban);
+}
+
+QString vetoOfPolicy(const Instance &replica, const Server *failed, const Policy &policy)
+{
+    const Instance master = failed ? failed->instance : Instance{};
+    QString place;
+    if (policy.preventCrossDataCenter)
+        place = vetoOfPlace(QStringLiteral("data centre"), replica.dataCenter, master.dataCenter,
+                            QStringLiteral("PreventCrossDataCenterMasterFailover"));
+    if (place.isEmpty() && policy.preventCrossRegion)
+        place = vetoOfPlace(QStringLiteral("region"), replica.region, master.region,
+                            QStringLiteral("PreventCrossRegionMasterFailover"));
+    if (!place.isEmpty())
+        return place;
+    const qint64 limit = policy.failPromotionOnLagMinutes * 60;
+    if (limit > 0 && replica.lagSeconds.value_or(0) >= limit) {
+        return QStringLiteral("it lags %1 s, the limit is %2 s (FailMasterPromotionOnLagMinutes)")
+            .arg(*replica.lagSeconds)
+            .arg(limit);
+    }
+    return {};
+}
+
+QString vetoOf(const Standing &standing, const Server *failed, const Policy &policy, const FailoverTerms &terms)
+{
+    for (const QString &veto :
+         {vetoOfLogs(standing), vetoOfTerms(*standing.server, terms), vetoOfMarks(*standing.server, policy),
+          vetoOfPolicy(standing.server->instance, failed, policy)}) {
+        if (!veto.isEmpty())
+            return veto;
+    }
+    return {};
+}
+
+/// Finds for each replica the donor of what it lacks, and how it compares with its siblings.
+void compare(QList<Standing> &standings, const QList<Holding> &holdings, const Policy &policy,
+             const FailoverTerms &terms)
+{
+    for (Standing &one : standings) {
+        const Holding *donor = donorFor(one, holdings, policy, terms.lessons.unable);
+        one.donor = donor ? donor->server : nullptr;
+        one.lost = missingAfter(one, donor, holdings);
+        for (const Standing &other : std::as_const(standings)) {
+            if (other.server == one.server || !other.server->observation.valid())
+                continue;
+            one.ahead += one.received.counting == GtidUse::None && other.received.counting == GtidUse::None
+                && one.received.coordinates < other.received.coordinates;
+            one.lower += ServerVersion::compareMajor(other.server->instance.version, one.server->instance.version) < 0;
+            one.stranded += !isAbleToFollow(*other.server, *one.server, policy);
+        }
+    }
+}
+
+/// Fetching or applying this many transactions takes a moment. A replica that lacks more ranks below those that lack fewer.
+constexpr qint64 kSoonFetched = 1000;
+
+/// Whether applying what it has received would take long, because the replica lags or is delayed. Servers report no lag once the master is
+/// gone or their applier is stopped; then their last known lag and the number of transactions to apply decide.
+bool isSlow(const Standing &standing, const Policy &policy)
+{
+    const Instance &instance = standing.server->instance;
+    const bool stands = instance.replication.sqlThread == ThreadState::Stopped;
+    const qint64 lag = instance.lagSeconds.value_or(standing.server->observation.knownLagSeconds);
+    return instance.replication.sqlDelay > 0 || lag > policy.reasonableLagSeconds
+        || (!standing.applied && (stands || countUnapplied(instance) > kSoonFetched));
+}
+
+/// How much of the master's binary log it has received and not applied, whatever lag it reports: 0 below a megabyte, which is soon
+/// applied, and one more for each doubling.
+int backlogRank(const Replication &link)
+{
+    const bool sameFile = link.read.file == link.executed.file;
+    const qint64 bytes = link.read.position - (sameFile ? link.executed.position : 0);
+    return link.read > link.executed ? std::bit_width(quint64(std::max<qint64>(bytes, 0)) >> 20) : 0;
+}
+
+/// Also by gtidErrant: a MariaDB position does not show errant transactions once the master has written later ones.
+bool hasErrant(const Standing &standing)
+{
+    return standing.received.errant > 0 || !standing.server->instance.gtidErrant.isEmpty();
+}
+
+auto orderOf(const Standing &standing, const Server *failed, const Policy &policy)
+{
+    const Server &server = *standing.server;
+    const Instance &instance = server.instance;
+    const QString dataCenter = failed ? failed->instance.dataCenter : QString();
+    return std::tuple(!standing.veto.isEmpty(), standing.received.counting == GtidUse::None, standing.lost,
+                      standing.missing > kSoonFetched ? standing.missing : 0, standing.ahead, standing.stranded,
+                      standing.stopped || isSlow(standing, policy), backlogRank(instance.replication),
+                      server.marks.downtime.has_value() || server.marks.inMaintenance, server.marks.promotionRule,
+                      standing.missing, !instance.logReplicaUpdates, standing.lower, formatRank(instance.binlogFormat),
+                      instance.dataCenter != dataCenter, hasErrant(standing), !standing.applied, server.key());
+}
+
+QString reasonOf(const Standing &standing, const Server *failed)
+{
+    if (!standing.veto.isEmpty())
+        return standing.veto;
+    QStringList parts;
+    if (standing.received.counting == GtidUse::None)
+        parts << (standing.ahead == 0 ? QStringLiteral("has read furthest")
+                                      : QStringLiteral("%1 replicas have read further").arg(standing.ahead));
+    else if (standing.missing == 0)
+        parts << QStringLiteral("has received everything that any replica has");
+    else
+        parts << QStringLiteral("lacks %1 transactions that others have received").arg(standing.missing);
+    if (standing.donor && standing.missing == 0)
+        parts << QStringLiteral("holds the beginning of a transaction until it replicates from %1")
+                     .arg(standing.donor->key().toString());
+    else if (standing.donor)
+        parts << QStringLiteral("can fetch %1 of them from %2")
+                     .arg(standing.missing - standing.lost)
+                     .arg(standing.donor->key().toString());
+    parts << QStringLiteral("rule %1").arg(toString(standing.server->marks.promotionRule));
+    if (standing.stranded > 0)
+        parts << QStringLiteral("%1 siblings could not replicate from it").arg(standing.stranded);
+    if (standing.server->marks.downtime)
+        parts << QStringLiteral("in downtime");
+    if (failed && standing.server->instance.dataCenter != failed->instance.dataCenter)
+        parts << QStringLiteral("in data centre \"%1\"").arg(standing.server->instance.dataCenter);
+    if (standing.received.errant > 0)
+        parts << QStringLiteral("%1 errant transactions of its own").arg(standing.received.errant);
+    else if (hasErrant(standing))
+        parts << QStringLiteral("errant transactions of its own: %1").arg(standing.server->instance.gtidErrant);
+    if (standing.stopped)
+        parts << QStringLiteral("somebody had stopped its replication");
+    if (!standing.applied)
+        parts << QStringLiteral("has yet to apply what it received");
+    return parts.join(QStringLiteral(", "));
+}
+
+} // namespace
+
+QList<Candidate> rankCandidates(const Cluster &cluster, const InstanceKey &failed, const Policy &policy,
+                                const FailoverTerms &terms)
+{
+    const ServerPtr master = cluster.find(failed);
+    const QList<Holding> holdings = holdingsOf(cluster.replicasOf(failed), master.get());
+    QList<Standing> standings;
+    for (const Holding &holding : holdings) {
+        Standing standing(holding);
+        standing.applied = hasAppliedAll(holding.server->instance);
+        const ServerPtr before = terms.before ? terms.before->find(holding.server->key()) : holding.server;
+        standing.stopped = before && threadsLeftRunning(*before) != Threads::Both;
+        standing.veto = vetoOf(standing, master.get(), policy, terms);
+        standings << standing;
+    }
+    compare(standings, holdings, policy, terms);
+    std::sort(standings.begin(), standings.end(), [&](const Standing &a, const Standing &b) {
+        return orderOf(a, master.get(), policy) < orderOf(b, master.get(), policy);
+    });
+    QList<Candidate> candidates;
+    for (const Standing &standing : std::as_const(standings))
+        candidates << Candidate{standing.server,  standing.veto.isEmpty(), reasonOf(standing, master.get()),
+                                standing.missing, standing.donor,          standing.lost};
+    return candidates;
+}
+
+} // namespace baton

@@ -1,0 +1,427 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/failover/deadmaster.h"
+
+#include "model/analysis/facts.h"
+#include "model/planning/changes/clusterfence.h"
+#include "model/planning/channels.h"
+#include "model/planning/failover/logservers.h"
+#include "model/planning/failover/replicafates.h"
+#include "model/planning/mixedlinks.h"
+#include "model/planning/plan/plantexts.h"
+#include "model/planning/plan/planwriter.h"
+
+namespace baton {
+
+namespace {
+
+constexpr Duration kFenceBudget = 300ms;
+
+QString reasonsOf(const QList<Candidate> &candidates)
+{
+    QStringList reasons;
+    for (const Candidate &candidate : candidates)
+        reasons << QStringLiteral("%1: %2").arg(candidate.server->key().toString(), candidate.why);
+    return reasons.join(QStringLiteral("; "));
+}
+
+Result<Candidate> chooseSuccessor(const FailoverCase &c)
+{
+    const InstanceKey &mustPromote = c.terms.successor;
+    const QString failed = c.failed->key().toString();
+    if (c.candidates.isEmpty())
+        return cannotPlan(QStringLiteral("%1 has no replicas that could take over").arg(failed));
+    if (!mustPromote.isValid()) {
+        if (c.candidates.first().eligible)
+            return c.candidates.first();
+        return cannotPlan(QStringLiteral("no replica of %1 can take over: %2").arg(failed, reasonsOf(c.candidates)));
+    }
+    for (const Candidate &candidate : c.candidates) {
+        if (candidate.server->key() != mustPromote)
+            continue;
+        if (candidate.eligible)
+            return candidate;
+        return cannotPlan(
+            QStringLiteral("%1 cannot take over from %2: %3").arg(mustPromote.toString(), failed, candidate.why));
+    }
+    return cannotPlan(QStringLiteral("%1 is no direct replica of %2").arg(mustPromote.toString(), failed));
+}
+
+/// Whether the successor has every acknowledged transaction, because the master lives but cannot write, and the successor's receiver was
+/// connected to it. Further transactions that such a master reports are not written yet (seen on MariaDB 10.11 with a full disk).
+bool hasGotEverything(const FailoverCase &c)
+{
+    const ServerPtr before = c.terms.before ? c.terms.before->find(c.successor->key()) : c.successor;
+    return writeTroubleOf(*c.failed) && before && before->instance.replication.ioThread == ThreadState::Running;
+}
+
+/// Refuses to lose transactions that the master had long before it died, unless an operator accepts that: its disk may still hold them.
+Status checkOldLoss(const FailoverCase &c)
+{
+    if (c.more.old == 0 || c.terms.acceptsLoss)
+        return Done{};
+    const Replication &link = c.successor->instance.replication;
+    const QString receiver = link.lastIoErrno == 0
+        ? QString()
+        : QStringLiteral(" Its receiver had error %1: %2.").arg(QString::number(link.lastIoErrno), link.lastIoError);
+    const QString size = c.received.counting == GtidUse::None ? QStringLiteral("a part of the binary log")
+                                                              : QStringLiteral("%1 transactions").arg(c.more.old);
+    return cannotPlan(
+        QStringLiteral("%1 is the best replica and lacks %2 that %3 had written %4 before it last answered, or earlier "
+                       "(%5).%6 Bring %3 back, or its binary logs; or accept the loss: recover -i %3")
+            .arg(c.successor->key().toString(), size, c.failed->key().toString(), toHumanText(c.more.age), c.more.which,
+                 receiver));
+}
+
+/// Refuses to lose more transactions than MaxLostTransactions allows, unless an operator accepts that.
+Status checkBudget(const FailoverCase &c)
+{
+    if (c.policy.mostLostTransactions < 0 || c.terms.acceptsLoss)
+        return Done{};
+    const QString successor = c.successor->key().toString();
+    const QString remedy = QStringLiteral("To accept it: recover -i %1").arg(c.failed->key().toString());
+    if (const qint64 lost = std::max(c.lost, c.more.transactions); lost > c.policy.mostLostTransactions)
+        return cannotPlan(
+            QStringLiteral("%1 is the best replica and would lose %2 transactions, more than "
+                           "MaxLostTransactions allows (%3). %4")
+                .arg(successor, QString::number(lost), QString::number(c.policy.mostLostTransactions), remedy));
+    const SemiSync &semiSync = c.failed->instance.semiSync;
+    // A successor that got the rest of the master's binary logs has what the master acknowledged last.
+    const bool hasLogs = c.terms.lessons.askedForLogs.value(c.successor->key());
+    if (c.policy.mostLostTransactions > 0 || !semiSync.masterEnabled || hasLogs)
+        return Done{};
+    QStringList away;
+    for (const ServerPtr &replica : c.replicas) {
+        if (replica->instance.semiSync.replicaEnabled && !isReachable(*replica))
+            away << replica->key().toString();
+    }
+    if (away.size() < std::max(1, semiSync.waitForReplicaCount))
+        return Done{};
+    return cannotPlan(QStringLiteral("what %1 acknowledged last may be on replicas only that do not answer: %2 "
+                                     "(MaxLostTransactions is 0). Bring one back. %3")
+                          .arg(c.failed->key().toString(), away.join(QStringLiteral(", ")), remedy));
+}
+
+/// Whether the dead master's binary logs are read first, so that the loss is only known afterwards. Not without GTID, since the successor
+/// could not tell what it got from them.
+bool readsLogs(const FailoverCase &c)
+{
+    return c.policy.hasHooksToFetch && c.policy.applyPromotion && c.received.counting != GtidUse::None
+        && !writeTroubleOf(*c.failed) && !c.terms.lessons.askedForLogs.contains(c.successor->key());
+}
+
+/// Without GTID the other replicas cannot be moved below the successor. Then it is better to change nothing than to lose them silently.
+Status checkSiblingsCanFollow(const FailoverCase &c)
+{
+    if (c.received.counting != GtidUse::None || c.successor->instance.version.isMariaDb() || c.policy.pseudoGtid)
+        return Done{};
+    QStringList stranded;
+    for (const ServerPtr &replica : c.replicas) {
+        if (replica != c.successor && isReachable(*replica) && !replica->instance.isMultiSource())
+            stranded << replica->key().toString();
+    }
+    if (stranded.isEmpty())
+        return Done{};
+    return cannotPlan(
+        QStringLiteral("%1 replicates without GTID, so %2 could not be attached to it; set up GTID replication, or "
+                       "Pseudo-GTID (PseudoGTIDPattern), or recover by hand")
+            .arg(c.successor->key().toString(), stranded.join(QStringLiteral(", "))));
+}
+
+Status checkApplied(const FailoverCase &c, PlanPhase phase)
+{
+    if (phase != PlanPhase::AfterCheckpoint || !c.policy.failPromotionIfNotApplied
+        || hasAppliedAll(c.successor->instance))
+        return Done{};
+    return cannotPlan(
+        QStringLiteral("%1 has not applied everything it received (FailMasterPromotionIfSQLThreadNotUpToDate)")
+            .arg(c.successor->key().toString()));
+}
+
+/// Whether the tree takes no writes itself: its read-only root only hands on what it replicates from a master outside the cluster.
+bool isOnlyFed(const FailoverCase &c)
+{
+    return c.failed->instance.readOnly && feederOf(c.cluster, *c.failed).isValid();
+}
+
+/// In such a tree a successor is useless unless it can replicate from that master, too.
+Status checkFeed(const FailoverCase &c)
+{
+    return isOnlyFed(c) && !feedObstacle(c).isEmpty() ? cannotPlan(feedsLeftToPeople(c).first()) : Status(Done{});
+}
+
+void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
+{
+    writer.stage(QStringLiteral("Pre-failover hooks"));
+    writer.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the failover."),
+                 OnFailure::Abort);
+    writer.stage(QStringLiteral("Stop receivers and fence"));
+    for (const ServerPtr &replica : c.replicas) {
+        if (isReachable(*replica)) {
+            writer.step(StepKind::StopReceiver, replica->key(),
+                        QStringLiteral("What it has received must not change any more."), OnFailure::LoseTarget,
+                        kStopBudget);
+        }
+    }
+    // A master that lives but cannot write is made read-only right before the promotion, whatever its writes wait for.
+    if (!writeTroubleOf(*c.failed))
+        writer.step(StepKind::MakeReadOnly, c.failed->key(),
+                    QStringLiteral("Should it live after all, it must not take writes."), OnFailure::Continue,
+                    kFenceBudget);
+    writer.stage(QStringLiteral("Apply"));
+    for (const ServerPtr &replica : replicasToCount(c.cluster, c.failed->key()))
+        writer.step(StepKind::Drain, replica->key(),
+                    QStringLiteral("What it has received by coordinates can be compared once it is applied."),
+                    OnFailure::Continue, c.policy.drainTimeout);
+    writer.lookAgain(QStringLiteral("Which replica has received most is only certain now."));
+}
+
+/// Points the successor to the failed master's own master outside the cluster. It uses the account that it has for the failed master,
+/// since both masters often have the same one.
+void writeFeeding(PlanWriter &writer, const FailoverCase &c, OnFailure onFailure)
+{
+    writer
+        .step(StepKind::PointTo, c.successor->key(), QStringLiteral("It gets what the failed server got from there."),
+              onFailure)
+        .other = feederOf(c.cluster, *c.failed);
+}
+
+/// The successor applies what it has received, and what only the donor has.
+void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
+{
+    writer.stage(QStringLiteral("Drain"));
+    const auto drain = [&](const Server &server, const QString &why) {
+        writer.step(StepKind::Drain, server.key(), why, OnFailure::ChooseAnother, c.policy.drainTimeout).text =
+            server.instance.replication.retrievedGtid;
+    };
+    drain(*c.successor, QStringLiteral("Everything received must be applied before it takes writes."));
+    if (c.donor) {
+        drain(*c.donor, QStringLiteral("It can hand on only what it has applied."));
+        const bool isBehind = countMissing(receivedBy(*c.successor, c.replicas, c.failed.get()), c.received) > 0;
+        writer.stage(QStringLiteral("Fetch what the successor lacks"));
+        writer
+            .step(StepKind::Fetch, c.successor->key(),
+                  isBehind ? QStringLiteral("What only others have received must not be lost.")
+                           : QStringLiteral("It drops a transaction that the dead master had only begun to send."),
+                  OnFailure::ChooseAnother, c.policy.drainTimeout)
+            .other = c.donor->key();
+    }
+}
+
+void writeSuccessorStop(PlanWriter &writer, const FailoverCase &c)
+{
+    writer.stage(QStringLiteral("Stop the successor's replication"));
+    const bool waits = !c.donor && lacksRest(c.successor->instance);
+    writer.step(
+        StepKind::StopReplication, c.successor->key(),
+        waits ? QStringLiteral("It may wait a minute for a transaction that the dead master had only begun to send.")
+              : QStringLiteral("A master does not replicate."),
+        OnFailure::ChooseAnother, waits ? kStopWithoutRest + kChangeBudget : kChangeBudget);
+}
+
+void writeReadingOfLogs(PlanWriter &writer, const FailoverCase &c)
+{
+    writer.stage(QStringLiteral("Read the dead master's logs"));
+    Step &fetch = writer.step(StepKind::FetchFromLogs, c.successor->key(),
+                              QStringLiteral("What only the dead master had written must not be lost."),
+                              OnFailure::Continue, c.policy.fetchTimeout + kAroundFetching);
+    fetch.other = c.failed->key();
+    fetch.by = c.donor ? c.donor->key() : c.successor->key();
+    writer.lookAgain(QStringLiteral("What is lost is only certain now."));
+}
+
+void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
+{
+    const InstanceKey successor = c.successor->key();
+    writeCatchingUp(writer, c);
+    writeSuccessorStop(writer, c);
+    if (readsLogs(c))
+        writeReadingOfLogs(writer, c);
+    if (isOnlyFed(c)) {
+        writer.stage(QStringLiteral("Follow the master elsewhere"), true);
+        writeFeeding(writer, c, OnFailure::Abort);
+        return;
+    }
+    if (!c.policy.applyPromotion) {
+        if (c.policy.detachPromoted && !c.donor) {
+            writer.stage(QStringLiteral("Detach the successor"));
+            writer.step(
+                StepKind::DetachMasterHost, successor,
+                QStringLiteral("It must not go on from the old master (MasterFailoverDetachReplicaMasterHost)."),
+                OnFailure::Continue);
+        }
+        return;
+    }
+    if (keepsSemiSync(plan, c)) {
+        writer.stage(QStringLiteral("Keep semi-sync"));
+        writer
+            .step(StepKind::EnableSemiSync, successor,
+                  QStringLiteral("The failed master waited for acknowledgements; so must its successor."),
+                  OnFailure::Continue)
+            .text = QString::number(std::max(1, c.failed->instance.semiSync.waitForReplicaCount));
+    }
+    writer.stage(QStringLiteral("Promote"), true);
+    writer.step(StepKind::SetWriteable, successor, QStringLiteral("It is the master from here on."), OnFailure::Abort);
+}
+
+void writeFollowing(PlanWriter &writer, const InstanceKey &key, const FailoverCase &c)
+{
+    Step &step =
+        writer.step(StepKind::PointTo, key, QStringLiteral("It follows the new master."), OnFailure::LoseTarget);
+    step.other = c.successor->key();
+    step.starts = threadsOf(key, c);
+    step.text = lostDelayOf(key, c);
+    if (isMatched(*c.cluster.find(key), c)) {
+        constexpr Duration kSearch = 1min;
+        step.kind = StepKind::Match;
+        step.why = QStringLiteral("It goes on where its binary log and that of its new master are the same.");
+        step.budget = kSearch;
+    }
+}
+
+void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
+{
+    const InstanceKey successor = c.successor->key();
+    writer.stage(QStringLiteral("Stop replication"));
+    for (const InstanceKey &key : keysWith(plan, ReplicaFate::Reattached)) {
+        if (isMatched(*c.cluster.find(key), c))
+            writer.step(StepKind::StopReplication, key, QStringLiteral("The place that is looked for must not move."),
+                        OnFailure::LoseTarget);
+    }
+    writer.stage(QStringLiteral("Re-attach"), !c.policy.applyPromotion);
+    if (isOnlyFed(c)) {
+        // It replicates from the master outside already.
+    } else if (feederOf(c.cluster, *c.failed).isValid() && feedObstacle(c).isEmpty() && c.policy.applyPromotion) {
+        writeFeeding(writer, c, OnFailure::Continue);
+    } else if (c.policy.applyPromotion || c.donor) {
+        writer.step(StepKind::ResetReplication, successor,
+                    c.donor ? QStringLiteral("It forgets the replica that it fetched from, which follows it now.")
+                            : QStringLiteral("It forgets the dead master."),
+                    OnFailure::Continue);
+    }
+    QList<InstanceKey> later;
+    for (const InstanceKey &key : keysWith(plan, ReplicaFate::Reattached)) {
+        if (keepsMore(*c.cluster.find(key), c))
+            later << key;
+        else
+            writeFollowing(writer, key, c);
+    }
+    // They come last, so that no other replica waits for them.
+    writer.stage(QStringLiteral("Apply what no other server has"));
+    for (const InstanceKey &key : std::as_const(later)) {
+        writer
+            .step(StepKind::Drain, key, QStringLiteral("It would be lost with its relay log."), OnFailure::LoseTarget,
+                  c.policy.drainTimeout)
+            .text = c.cluster.find(key)->instance.replication.retrievedGtid;
+    }
+    writer.stage(QStringLiteral("Re-attach"), !c.policy.applyPromotion);
+    for (const InstanceKey &key : std::as_const(later))
+        writeFollowing(writer, key, c);
+}
+
+void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
+{
+    const QString reason = kLostInRecovery.toString();
+    const InstanceKey successor = c.successor->key();
+    writer.stage(QStringLiteral("Account"));
+    writer.step(StepKind::BeginDowntime, c.failed->key(), QStringLiteral("It was replaced."), OnFailure::Continue)
+        .text = reason;
+    for (const InstanceKey &key : keysWith(plan, ReplicaFate::Lost)) {
+        const ServerPtr lost = c.cluster.find(key);
+        // A multi-source replica of another cluster stays watched there as before.
+        if (lost && lost->clusterName == c.cluster.name)
+            writer
+                .step(StepKind::BeginDowntime, key, QStringLiteral("It could not follow the new master."),
+                      OnFailure::Continue)
+                .text = reason;
+        if (c.policy.detachLostReplicas && lost && isReachable(*lost)) {
+            writer.step(StepKind::DetachMasterHost, key,
+                        QStringLiteral("It must not go on from the old master should that return "
+                                       "(DetachLostReplicasAfterMasterFailover)."),
+                        OnFailure::Continue);
+        }
+    }
+    writer.step(StepKind::EndDowntime, successor, QStringLiteral("A master is watched."), OnFailure::Continue);
+    // Alias and domain move to the new master only once the dead one is marked as replaced.
+    writer.stage(QStringLiteral("Names"));
+    writer
+        .step(StepKind::RenameCluster, c.failed->key(), QStringLiteral("Alias and domain follow the new master."),
+              OnFailure::Continue)
+        .other = successor;
+    writer.stage(QStringLiteral("Post-failover hooks"));
+    writer.hooks(QStringLiteral("PostMasterFailoverProcesses"), QStringLiteral("The master has changed."),
+                 OnFailure::Continue);
+    writer.finalHooks();
+}
+
+Plan writePlan(const FailoverCase &c, PlanPhase phase)
+{
+    Plan plan = planBegun(c.cluster,
+                          isOnlyFed(c)                           ? kDeadIntermediateKind
+                              : coMasterOf(c.cluster, *c.failed) ? kDeadCoMasterKind
+                                                                 : kDeadMasterKind);
+    plan.oldMaster = c.failed->key();
+    plan.successor = c.successor->key();
+    plan.replicas = accountReplicas(c);
+    plan.knownLoss = std::max(c.lost, c.more.transactions);
+    PlanWriter writer(plan);
+    if (phase == PlanPhase::Whole)
+        writeLookAgain(writer, c);
+    writePromotion(writer, plan, c);
+    writeReattachment(writer, plan, c);
+    writeAccount(writer, plan, c);
+    writer.dropEmptyStages();
+    nameChannels(plan, [&c](const InstanceKey &key) { return c.cluster.find(key); });
+    plan.summary = summaryOf(plan);
+    plan.warnings = warningsOf(plan, c);
+    return plan;
+}
+
+} // namespace
+
+ServerPtr coMasterOf(const Cluster &cluster, const Server &server)
+{
+    const ServerPtr above = cluster.find(server.instance.replication.master);
+    return above && above->instance.replication.master == server.key() ? above : nullptr;
+}
+
+Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, const Policy &policy, PlanPhase phase,
+                            const FailoverTerms &ordered)
+{
+    const Cluster cluster = withCountedReplicas(withoutLogServersBetween(known, failed), failed);
+    const ServerPtr server = cluster.find(failed);
+    if (!server)
+        return Error{ErrorCode::NotFound,
+                     QStringLiteral("%1 is not known in cluster %2").arg(failed.toString(), cluster.name)};
+    FailoverTerms terms = ordered;
+    const ServerPtr other = coMasterOf(cluster, *server);
+    // A co-master that takes writes already must take over, so that it stays the only writer.
+    if (other && !terms.successor.isValid() && (policy.promoteOtherCoMaster || !other->instance.readOnly))
+        terms.successor = other->key();
+    BATON_CHECK(notFenced(*server));
+    FailoverCase c{cluster, policy, terms, server, cluster.replicasOf(failed), {}, {}, {}, {}};
+    if (c.failed->instance.replication.master.isValid() && !other && !feederOf(cluster, *server).isValid()) {
+        return cannotPlan(QStringLiteral("%1 replicates from %2; this recovery is for masters")
+                              .arg(failed.toString(), c.failed->instance.replication.master.toString()));
+    }
+    c.candidates = rankCandidates(cluster, failed, policy, terms);
+    BATON_TRY(successor, chooseSuccessor(c));
+    c.successor = successor.server;
+    c.donor = successor.donor;
+    c.lost = successor.lost;
+    c.received = receivedBy(*c.successor, c.replicas, c.failed.get());
+    if (c.donor)
+        c.received = united(c.received, receivedBy(*c.donor, c.replicas, c.failed.get()));
+    if (!hasGotEverything(c))
+        c.more = LossEstimate::between(*c.failed, c.received);
+    if (!readsLogs(c)) {
+        BATON_CHECK(checkOldLoss(c));
+        BATON_CHECK(checkBudget(c));
+    }
+    BATON_CHECK(checkFeed(c));
+    BATON_CHECK(checkSiblingsCanFollow(c));
+    BATON_CHECK(checkApplied(c, phase));
+    return writePlan(c, phase);
+}
+
+} // namespace baton

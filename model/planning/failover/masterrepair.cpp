@@ -1,0 +1,229 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/failover/masterrepair.h"
+
+#include "model/planning/changes/clusterfence.h"
+#include "model/planning/plan/planwriter.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace baton {
+
+namespace {
+
+Result<ServerPtr> masterToRepair(const Cluster &cluster, const InstanceKey &key)
+{
+    const ServerPtr master = cluster.find(key);
+    if (!master)
+        return Error{ErrorCode::NotFound,
+                     QStringLiteral("%1 is not known in cluster %2").arg(key.toString(), cluster.name)};
+    BATON_CHECK(answersNow(*master));
+    return master;
+}
+
+Error replaced(const QString &name)
+{
+    return cannotPlan(
+        QStringLiteral("another server took over from %1; let it follow that one: rejoin -i %1").arg(name));
+}
+
+/// Whether a read-only master may be made writeable. Never a replaced one, and never beside another server that takes writes, since there
+/// would be two masters then.
+Status mayTakeWrites(const Cluster &cluster, const Server &master, const FailoverTerms &terms)
+{
+    const QString name = master.key().toString();
+    BATON_CHECK(notFenced(master));
+    if (isLostInRecovery(master.marks))
+        return replaced(name);
+    if (master.instance.isReplica())
+        return cannotPlan(QStringLiteral("%1 replicates from %2, so it is not the master")
+                              .arg(name, master.instance.replication.master.toString()));
+    if (!master.instance.readOnly)
+        return cannotPlan(QStringLiteral("%1 takes writes").arg(name));
+    if (!terms.writersElsewhere.isEmpty())
+        return cannotPlan(QStringLiteral("%1 takes writes, which was the master before %2; if %2 is to be the master, "
+                                         "make %1 read-only first: set-read-only -i %1")
+                              .arg(terms.writersElsewhere.first(), name));
+    if (terms.replacedBy.isValid())
+        return cannotPlan(
+            QStringLiteral("%2 took over from %1; let it follow that one: rejoin -i %1; or, if %2 is gone "
+                           "for good and %1 is the master again: forget -i %2")
+                .arg(name, terms.replacedBy.toString()));
+    if (terms.isMeantSo)
+        return cannotPlan(
+            QStringLiteral("%1 was made read-only on purpose (set-read-only); set-writeable -i %1 ends that")
+                .arg(name));
+    for (const ServerPtr &other : cluster.servers) {
+        if (other->key() != master.key() && !other->instance.readOnly && !other->instance.isBinlogServer())
+            return cannotPlan(
+                QStringLiteral("%1 takes writes, or did when it last answered; if %2 is to be the master, "
+                               "make %1 read-only first: set-read-only -i %1")
+                    .arg(other->key().toString(), name));
+    }
+    return Done{};
+}
+
+/// A replica that could acknowledge, and whether it does.
+struct Acknowledger {
+    ServerPtr server;
+    bool acknowledges = false;
+};
+
+/// The replicas that could acknowledge, in the order in which they should be chosen for it.
+QList<Acknowledger> acknowledgersBelow(const Cluster &cluster, const InstanceKey &master)
+{
+    QList<Acknowledger> found;
+    for (const ServerPtr &replica : cluster.replicasOf(master)) {
+        const SemiSync &semiSync = replica->instance.semiSync;
+        if (answersNow(*replica).ok() && replica->instance.replicaRunning() && semiSync.available)
+            found << Acknowledger{replica, semiSync.replicaEnabled && semiSync.replicaStatus};
+    }
+    const auto order = [](const Acknowledger &one) {
+        return std::tuple(-one.server->instance.semiSync.priority, one.server->marks.promotionRule, one.server->key());
+    };
+    std::sort(found.begin(), found.end(),
+              [&](const Acknowledger &one, const Acknowledger &other) { return order(one) < order(other); });
+    return found;
+}
+
+/// Which replicas should acknowledge. `exactly`: as many as the master waits for; otherwise all that do already, and as many more as are
+/// missing.
+QList<bool> wishesFor(const QList<Acknowledger> &replicas, int needed, bool exactly)
+{
+    const auto present =
+        std::count_if(replicas.cbegin(), replicas.cend(), [](const Acknowledger &one) { return one.acknowledges; });
+    int free = exactly ? needed : std::max(0, needed - int(present));
+    QList<bool> wishes;
+    for (const Acknowledger &one : replicas) {
+        const bool isNeeded = one.server->instance.semiSync.priority > 0 && free > 0 && (exactly || !one.acknowledges);
+        free -= isNeeded;
+        wishes << (isNeeded || (!exactly && one.acknowledges));
+    }
+    return wishes;
+}
+
+void writeEndOfWaiting(PlanWriter &writer, const Cluster &cluster, const QList<Acknowledger> &replicas)
+{
+    writer.stage(QStringLiteral("Let replicas apply without waiting"));
+    for (const Acknowledger &one : replicas) {
+        if (one.server->instance.semiSync.masterEnabled && cluster.replicasOf(one.server->key()).isEmpty())
+            writer
+                .step(StepKind::ChangeSemiSync, one.server->key(),
+                      QStringLiteral("It has no replicas, and would wait for their acknowledgements itself."),
+                      OnFailure::Continue)
+                .text = QStringLiteral("master off");
+    }
+}
+
+/// Returns the replicas that begin to acknowledge.
+QStringList writeAcknowledging(PlanWriter &writer, const QList<Acknowledger> &replicas, const QList<bool> &wishes)
+{
+    QStringList changed;
+    writer.stage(QStringLiteral("Acknowledge"));
+    for (qsizetype i = 0; i < replicas.size(); ++i) {
+        const Server &replica = *replicas.at(i).server;
+        if (wishes.at(i) && !replicas.at(i).acknowledges) {
+            writer
+                .step(StepKind::ChangeSemiSync, replica.key(), QStringLiteral("The master waits for it."),
+                      OnFailure::Abort)
+                .text = QStringLiteral("replica on");
+            changed << replica.key().toString();
+        }
+    }
+    return changed;
+}
+
+/// Returns the replicas that acknowledge no more.
+QStringList writeEndOfAcknowledging(PlanWriter &writer, const QList<Acknowledger> &replicas, const QList<bool> &wishes)
+{
+    QStringList changed;
+    writer.stage(QStringLiteral("Acknowledge no more"));
+    for (qsizetype i = 0; i < replicas.size(); ++i) {
+        const Server &replica = *replicas.at(i).server;
+        if (!wishes.at(i) && replica.instance.semiSync.replicaEnabled) {
+            writer
+                .step(StepKind::ChangeSemiSync, replica.key(),
+                      QStringLiteral("The master waits for fewer (EnforceExactSemiSyncReplicas)."), OnFailure::Abort)
+                .text = QStringLiteral("replica off");
+            changed << replica.key().toString();
+        }
+    }
+    return changed;
+}
+
+void writeRelease(PlanWriter &writer, const InstanceKey &master)
+{
+    writer.stage(QStringLiteral("Release waiting commits"));
+    writer.step(
+        StepKind::ReleaseCommits, master,
+        QStringLiteral("What its replicas had received before they acknowledged they do not acknowledge later."),
+        OnFailure::Continue);
+}
+
+QString namesOrNone(const QStringList &names)
+{
+    return names.isEmpty() ? QStringLiteral("no server") : names.join(QStringLiteral(", "));
+}
+
+} // namespace
+
+Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &master, const Policy &, PlanPhase phase,
+                                    const FailoverTerms &terms)
+{
+    BATON_TRY(server, masterToRepair(cluster, master));
+    BATON_CHECK(mayTakeWrites(cluster, *server, terms));
+    Plan plan = planBegun(cluster, kNonWriteableKind);
+    plan.oldMaster = plan.successor = master;
+    PlanWriter writer(plan);
+    if (phase == PlanPhase::Whole) {
+        writer.stage(QStringLiteral("Pre-failover hooks"));
+        writer.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the recovery."),
+                     OnFailure::Abort);
+        writer.lookAgain(QStringLiteral("Another server may take writes by now."));
+    }
+    writer.stage(QStringLiteral("Accept writes"), true);
+    writer.step(StepKind::SetWriteable, master, QStringLiteral("It is the master, and no other server takes writes."),
+                OnFailure::Abort);
+    writer.finalHooks();
+    plan.summary = QStringLiteral("Let %1 take writes again: it is the master and read-only.").arg(master.toString());
+    return plan;
+}
+
+Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, const Policy &policy, PlanPhase phase,
+                          const FailoverTerms &)
+{
+    BATON_TRY(server, masterToRepair(cluster, master));
+    const int needed = std::max(1, server->instance.semiSync.waitForReplicaCount);
+    const QList<Acknowledger> replicas = acknowledgersBelow(cluster, master);
+    const QList<bool> wishes = wishesFor(replicas, needed, policy.enforceExactSemiSync);
+    const auto willBe = std::count(wishes.cbegin(), wishes.cend(), true);
+    if (willBe < needed)
+        return cannotPlan(
+            QStringLiteral(
+                "%1 waits for %2 acknowledgements, and %3 of its replicas may give them: those that replicate and "
+                "to which DetectSemiSyncEnforcedQuery gives a priority above 0")
+                .arg(master.toString(), QString::number(needed), QString::number(willBe)));
+    Plan plan = planBegun(cluster, kSemiSyncKind);
+    plan.oldMaster = plan.successor = master;
+    PlanWriter writer(plan);
+    if (phase == PlanPhase::Whole)
+        writer.lookAgain(QStringLiteral("The replicas that acknowledge may have changed."));
+    writeEndOfWaiting(writer, cluster, replicas);
+    // In this order the master never has fewer acknowledging replicas than it waits for.
+    const QStringList on = writeAcknowledging(writer, replicas, wishes);
+    const QStringList off =
+        policy.enforceExactSemiSync ? writeEndOfAcknowledging(writer, replicas, wishes) : QStringList();
+    if (!on.isEmpty())
+        writeRelease(writer, master);
+    if (on.isEmpty() && off.isEmpty())
+        return cannotPlan(QStringLiteral("the right replicas of %1 acknowledge already").arg(master.toString()));
+    writer.finalHooks(true);
+    writer.dropEmptyStages();
+    plan.summary =
+        QStringLiteral("Let %1 get the %2 acknowledgements that it waits for; begin to acknowledge: %3; end: %4.")
+            .arg(master.toString(), QString::number(needed), namesOrNone(on), namesOrNone(off));
+    return plan;
+}
+
+} // namespace baton

@@ -1,0 +1,79 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/failover/orderedrecovery.h"
+
+#include "model/planning/channels.h"
+#include "model/planning/failover/planners.h"
+#include "model/planning/switchover/masterswitch.h"
+#include "model/planning/topologywalk.h"
+#include "model/topology/fedmasters.h"
+#include "model/topology/fleetquestions.h"
+
+namespace baton {
+
+namespace {
+
+/// The replicas that are still connected to `master`.
+QStringList connectedTo(const FleetSnapshot &fleet, const InstanceKey &master)
+{
+    QStringList names;
+    for (const ServerPtr &replica : fleet.replicasOf(master)) {
+        if (answersNow(*replica).ok() && replica->instance.replication.ioThread == ThreadState::Running)
+            names << replica->key().toString();
+    }
+    return names;
+}
+
+} // namespace
+
+Status looksDead(const FleetSnapshot &fleet, const Server &server)
+{
+    const QString name = server.key().toString();
+    if (answersNow(server).ok())
+        return Error{
+            ErrorCode::NotFound,
+            server.instance.isReplica()
+                ? QStringLiteral("%1 answers, so there is nothing to recover from; to give its replicas another "
+                                 "master: relocate-replicas -i %1 -d HOST:PORT")
+                      .arg(name)
+                : QStringLiteral("%1 answers, so there is nothing to recover from; to replace it: %2 -i %1")
+                      .arg(name, kSwitchAutoCommand),
+            0};
+    const QStringList connected = connectedTo(fleet, server.key());
+    if (connected.isEmpty())
+        return Done{};
+    return cannotPlan(
+        QStringLiteral("%1 does not answer here, but it may live, because replicas are connected to it: %2. If it "
+                       "is to be replaced all the same: %3 -i %1")
+            .arg(name, connected.join(QStringLiteral(", ")), kForceFailoverCommand));
+}
+
+Result<Plan> planOrderedRecovery(const FleetSnapshot &fleet, const ChangeOrder &order, const InstanceKey &failed,
+                                 const Policy &policy, PlanPhase phase, FailoverTerms terms)
+{
+    terms.successor = fleet.keyOf(order.destination);
+    terms.acceptsLoss = true;
+    const Cluster cluster = treeLedBy(failed, withGuests(fleet, clusterAround(fleet, failed)));
+    const ServerPtr server = cluster.find(failed);
+    if (!server)
+        return notDiscovered(fleet, failed);
+    const Planner &planner = plannerForDeathOf(cluster, *server);
+    BATON_TRY(plan, planner.plan(cluster, failed, policy, phase, terms));
+    plan.order = order;
+    if (!planner.replacesMaster)
+        return plan;
+    const QStringList connected = connectedTo(fleet, failed);
+    if (phase == PlanPhase::Whole && connected.isEmpty())
+        plan.warnings << QStringLiteral(
+                             "%1 does not answer, so it cannot be made read-only before it is replaced: be sure that "
+                             "nobody writes there")
+                             .arg(failed.toString());
+    else if (phase == PlanPhase::Whole)
+        plan.warnings << QStringLiteral(
+                             "%1 may live and take writes that will be missing, because replicas are connected to it: "
+                             "%2; it is made read-only as soon as it answers")
+                             .arg(failed.toString(), connected.join(QStringLiteral(", ")));
+    return plan;
+}
+
+} // namespace baton

@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/failover/stragglers.h"
+
+#include "model/gtid/divergence.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/topologywalk.h"
+
+namespace baton {
+
+ServerPtr masterMissedBy(const FleetSnapshot &fleet, const Server &replica)
+{
+    const ServerPtr replaced = masterOf(fleet, replica.key());
+    if (!replaced || replica.observation.contact != Contact::Answered)
+        return nullptr;
+    // Any other downtime was set by an operator, so the replica is left where it is.
+    const bool isFree = !replica.marks.downtime && isLostInRecovery(replaced->marks);
+    if (!isFree && !isLostInRecovery(replica.marks))
+        return nullptr;
+    ServerPtr successor = successorOf(fleet, replaced->key());
+    const bool isCutOff = replaced->observation.contact != Contact::Answered && !replica.instance.replicaRunning();
+    if (const ServerPtr above = successor || !isCutOff ? nullptr : masterOf(fleet, replaced->key()))
+        successor = successorOf(fleet, above->key());
+    return successor && successor->key() != replica.key() ? successor : nullptr;
+}
+
+Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
+{
+    const auto own = divergenceFrom({std::make_shared<const Server>(master)}, replica.instance);
+    // MariaDB's positions do not name every transaction.
+    const bool isProof = own && !replica.instance.version.isMariaDb();
+    if (wasReplaced && !isProof)
+        return Error{ErrorCode::Conflict,
+                     QStringLiteral("%1 was promoted and replaced itself. If it has nothing of its own: "
+                                    "detach-replica -i %1, then rejoin -i %1")
+                         .arg(replica.key().toString()),
+                     0};
+    if (!own || own->count == 0)
+        return Done{};
+    return Error{
+        ErrorCode::Conflict,
+        QStringLiteral("%1 has transactions that %2 has not, %3 in all: %4. Save what is needed of them, then "
+                       "copy it anew: detach-replica -i %1, and rebuild -i %1; or, if their changes may stay on %1 "
+                       "alone: gtid-errant-inject-empty -i %1")
+            .arg(replica.key().toString(), master.key().toString(), QString::number(own->count), own->gtids),
+        0};
+}
+
+} // namespace baton

@@ -1,0 +1,224 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/plan/plan.h"
+#include "model/planning/plan/planwords.h"
+
+#include <QJsonArray>
+
+namespace baton {
+
+namespace {
+
+Error badPlan(const QString &why)
+{
+    return {ErrorCode::InvalidArgument, QStringLiteral("not a plan of this version: %1").arg(why)};
+}
+
+/// Host and port apart: their joined text cannot be taken apart for every IPv6 address. No server is `null`.
+QJsonValue keyJson(const InstanceKey &key)
+{
+    if (key.host.isEmpty())
+        return QJsonValue::Null;
+    return QJsonObject{{QStringLiteral("host"), key.host}, {QStringLiteral("port"), key.port}};
+}
+
+InstanceKey keyFrom(const QJsonValue &json)
+{
+    const QJsonObject object = json.toObject();
+    const QString host = object.value(u"host").toString();
+    return host.isEmpty() ? InstanceKey{} : InstanceKey{host, object.value(u"port").toInt()};
+}
+
+template<typename Value, typename Convert>
+QJsonArray arrayOf(const QList<Value> &values, Convert convert)
+{
+    QJsonArray array;
+    for (const Value &value : values)
+        array << convert(value);
+    return array;
+}
+
+QJsonObject stepJson(const Step &step)
+{
+    QJsonObject json{
+        {QStringLiteral("id"), step.id},
+        {QStringLiteral("kind"), toString(step.kind)},
+        {QStringLiteral("target"), keyJson(step.target)},
+        {QStringLiteral("other"), keyJson(step.other)},
+        {QStringLiteral("hooks"), step.hooks},
+        {QStringLiteral("text"), step.text},
+        {QStringLiteral("why"), step.why},
+        {QStringLiteral("budgetMicroseconds"), qint64(step.budget.count())},
+        {QStringLiteral("onFailure"), wordFor(kOnFailures, step.onFailure)},
+    };
+    if (step.starts != Threads::Both)
+        json.insert(QStringLiteral("starts"), wordFor(kThreads, step.starts));
+    if (step.by.isValid())
+        json.insert(QStringLiteral("by"), keyJson(step.by));
+    if (step.channel)
+        json.insert(QStringLiteral("channel"), *step.channel);
+    return json;
+}
+
+QJsonObject stageJson(const Stage &stage)
+{
+    return {
+        {QStringLiteral("title"), stage.title},
+        {QStringLiteral("pointOfNoReturn"), stage.pointOfNoReturn},
+        {QStringLiteral("forecast"), stage.forecast},
+        {QStringLiteral("steps"), arrayOf(stage.steps, stepJson)},
+    };
+}
+
+QJsonObject replicaJson(const ReplicaAccount &replica)
+{
+    return {
+        {QStringLiteral("key"), keyJson(replica.key)}, {QStringLiteral("fate"), toString(replica.fate)},
+        {QStringLiteral("rank"), replica.rank},        {QStringLiteral("why"), replica.why},
+        {QStringLiteral("missing"), replica.missing},
+    };
+}
+
+Result<Step> stepFrom(const QJsonObject &json)
+{
+    const std::optional<StepKind> kind = valueFor(kStepKinds, json.value(u"kind").toString());
+    const std::optional<OnFailure> onFailure = valueFor(kOnFailures, json.value(u"onFailure").toString());
+    if (!kind)
+        return badPlan(QStringLiteral("unknown step \"%1\"").arg(json.value(u"kind").toString()));
+    if (!onFailure)
+        return badPlan(QStringLiteral("unknown onFailure \"%1\"").arg(json.value(u"onFailure").toString()));
+    Step step;
+    step.id = json.value(u"id").toInt();
+    step.kind = *kind;
+    step.target = keyFrom(json.value(u"target"));
+    step.other = keyFrom(json.value(u"other"));
+    step.hooks = json.value(u"hooks").toString();
+    step.text = json.value(u"text").toString();
+    step.why = json.value(u"why").toString();
+    step.budget = Duration(json.value(u"budgetMicroseconds").toInteger());
+    step.onFailure = *onFailure;
+    step.starts = valueFor(kThreads, json.value(u"starts").toString()).value_or(Threads::Both);
+    step.by = keyFrom(json.value(u"by"));
+    if (json.contains(u"channel"))
+        step.channel = json.value(u"channel").toString();
+    return step;
+}
+
+Result<Stage> stageFrom(const QJsonObject &json)
+{
+    Stage stage;
+    stage.title = json.value(u"title").toString();
+    stage.pointOfNoReturn = json.value(u"pointOfNoReturn").toBool();
+    stage.forecast = json.value(u"forecast").toBool();
+    for (const QJsonValue item : json.value(u"steps").toArray()) {
+        BATON_TRY(step, stepFrom(item.toObject()));
+        stage.steps << step;
+    }
+    return stage;
+}
+
+Result<ReplicaAccount> replicaFrom(const QJsonObject &json)
+{
+    const std::optional<ReplicaFate> fate = valueFor(kReplicaFates, json.value(u"fate").toString());
+    if (!fate)
+        return badPlan(QStringLiteral("unknown fate \"%1\"").arg(json.value(u"fate").toString()));
+    return ReplicaAccount{keyFrom(json.value(u"key")), *fate, json.value(u"rank").toInt(),
+                          json.value(u"why").toString(), json.value(u"missing").toInteger()};
+}
+
+/// The fields that only plans for a ChangeOrder have.
+void addOrder(QJsonObject &json, const Plan &plan)
+{
+    if (!plan.isByHand())
+        return;
+    json.insert(QStringLiteral("order"), toJson(plan.order));
+    json.insert(QStringLiteral("command"), plan.order.toString());
+    json.insert(QStringLiteral("moves"), arrayOf(plan.moves, [](const Move &move) {
+                    return QJsonObject{{QStringLiteral("server"), keyJson(move.server)},
+                                       {QStringLiteral("from"), keyJson(move.from)},
+                                       {QStringLiteral("to"), keyJson(move.to)}};
+                }));
+    json.insert(QStringLiteral("method"), toString(plan.method));
+    json.insert(
+        QStringLiteral("otherMethods"), arrayOf(plan.otherMethods, [](const MethodNotChosen &other) {
+            return QJsonObject{{QStringLiteral("method"), toString(other.method)}, {QStringLiteral("why"), other.why}};
+        }));
+    json.insert(QStringLiteral("stays"), arrayOf(plan.stays, keyJson));
+    if (plan.outage)
+        json.insert(QStringLiteral("outageMicroseconds"), qint64(plan.outage->count()));
+}
+
+void readOrder(const QJsonObject &json, Plan &plan)
+{
+    plan.order = changeOrderFrom(json.value(u"order").toObject());
+    for (const QJsonValue item : json.value(u"moves").toArray())
+        plan.moves << Move{keyFrom(item[u"server"]), keyFrom(item[u"from"]), keyFrom(item[u"to"])};
+    plan.method = valueFor(kMoveMethods, json.value(u"method").toString()).value_or(MoveMethod::None);
+    for (const QJsonValue item : json.value(u"otherMethods").toArray()) {
+        plan.otherMethods << MethodNotChosen{
+            valueFor(kMoveMethods, item[u"method"].toString()).value_or(MoveMethod::None), item[u"why"].toString()};
+    }
+    for (const QJsonValue item : json.value(u"stays").toArray())
+        plan.stays << keyFrom(item);
+    if (json.contains(u"outageMicroseconds"))
+        plan.outage = Duration(json.value(u"outageMicroseconds").toInteger());
+}
+
+} // namespace
+
+QJsonObject toJson(const Plan &plan)
+{
+    QJsonObject json{
+        {QStringLiteral("version"), Plan::kVersion},
+        {QStringLiteral("kind"), plan.kind},
+        {QStringLiteral("clusterName"), plan.clusterName},
+        {QStringLiteral("failed"), keyJson(plan.oldMaster)},
+        {QStringLiteral("successor"), keyJson(plan.successor)},
+        {QStringLiteral("summary"), plan.summary},
+        {QStringLiteral("stages"), arrayOf(plan.stages, stageJson)},
+        {QStringLiteral("replicas"), arrayOf(plan.replicas, replicaJson)},
+        {QStringLiteral("knownLoss"), plan.knownLoss},
+        {QStringLiteral("warnings"), QJsonArray::fromStringList(plan.warnings)},
+        {QStringLiteral("hash"), plan.hash()},
+    };
+    addOrder(json, plan);
+    if (!plan.clusterAlias.isEmpty())
+        json.insert(QStringLiteral("clusterAlias"), plan.clusterAlias);
+    if (!plan.clusterDomain.isEmpty())
+        json.insert(QStringLiteral("clusterDomain"), plan.clusterDomain);
+    if (!plan.formerClusterNames.isEmpty())
+        json.insert(QStringLiteral("formerClusterNames"), QJsonArray::fromStringList(plan.formerClusterNames));
+    return json;
+}
+
+Result<Plan> planFromJson(const QJsonObject &json)
+{
+    if (json.value(u"version").toInt() != Plan::kVersion)
+        return badPlan(
+            QStringLiteral("version %1, expected %2").arg(json.value(u"version").toInt()).arg(Plan::kVersion));
+    Plan plan;
+    plan.kind = json.value(u"kind").toString();
+    plan.clusterName = json.value(u"clusterName").toString();
+    plan.clusterAlias = json.value(u"clusterAlias").toString();
+    plan.clusterDomain = json.value(u"clusterDomain").toString();
+    for (const QJsonValue name : json.value(u"formerClusterNames").toArray())
+        plan.formerClusterNames << name.toString();
+    plan.oldMaster = keyFrom(json.value(u"failed"));
+    plan.successor = keyFrom(json.value(u"successor"));
+    plan.summary = json.value(u"summary").toString();
+    plan.knownLoss = json.value(u"knownLoss").toInteger();
+    readOrder(json, plan);
+    for (const QJsonValue item : json.value(u"stages").toArray()) {
+        BATON_TRY(stage, stageFrom(item.toObject()));
+        plan.stages << stage;
+    }
+    for (const QJsonValue item : json.value(u"replicas").toArray()) {
+        BATON_TRY(replica, replicaFrom(item.toObject()));
+        plan.replicas << replica;
+    }
+    for (const QJsonValue item : json.value(u"warnings").toArray())
+        plan.warnings << item.toString();
+    return plan;
+}
+
+} // namespace baton

@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/plan/plantexts.h"
+
+#include <algorithm>
+
+namespace baton {
+
+QList<InstanceKey> keysWith(const Plan &plan, ReplicaFate fate)
+{
+    QList<InstanceKey> keys;
+    for (const ReplicaAccount &replica : plan.replicas) {
+        if (replica.fate == fate)
+            keys << replica.key;
+    }
+    return keys;
+}
+
+bool keepsSemiSync(const Plan &plan, const FailoverCase &c)
+{
+    const SemiSync &before = c.failed->instance.semiSync;
+    if (!before.masterEnabled || !c.successor->instance.semiSync.available)
+        return false;
+    // Those that follow it already do not have to be moved.
+    const QList<ServerPtr> following = c.cluster.replicasOf(c.successor->key());
+    auto acknowledging = std::count_if(following.cbegin(), following.cend(), [&c](const ServerPtr &one) {
+        return one != c.failed && isReachable(*one) && one->instance.semiSync.replicaEnabled
+            && one->instance.replication.ioThread == ThreadState::Running;
+    });
+    for (const ReplicaAccount &account : plan.replicas) {
+        const ServerPtr replica = c.cluster.find(account.key);
+        if (account.fate == ReplicaFate::Reattached && replica && replica->instance.semiSync.replicaEnabled)
+            ++acknowledging;
+    }
+    return acknowledging >= std::max(1, before.waitForReplicaCount);
+}
+
+QStringList warningsOf(const Plan &plan, const FailoverCase &c)
+{
+    QStringList warnings;
+    const QString successor = c.successor->key().toString();
+    if (c.lost > 0) {
+        warnings << QStringLiteral("%1 transactions that other replicas have received are lost at %2")
+                        .arg(c.lost)
+                        .arg(successor);
+    }
+    if (c.more.transactions > 0) {
+        warnings << QStringLiteral("%1 had written at least %2 transactions that %3 has not received")
+                        .arg(c.failed->key().toString(), QString::number(c.more.transactions), successor);
+    }
+    if (c.received.errant > 0) {
+        warnings << QStringLiteral("%1 brings %2 transactions of its own that no other server has")
+                        .arg(successor)
+                        .arg(c.received.errant);
+    }
+    if (c.policy.failPromotionIfNotApplied) {
+        warnings << QStringLiteral("the promotion is given up if %1 has not applied everything when its receiver has "
+                                   "stopped (FailMasterPromotionIfSQLThreadNotUpToDate)")
+                        .arg(successor);
+    }
+    if (c.failed->instance.semiSync.masterEnabled && !keepsSemiSync(plan, c)) {
+        warnings << QStringLiteral("semi-sync stays off on %1: too few replicas that acknowledge would follow it")
+                        .arg(successor);
+    }
+    warnings << feedsLeftToPeople(c);
+    if (!c.policy.applyPromotion) {
+        warnings << (c.donor ? QStringLiteral("%1 stays as it is, read-only and with no master configured "
+                                              "(ApplyMySQLPromotionAfterMasterFailover is off)")
+                         : c.policy.detachPromoted
+                         ? QStringLiteral("%1 stays as it is, read-only and detached from its old master "
+                                          "(ApplyMySQLPromotionAfterMasterFailover is off)")
+                         : QStringLiteral("%1 stays as it is, read-only and with its old master configured "
+                                          "(ApplyMySQLPromotionAfterMasterFailover is off)"))
+                        .arg(successor);
+    }
+    return warnings;
+}
+
+QString summaryOf(const Plan &plan)
+{
+    return QStringLiteral("Promote %1 in place of %2; replicas that follow it: %3, lost: %4.")
+        .arg(plan.successor.toString(), plan.oldMaster.toString())
+        .arg(keysWith(plan, ReplicaFate::Reattached).size())
+        .arg(keysWith(plan, ReplicaFate::Lost).size());
+}
+
+} // namespace baton

@@ -1,0 +1,441 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/switchover/masterswitch.h"
+
+#include "model/planning/changes/clusterfence.h"
+#include "model/planning/channels.h"
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/topologywalk.h"
+
+#include <algorithm>
+
+namespace baton {
+
+namespace {
+
+using Unable = ChangeWriter::Unable;
+
+/// The sessions that keep a master from being read-only are found and ended within a moment; many of them take longer.
+constexpr Duration kEndWritingBudget = 10s;
+
+struct Handover {
+    const Policy &policy;
+    ServerPtr master;
+    ServerPtr successor;
+    bool isPair;       ///< the master replicates from its successor already
+    bool startsMaster; ///< the old master replicates at once
+    bool forced;
+    /// Replicas whose acknowledgements the master's commits wait for. They are moved below the successor after the master's last write and
+    /// before the successor's first.
+    QList<InstanceKey> needed{};
+};
+
+/// Why a replica cannot take over from a master that lives; empty when it can.
+QString obstacleOf(const Candidate &candidate, const Policy &policy, bool forced)
+{
+    const Server &server = *candidate.server;
+    const Instance &instance = server.instance;
+    const Replication &link = instance.replication;
+    if (!candidate.eligible)
+        return candidate.why;
+    if (server.marks.inMaintenance && !forced)
+        return QStringLiteral("it is in maintenance");
+    if (link.ioThread != ThreadState::Running || link.sqlThread != ThreadState::Running)
+        return QStringLiteral("its replication does not run");
+    if (link.sqlDelay > 0)
+        return QStringLiteral("it is delayed by %1 s on purpose").arg(link.sqlDelay);
+    if (forced)
+        return {};
+    const qint64 lag = instance.lagSeconds.value_or(0);
+    if (lag > policy.reasonableMaintenanceLagSeconds)
+        return QStringLiteral(
+                   "it lags %1 s, and more than %2 s are too many (ReasonableMaintenanceReplicationLagSeconds)")
+            .arg(lag)
+            .arg(policy.reasonableMaintenanceLagSeconds);
+    if (!instance.gtidErrant.isEmpty())
+        return QStringLiteral("it has transactions of its own, which would go to every server: %1")
+            .arg(instance.gtidErrant);
+    return {};
+}
+
+Result<ServerPtr> chosen(const QList<Candidate> &ranked, const Server &master, const ChangeOrder &order,
+                         const InstanceKey &wanted, const Policy &policy)
+{
+    const QString old = master.key().toString();
+    if (ranked.isEmpty())
+        return cannotPlan(QStringLiteral("%1 has no replica that could take over").arg(old));
+    if (wanted == master.key())
+        return cannotPlan(QStringLiteral("%1 is the master already; name one of its replicas").arg(old));
+    const bool chooses = !wanted.isValid() && (ranked.size() == 1 || order.command != kSwitchCommand);
+    if (!wanted.isValid() && !chooses)
+        return Error{
+            ErrorCode::InvalidArgument,
+            QStringLiteral("GracefulMasterTakeover: target instance not indicated, and %1 has %2 replicas: name "
+                           "one, or let %3 choose")
+                .arg(old, QString::number(ranked.size()), kSwitchAutoCommand),
+            0};
+    QStringList obstacles;
+    for (const Candidate &candidate : ranked) {
+        const InstanceKey &key = candidate.server->key();
+        if (!chooses && key != wanted)
+            continue;
+        const QString obstacle = obstacleOf(candidate, policy, isForced(order));
+        if (obstacle.isEmpty())
+            return candidate.server;
+        obstacles << QStringLiteral("%1 cannot take over from %2: %3").arg(key.toString(), old, obstacle);
+    }
+    if (obstacles.isEmpty())
+        return cannotPlan(
+            QStringLiteral("%1 must be directly replicating from the master %2").arg(wanted.toString(), old));
+    return cannotPlan(obstacles.join(QStringLiteral("; ")));
+}
+
+/// Whether a replica acknowledges, which it only does while its receiver runs.
+bool acknowledges(const Server &server)
+{
+    return server.instance.semiSync.replicaEnabled && server.observation.valid()
+        && server.instance.replication.ioThread == ThreadState::Running;
+}
+
+/// How many acknowledgements the commits of the old master wait for, and those of its successor; 0 for none.
+int wantedAcknowledgements(const Handover &h)
+{
+    const SemiSync &semiSync = h.master->instance.semiSync;
+    return semiSync.masterEnabled ? std::max(1, semiSync.waitForReplicaCount) : 0;
+}
+
+/// Siblings that stay below the master until it takes no more writes, because its commits wait for that many acknowledgements.
+QList<InstanceKey> neededByMaster(const Handover &h, const QList<ServerPtr> &siblings)
+{
+    qsizetype needed = wantedAcknowledgements(h);
+    if (acknowledges(*h.successor))
+        --needed;
+    QList<InstanceKey> kept;
+    for (const ServerPtr &sibling : siblings) {
+        if (kept.size() < needed && acknowledges(*sibling))
+            kept << sibling->key();
+    }
+    return kept;
+}
+
+/// Moves the other replicas below the successor. Those in downtime and multi-source replicas may be left behind. If any other one cannot be
+/// moved there is no switch, unless it is forced.
+Status moveSiblings(ChangeWriter &writer, const Handover &h, const QList<ServerPtr> &siblings)
+{
+    QList<InstanceKey> all;
+    QList<InstanceKey> ifPossible;
+    for (const ServerPtr &sibling : siblings) {
+        const bool mayStay = h.forced || sibling->marks.downtime || sibling->instance.isMultiSource();
+        (mayStay ? ifPossible : all) << sibling->key();
+    }
+    const InstanceKey successor = h.successor->key();
+    if (!all.isEmpty())
+        BATON_CHECK(writer.move(all, successor, MethodsAllowed::Any, Unable::EndsIt));
+    for (const InstanceKey &key : std::as_const(ifPossible)) {
+        if (const Status moved = writer.move({key}, successor, MethodsAllowed::Any, Unable::IsLeft); !moved.ok())
+            writer.plan().warnings << QStringLiteral("left where it is: %1").arg(moved.error().message);
+    }
+    return Done{};
+}
+
+/// Lets the successor catch up while the master still takes writes. That keeps the time without writes short, and shows early if its
+/// applier fails.
+void writeCatchingUp(PlanWriter &stages, const Handover &h)
+{
+    constexpr Duration kLongest = 1min;
+    const Duration lag = std::chrono::seconds(h.successor->instance.lagSeconds.value_or(0));
+    stages.stage(QStringLiteral("Catch up while writes go on"));
+    // The replicas that are to acknowledge its first write catch up as well, since they follow it while writes are stopped.
+    for (const InstanceKey &key : QList<InstanceKey>{h.successor->key()} + h.needed) {
+        Step &align = stages.step(StepKind::Align, key,
+                                  QStringLiteral("Nobody can write while it applies the rest, so little must be left."),
+                                  OnFailure::Abort, h.policy.drainTimeout + std::min(lag, kLongest));
+        align.other = align.by = h.master->key();
+        align.text = kThatFar;
+    }
+}
+
+void writePreparation(PlanWriter &stages, const Handover &h)
+{
+    const InstanceKey successor = h.successor->key();
+    stages.stage(QStringLiteral("Prepare the new master"));
+    stages.step(StepKind::EndDowntime, successor, QStringLiteral("A master is watched."), OnFailure::Continue);
+    stages.step(StepKind::FlushLogs, successor,
+                QStringLiteral("Its replicas find their place sooner in a new binary log."), OnFailure::Continue);
+    if (!h.forced) {
+        stages.stage(QStringLiteral("Hooks before the switch"));
+        stages.hooks(QStringLiteral("PreGracefulTakeoverProcesses"), QStringLiteral("Hooks may refuse the switch."),
+                     OnFailure::Abort);
+    }
+    stages.stage(QStringLiteral("Hooks before the switch"));
+    stages.hooks(QStringLiteral("OnFailureDetectionProcesses"), QStringLiteral("The master is going to change."),
+                 OnFailure::Continue);
+    writeCatchingUp(stages, h);
+    if (h.forced)
+        return;
+    stages.stage(QStringLiteral("Wait for open work"));
+    constexpr Duration kPatience = 10s;
+    stages.step(StepKind::AwaitWriters, h.master->key(),
+                QStringLiteral("Long transactions and changes of tables would be broken off."), OnFailure::Abort,
+                kPatience);
+    // The successor may need as long for that work as the master did.
+    writeCatchingUp(stages, h);
+}
+
+/// How many replicas acknowledge the successor's commits, by the topology as it is planned so far.
+int countAcknowledging(const ChangeWriter &writer, const Handover &h)
+{
+    const QList<ServerPtr> following = writer.fleet().replicasOf(h.successor->key());
+    return int(std::count_if(following.cbegin(), following.cend(), [&](const ServerPtr &one) {
+        return one->key() != h.master->key() && acknowledges(*one);
+    }));
+}
+
+/// Whether the old master will acknowledge, since it takes over the successor's part in semi-sync.
+bool willAcknowledge(const Handover &h)
+{
+    return h.isPair ? acknowledges(*h.master) : h.startsMaster && acknowledges(*h.successor);
+}
+
+/// Whether the successor's commits wait for acknowledgements as the old master's did; a warning where they cannot.
+bool keepsSemiSync(ChangeWriter &writer, const Handover &h, int following)
+{
+    const int wanted = wantedAcknowledgements(h);
+    if (wanted == 0)
+        return false;
+    const bool isAvailable = h.successor->instance.semiSync.available;
+    if (isAvailable && following + int(willAcknowledge(h)) >= wanted)
+        return true;
+    const QString successor = h.successor->key().toString();
+    writer.plan().warnings
+        << (isAvailable ? QStringLiteral("semi-sync stays off on %1: too few replicas that acknowledge follow it")
+                              .arg(successor)
+                        : QStringLiteral("semi-sync stays off on %1: it lacks a plugin, the master's or the replica's")
+                              .arg(successor));
+    return false;
+}
+
+void writeStop(PlanWriter &stages, const Handover &h)
+{
+    const InstanceKey master = h.master->key();
+    stages.stage(QStringLiteral("Stop writes"));
+    Step &stop = h.forced
+        ? stages.step(StepKind::EndWriting, master,
+                      QStringLiteral("From here on nobody can write; sessions that are in the way are ended."),
+                      OnFailure::Abort, kEndWritingBudget)
+        : stages.step(StepKind::SetReadOnly, master, QStringLiteral("From here on nobody can write."),
+                      OnFailure::Abort);
+    stop.other = h.successor->key();
+}
+
+Status writeHandover(ChangeWriter &writer, const Handover &h)
+{
+    PlanWriter &stages = writer.stages();
+    const InstanceKey master = h.master->key();
+    const InstanceKey successor = h.successor->key();
+    const int wanted = wantedAcknowledgements(h);
+    const int early = countAcknowledging(writer, h);
+    const bool keeps = keepsSemiSync(writer, h, early + int(h.needed.size()));
+    const auto enableSemiSync = [&] {
+        stages
+            .step(StepKind::EnableSemiSync, successor,
+                  QStringLiteral("The old master waited for acknowledgements; so must its successor."),
+                  OnFailure::Abort)
+            .text = QString::number(wanted);
+    };
+    // The successor's replication is stopped only after its promotion: nothing comes from a master that takes no writes, and stopping it
+    // may take longer than all the rest.
+    writeStop(stages, h);
+    // With semi-sync the successor's applier waits for acknowledgements, too. So semi-sync is only switched on here if enough replicas
+    // follow already.
+    if (keeps && early >= wanted)
+        enableSemiSync();
+    stages.stage(QStringLiteral("Catch up"));
+    Step &align = stages.step(StepKind::Align, successor, QStringLiteral("It applies everything that its master has."),
+                              OnFailure::Abort, h.policy.drainTimeout);
+    align.other = align.by = master;
+    // A replica that got the successor's first writes through the old master would not acknowledge them to the successor.
+    if (!h.needed.isEmpty())
+        BATON_CHECK(writer.move(h.needed, successor, MethodsAllowed::Any, Unable::EndsIt));
+    stages.stage(QStringLiteral("Pre-failover hooks"));
+    stages.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the switch."),
+                 OnFailure::Abort);
+    if (keeps && early < wanted) {
+        stages.stage(QStringLiteral("Keep semi-sync"));
+        enableSemiSync();
+    }
+    stages.stage(QStringLiteral("Promote"), true);
+    stages.step(StepKind::SetWriteable, successor, QStringLiteral("It is the master from here on."), OnFailure::Abort);
+    return Done{};
+}
+
+void attachMaster(ChangeWriter &writer, const Handover &h)
+{
+    Plan &plan = writer.plan();
+    if (h.isPair)
+        return;
+    PlanWriter &stages = writer.stages();
+    const InstanceKey master = h.master->key();
+    const InstanceKey successor = h.successor->key();
+    const Status may = canReplicateFrom(*h.master, *h.successor, h.policy);
+    if (may.ok()) {
+        writer.attachFormerMaster(*h.master, successor, OnFailure::LoseTarget).starts =
+            h.startsMaster ? Threads::Both : Threads::None;
+        if (!h.startsMaster)
+            plan.warnings << QStringLiteral("%1 will point to %2 and not replicate until somebody starts its "
+                                            "replication there; %3 starts it by itself")
+                                 .arg(master.toString(), successor.toString(), kSwitchAutoCommand);
+    } else {
+        plan.warnings << QStringLiteral("%1 stays read-only and without a master: %2")
+                             .arg(master.toString(), may.error().message);
+    }
+    writer.place(*h.successor, {});
+    stages.stage(QStringLiteral("Forget the old master"));
+    stages.step(StepKind::ResetReplication, successor, QStringLiteral("It has no master any more."),
+                OnFailure::Continue);
+}
+
+void writeAftermath(PlanWriter &stages, const Handover &h)
+{
+    stages.stage(QStringLiteral("Names"));
+    stages
+        .step(StepKind::RenameCluster, h.master->key(), QStringLiteral("Alias and domain follow the new master."),
+              OnFailure::Continue)
+        .other = h.successor->key();
+    QStringList lists{QStringLiteral("PostMasterFailoverProcesses"), QStringLiteral("PostFailoverProcesses")};
+    if (!h.forced)
+        lists << QStringLiteral("PostGracefulTakeoverProcesses");
+    for (const QString &list : std::as_const(lists)) {
+        stages.stage(QStringLiteral("Hooks after the switch"));
+        stages.hooks(list, QStringLiteral("The master has changed."), OnFailure::Continue);
+    }
+}
+
+/// The time without writes: some round trips to both servers, and the move of the replicas in `needed`.
+Duration expectedOutage(const Handover &h)
+{
+    constexpr Duration kWork = 10ms;
+    constexpr Duration kMove = 50ms;
+    return kWork + (h.needed.isEmpty() ? Duration::zero() : kMove)
+        + 3 * (h.master->observation.latency + h.successor->observation.latency);
+}
+
+/// The master's replicas, best first. An error when `wanted` is not among them and does not answer: it may have got another master since
+/// it was last seen.
+Result<QList<Candidate>> switchCandidates(const FleetSnapshot &fleet, const InstanceKey &master,
+                                          const InstanceKey &wanted, const Policy &policy)
+{
+    FailoverTerms terms;
+    terms.successor = wanted;
+    const QList<Candidate> ranked =
+        rankCandidates(withGuests(fleet, clusterAround(fleet, master)), master, policy, terms);
+    const bool isReplica =
+        std::any_of(ranked.cbegin(), ranked.cend(), [&](const Candidate &one) { return one.server->key() == wanted; });
+    if (const ServerPtr named = fleet.find(wanted); named && !isReplica)
+        BATON_CHECK(answersNow(*named));
+    return ranked;
+}
+
+/// Notes the fate of each replica, once all moves are written.
+void accountForCandidates(Plan &plan, const QList<Candidate> &ranked)
+{
+    for (qsizetype i = 0; i < ranked.size(); ++i) {
+        const Candidate &one = ranked.at(i);
+        const InstanceKey &key = one.server->key();
+        const bool moved =
+            std::any_of(plan.moves.cbegin(), plan.moves.cend(), [&](const Move &move) { return move.server == key; });
+        const ReplicaFate fate = key == plan.successor ? ReplicaFate::Promoted
+            : moved                                    ? ReplicaFate::Reattached
+                                                       : ReplicaFate::Left;
+        plan.replicas << ReplicaAccount{key, fate, one.eligible ? int(i) + 1 : 0, one.why, 0};
+    }
+}
+
+void describeSwitch(Plan &plan, const Handover &h)
+{
+    if (h.forced && !h.successor->instance.gtidErrant.isEmpty() && !h.successor->instance.version.isMariaDb())
+        plan.warnings << QStringLiteral("%1 has transactions of its own, which go to every server: %2")
+                             .arg(h.successor->key().toString(), h.successor->instance.gtidErrant);
+    const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
+                                         [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });
+    const QString others = following == 1 ? QStringLiteral("one other replica follows")
+                                          : QStringLiteral("%1 other replicas follow").arg(following);
+    plan.summary = QStringLiteral("Make %1 the master in place of %2, which lives; %3 it.")
+                       .arg(h.successor->key().toString(), h.master->key().toString(), others);
+}
+
+} // namespace
+
+bool isForced(const ChangeOrder &order)
+{
+    return order.command == kForceFailoverCommand || order.command == kForceTakeoverCommand;
+}
+
+Result<ServerPtr> masterInOffice(const FleetSnapshot &fleet, const InstanceKey &server)
+{
+    const Cluster cluster = clusterAround(fleet, server);
+    QList<ServerPtr> masters;
+    for (const ServerPtr &one : cluster.servers) {
+        const ServerPtr above = masterOf(fleet, one->key());
+        const bool isPair = above && masterOf(fleet, above->key()) == one;
+        if (isPair || one->instance.replication.master.host.isEmpty())
+            masters << one;
+    }
+    if (masters.size() > 1)
+        masters.removeIf([](const ServerPtr &one) { return one->instance.readOnly; });
+    if (masters.size() == 1)
+        return masters.first();
+    const ServerPtr root = cluster.master();
+    if (const InstanceKey feeder = root ? feederOf(cluster, *root) : InstanceKey{};
+        masters.isEmpty() && feeder.isValid())
+        return cannotPlan(
+            QStringLiteral("%1 replicates from %2, which Baton does not know. End that first (reset-replica -i "
+                           "%1), and set it up on the new master afterwards")
+                .arg(root->key().toString(), feeder.toString()));
+    QStringList names;
+    for (const ServerPtr &one : std::as_const(masters))
+        names << one->key().toString();
+    return cannotPlan(masters.isEmpty()
+                          ? QStringLiteral("no server in the cluster of %1 is its master").arg(server.toString())
+                          : QStringLiteral("the cluster of %1 has more than one master: %2")
+                                .arg(server.toString(), names.join(QStringLiteral(", "))));
+}
+
+Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy)
+{
+    Plan &plan = writer.plan();
+    BATON_TRY(master, masterInOffice(fleet, order.server));
+    BATON_CHECK(answersNow(*master));
+    BATON_CHECK(notFenced(*master));
+    const bool forced = isForced(order);
+    if (master->marks.inMaintenance && !forced)
+        return cannotPlan(QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1")
+                              .arg(master->key().toString()));
+    const InstanceKey wanted = fleet.keyOf(order.destination);
+    BATON_TRY(ranked, switchCandidates(fleet, master->key(), wanted, policy));
+    BATON_TRY(successor, chosen(ranked, *master, order, wanted, policy));
+    const bool isPair = fleet.keyOf(master->instance.replication.master) == successor->key();
+    QList<ServerPtr> siblings = fleet.replicasOf(master->key());
+    siblings.removeIf([&](const ServerPtr &one) { return one == successor; });
+    const bool startsMaster = order.command != kSwitchCommand;
+    Handover h{policy, master, successor, isPair, startsMaster, forced};
+    h.needed = neededByMaster(h, siblings);
+    plan.oldMaster = master->key();
+    plan.successor = successor->key();
+    plan.outage = expectedOutage(h);
+    if (plan.order.command == order.command)
+        writer.chooseDestination(successor->key());
+
+    siblings.removeIf([&](const ServerPtr &one) { return h.needed.contains(one->key()); });
+    BATON_CHECK(moveSiblings(writer, h, siblings));
+    writePreparation(writer.stages(), h);
+    BATON_CHECK(writeHandover(writer, h));
+    attachMaster(writer, h);
+    writeAftermath(writer.stages(), h);
+
+    accountForCandidates(plan, ranked);
+    describeSwitch(plan, h);
+    return Done{};
+}
+
+} // namespace baton
