@@ -4,41 +4,41 @@ set(CMAKE_AUTOMOC ON)
 add_subdirectory(edge)
 baton_add_library(baton_api
   SOURCES
-    accessguard.cpp
-    accessoptions.cpp
+    auth/accessguard.cpp
+    auth/accessoptions.cpp
     api.cpp
-    certificateguard.cpp
-    detailsjson.cpp
-    failurelimit.cpp
-    feedhub.cpp
-    feedsession.cpp
-    feedsource.cpp
-    fleettext.cpp
-    fragments.cpp
-    handlers_changes.cpp
-    handlers_cluster.cpp
-    handlers_acknowledgement.cpp handlers_groups.cpp handlers_instance.cpp handlers_marks.cpp markhandling.cpp
-    markjson.cpp
-    handlers_insight.cpp
-    handlers_node.cpp
-    handlers_metrics.cpp
-    handlers_raft.cpp
-    handlers_record.cpp
-    handlers_recovery.cpp
-    handlers_replication.cpp
-    handlers_service.cpp
-    handlers_web.cpp
+    auth/certificateguard.cpp
+    format/detailsjson.cpp
+    auth/failurelimit.cpp
+    feed/feedhub.cpp
+    feed/feedsession.cpp
+    feed/feedsource.cpp
+    format/fleettext.cpp
+    format/fragments.cpp
+    handlers/handlers_changes.cpp
+    handlers/handlers_cluster.cpp
+    handlers/handlers_acknowledgement.cpp handlers/handlers_groups.cpp handlers/handlers_instance.cpp handlers/handlers_marks.cpp handlers/markhandling.cpp
+    format/markjson.cpp
+    handlers/handlers_insight.cpp
+    handlers/handlers_node.cpp
+    handlers/handlers_metrics.cpp
+    handlers/handlers_raft.cpp
+    handlers/handlers_record.cpp
+    handlers/handlers_recovery.cpp
+    handlers/handlers_replication.cpp
+    handlers/handlers_service.cpp
+    handlers/handlers_web.cpp
     httpservice.cpp
     leaderproxy.cpp
     limitedlog.cpp
     listenertls.cpp
-    openapi.cpp
-    prometheustext.cpp
-    recordjson.cpp
-    recoveryboard.cpp
+    format/openapi.cpp
+    format/prometheustext.cpp
+    format/recordjson.cpp
+    feed/recoveryboard.cpp
     reply.cpp
     router.cpp
-    sites.cpp
+    auth/sites.cpp
   LINK baton_edge baton_ha baton_usecases)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 target_link_libraries(baton_api PRIVATE PkgConfig::PROMETHEUS)

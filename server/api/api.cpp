@@ -3,9 +3,9 @@
 #include "server/api/api.h"
 
 #include "model/topology/instancekey.h"
+#include "server/api/auth/sites.h"
 #include "server/api/leaderproxy.h"
 #include "server/api/reply.h"
-#include "server/api/sites.h"
 
 #include <QUrl>
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/instancekey.h"
-#include "server/api/accessguard.h"
+#include "server/api/auth/accessguard.h"
 #include "server/api/edge/http.h"
 #include "server/api/router.h"
 

@@ -3,11 +3,11 @@
 #include "server/api/httpservice.h"
 
 #include "server/api/edge/httpedge.h"
-#include "server/api/feedsource.h"
-#include "server/api/handlers.h"
+#include "server/api/feed/feedsource.h"
+#include "server/api/feed/recoveryboard.h"
+#include "server/api/handlers/handlers.h"
 #include "server/api/leaderproxy.h"
 #include "server/api/listenertls.h"
-#include "server/api/recoveryboard.h"
 #include "server/core/listenaddress.h"
 #include "server/core/log.h"
 

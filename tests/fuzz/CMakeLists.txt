@@ -24,4 +24,4 @@ baton_add_fuzz(mariadbgtid SOURCES mariadbgtid.cpp LINK baton_model)
 baton_add_fuzz(resultsets SOURCES resultsets.cpp LINK baton_mysql)
 baton_add_fuzz(versions SOURCES versions.cpp LINK baton_mysql)
 baton_add_fuzz(websocket LINK baton_edge
-  SOURCES websocket.cpp ${PROJECT_SOURCE_DIR}/server/api/feedhub.cpp ${PROJECT_SOURCE_DIR}/server/api/feedsession.cpp)
+  SOURCES websocket.cpp ${PROJECT_SOURCE_DIR}/server/api/feed/feedhub.cpp ${PROJECT_SOURCE_DIR}/server/api/feed/feedsession.cpp)

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/edge/httpedge.h"
-#include "server/api/feedhub.h"
+#include "server/api/feed/feedhub.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <QCoreApplication>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/api/openapi.h"
+#include "server/api/format/openapi.h"
 #include "server/api/router.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"

@@ -1,0 +1,172 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/destinations.h"
+#include "server/api/edge/forwarding.h"
+#include "server/api/format/recordjson.h"
+#include "server/api/handlers/handlers.h"
+#include "server/api/handlers/markhandling.h"
+
+namespace baton {
+
+namespace {
+
+using Answer = ChangeRoute::Answer;
+using Twice = ChangeRoute::Twice;
+
+/// The server that the path names; for a cluster, its master.
+Result<InstanceKey> serverMeant(const HandlerParts &parts, const ApiRequest &request)
+{
+    if (!request.has("clusterHint"))
+        return serverNamed(parts, request);
+    BATON_TRY(cluster, parts.clusters.byHint(request.value("clusterHint")));
+    if (const ServerPtr master = cluster->master())
+        return master->key();
+    return Error{ErrorCode::NotFound, QStringLiteral("cluster %1 has no master").arg(cluster->name)};
+}
+
+Result<ChangeOrder> orderOf(const HandlerParts &parts, const ApiRequest &request, const ChangeCommand &command)
+{
+    BATON_TRY(server, serverMeant(parts, request));
+    ChangeOrder order{
+        QString::fromLatin1(command.name), server, {}, request.query(QStringLiteral("pattern")), decider(request)};
+    for (const auto &[host, port] : {std::pair("belowHost", "belowPort"), std::pair("siblingHost", "siblingPort"),
+                                     std::pair("designatedHost", "designatedPort")}) {
+        if (!request.has(host))
+            continue;
+        BATON_TRY(below, request.key(host, port));
+        order.destination = parts.fleet.fleet()->keyOf(below);
+    }
+    if (const QString below = request.query(QStringLiteral("below")); !below.isEmpty()) {
+        BATON_TRY(place, InstanceKey::parse(below));
+        order.destination = parts.fleet.fleet()->keyOf(place);
+    }
+    for (const char *value : {"logFile", "seconds", "process"}) {
+        if (request.has(value))
+            order.value = request.value(value);
+    }
+    order.force = request.query(QStringLiteral("force")) == u"true";
+    order.from = originOf(request.http);
+    return order;
+}
+
+QByteArray detailsOf(const HandlerParts &parts, const ChangeEnd &end, Answer told)
+{
+    if (told == Answer::Recovery) {
+        JsonWriter out;
+        writeRecordedRecovery(out, end.recovery, parts.context());
+        return out.take();
+    }
+    if (told == Answer::Value)
+        return QByteArray::number(end.plan.order.value.toLongLong());
+    const FleetPtr fleet = parts.fleet.fleet();
+    if (told == Answer::Destination)
+        return toJson(end.plan.moves.isEmpty() ? end.plan.order.destination : end.plan.moves.last().to);
+    if (told == Answer::Server || told == Answer::Place) {
+        const ServerPtr server = fleet->find(end.plan.order.server);
+        return server ? parts.fragments.instance(server) : QByteArray();
+    }
+    QList<ServerPtr> moved;
+    for (const InstanceKey &key : end.moved) {
+        if (const ServerPtr server = fleet->find(key))
+            moved << server;
+    }
+    return parts.fragments.list(moved);
+}
+
+HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
+{
+    if (end.outdated)
+        return errorReply(end.status.error().message, 409, planToJson(end.plan));
+    const QString repeated =
+        end.repeated ? QStringLiteral(" This was asked for before, and is not done again.") : QString();
+    if (!end.status.ok())
+        return errorReply(end.status.error().message + repeated, 500);
+    const QString left = end.errors.isEmpty() ? QString() : QStringLiteral(" But: %1").arg(end.errors.join(u"; "));
+    const QString outage =
+        end.outage ? QStringLiteral(" Nobody could write for %1.").arg(toHumanText(*end.outage)) : QString();
+    return okReply(end.plan.summary + outage + left + repeated, detailsOf(parts, end, told));
+}
+
+/// orchestrator's client sends no request ids, yet asks again when an answer is lost. Where a second run would change something
+/// else, the request is recognised by its text.
+ChangeRequest asAsked(const ApiRequest &request, const ChangeRoute &route)
+{
+    const QString id = request.query(QStringLiteral("id"));
+    if (id.isEmpty() && route.twice == Twice::IsOnce)
+        return {};
+    return {QString::fromUtf8(request.http.head.path + '?' + request.http.head.query), id};
+}
+
+void change(const HandlerParts &parts, const ApiRequest &request, const Responder &responder,
+            const ChangeCommand &command)
+{
+    const Result<ChangeOrder> order = orderOf(parts, request, command);
+    if (wantsPlan(request)) {
+        if (!order)
+            return responder.answer(errorReply(order.error()));
+        return parts.changing.preview(*order,
+                                      [responder](const Result<Plan> &plan) { responder.answer(planReply(plan)); });
+    }
+    parts.changing.carryOut(order, request.query(QStringLiteral("confirm")), asAsked(request, command.route),
+                            [parts, responder, told = command.route.answer](const ChangeEnd &end) {
+                                responder.answer(endReply(parts, end, told));
+                            });
+}
+
+void writePlace(JsonWriter &out, const PossibleMaster &place)
+{
+    out.beginObject();
+    out.name("key");
+    write(out, place.key);
+    out.flag("possible", place.method != MoveMethod::None);
+    out.text("method", toString(place.method));
+    out.text("why", place.why);
+    QStringList operation;
+    if (place.method != MoveMethod::None) {
+        const ChangeOrder &order = place.order;
+        operation = {order.command, order.server.host, QString::number(order.server.port)};
+        if (order.destination.isValid())
+            operation << order.destination.host << QString::number(order.destination.port);
+    }
+    out.name("operation");
+    writeTexts(out, operation);
+    out.endObject();
+}
+
+HttpReply destinations(const HandlerParts &parts, const ApiRequest &request)
+{
+    const auto key = serverNamed(parts, request);
+    if (!key)
+        return errorReply(key.error());
+    const FleetPtr fleet = parts.fleet.fleet();
+    if (!fleet->find(*key))
+        return errorReply(Error{ErrorCode::NotFound, QStringLiteral("%1 is not known").arg(key->toString()), 0});
+    const bool replicas = request.query(QStringLiteral("replicas")) == u"1";
+    return jsonReply(jsonList(destinationsOf(*fleet, *key, replicas, parts.ports.policy), writePlace));
+}
+
+} // namespace
+
+bool wantsPlan(const ApiRequest &request)
+{
+    const QString plan = request.query(QStringLiteral("plan"));
+    return !plan.isEmpty() && plan != u"0" && plan != u"false";
+}
+
+HttpReply planReply(const Result<Plan> &plan)
+{
+    return plan ? okReply(plan->summary, planToJson(*plan)) : errorReply(plan.error());
+}
+
+void bindChangeHandlers(Api &api, const HandlerParts &parts)
+{
+    for (const ChangeCommand &command : changeCommands()) {
+        if (!command.route.paths.empty())
+            api.bind(command.route.id,
+                     [parts, &command](const ApiRequest &r, const Responder &to) { change(parts, r, to, command); });
+    }
+    api.bind(OperationId::Destinations, atOnce([parts](const ApiRequest &r) { return destinations(parts, r); }));
+}
+
+} // namespace baton
