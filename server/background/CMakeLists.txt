@@ -2,31 +2,31 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_library(baton_background
   SOURCES
-    analysislog.cpp
-    attempts.cpp
-    backendsync.cpp
-    eventmover.cpp
-    failovertrials.cpp
-    fleetchangepublisher.cpp
-    graphite.cpp
-    isolationfence.cpp
-    maintenancejobs.cpp
-    markfollower.cpp
-    masterpublisher.cpp
-    notifier.cpp
-    pseudogtidwriter.cpp
-    readinesskeeper.cpp
-    reasonkeeper.cpp
-    recordnotices.cpp
-    recoverycount.cpp
-    recoverydispatcher.cpp
-    refusedreceivers.cpp
-    rejoiner.cpp
-    semisynckeeper.cpp
-    silentreplicalog.cpp
-    stragglers.cpp
-    tlsmemory.cpp
-    topologyrecorder.cpp
+    housekeeping/analysislog.cpp
+    repair/attempts.cpp
+    housekeeping/backendsync.cpp
+    repair/eventmover.cpp
+    checks/failovertrials.cpp
+    publishing/fleetchangepublisher.cpp
+    publishing/graphite.cpp
+    repair/isolationfence.cpp
+    housekeeping/maintenancejobs.cpp
+    housekeeping/markfollower.cpp
+    publishing/masterpublisher.cpp
+    publishing/notifier.cpp
+    housekeeping/pseudogtidwriter.cpp
+    checks/readinesskeeper.cpp
+    checks/reasonkeeper.cpp
+    publishing/recordnotices.cpp
+    publishing/recoverycount.cpp
+    repair/recoverydispatcher.cpp
+    repair/refusedreceivers.cpp
+    repair/rejoiner.cpp
+    repair/semisynckeeper.cpp
+    checks/silentreplicalog.cpp
+    repair/stragglers.cpp
+    housekeeping/tlsmemory.cpp
+    housekeeping/topologyrecorder.cpp
     watchedfleet.cpp
-    writewatch.cpp
+    checks/writewatch.cpp
   LINK baton_ha baton_recovery baton_usecases)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/background/readinesskeeper.h"
+#include "server/background/checks/readinesskeeper.h"
 #include "server/discovery/watch.h"
 #include "server/recovery/failuremonitor.h"
 #include "server/store/tables/instancetable.h"

@@ -3,10 +3,10 @@
 #pragma once
 
 #include "server/api/httpservice.h"
-#include "server/background/backendsync.h"
-#include "server/background/graphite.h"
+#include "server/background/housekeeping/backendsync.h"
+#include "server/background/housekeeping/maintenancejobs.h"
 #include "server/background/jobcontext.h"
-#include "server/background/maintenancejobs.h"
+#include "server/background/publishing/graphite.h"
 #include "server/config/settings.h"
 #include "server/discovery/customqueryrunner.h"
 #include "server/discovery/hostnameresolver.h"

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/background/recoverydispatcher.h"
-#include "server/background/refusedreceivers.h"
-#include "server/background/rejoiner.h"
-#include "server/background/semisynckeeper.h"
-#include "server/background/stragglers.h"
+#include "server/background/repair/recoverydispatcher.h"
+#include "server/background/repair/refusedreceivers.h"
+#include "server/background/repair/rejoiner.h"
+#include "server/background/repair/semisynckeeper.h"
+#include "server/background/repair/stragglers.h"
 #include "server/store/decisions/decisions.h"
 #include "server/usecases/changing.h"
 #include "tests/support/bothflavors.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/background/backendsync.h"
+#include "server/background/housekeeping/backendsync.h"
 #include "server/ha/backendlease.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/eventmover.h"
+#include "server/background/repair/eventmover.h"
 #include "tests/support/bothflavors.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/graphite.h"
+#include "server/background/publishing/graphite.h"
 #include "server/core/log.h"
 #include "server/wiring/options.h"
 #include "tests/support/handclock.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/maintenancejobs.h"
+#include "server/background/housekeeping/maintenancejobs.h"
 #include "server/store/tables/nametable.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/notifier.h"
+#include "server/background/publishing/notifier.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/readinesskeeper.h"
+#include "server/background/checks/readinesskeeper.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"

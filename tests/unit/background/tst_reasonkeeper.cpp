@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
-#include "server/background/reasonkeeper.h"
+#include "server/background/checks/reasonkeeper.h"
 #include "server/core/log.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/readiness.h"
+#include "server/background/repair/attempts.h"
+#include "server/core/mailbox.h"
+#include "server/mysql/session.h"
+#include "server/recovery/hooks.h"
+
+#include <functional>
+
+namespace baton {
+
+/// Tries what a failover will need while nothing has failed yet: connections that are kept open do not show
+/// whether the password is still right and the rights suffice. Nothing is changed on any server. Any thread.
+class FailoverTrials
+{
+public:
+    /// Gives a session over a new connection.
+    using Connect = std::function<std::unique_ptr<Session>(const InstanceKey &)>;
+    FailoverTrials(const Clock &clock, Connect connect, const HookSettings &hooks);
+
+    /// With new settings everything is tried anew.
+    void reconfigure(const HookSettings &hooks);
+    /// Tries a replica of a living master, in the background, when its last trial is long enough ago: a minute for the successor, ten
+    /// for others, half a minute where something was wrong.
+    void tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor);
+    /// Asks a master each minute which accounts could write there after another one has taken over.
+    void tryMaster(const Server &master);
+    void tryHooks();
+    Rehearsal found() const;
+    /// Waits for trials in progress; those that have not begun are left out.
+    void stop()
+    {
+        m_stopping = true;
+        m_attempts.stop();
+    }
+
+private:
+    void note(const InstanceKey &server, const std::optional<ServerTrial> &trial);
+
+    const Connect m_connect;
+    Published<HookSettings> m_hooks;
+    mutable std::mutex m_mutex;
+    Rehearsal m_found; ///< guarded by m_mutex
+    std::atomic<bool> m_stopping{false};
+    Attempts m_attempts; ///< last: its jobs use everything above
+};
+
+/// The result on one server; nothing when it did not answer. `accounts`: those with which its siblings replicate.
+std::optional<ServerTrial> trialOf(Session &session, const ServerVersion &version, const QStringList &accounts);
+
+} // namespace baton

@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/checks/readinesskeeper.h"
+
+#include "model/topology/fedmasters.h"
+
+namespace baton {
+
+ReadinessKeeper::ReadinessKeeper(Database &database, const Clock &clock, Sources sources, FailoverTrials &trials,
+                                 const Policy &policy, EventSink &events, Metrics &metrics)
+    : m_recoveries(database)
+    , m_questions(database)
+    , m_notes(database)
+    , m_clock(clock)
+    , m_sources(std::move(sources))
+    , m_trials(trials)
+    , m_policy(std::make_shared<const Policy>(policy))
+    , m_events(events)
+    , m_metrics(metrics)
+{
+}
+
+/// Any active node counts as the leader, because it would recover the cluster.
+GateContext ReadinessKeeper::contextFor(const Cluster &cluster, const NodeFacts &node,
+                                        const QList<Recovery> &standing) const
+{
+    GateContext context;
+    context.isLeader = node.isLeader || !node.activeHostname.isEmpty();
+    context.noQuorum = node.noQuorum;
+    context.nodesHeard = node.nodesHeard;
+    context.globallyDisabled = node.globallyDisabled;
+    heldUpBy(standing, cluster, m_policy.get()->recoveryBlock, m_clock.wall(), context);
+    return context;
+}
+
+std::optional<Readiness> ReadinessKeeper::judge(const Cluster &cluster, const GateContext &context,
+                                                const Rehearsal &rehearsal)
+{
+    const ServerPtr master = cluster.master();
+    QList<Recovery> attempts;
+    if (master && !master->observation.valid())
+        attempts = m_questions.ofServer(master->key()).valueOr({});
+    return readinessOf(cluster, context, *m_policy.get(), m_clock.now(), rehearsal, attempts);
+}
+
+/// Tries what a failover would need, but not while the master does not answer: then a
+/// failover may be in progress, which must not wait for this.
+void ReadinessKeeper::tryOut(const ClusterPtr &cluster, const Readiness &readiness)
+{
+    const ServerPtr master = cluster->find(readiness.master);
+    if (!master || !master->observation.valid())
+        return;
+    m_trials.tryMaster(*master);
+    for (const ServerPtr &replica : cluster->replicasOf(master->key())) {
+        if (replica->observation.valid())
+            m_trials.tryServer(cluster, replica, replica->key() == readiness.successor);
+    }
+}
+
+/// Stores for commands what is wrong. Not in shadow mode, where another node is the backend's active one.
+void ReadinessKeeper::note(const Rehearsal &rehearsal, bool leads)
+{
+    if (!leads || m_policy.get()->noop)
+        m_noted.reset();
+    else if (m_noted != rehearsal && m_notes.note(rehearsal, m_clock.wall()).ok())
+        m_noted = rehearsal;
+}
+
+static bool looksTheSame(const Cluster &before, const Cluster &now)
+{
+    const auto outline = [](const ServerPtr &server) {
+        const Instance &is = server->instance;
+        return std::tuple(std::tie(is.key, is.readOnly, is.replication.master, is.replication.ioThread,
+                                   is.replication.sqlThread, is.semiSync.masterStatus, is.gtidErrant, server->marks),
+                          server->observation.valid());
+    };
+    return std::ranges::equal(before.servers, now.servers, [&outline](const ServerPtr &one, const ServerPtr &other) {
+        return one == other || outline(one) == outline(other);
+    });
+}
+
+/// Judging compares each replica with each other one. So a cluster that looks the same pauses by the square of its size, or by the size of
+/// the fleet if that is longer.
+bool ReadinessKeeper::isDue(const ClusterPtr &cluster, qsizetype fleetSize)
+{
+    constexpr Duration kEachPair = 500us, kLongest = 20s, kEachServer = 5ms, kLongestByFleet = 5s;
+    const qsizetype size = cluster->servers.size();
+    const Duration pause = std::max(std::min<Duration>(size * size * kEachPair, kLongest),
+                                    std::min<Duration>(fleetSize * kEachServer, kLongestByFleet));
+    if (pause < 1s)
+        return true;
+    Judged &last = m_judged[cluster->name];
+    const ClusterPtr before = std::exchange(last.cluster, cluster);
+    if (before && m_clock.now() < last.until && (before == cluster || looksTheSame(*before, *cluster)))
+        return false;
+    last.until = m_clock.now() + pause;
+    return true;
+}
+
+void ReadinessKeeper::tick(bool leads)
+{
+    constexpr Duration kMoment = 20ms;
+    const FleetPtr fleet = m_sources.fleet();
+    if (m_waiting.isEmpty()) {
+        m_waiting = fleet->clusters.keys();
+        QSet<QString> names;
+        for (const ClusterPtr &cluster : fleet->clusters) {
+            for (const ClusterPtr &tree : withFedTrees(cluster))
+                names.insert(tree->name);
+        }
+        m_judged.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
+        const std::lock_guard lock(m_mutex);
+        m_known.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
+    }
+    const auto standing = m_recoveries.standing();
+    if (!standing.ok())
+        return; // the backend is away: what was true stays until it is back
+    const NodeFacts node = m_sources.node();
+    const Rehearsal rehearsal = leads ? m_trials.found() : Rehearsal{}; // those of a former leader are out of date
+    note(rehearsal, leads);
+    if (leads)
+        m_trials.tryHooks();
+    const Circumstances circumstances{leads, node.globallyDisabled, standing->size(), m_policy.get(), rehearsal};
+    if (std::exchange(m_circumstances, circumstances) != circumstances)
+        m_judged.clear();
+    const Mono began = m_clock.now();
+    while (!m_waiting.isEmpty() && m_clock.now() - began < kMoment) {
+        const ClusterPtr cluster = fleet->clusters.value(m_waiting.takeFirst());
+        if (!cluster || !isDue(cluster, fleet->servers.size()))
+            continue;
+        for (const ClusterPtr &tree : withFedTrees(cluster)) {
+            const auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);
+            if (leads && readiness)
+                tryOut(tree, *readiness);
+            keep(tree->name, readiness);
+        }
+    }
+    const std::lock_guard lock(m_mutex);
+    m_metrics.clustersNotReady =
+        std::count_if(m_known.cbegin(), m_known.cend(), [](const Readiness &one) { return !one.ready(); });
+}
+
+void ReadinessKeeper::keep(const QString &cluster, const std::optional<Readiness> &now)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        if (!now) {
+            m_known.remove(cluster);
+            return;
+        }
+        const auto before = m_known.constFind(cluster);
+        const bool isNews = before == m_known.cend() || !saysTheSame(*before, *now);
+        m_known.insert(cluster, *now);
+        if (!isNews)
+            return;
+    }
+    m_events.publish(event::ReadinessChanged{*now});
+}
+
+QList<Readiness> ReadinessKeeper::all() const
+{
+    const std::lock_guard lock(m_mutex);
+    return m_known.values();
+}
+
+} // namespace baton

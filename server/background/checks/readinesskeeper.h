@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/background/checks/failovertrials.h"
+#include "server/core/events.h"
+#include "server/core/mailbox.h"
+#include "server/core/metrics.h"
+#include "server/store/recoveries/recoveryquestions.h"
+#include "server/usecases/notedrehearsal.h"
+
+#include <functional>
+#include <mutex>
+
+namespace baton {
+
+/// Keeps track of what would happen in each cluster if its master died now, and tells when that changes.
+class ReadinessKeeper
+{
+public:
+    struct Sources {
+        std::function<FleetPtr()> fleet;
+        std::function<NodeFacts()> node;
+    };
+    ReadinessKeeper(Database &database, const Clock &clock, Sources sources, FailoverTrials &trials,
+                    const Policy &policy, EventSink &events, Metrics &metrics);
+
+    void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
+    /// Every second on the store's thread: judges as many clusters as a moment allows, the others next time. In a large cluster or
+    /// fleet, a cluster in which nothing has happened is judged less often. `leads`: this node would make the failovers, so it tries
+    /// beforehand what they need, and stores for commands what is wrong with it.
+    void tick(bool leads);
+    /// By cluster name. Any thread.
+    QList<Readiness> all() const;
+
+private:
+    /// What counts for all clusters.
+    struct Circumstances {
+        bool leads = false, globallyDisabled = false;
+        qsizetype standingRecoveries = 0;
+        std::shared_ptr<const Policy> policy;
+        Rehearsal rehearsal;
+        bool operator==(const Circumstances &) const = default;
+    };
+    /// A cluster that pauses, as it was seen last.
+    struct Judged {
+        ClusterPtr cluster;
+        Mono until;
+    };
+    bool isDue(const ClusterPtr &cluster, qsizetype fleetSize);
+    GateContext contextFor(const Cluster &cluster, const NodeFacts &node, const QList<Recovery> &standing) const;
+    std::optional<Readiness> judge(const Cluster &cluster, const GateContext &context, const Rehearsal &rehearsal);
+    void tryOut(const ClusterPtr &cluster, const Readiness &readiness);
+    void note(const Rehearsal &rehearsal, bool leads);
+    void keep(const QString &cluster, const std::optional<Readiness> &now);
+
+    RecoveryTable m_recoveries;
+    RecoveryQuestions m_questions;
+    NotedRehearsal m_notes;
+    const Clock &m_clock;
+    const Sources m_sources;
+    FailoverTrials &m_trials;
+    Published<Policy> m_policy;
+    EventSink &m_events;
+    Metrics &m_metrics;
+    QStringList m_waiting;            ///< clusters of this round that are yet to be judged
+    std::optional<Rehearsal> m_noted; ///< nothing while it does not lead
+    Circumstances m_circumstances;
+    QHash<QString, Judged> m_judged; ///< by cluster name; emptied when m_circumstances change
+    mutable std::mutex m_mutex;
+    QMap<QString, Readiness> m_known; ///< guarded by m_mutex
+};
+
+} // namespace baton

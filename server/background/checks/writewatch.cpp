@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/checks/writewatch.h"
+
+#include "model/topology/fleetquestions.h"
+#include "server/core/log.h"
+#include "server/mysql/servererror.h"
+
+namespace baton {
+
+namespace {
+
+constexpr Duration kLookEvery = 2s;
+constexpr Duration kWriteEvery = 5s;
+constexpr Duration kBudget = 2s;
+constexpr Duration kWriteAgainAfter = 60s; ///< from a refusal to the next write
+
+/// information_schema would need a temporary table for the sessions, and the disk may be full.
+const QString kQuestion = QStringLiteral("SHOW PROCESSLIST; SHOW GLOBAL STATUS WHERE Variable_name IN "
+                                         "('Binlog_cache_use', 'Binlog_stmt_cache_use')");
+
+QStringList waitingIn(const Answer &answer)
+{
+    const QList<QStringView> interesting = HangingWrites::states();
+    QStringList states;
+    for (qsizetype row = 0; !answer.error && row < answer.sets.first().size(); ++row) {
+        const QString state = answer.sets.first().text(u"State", row).toLower();
+        if (interesting.contains(state) && !answer.sets.first().text(u"Command", row).startsWith(u"Binlog Dump"))
+            states << state;
+    }
+    return states;
+}
+
+qint64 endedIn(const Answer &answer)
+{
+    qint64 ended = 0;
+    for (qsizetype row = 0; !answer.error && row < answer.sets.last().size(); ++row)
+        ended += answer.sets.last().number(u"Value", row);
+    return ended;
+}
+
+/// Masters with replicas, and the replicas of one that cannot write.
+QList<ServerPtr> watchedIn(const Cluster &cluster)
+{
+    QList<ServerPtr> watched;
+    for (const ServerPtr &server : cluster.servers) {
+        const bool isMaster = !server->instance.isReplica() || server->isCoMaster;
+        const QList<ServerPtr> replicas =
+            isMaster && isInOffice(*server) ? cluster.replicasOf(server->key()) : QList<ServerPtr>{};
+        if (replicas.isEmpty())
+            continue;
+        watched << server;
+        for (const ServerPtr &replica : replicas) {
+            if (server->observation.writeTrouble && replica->observation.valid() && !watched.contains(replica))
+                watched << replica;
+        }
+    }
+    return watched;
+}
+
+/// Writes a row, but not to the binary log: a replica that was built without this table would stop at it.
+Status write(Session &link)
+{
+    const QString unlogged = QStringLiteral("SET SESSION sql_log_bin = 0; ");
+    const QString row = unlogged + QStringLiteral("REPLACE INTO `_baton_`.`written` VALUES (1, UTC_TIMESTAMP())");
+    constexpr int kNoDatabase = 1049;
+    constexpr int kNoTable = 1146;
+    const Status written = link.execute(row);
+    if (written.ok() || (written.error().native != kNoDatabase && written.error().native != kNoTable))
+        return written;
+    BATON_CHECK(
+        link.execute(unlogged
+                     + QStringLiteral("CREATE DATABASE IF NOT EXISTS `_baton_`; CREATE TABLE IF NOT EXISTS "
+                                      "`_baton_`.`written` (id INT PRIMARY KEY, at DATETIME) ENGINE = InnoDB")));
+    return link.execute(row);
+}
+
+} // namespace
+
+WriteWatch::WriteWatch(const Clock &clock, WorkerPool &work, std::function<FleetPtr()> fleet, Tell tell,
+                       const JobSettings &settings)
+    : m_clock(clock)
+    , m_work(work)
+    , m_fleet(std::move(fleet))
+    , m_tell(std::move(tell))
+    , m_context(std::make_shared<const JobContext>(clock, work, settings))
+    , m_pool(kMostAtOnce, "write-watch")
+{
+}
+
+void WriteWatch::reconfigure(const JobSettings &settings)
+{
+    const std::lock_guard lock(m_mutex);
+    m_context = std::make_shared<const JobContext>(m_clock, m_work, settings);
+    for (Seen &seen : m_seen)
+        seen.nextWrite = kNever;
+}
+
+void WriteWatch::tick(bool leads)
+{
+    const Mono now = m_clock.now();
+    const std::lock_guard lock(m_mutex);
+    if (now < m_next)
+        return;
+    m_next = now + kLookEvery;
+    const FleetPtr fleet = m_fleet();
+    QSet<InstanceKey> watched;
+    for (const ClusterPtr &cluster : std::as_const(fleet->clusters)) {
+        for (const ServerPtr &server : watchedIn(*cluster)) {
+            watched.insert(server->key());
+            watch(server, leads && m_context->on && !server->instance.superReadOnly);
+        }
+    }
+    forgetOthers(watched);
+}
+
+/// Under m_mutex.
+void WriteWatch::watch(const ServerPtr &server, bool mayWrite)
+{
+    const InstanceKey key = server->key();
+    Seen &seen = m_seen[key];
+    if (!std::exchange(seen.isLookedAt, true))
+        m_pool.post([this, context = m_context, key] { look(context, key); });
+    // If other sessions wait already, a write would find out nothing new, and only wait with them.
+    if (!mayWrite || seen.isWrittenTo || m_clock.now() < seen.nextWrite || seen.waits.isAnyoneWaiting())
+        return;
+    seen.isWrittenTo = true;
+    m_pool.post([this, context = m_context, key] { tryWrite(context, key); });
+}
+
+/// Under m_mutex.
+void WriteWatch::forgetOthers(const QSet<InstanceKey> &watched)
+{
+    for (auto it = m_seen.begin(); it != m_seen.end();) {
+        if (it->isLookedAt || it->isWrittenTo || watched.contains(it.key())) {
+            ++it;
+            continue;
+        }
+        if (it->told)
+            m_tell(it.key(), {});
+        it = m_seen.erase(it);
+    }
+}
+
+void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const InstanceKey &key)
+{
+    const Mono at = m_clock.now();
+    const Result<Answer> answer = context->jobs.with<Answer>(
+        key, kBudget, [](ServerJob &job) -> Result<Answer> { return job.link.ask(kQuestion); });
+    const std::lock_guard lock(m_mutex);
+    Seen &seen = m_seen[key];
+    seen.isLookedAt = false;
+    // The probes report a server that does not answer at all.
+    if (!answer.ok() || (answer->error && isConnectionError(answer->error->native)))
+        return;
+    const WriteTrouble trouble = troubleAfter(key, *answer, at);
+    if (trouble == seen.told)
+        return;
+    seen.told = trouble;
+    m_tell(key, trouble);
+}
+
+/// Under m_mutex.
+WriteTrouble WriteWatch::troubleAfter(const InstanceKey &key, const Answer &answer, Mono at)
+{
+    Seen &seen = m_seen[key];
+    if (const WriteTrouble hanging = seen.waits.look(waitingIn(answer), endedIn(answer), at))
+        return hanging;
+    if (answer.error && saysDiskFull(answer.error->native, answer.error->message)) {
+        const Mono since = seen.refused ? seen.refused.since : at;
+        seen.refused = {WriteHindrance::Storage, since, QStringLiteral("its disk is full")};
+    } else if (!answer.error && !seen.isWrittenTo && m_clock.now() >= seen.nextWrite) {
+        seen.refused = {};
+    }
+    if (seen.refused && at - seen.refused.since >= HangingWrites::kTold)
+        return seen.refused;
+    return seen.isOverdue ? seen.told : WriteTrouble{};
+}
+
+/// A write that does not end is found among the server's sessions. So it goes on until look() has told of it.
+void WriteWatch::tryWrite(const std::shared_ptr<const JobContext> &context, const InstanceKey &key)
+{
+    constexpr Duration kLongEnough = HangingWrites::kTold + 2 * kLookEvery;
+    const Mono at = m_clock.now();
+    const Result<Done> written =
+        context->jobs.with<Done>(key, kLongEnough, [](ServerJob &job) { return write(job.link); });
+    const std::lock_guard lock(m_mutex);
+    Seen &seen = m_seen[key];
+    seen.isWrittenTo = false;
+    seen.isOverdue = !written.ok() && written.error().code == ErrorCode::Timeout;
+    if (seen.isOverdue)
+        return;
+    if (written.ok()) {
+        seen.refused = {};
+        seen.nextWrite = at + kWriteEvery;
+        return;
+    }
+    const Error &error = written.error();
+    if (saysDiskFull(error.native, error.message)) {
+        if (!seen.refused)
+            seen.refused = {WriteHindrance::Storage, at, QStringLiteral("its disk is full")};
+        seen.nextWrite = at + kWriteEvery;
+        return;
+    }
+    if (isRefusal(error.native) && seen.nextWrite == kNever)
+        logWarning(
+            QStringLiteral("DetectUnwritableMaster: %1 was not written to: %2").arg(key.toString(), error.message));
+    seen.nextWrite = at + kWriteAgainAfter;
+}
+
+} // namespace baton

@@ -1,0 +1,321 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/housekeeping/backendsync.h"
+
+#include "model/topology/lostservers.h"
+#include "server/core/log.h"
+
+#include <condition_variable>
+
+namespace baton {
+
+namespace {
+
+/// A backend that takes longer than this for the work of one second hangs.
+constexpr Duration kPatience = std::chrono::seconds(3);
+
+/// Lets one thread wait until another one opens it, once.
+struct Gateway {
+    std::mutex mutex;
+    std::condition_variable opened;
+    bool open = false;
+
+    void unlock()
+    {
+        const std::lock_guard lock(mutex);
+        open = true;
+        opened.notify_all();
+    }
+    void waitFor(Duration most)
+    {
+        std::unique_lock lock(mutex);
+        opened.wait_for(lock, most, [this] { return open; });
+    }
+};
+
+} // namespace
+
+BackendSync::BackendSync(BackendSyncParts parts)
+    : m_parts(std::move(parts))
+    , m_rules(std::make_shared<const BackendSyncRules>(m_parts.rules))
+{
+    m_parts.leadership.onChange([this](bool leads) {
+        if (!leads)
+            stopLeading();
+    });
+}
+
+void BackendSync::reconfigure(const BackendSyncRules &rules)
+{
+    m_rules.set(std::make_shared<const BackendSyncRules>(rules));
+}
+
+void BackendSync::tick()
+{
+    if (m_pending.exchange(true))
+        return noteSilence();
+    m_asked = m_parts.clock.now();
+    const bool posted = m_parts.store.post([this] {
+        conclude(run());
+        m_pending = false;
+    });
+    if (!posted)
+        m_pending = false;
+}
+
+void BackendSync::tickNow()
+{
+    if (!m_isTickWanted.exchange(true))
+        m_parts.store.post([this] {
+            m_isTickWanted = false;
+            conclude(run());
+        });
+}
+
+/// A backend that hangs blocks the store's thread until the read timeout. So it is reported here, long before that.
+void BackendSync::noteSilence()
+{
+    if (m_parts.clock.now() - m_asked < kPatience)
+        return;
+    Standing standing = *m_standing.get();
+    standing.backendAvailable = false;
+    stand(standing);
+    NodeFacts facts = *m_node.get();
+    facts.healthy = false;
+    facts.isLeader = facts.isLeader && leads();
+    facts.why = QStringLiteral("%1 does not answer").arg(m_parts.self.backend);
+    tell(facts);
+    m_parts.leadership.noticeChange(m_parts.clock.now());
+}
+
+/// Takes effect at once. Leading begins only at the end of a tick, when decisions are read and abandoned plans are taken up.
+void BackendSync::stopLeading()
+{
+    Standing standing = *m_standing.get();
+    standing.isLeader = false;
+    stand(standing);
+}
+
+void BackendSync::stand(const Standing &standing)
+{
+    m_standing.set(std::make_shared<const Standing>(standing));
+    m_parts.monitor.setStanding(standing);
+}
+
+/// Keeps the facts, and publishes them if they have changed.
+void BackendSync::tell(const NodeFacts &facts)
+{
+    const NodeFacts before = *m_node.get();
+    m_node.set(std::make_shared<const NodeFacts>(facts)); // first: a snapshot of the feed replaces earlier events
+    const bool changed = before.healthy != facts.healthy || before.why != facts.why;
+    if (changed || before.isLeader != facts.isLeader || before.globallyDisabled != facts.globallyDisabled
+        || before.noQuorum != facts.noQuorum) {
+        if (changed && !facts.healthy)
+            logError(QStringLiteral("The backend is away: %1; no recovery begins until it is back.").arg(facts.why));
+        else if (changed && !before.why.isEmpty())
+            logInfo(QStringLiteral("The backend is back."));
+        m_parts.events.publish(event::NodeHealth{facts});
+    }
+}
+
+NodeFacts BackendSync::node() const
+{
+    NodeFacts facts = *m_node.get();
+    facts.isLeader = facts.isLeader && leads(); // the lease may have ended since the last tick
+    return facts;
+}
+
+Status BackendSync::run()
+{
+    BATON_CHECK(m_parts.leadership.renew());
+    if (!m_parts.discovers)
+        return show();
+    const bool leading = leads();
+    BATON_CHECK(readDecisions());
+    BATON_CHECK(followKeys());
+    const Wall now = m_parts.clock.wall();
+    if (leading)
+        BATON_CHECK(m_parts.decisions.expire(now, rules()->candidateExpiry));
+    BATON_CHECK(
+        m_parts.recoveries.expireBlocks(rules()->policy.recoveryBlock.period, rules()->policy.detectionBlock, now));
+    BATON_CHECK(followLost(leading));
+    m_parts.jobs(leading);
+    BATON_CHECK(purge());
+    return resumeLeft();
+}
+
+bool BackendSync::leads() const
+{
+    return m_parts.leadership.state().leads(m_parts.clock.now());
+}
+
+/// Takes up plans that no process executes: those of a former process, of a node that no
+/// longer leads, or of this one from before the backend was away.
+Status BackendSync::resumeLeft()
+{
+    if (!leads() || rules()->policy.noop)
+        return Done{};
+    BATON_TRY(left, m_parts.plans.unfinished());
+    m_parts.resume(left);
+    return Done{};
+}
+
+/// For a node without discovery: shows what others stored. Such a node never leads, and nothing is followed, expires or is cleaned up.
+Status BackendSync::show()
+{
+    BATON_CHECK(readDecisions());
+    BATON_TRY(servers, m_parts.instances.loadAll());
+    for (Server &server : servers)
+        server.observation = observationFromRecord(server.observation, m_parts.clock.now(), m_parts.clock.wall());
+    m_parts.watch.show(servers);
+    return Done{};
+}
+
+Status BackendSync::readDecisions()
+{
+    const std::lock_guard lock(m_reading);
+    BATON_TRY(decisions, m_parts.decisions.readAll(m_parts.clock.wall()));
+    m_globallyDisabled = decisions.globallyDisabled;
+    m_parts.watch.setMarks({decisions.marks, decisions.clusterAlias, decisions.clusterDomain, decisions.aliasOverride,
+                            decisions.virtualNames, decisions.formerNames});
+    return Done{};
+}
+
+Status BackendSync::catchUp(const QList<InstanceKey> &forgotten)
+{
+    if (!forgotten.isEmpty()) {
+        // Removed before the next tick compares the keys, which would take them for removed by others.
+        m_parts.store.post([this, forgotten] {
+            for (const InstanceKey &key : forgotten)
+                m_listed.remove(key);
+        });
+    }
+    for (const InstanceKey &key : forgotten)
+        m_parts.watch.forget(key);
+    BATON_CHECK(readDecisions());
+    // Shared, because the watch may call this after the wait below has ended.
+    const auto shown = std::make_shared<Gateway>();
+    m_parts.watch.settle([this, shown, forgotten] {
+        m_parts.store.drop(forgotten); // not earlier: the watch may still have observed it
+        shown->unlock();
+    });
+    shown->waitFor(2s);
+    return Done{};
+}
+
+/// Discovers servers that others added to the backend, and forgets those that were removed from it.
+Status BackendSync::followKeys()
+{
+    // Read before the rows, so that a row that was written and removed between two ticks is missed, too.
+    const QSet<InstanceKey> written = m_parts.store.known();
+    BATON_TRY(keys, m_parts.instances.keys());
+    const QSet<InstanceKey> listed(keys.cbegin(), keys.cend());
+    const FleetPtr fleet = m_parts.watch.fleet();
+    const bool isRaft = m_parts.leadership.state().isRaft;
+    for (const InstanceKey &key : listed) {
+        if (fleet->servers.contains(key) || m_listed.contains(key) || !key.isValid())
+            continue;
+        // The raft leader has seen it. It may be away just now, and this node may lead when it is back.
+        if (isRaft)
+            m_parts.watch.seed({key});
+        else
+            m_parts.watch.discover(key, [](const Result<ServerPtr> &) {});
+    }
+    QList<InstanceKey> gone;
+    for (const InstanceKey &key : m_listed + written) {
+        if (listed.contains(key))
+            continue;
+        logInfo(QStringLiteral("%1 was taken out of the backend: forgetting it.").arg(key.toString()));
+        m_parts.watch.forget(key);
+        gone.append(key);
+    }
+    // Dropped only after the watch has forgotten them: until then the store knows that their
+    // rows were removed, and does not write them again.
+    if (!gone.isEmpty())
+        m_parts.watch.settle([this, gone] { m_parts.store.drop(gone); });
+    m_listed = listed;
+    return Done{};
+}
+
+/// Every InstancePollSeconds: servers that a recovery has marked as lost stay in downtime until they are well again.
+Status BackendSync::followLost(bool leads)
+{
+    const Mono now = m_parts.clock.now();
+    const auto held = rules();
+    const Policy &policy = held->policy;
+    if (!leads || policy.noop || now < m_nextLost)
+        return Done{};
+    m_nextLost = now + policy.instancePoll;
+    const Wall wall = m_parts.clock.wall();
+    const FleetPtr fleet = m_parts.watch.fleet();
+    for (const InstanceKey &key : foundAgain(*fleet, policy, now, wall)) {
+        const Outcome ended =
+            m_parts.decisionLog.submit(decision::endDowntime(m_parts.self.host, wall, key, kLostInRecovery.toString()));
+        if (!ended.applied())
+            return Error{ErrorCode::Storage, ended.message};
+        if (!ended.result[u"ended"].toBool())
+            continue;
+        const QString message = QStringLiteral("lost in a recovery, and well again: its downtime is ended");
+        logInfo(QStringLiteral("%1 was %2.").arg(key.toString(), message));
+        const ServerPtr server = fleet->find(key);
+        BATON_CHECK(m_parts.audit.add({0, wall, QStringLiteral("end-downtime"), key, server->clusterName, message}));
+    }
+    if (lostNeedRenewal(*fleet, policy, wall))
+        (void)m_parts.decisionLog.submit(
+            decision::renewLostInRecovery(m_parts.self.host, wall, wall + policy.lostDowntime));
+    return Done{};
+}
+
+/// Once an hour: records that are old enough go.
+Status BackendSync::purge()
+{
+    const Mono now = m_parts.clock.now();
+    if (now < m_nextPurge)
+        return Done{};
+    m_nextPurge = now + std::chrono::hours(1);
+    const Wall old = m_parts.clock.wall() - rules()->keepRecords;
+    BATON_CHECK(m_parts.audit.purge(old));
+    BATON_CHECK(m_parts.recoveries.purge(old));
+    BATON_CHECK(m_parts.decisionLog.purge(old));
+    BATON_CHECK(m_parts.decisions.purge(m_parts.clock.wall() - rules()->poolExpiry,
+                                        m_parts.clock.wall() - rules()->tokenExpiry, old));
+    return Done{};
+}
+
+void BackendSync::conclude(const Status &status)
+{
+    const LeaderState nodes = m_parts.leadership.state();
+    Standing standing;
+    standing.isLeader = nodes.leadsUntil != kNever;
+    standing.leaderUntil = nodes.leadsUntil;
+    standing.backendAvailable = status.ok() && m_parts.store.state().available;
+    standing.globallyDisabled = m_globallyDisabled;
+    standing.noQuorum = nodes.noQuorum;
+    stand(standing);
+
+    NodeFacts facts;
+    facts.healthy = standing.backendAvailable;
+    facts.why = status.ok() ? m_parts.store.state().lastError : status.error().message;
+    facts.hostname = m_parts.self.host;
+    facts.token = m_parts.self.token;
+    facts.isLeader = nodes.leads(m_parts.clock.now());
+    facts.version = m_parts.self.version;
+    facts.backend = m_parts.self.backend;
+    facts.globallyDisabled = m_globallyDisabled;
+    facts.isRaft = nodes.isRaft;
+    facts.noQuorum = nodes.noQuorum;
+    facts.nodesHeard = nodes.nodesHeard;
+    if (nodes.leader) {
+        facts.activeHostname = nodes.leader->host;
+        facts.activeToken = nodes.leader->token;
+        facts.activeFirstSeen = nodes.leader->firstSeen;
+        facts.activeLastSeen = nodes.leader->lastSeen;
+    }
+    for (const Node &node : nodes.available) {
+        if (node.mode == u"HttpMode")
+            facts.available.append({node.host, node.token, node.version, node.backend, node.firstSeen, node.lastSeen});
+    }
+    tell(facts);
+}
+
+} // namespace baton

@@ -1,0 +1,332 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/publishing/masterpublisher.h"
+
+#include "server/core/log.h"
+
+namespace baton {
+
+/// While a cluster is being discovered, its alias is not known yet, and a replica may look like its master.
+constexpr Duration kNewcomerWait = 3s;
+/// For a cluster without an alias, which may get one at the next poll.
+constexpr Duration kNamelessWait = 12s;
+constexpr Duration kAddressesEvery = 3s;
+/// A node delivers its own promotion for so long even if it does not lead: a failover goes on when the lease ends with the backend.
+constexpr Duration kPromotionIsNews = 10s;
+/// A node that has not read the entries for so long may have missed a change.
+constexpr Duration kEntriesTrusted = 3s;
+/// A failover may end on another node. A master that takes writes so long after its beginning is not being replaced.
+constexpr Duration kLongestWithdrawal = 10s;
+/// For so long a proxy that has just begun to hang holds up a failover.
+constexpr Duration kWithdrawalWait = 250ms;
+
+MasterPublisher::MasterPublisher(Parts parts, const Options &options)
+    : m_parts(std::move(parts))
+    , m_prefix(options.prefix)
+{
+    for (const DestinationSpec &spec : options.destinations)
+        m_destinations.push_back(std::make_shared<DestinationSync>(spec, [this] { return mayDeliver(); }));
+}
+
+bool MasterPublisher::mayDeliver() const
+{
+    return m_parts.leads() || std::chrono::abs(m_parts.clock.wall() - m_promoted.load()) < kPromotionIsNews;
+}
+
+void MasterPublisher::publish(Event event)
+{
+    if (const auto *step = std::get_if<event::RecoveryStep>(&event); step && step->replaces.isValid())
+        followPromotion(*step);
+    else if (const auto *recovery = std::get_if<event::RecoveryBegun>(&event))
+        withdraw(recovery->plan);
+    else if (const auto *change = std::get_if<event::ChangeBegun>(&event))
+        withdraw(change->plan);
+    else if (const auto *recovered = std::get_if<event::RecoveryEnded>(&event))
+        endWithdrawal(recovered->recovery.oldMaster);
+    else if (const auto *changed = std::get_if<event::ChangeEnded>(&event))
+        endWithdrawal(changed->plan.oldMaster);
+}
+
+/// Not in a switch: its master is read-only before the successor takes writes.
+void MasterPublisher::withdraw(const Plan &plan)
+{
+    if (!plan.successor.isValid() || plan.successor == plan.oldMaster || plan.isSwitch())
+        return;
+    const std::lock_guard lock(m_mutex);
+    for (Entry &entry : m_entries) {
+        if (entry.value.master == plan.oldMaster)
+            entry.withdrawnUntil = m_parts.clock.now() + kLongestWithdrawal;
+    }
+    deliver();
+}
+
+void MasterPublisher::endWithdrawal(const InstanceKey &master)
+{
+    const std::lock_guard lock(m_mutex);
+    for (Entry &entry : m_entries) {
+        if (entry.withdrawnUntil && entry.value.master == master)
+            entry.withdrawnUntil = m_parts.clock.now();
+    }
+}
+
+void MasterPublisher::awaitWithdrawal(const InstanceKey &master) const
+{
+    const auto deadline = DestinationSync::Steady::now() + kWithdrawalWait;
+    std::unique_lock lock(m_mutex);
+    const PublishedMasters entries = m_wantedWithdrawing.entries;
+    const auto destinations = m_destinations;
+    lock.unlock();
+    for (const PublishedMaster &entry : entries) {
+        if (!entry.isWithdrawn || entry.master != master)
+            continue;
+        for (const auto &destination : destinations) {
+            if (destination->withdraws() && !destination->awaitDelivery(entry, deadline))
+                logWarning(
+                    QStringLiteral("%1 has not taken %2 out of service within %3; the failover goes on.")
+                        .arg(destination->states().first().name, master.toString(), toHumanText(kWithdrawalWait)));
+        }
+    }
+}
+
+void MasterPublisher::followPromotion(const event::RecoveryStep &step)
+{
+    {
+        const std::lock_guard lock(m_mutex);
+        for (const QString &name : m_entries.keys()) {
+            // By the step's own time: a process that was suspended since must not outrank later failovers.
+            if (m_entries[name].value.master == step.replaces)
+                change(name, step.step.step.target, step.step.started);
+        }
+        m_promoted = step.step.started;
+        deliver();
+    }
+    m_parts.tickSoon();
+}
+
+void MasterPublisher::change(const QString &name, const InstanceKey &master, Wall decided)
+{
+    Entry &entry = m_entries[name];
+    if (entry.value.master != master)
+        logInfo(QStringLiteral("The published master of %1 is %2.").arg(name, master.toString()));
+    const HostAddresses addresses = m_addresses.value(master.host);
+    entry = {{name, master, nextGeneration(entry.value.generation, decided), addresses.ipv4, addresses.ipv6},
+             m_parts.clock.now(),
+             true,
+             false};
+}
+
+void MasterPublisher::tick(bool leads)
+{
+    // Taken before all evidence, so that what a suspended process decides afterwards is older than what others did meanwhile.
+    const Wall decided = m_parts.clock.wall();
+    const Mono asked = m_parts.clock.now();
+    const Result<PublishedMasters> recorded = m_table.masters();
+    if (!recorded.ok())
+        return; // BackendSync reports a backend that is away
+    readAddresses();
+    {
+        const std::lock_guard lock(m_mutex);
+        m_read = asked;
+        adopt(*recorded, leads);
+        if (leads && m_parts.leads()) {
+            followFleet(*m_parts.fleet(), decided);
+            followAddresses(decided);
+        } else {
+            m_doubts.clear();
+            m_newcomers.clear();
+            for (Entry &entry : m_entries) {
+                entry.isConfirmed = false;
+                entry.withdrawnUntil.reset();
+            }
+        }
+        deliver();
+    }
+    record(leads);
+}
+
+void MasterPublisher::readAddresses()
+{
+    if (m_parts.clock.now() < m_addressesDue)
+        return;
+    const Result<QList<HostAddresses>> all = NameTable(m_parts.database).addresses();
+    if (!all.ok())
+        return;
+    m_addressesDue = m_parts.clock.now() + kAddressesEvery;
+    const std::lock_guard lock(m_mutex);
+    m_addresses.clear();
+    for (const HostAddresses &one : *all)
+        m_addresses.insert(one.host, one);
+}
+
+void MasterPublisher::adopt(const PublishedMasters &recorded, bool leads)
+{
+    QList<InstanceKey> unseen;
+    for (const PublishedMaster &value : recorded) {
+        Entry &entry = m_entries[value.name];
+        if (value.generation < entry.value.generation || value == entry.value)
+            continue;
+        if (entry.since != kNever && entry.value.master != value.master)
+            unseen << value.master << entry.value.master;
+        entry = {value, m_parts.clock.now(), false, true};
+    }
+    for (Entry &entry : m_entries) {
+        if (leads)
+            entry.isRecorded = recorded.value(entry.value.name) == entry.value;
+    }
+    if (leads && !unseen.isEmpty())
+        m_parts.probeSoon(unseen);
+}
+
+void MasterPublisher::followFleet(const FleetSnapshot &fleet, Wall decided)
+{
+    const WriterClaims claims(fleet);
+    Findings found;
+    // Every name follows the cluster that it leads into, also one that the cluster no longer has.
+    for (const QString &name : m_entries.keys()) {
+        if (const ClusterPtr home = fleet.clusterOf(fleet.keyOf(m_entries[name].value.master)))
+            followName(claims, *home, name, decided, found);
+    }
+    found.doubts.clear();
+    for (const ClusterPtr &cluster : fleet.clusters) {
+        followName(claims, *cluster, cluster->alias.isEmpty() ? cluster->name : cluster->alias, decided, found);
+        // Applications know a cluster without an alias by the name of an earlier master.
+        for (const QString &name : cluster->formerNames) {
+            if (m_entries.contains(name))
+                followName(claims, *cluster, name, decided, found);
+        }
+    }
+    m_newcomers = found.newcomers;
+    for (Entry &entry : m_entries) {
+        const ServerPtr master = fleet.find(entry.value.master);
+        const bool writes = claims.isWriter(entry.value.master);
+        entry.isConfirmed = master && (entry.isConfirmed || writes);
+        if (writes && entry.withdrawnUntil && master->observation.lastComplete >= *entry.withdrawnUntil)
+            entry.withdrawnUntil.reset();
+    }
+    noteDoubts(found.doubts);
+}
+
+void MasterPublisher::followName(const WriterClaims &claims, const Cluster &cluster, const QString &name, Wall decided,
+                                 Findings &found)
+{
+    const Entry entry = m_entries.value(name);
+    const WriterClaims::Verdict verdict = claims.judge(cluster, entry.value.master, entry.since);
+    if (!verdict.doubt.isEmpty())
+        found.doubts.insert(name, verdict.doubt);
+    if (!verdict.writer.isValid())
+        return;
+    const Mono now = m_parts.clock.now();
+    const Newcomer before = m_newcomers.value(name);
+    const Mono since = before.writer == verdict.writer ? before.since : now;
+    if (!entry.value.master.isValid() && now - since < (name == cluster.name ? kNamelessWait : kNewcomerWait))
+        found.newcomers.insert(name, {verdict.writer, since});
+    else
+        change(name, verdict.writer, decided);
+}
+
+/// A master may get another address under the same name.
+void MasterPublisher::followAddresses(Wall decided)
+{
+    for (Entry &entry : m_entries) {
+        const auto known = m_addresses.constFind(entry.value.master.host);
+        if (!entry.isConfirmed || known == m_addresses.cend()
+            || (known->ipv4 == entry.value.ipv4 && known->ipv6 == entry.value.ipv6))
+            continue;
+        entry.value.ipv4 = known->ipv4;
+        entry.value.ipv6 = known->ipv6;
+        entry.value.generation = nextGeneration(entry.value.generation, decided);
+        entry.isRecorded = false;
+    }
+}
+
+void MasterPublisher::noteDoubts(const QMap<QString, QString> &doubts)
+{
+    for (const auto &[name, doubt] : doubts.asKeyValueRange()) {
+        // Without destinations, the analysis says all that matters of two writers.
+        if (m_doubts.value(name) != doubt && !m_destinations.empty())
+            logWarning(QStringLiteral("The published master of %1 is left as it is, because %2. Make the wrong one "
+                                      "read-only, or publish the right one: submit-masters-to-kv-stores.")
+                           .arg(name, doubt));
+    }
+    m_doubts = doubts;
+}
+
+void MasterPublisher::deliver()
+{
+    WantedMasters wanted{m_prefix, {}}, withdrawing{m_prefix, {}};
+    for (const Entry &entry : std::as_const(m_entries)) {
+        if (entry.isConfirmed)
+            wanted.entries.insert(entry.value.name, entry.value);
+        if (entry.isConfirmed || entry.withdrawnUntil)
+            withdrawing.entries.insert(entry.value.name, entry.value)->isWithdrawn = entry.withdrawnUntil.has_value();
+    }
+    for (const bool withdraws : {true, false}) {
+        const WantedMasters &now = withdraws ? withdrawing : wanted;
+        if (std::exchange(withdraws ? m_wantedWithdrawing : m_wanted, now) == now)
+            continue;
+        const auto shared = std::make_shared<const WantedMasters>(now);
+        for (const auto &destination : m_destinations) {
+            if (destination->withdraws() == withdraws)
+                destination->want(shared);
+        }
+    }
+}
+
+void MasterPublisher::record(bool leads)
+{
+    QList<KeyValue> pairs;
+    {
+        const std::lock_guard lock(m_mutex);
+        // If this fails, the leader finds the entry missing at its next tick, or finds the new master in the fleet.
+        for (Entry &entry : m_entries) {
+            if (!std::exchange(entry.isRecorded, true))
+                pairs << KeyValueTable::rowsOf(m_prefix, entry.value);
+        }
+    }
+    if (pairs.isEmpty())
+        return;
+    const Outcome outcome =
+        m_parts.decisions.submit(decision::putKeyValues(m_parts.nodeHost, m_parts.clock.wall(), pairs));
+    const QString trouble = outcome.applied() ? QString() : outcome.message;
+    if (std::exchange(m_recordTrouble, trouble) != trouble && !trouble.isEmpty() && leads)
+        logWarning(QStringLiteral("The published masters cannot be recorded: %1").arg(trouble));
+}
+
+void MasterPublisher::reconfigure(const Options &options)
+{
+    const std::lock_guard lock(m_mutex);
+    m_prefix = options.prefix;
+}
+
+void MasterPublisher::stop()
+{
+    decltype(m_destinations) ending; // after the lock is released
+    const std::lock_guard lock(m_mutex);
+    ending.swap(m_destinations);
+    for (const auto &destination : ending)
+        destination->finish();
+}
+
+PublishingState MasterPublisher::publishing() const
+{
+    const std::lock_guard lock(m_mutex);
+    PublishingState state{{}, m_doubts, {}};
+    for (const Entry &entry : m_entries)
+        state.entries.insert(entry.value.name, entry.value);
+    if (!m_parts.leads()) // a follower does not know how they are
+        return state;
+    for (const auto &destination : m_destinations)
+        state.destinations << destination->states();
+    return state;
+}
+
+std::optional<bool> MasterPublisher::isMaster(const QString &name, const InstanceKey &server) const
+{
+    const FleetPtr fleet = m_parts.fleet();
+    const std::lock_guard lock(m_mutex);
+    if (!m_entries.contains(name) || (m_parts.clock.now() - m_read > kEntriesTrusted && !mayDeliver()))
+        return std::nullopt;
+    return fleet->keyOf(m_entries[name].value.master) == fleet->keyOf(server);
+}
+
+} // namespace baton

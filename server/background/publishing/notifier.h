@@ -1,0 +1,63 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/background/publishing/recordnotices.h"
+#include "server/publishing/webhook.h"
+#include "server/store/decisions/decisionlog.h"
+
+namespace baton {
+
+/// Tells webhooks. The leader compares the backend's records and the fleet with what was told before, and stores the new events together
+/// with that state in one decision before it sends them. So neither a restart nor another leader loses or doubles a change.
+class Notifier
+{
+public:
+    struct Parts {
+        const Clock &clock;
+        Database &database;
+        DecisionLog &decisions;
+        QString nodeHost;
+        std::function<FleetPtr()> fleet;
+        std::function<bool()> leads; ///< any thread
+    };
+    struct Options {
+        QList<WebhookSpec> webhooks; ///< they stay when it is reconfigured
+        qint64 mostLag = 0;          ///< ReasonableReplicationLagSeconds
+    };
+    Notifier(Parts parts, const Options &options, Duration firstPause = 1s);
+
+    /// Once a second, on the store's thread. `noQuorum`: why a raft node has none; empty otherwise.
+    void tick(bool leads, const QString &noQuorum);
+    /// Any thread.
+    void reconfigure(const Options &options) { m_mostLag = options.mostLag; }
+    /// By the name of the webhook: how many events wait. Any thread.
+    QMap<QString, int> pending() const;
+
+private:
+    /// What the backend holds.
+    struct Told {
+        qint64 sequence = 0; ///< of the newest event
+        ToldRecords records;
+        ToldServers servers;
+        QHash<QString, qint64> accepted; ///< by the identity of the webhook
+        friend bool operator==(const Told &, const Told &) = default;
+    };
+    Status load();
+    Status look();
+    QJsonObject eventOf(const Notice &notice, qint64 sequence) const;
+    void tellOfQuorum(const QString &noQuorum);
+    static QString headOf(const Told &told);
+    static Told toldFrom(const QHash<QString, QString> &rows);
+
+    const Parts m_parts;
+    std::atomic<qint64> m_mostLag;
+    std::optional<Told> m_told; ///< nothing until it was read, and again when this node may have missed a write
+    ServerNotices m_servers;
+    QString m_trouble;
+    bool m_toldNoQuorum = false;
+    Mono m_quorumDiffersSince = kNever;
+    std::vector<std::unique_ptr<WebhookSender>> m_senders;
+};
+
+} // namespace baton

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/fleet.h"
+#include "server/background/repair/attempts.h"
+
+namespace baton {
+
+/// Baton restarts a receiver to test whether a silent master lives. A master that comes back may refuse that receiver (see
+/// lacksKeyOfMaster()), which it would not have done to one that had stayed connected. So Baton starts it once more, with the master's key.
+class RefusedReceivers
+{
+public:
+    /// Starts the replication of a server, as start-replica does. Called on another thread. Blocks.
+    using Start = std::function<Status(const InstanceKey &replica)>;
+    RefusedReceivers(const Clock &clock, std::function<FleetPtr()> fleet, Start start);
+
+    /// Once a second. `leads`: this node does it.
+    void tick(bool leads);
+    /// From the next tick on. Any thread.
+    void switchOn(bool on) { m_on = on; }
+    /// Waits for what is under way.
+    void stop() { m_attempts.stop(); }
+
+private:
+    const std::function<FleetPtr()> m_fleet;
+    const Start m_start;
+    std::atomic<bool> m_on{false};
+    Attempts m_attempts; ///< last: they use everything above
+};
+
+} // namespace baton

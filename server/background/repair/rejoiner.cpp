@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/repair/rejoiner.h"
+
+namespace baton {
+
+namespace {
+
+constexpr int kMostAtOnce = 4;
+/// The pause between two attempts: an operator may have to remove what is in the way.
+constexpr Duration kAgain = 1min;
+
+bool isBack(const Server &server)
+{
+    return isLostInRecovery(server.marks) && server.observation.contact == Contact::Answered && server.instance.readOnly
+        && !server.instance.isReplica();
+}
+
+} // namespace
+
+Rejoiner::Rejoiner(const Clock &clock, std::function<FleetPtr()> fleet, Rejoin rejoin, Rebuild rebuild)
+    : m_fleet(std::move(fleet))
+    , m_rejoin(std::move(rejoin))
+    , m_rebuild(std::move(rebuild))
+    , m_attempts(clock, kMostAtOnce, "rejoin")
+{
+}
+
+void Rejoiner::tick(bool leads)
+{
+    if (!leads || !m_on)
+        return;
+    const FleetPtr fleet = m_fleet();
+    for (const ServerPtr &server : fleet->servers) {
+        if (isBack(*server))
+            m_attempts.begin(server->key(), [this, key = server->key()] { return rejoin(key); });
+        else if (server->instance.isReplica())
+            m_attempts.isWell(server->key());
+    }
+}
+
+Attempts::End Rejoiner::rejoin(const InstanceKey &former)
+{
+    const auto mayCopy = [&] {
+        const std::lock_guard lock(m_mutex);
+        return !m_copiedInVain.contains(former);
+    };
+    Status done = m_rejoin(former);
+    if (!done.ok() && mayCopy()) {
+        if (const std::optional<Status> copied = m_rebuild(former)) {
+            done = *copied;
+            const std::lock_guard lock(m_mutex);
+            m_copiedInVain.insert(former);
+        }
+    }
+    if (!done.ok())
+        return {kAgain,
+                QStringLiteral("%1 stays read-only and without a master (RejoinOldMaster): %2")
+                    .arg(former.toString(), done.error().message)};
+    const std::lock_guard lock(m_mutex);
+    m_copiedInVain.remove(former);
+    return {kAgain};
+}
+
+} // namespace baton
