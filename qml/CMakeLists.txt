@@ -4,8 +4,8 @@
 # The QML module Baton.Ui: tokens, controls, components, pages. Linked into baton-console and the QML tests; loaded by
 # URL from qrc:/qt/qml/Baton/Ui/Main.qml (Qt 6.4 has no loadFromModule).
 set(CMAKE_AUTOMOC ON)
-set(singletons theme/Acts.qml theme/Findings.qml theme/Format.qml theme/Icons.qml theme/Navigation.qml theme/Phrases.qml theme/Plans.qml
-  theme/StateSentence.qml theme/Theme.qml theme/Words.qml)
+set(singletons texts/Acts.qml texts/Findings.qml texts/Format.qml theme/Icons.qml theme/Navigation.qml texts/Phrases.qml texts/Plans.qml
+  texts/StateSentence.qml theme/Theme.qml texts/Words.qml)
 set(files
   Album.qml Main.qml Workbench.qml
   theme/Tokens.qml
@@ -14,26 +14,26 @@ set(files
   controls/ErrorNote.qml controls/FactRow.qml controls/FocusRing.qml controls/Icon.qml controls/KeyHint.qml
   controls/ChoiceButton.qml controls/PageTitle.qml controls/Remark.qml controls/RowGround.qml controls/RowList.qml
   controls/RailButton.qml controls/SectionTitle.qml controls/VBar.qml
-  components/AcknowledgeDialog.qml components/AcknowledgeLink.qml components/CandidatesPart.qml components/ClusterCard.qml components/ClusterFacts.qml components/ClusterFlow.qml components/ClusterItem.qml
-  components/ClusterLine.qml components/ClusterSwitch.qml components/ClusterTile.qml
-  components/DensitySwitch.qml components/DiscoverForm.qml components/DowntimeDialog.qml components/FactsPart.qml
-  components/FindingPart.qml components/FindingRow.qml components/ForgetDialog.qml components/GateNote.qml components/Hatch.qml
-  components/HeaderStrip.qml components/InspectorPart.qml components/LagPart.qml components/LagSparkline.qml
-  components/LabelledField.qml components/LanguageButton.qml components/Legend.qml components/LegendLine.qml components/LinkRow.qml
-  components/LinkText.qml components/MaintenanceDialog.qml components/MarkRow.qml components/MoveGhost.qml components/MoveLayer.qml
-  components/MoveTarget.qml components/PlanChecks.qml components/PlanFooter.qml components/PlanNews.qml
-  components/TendingDialog.qml components/PlanOutcome.qml components/PlanSheet.qml components/PlanStep.qml components/PresentDowntimes.qml
-  components/ProblemsButton.qml components/PromotionDialog.qml components/Rail.qml components/RecoveriesPart.qml components/RecoveryLine.qml
-  components/RecoverySwitchDialog.qml components/RefusalNotes.qml components/RowFact.qml
-  components/SearchBox.qml components/SearchHit.qml components/SelectionRings.qml
-  components/ServerActions.qml components/ServerCard.qml components/ServerChip.qml components/ServerDialog.qml components/ServerMarks.qml components/ServerMarksList.qml
-  components/ServerMenu.qml components/ServerNode.qml components/ServerPicking.qml
-  components/SilencedPart.qml components/SpanChoice.qml components/Suggestions.qml components/TagsDialog.qml components/Unrecovered.qml
-  components/StatusBlock.qml components/TakeoverBanner.qml components/ThemeButton.qml components/UnreadyClusters.qml components/WitnessPart.qml components/WitnessRow.qml
-  components/ActButton.qml components/ActRow.qml components/AliasField.qml components/Commands.qml components/CurvesPart.qml
-  components/DemoGuide.qml components/ForeignBanner.qml components/Plot.qml components/PurgeDialog.qml components/ReadingNote.qml
-  components/ReturnedBanner.qml components/SavedNote.qml components/SessionsDialog.qml components/ViewButton.qml
-  components/Notices.qml components/PoolsPart.qml components/WindowButton.qml
+  components/dialogs/AcknowledgeDialog.qml components/cluster/AcknowledgeLink.qml components/inspector/CandidatesPart.qml components/cluster/ClusterCard.qml components/cluster/ClusterFacts.qml components/cluster/ClusterFlow.qml components/cluster/ClusterItem.qml
+  components/cluster/ClusterLine.qml components/cluster/ClusterSwitch.qml components/cluster/ClusterTile.qml
+  components/topology/DensitySwitch.qml components/cluster/DiscoverForm.qml components/dialogs/DowntimeDialog.qml components/inspector/FactsPart.qml
+  components/inspector/FindingPart.qml components/inspector/FindingRow.qml components/dialogs/ForgetDialog.qml components/inspector/GateNote.qml components/topology/Hatch.qml
+  components/shell/HeaderStrip.qml components/inspector/InspectorPart.qml components/inspector/LagPart.qml components/inspector/LagSparkline.qml
+  components/dialogs/LabelledField.qml components/shell/LanguageButton.qml components/topology/Legend.qml components/topology/LegendLine.qml components/inspector/LinkRow.qml
+  components/inspector/LinkText.qml components/dialogs/MaintenanceDialog.qml components/inspector/MarkRow.qml components/topology/MoveGhost.qml components/topology/MoveLayer.qml
+  components/topology/MoveTarget.qml components/plan/PlanChecks.qml components/plan/PlanFooter.qml components/plan/PlanNews.qml
+  components/dialogs/TendingDialog.qml components/plan/PlanOutcome.qml components/plan/PlanSheet.qml components/plan/PlanStep.qml components/dialogs/PresentDowntimes.qml
+  components/shell/ProblemsButton.qml components/dialogs/PromotionDialog.qml components/shell/Rail.qml components/inspector/RecoveriesPart.qml components/cluster/RecoveryLine.qml
+  components/dialogs/RecoverySwitchDialog.qml components/dialogs/RefusalNotes.qml components/inspector/RowFact.qml
+  components/shell/SearchBox.qml components/shell/SearchHit.qml components/topology/SelectionRings.qml
+  components/inspector/ServerActions.qml components/topology/ServerCard.qml components/topology/ServerChip.qml components/dialogs/ServerDialog.qml components/topology/ServerMarks.qml components/inspector/ServerMarksList.qml
+  components/topology/ServerMenu.qml components/topology/ServerNode.qml components/topology/ServerPicking.qml
+  components/inspector/SilencedPart.qml components/dialogs/SpanChoice.qml components/dialogs/Suggestions.qml components/dialogs/TagsDialog.qml components/cluster/Unrecovered.qml
+  components/inspector/StatusBlock.qml components/topology/TakeoverBanner.qml components/shell/ThemeButton.qml components/cluster/UnreadyClusters.qml components/inspector/WitnessPart.qml components/inspector/WitnessRow.qml
+  components/inspector/ActButton.qml components/inspector/ActRow.qml components/inspector/AliasField.qml components/shell/Commands.qml components/inspector/CurvesPart.qml
+  components/shell/DemoGuide.qml components/topology/ForeignBanner.qml components/inspector/Plot.qml components/dialogs/PurgeDialog.qml components/shell/ReadingNote.qml
+  components/topology/ReturnedBanner.qml components/shell/SavedNote.qml components/dialogs/SessionsDialog.qml components/topology/ViewButton.qml
+  components/shell/Notices.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
   pages/AuditPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml
   pages/Inspector.qml pages/RecoveriesPage.qml pages/ServerInspector.qml pages/TopologyCanvas.qml pages/TopologyPage.qml)

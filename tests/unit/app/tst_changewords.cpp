@@ -64,7 +64,7 @@ private Q_SLOTS:
         const QString compared = u"(?:case|verb ===) \"([^\"]+)\""_s;
         for (const QString &part : {partOf(kPlans, u"function sentence(", u"function actGroup("),
                                     partOf(kPlans, u"function drop(", u"function methodName("),
-                                    partOf(u"qml/theme/Acts.qml"_s, u"QtObject", u"\n}")}) {
+                                    partOf(u"qml/texts/Acts.qml"_s, u"QtObject", u"\n}")}) {
             const QStringList verbs = found(part, compared);
             QVERIFY(!verbs.isEmpty());
             for (const QString &verb : verbs)
@@ -73,7 +73,7 @@ private Q_SLOTS:
     }
 
 private:
-    static inline const QString kPlans = u"qml/theme/Plans.qml"_s;
+    static inline const QString kPlans = u"qml/texts/Plans.qml"_s;
 
     /// Empty when the file has no such part.
     static QString partOf(const QString &path, QStringView from, QStringView to)
