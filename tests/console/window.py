@@ -9,7 +9,7 @@ import tempfile
 from harness.wrongclock import mistime
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from system import servers
-from system.electing import Grouped
+from system.raft.electing import Grouped
 from system.stage import Scenario
 
 from . import OPTIONS

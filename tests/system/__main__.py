@@ -9,6 +9,7 @@ import argparse
 import concurrent.futures
 import importlib
 import os
+import pathlib
 import re
 import subprocess
 import sys
@@ -22,7 +23,10 @@ from harness import ApiError, ways
 from sandbox import CannotBeHad, SandboxError, TooLate
 from sandbox.flavours import FLAVOURS, USUAL, flavour
 
-from . import besetting, chaos, fleet, pointing, stage
+from . import stage
+from .failover import fleet
+from .network import besetting, chaos
+from .publishing import pointing
 
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "sampling", "crashing", "gates", "mistaking",
         "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
@@ -125,10 +129,17 @@ def is_same_everywhere(test) -> bool:
     return test.same_everywhere or hasattr(getattr(test, test._testMethodName), "same_everywhere")
 
 
+def module_named(name: str):
+    """Imports a scenario module from whichever subdirectory has it."""
+    here = pathlib.Path(__file__).parent
+    (file,) = here.rglob(f"{name}.py")
+    return importlib.import_module("." + ".".join(file.relative_to(here).with_suffix("").parts), __package__)
+
+
 def tests_of(modules: tuple[str, ...], wanted: list[str], whole: bool) -> list[unittest.TestCase]:
     found = []
     for name in modules:
-        loaded = unittest.defaultTestLoader.loadTestsFromModule(importlib.import_module(f".{name}", __package__))
+        loaded = unittest.defaultTestLoader.loadTestsFromModule(module_named(name))
         found += [test for group in loaded for test in group]
     flavor = stage.OPTIONS.flavor
     wanted_here = [test for test in found if flavor in (test.flavors or FLAVOURS)

@@ -8,7 +8,7 @@
 
 using namespace baton;
 
-/// What a backend's errors come to in words; tests/system/encrypting.py hears them from real servers.
+/// What a backend's errors come to in words; tests/system/backend/encrypting.py hears them from real servers.
 class TstMySqlErrors : public QObject
 {
     Q_OBJECT
