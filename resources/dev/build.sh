@@ -4,6 +4,9 @@
 #
 # Configuring and building the presets, through ccache.
 
+# CMake reads these when it first configures a directory. The presets themselves do not need ccache.
+export CMAKE_C_COMPILER_LAUNCHER=ccache CMAKE_CXX_COMPILER_LAUNCHER=ccache
+export CXXFLAGS=-fpch-preprocess
 # The first two words of sloppiness are needed for precompiled headers; `locale` lets builds in all languages share
 # objects. Paths are relative, so that clones share results.
 export CCACHE_SLOPPINESS=pch_defines,time_macros,locale
@@ -23,7 +26,7 @@ build() {
   local preset=$1
   local folder=build/$preset targets=() lock
   shift
-  case $preset in dev | release | asan | tsan | fuzz) ;; *) die "there is no preset '$preset': dev, release, asan, tsan or fuzz" ;; esac
+  case $preset in dev | minimal | release | asan | tsan | fuzz) ;; *) die "there is no preset '$preset': dev, minimal, release, asan, tsan or fuzz" ;; esac
   [ $# -eq 0 ] || targets=(--target "$@")
   mkdir -p build
   exec {lock}>"$folder.lock"

@@ -67,8 +67,8 @@ need() {
 # the machine's sources stay as they are.
 need_libraft() {
   local missing=(libraft-dev) codename mirror private status=0
-  ! pkg-config --atleast-version=0.17.1 raft 2>/dev/null || return 0
-  say "missing $(why_of build): libraft-dev, 0.17.1 or later"
+  ! pkg-config --atleast-version=0.22.1 raft 2>/dev/null || return 0
+  say "missing $(why_of build): libraft-dev, 0.22.1 or later"
   codename=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
   if [ "$codename" != bookworm ]; then
     install_packages libraft-dev

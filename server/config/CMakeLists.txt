@@ -29,3 +29,8 @@ baton_add_library(baton_config
     textfile.cpp
     valuerules.cpp
   LINK baton_model baton_core)
+foreach(feature RAFT ZOOKEEPER)
+  if(NOT BATON_${feature})
+    target_compile_definitions(baton_config PRIVATE BATON_NO_${feature})
+  endif()
+endforeach()

@@ -53,6 +53,21 @@ void checkFile(Draft &draft, const NeededFile &needed)
         draft.problem(key, QStringLiteral("\"%1\" cannot be read by this user; %2 needs it").arg(needed.file, reason));
 }
 
+/// Refuses settings that need a feature which this build does not have.
+void checkBuildOptions([[maybe_unused]] Draft &draft)
+{
+#ifdef BATON_NO_RAFT
+    if (draft.settings.raftEnabled)
+        draft.problem(QStringLiteral("RaftEnabled"),
+                      QStringLiteral("this Baton was built without raft; rebuild it with -DBATON_RAFT=ON"));
+#endif
+#ifdef BATON_NO_ZOOKEEPER
+    if (!draft.settings.zkAddress.trimmed().isEmpty())
+        draft.problem(QStringLiteral("ZkAddress"),
+                      QStringLiteral("this Baton was built without ZooKeeper; rebuild it with -DBATON_ZOOKEEPER=ON"));
+#endif
+}
+
 } // namespace
 
 void checkCompany(Draft &draft)
@@ -74,6 +89,7 @@ void checkCompany(Draft &draft)
                       QStringLiteral("must name a header when AuthenticationMethod is proxy"));
     for (const auto &[key, advice] : missedKeys(s))
         draft.warn(key, advice);
+    checkBuildOptions(draft);
     warnOfLiterals(draft);
     if (s.instancePollSeconds == 0)
         draft.warn(QStringLiteral("InstancePollSeconds"), QStringLiteral("0 is taken as 1"));

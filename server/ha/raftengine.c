@@ -10,9 +10,9 @@
 #include <string.h>
 #include <unistd.h>
 
-// Older versions commit entries of former terms by counting their copies, and so can lose a committed entry.
-#if !defined(RAFT_VERSION_NUMBER) || RAFT_VERSION_NUMBER < 1701
-#error "libraft 0.17.1 or later is needed"
+// Tested with no older version. Those before 0.17.1 commit entries of former terms by counting their copies, and so can lose a committed entry.
+#if !defined(RAFT_VERSION_NUMBER) || RAFT_VERSION_NUMBER < 2201
+#error "libraft 0.22.1 or later is needed"
 #endif
 
 enum { kRedialMs = 200 };

@@ -1,6 +1,5 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-find_library(ZOOKEEPER_LIBRARY zookeeper_mt REQUIRED)
 baton_add_library(baton_publishing
   SOURCES
     consul.cpp
@@ -13,7 +12,14 @@ baton_add_library(baton_publishing
     keyvaluestore.cpp
     proxysql.cpp
     webhook.cpp
-    zookeeper.cpp
-  ALONE zookeeper.cpp
   LINK baton_config baton_mysql Qt6::Network)
-target_link_libraries(baton_publishing PRIVATE ${ZOOKEEPER_LIBRARY})
+if(BATON_ZOOKEEPER)
+  find_library(ZOOKEEPER_LIBRARY zookeeper_mt)
+  if(NOT ZOOKEEPER_LIBRARY)
+    message(FATAL_ERROR "The ZooKeeper C client (libzookeeper_mt) is needed. Install it, or configure with -DBATON_ZOOKEEPER=OFF.")
+  endif()
+  target_sources(baton_publishing PRIVATE zookeeper.cpp)
+  target_link_libraries(baton_publishing PRIVATE ${ZOOKEEPER_LIBRARY})
+else()
+  target_compile_definitions(baton_publishing PRIVATE BATON_NO_ZOOKEEPER)
+endif()

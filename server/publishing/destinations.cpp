@@ -29,11 +29,13 @@ static QList<DestinationSpec> storesOf(const Settings &settings)
     if (!settings.consulAddress.isEmpty())
         specs << consulDestination({endpointUrl(settings.consulAddress, settings.consulScheme.toLower()),
                                     settings.consulAclToken, tls, settings.consulCrossDataCenterDistribution});
+#ifndef BATON_NO_ZOOKEEPER
     QStringList ensemble = itemsOf(settings.zkAddress);
     for (QString &member : ensemble)
         member += member.section(u']', -1).contains(u':') ? QString() : u":2181"_s;
     if (!ensemble.isEmpty())
         specs << zooKeeperDestination(ensemble);
+#endif
     EtcdOptions etcd{{}, settings.etcdUser, settings.etcdPassword, tls};
     for (const QString &member : itemsOf(settings.etcdAddress))
         etcd.members << endpointUrl(member, u"http"_s);

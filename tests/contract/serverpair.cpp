@@ -191,7 +191,7 @@ void RealPair::fault(const QString &name, const QString &what)
         u"-m"_s, u"sandbox"_s, u"fault"_s, m_sandbox.value(u"name").toString(), name == kA ? u"n1"_s : u"n2"_s, what};
     QProcess sandbox;
     sandbox.setWorkingDirectory(u"tests"_s);
-    sandbox.start(u"/usr/bin/python3"_s, arguments);
+    sandbox.start(QStringLiteral(BATON_PYTHON), arguments);
     if (!sandbox.waitForFinished(120'000) || sandbox.exitCode() != 0)
         throw std::runtime_error(qPrintable(u"sandbox fault failed: "_s + what));
 }

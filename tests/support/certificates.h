@@ -19,7 +19,7 @@ inline QString certificateFile(const QString &name)
     static const QTemporaryDir folder;
     static const bool made = [] {
         const QString script = QStringLiteral(BATON_TEST_DATA "/../support/certificates.py");
-        if (QProcess::execute(QStringLiteral("/usr/bin/python3"), {QStringLiteral("-B"), script, folder.path()}) != 0)
+        if (QProcess::execute(QStringLiteral(BATON_PYTHON), {QStringLiteral("-B"), script, folder.path()}) != 0)
             qFatal("certificates.py failed; it needs python3-cryptography");
         return true;
     }();
