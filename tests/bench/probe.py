@@ -135,7 +135,7 @@ def row(run: Run, before: Run | None) -> list[str]:
     if before:
         growth = f"{run.processor / before.processor:.2f}, {(run.resident - before.resident) / (run.size - before.size) * 1024:.0f}"
     return [run.label, f"{run.connections:.2f}", "-" if run.questions is None else f"{run.questions:.2f}", f"{run.probes:,.0f}",
-            beside(run.processor, 200), f"{run.floor:.0f}", f"{run.processor / run.floor:.1f}", f"{middle:.2f}",
+            beside(run.processor, 300), f"{run.floor:.0f}", f"{run.processor / run.floor:.1f}", f"{middle:.2f}",
             beside(late, 1.04 * run.poll, "{:.2f}"), f"{max(run.intervals, default=0):.2f}", lag,
             f"{run.busy:.0%}", beside(run.resident, 100) if run.size <= 1000 else f"{run.resident:,.0f}", str(run.threads), growth]
 
