@@ -85,6 +85,13 @@ private:
     std::deque<Sample> m_samples;
 };
 
+/// Completed rounds of the service's loops. A count that stands still shows which loop is stalled.
+struct Rounds {
+    std::atomic<qint64> analysis{0}; ///< of the observed servers
+    std::atomic<qint64> jobs{0};     ///< background jobs, after the backend has been read
+    std::atomic<qint64> store{0};    ///< all observations from before the round are in the backend
+};
+
 /// What the service measures of itself. One object per process, passed; readers are the metrics routes.
 struct Metrics {
     std::atomic<qint64> clustersNotReady{0}; ///< clusters in which no server would replace a dead master
@@ -93,6 +100,7 @@ struct Metrics {
     SampleRing<BackendSample> backend;
     SampleRing<FlushSample> flushes;
     Counters counters;
+    Rounds rounds;
 };
 
 /// Mean, median, 95th percentile and maximum of a list of numbers; all 0 for an empty list.

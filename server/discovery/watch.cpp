@@ -202,6 +202,7 @@ void Watch::run()
             measureQueue(now);
             for (FleetListener *listener : std::as_const(m_listeners))
                 listener->tick(m_fleet.get(), voidBefore(), now);
+            ++m_metrics.rounds.analysis;
         }
     }
 }

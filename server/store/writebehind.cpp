@@ -116,8 +116,11 @@ bool WriteBehind::flush()
     Metrics *metrics = nullptr;
     {
         const std::lock_guard lock(m_mutex);
-        if (m_pending.isEmpty())
+        if (m_pending.isEmpty()) {
+            if (m_metrics)
+                ++m_metrics->rounds.store;
             return m_state.available;
+        }
         batch.swap(m_pending);
         known = knownOf(batch, begun);
         oldest = m_oldest;
@@ -155,6 +158,7 @@ void WriteBehind::tell(Metrics &metrics, const Status &status, int rows, SteadyT
         return;
     metrics.flushes.add({at, rows, wait, write});
     metrics.counters.count(Counter::InstanceWrite, rows);
+    ++metrics.rounds.store;
 }
 
 void WriteBehind::report(const Status &status, size_t rows)

@@ -138,6 +138,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                        if (publishes)
                            publisher.tick(leads);
                        notifier.tick(leads, leadership.state().noQuorum);
+                       ++metrics.rounds.jobs;
                    }})
     , follower(backendSync, watch, events)
     , marking(*database, decisionLog, clock, settings.of(marking, markingPolicy),

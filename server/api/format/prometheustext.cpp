@@ -144,6 +144,8 @@ QByteArray prometheusText(const Scrape &scrape)
     MetricFamilies out;
     addNodeMetrics(out, scrape.node);
     addMeasureMetrics(out, scrape.measures);
+    for (const auto &[loop, count] : scrape.rounds.asKeyValueRange())
+        out.add("rounds_total", "Completed rounds of the service's loops.", double(count), {{"loop", loop}});
     addFleetMetrics(out, scrape);
     addPublishingMetrics(out, scrape.publishing);
     for (const auto &[webhook, count] : scrape.pendingEvents.asKeyValueRange())

@@ -16,6 +16,7 @@ struct Scrape {
     QList<Readiness> readiness;
     PublishingState publishing;
     QMap<QString, int> pendingEvents; ///< by the name of the webhook
+    QMap<QString, qint64> rounds{};   ///< by the name of the loop
 };
 
 /// The answer to `/metrics`, in Prometheus' text format. Pure.

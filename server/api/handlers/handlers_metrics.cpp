@@ -203,11 +203,15 @@ HttpReply forPrometheus(const HandlerParts &parts)
     const NodeFacts node = parts.node.node();
     const PublishingView *view = parts.ports.publishing;
     const auto &pending = parts.ports.pendingEvents;
-    HttpReply reply = textReply(
-        200,
-        prometheusText({node, measuresOf(*parts.ports.metrics, node, parts.context().wall), parts.fleet.fleet(),
-                        parts.fleet.findings({}), parts.fleet.readiness(),
-                        view ? view->publishing() : PublishingState(), pending ? pending() : QMap<QString, int>()}));
+    const Rounds &rounds = parts.ports.metrics->rounds;
+    const QMap<QString, qint64> roundsByLoop{{QStringLiteral("analysis"), rounds.analysis.load()},
+                                             {QStringLiteral("jobs"), rounds.jobs.load()},
+                                             {QStringLiteral("store"), rounds.store.load()}};
+    HttpReply reply = textReply(200,
+                                prometheusText({node, measuresOf(*parts.ports.metrics, node, parts.context().wall),
+                                                parts.fleet.fleet(), parts.fleet.findings({}), parts.fleet.readiness(),
+                                                view ? view->publishing() : PublishingState(),
+                                                pending ? pending() : QMap<QString, int>(), roundsByLoop}));
     reply.contentType = "text/plain; version=0.0.4; charset=utf-8";
     return reply;
 }

@@ -34,6 +34,7 @@ class TstPrometheusText : public QObject
         readiness.master = keyOf(u"m"_s);
         all.publishing.doubts.insert(u"a \"b\""_s, u"why"_s);
         all.publishing.destinations << DestinationState{u"etcd"_s, 4, u"away"_s};
+        all.rounds.insert(u"analysis"_s, 7);
         return all;
     }
 
@@ -43,7 +44,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("line");
         for (const char *line :
              {"baton_node_leader 1", "baton_node_healthy 0", "baton_raft_quorum 1",
-              "baton_server_up{cluster=\"main\",server=\"dead:3306\"} 0",
+              "baton_rounds_total{loop=\"analysis\"} 7", "baton_server_up{cluster=\"main\",server=\"dead:3306\"} 0",
               "baton_server_read_only{cluster=\"main\",server=\"m:3306\"} 0",
               "baton_replica_running{cluster=\"main\",server=\"late:3306\"} 1",
               "baton_replica_lag_seconds{cluster=\"main\",server=\"late:3306\"} 10",

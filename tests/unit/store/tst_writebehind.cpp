@@ -41,6 +41,7 @@ private Q_SLOTS:
     void theNewestValueOfEachServerIsWrittenOnce();
     void aTickWritesWithoutBeingAsked();
     void aCallerMayWaitForTheWrite();
+    void aRoundCountsOnlyIfEverythingIsStored();
     void aCallerWaitsNoLongerThanItWants();
     void whatFailsIsKeptAndReported();
     void theForgottenAreNotWritten();
@@ -97,6 +98,24 @@ void TstWriteBehind::aCallerMayWaitForTheWrite()
     VERIFY_OK(store.db().write(QStringLiteral("alter table away rename to database_instance")));
     writer.stop();
     QVERIFY(!writer.awaitWritten(1min));
+}
+
+void TstWriteBehind::aRoundCountsOnlyIfEverythingIsStored()
+{
+    TempStore store;
+    Metrics metrics;
+    WriteBehind writer(store.db(), 1h);
+    writer.measure(metrics);
+    QVERIFY(writer.awaitWritten(1min));
+    QCOMPARE(metrics.rounds.store.load(), 1);
+    writer.observe({seen("db1", at(0))});
+    QVERIFY(writer.awaitWritten(1min));
+    QCOMPARE(metrics.rounds.store.load(), 2);
+    VERIFY_OK(store.db().write(QStringLiteral("alter table database_instance rename to away")));
+    writer.observe({seen("db2", at(1))});
+    QVERIFY(!writer.awaitWritten(1min));
+    QCOMPARE(metrics.rounds.store.load(), 2);
+    VERIFY_OK(store.db().write(QStringLiteral("alter table away rename to database_instance")));
 }
 
 void TstWriteBehind::aCallerWaitsNoLongerThanItWants()
