@@ -179,7 +179,7 @@ void TstConnectionContract::aTransactionDoesNotOutliveItsConnection()
         // The server ends the connection with some delay.
         QElapsedTimer waited;
         waited.start();
-        while (second.ok() && waited.elapsed() < 10'000) {
+        while (second.ok() && waited.elapsed() < test::kHangLimitMs) {
             if (const auto written = store.db().write(QStringLiteral("update kv_store set store_value = 2"));
                 !written.ok())
                 second = written.error();

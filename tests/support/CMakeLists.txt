@@ -4,3 +4,4 @@
 baton_add_library(baton_memoryfleet
   SOURCES memoryanswers.cpp memoryfleet.cpp memoryserver.cpp memorysessions.cpp memorywords.cpp
   LINK baton_mysql)
+baton_add_library(baton_virtualtime SOURCES virtualtime.cpp)

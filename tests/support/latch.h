@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/support/hanglimit.h"
+
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
@@ -18,8 +20,8 @@ public:
         m_open = true;
         m_changed.notify_all();
     }
-    /// False when it did not happen within 20 s: much longer than anything here takes, so that a defect ends a test.
-    bool wait() { return waitFor(std::chrono::seconds(20)); }
+    /// False when it did not happen within the hang limit.
+    bool wait() { return waitFor(kHangLimit); }
     bool waitFor(std::chrono::milliseconds limit)
     {
         std::unique_lock lock(m_mutex);

@@ -2,19 +2,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/testmain.h"
 
+#include "tests/support/virtualtime.h"
+
 #include <csignal>
 
 namespace baton::test {
 
-static std::vector<QObject *(*)()> &tests()
+struct RegisteredTest {
+    QObject *(*create)();
+    bool inVirtualTime;
+};
+
+static std::vector<RegisteredTest> &tests()
 {
-    static std::vector<QObject *(*)()> list;
+    static std::vector<RegisteredTest> list;
     return list;
 }
 
-bool registerTest(QObject *(*create)())
+bool registerTest(QObject *(*create)(), bool inVirtualTime)
 {
-    tests().push_back(create);
+    tests().push_back({create, inVirtualTime});
     return true;
 }
 
@@ -75,9 +82,12 @@ int main(int argc, char **argv)
         if (sharesBackends)
             announce(backend);
         int number = 0;
-        for (auto *create : baton::test::tests()) {
+        for (const auto &[create, inVirtualTime] : baton::test::tests()) {
             if (!sharesBackends && number++ % parts != part)
                 continue;
+            std::optional<baton::test::VirtualTime> time;
+            if (inVirtualTime && backend.isEmpty()) // a backend on a server runs in real time
+                time.emplace(qEnvironmentVariableIntValue("BATON_TEST_SEED"), [](baton::Duration) {});
             const std::unique_ptr<QObject> test(create());
             if (!wanted.isEmpty() && !wanted.contains(QString::fromLatin1(test->metaObject()->className())))
                 continue;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/support/hanglimit.h"
+
 #include <QSslConfiguration>
 #include <QSslSocket>
 #include <QTest>
@@ -67,7 +69,7 @@ public:
         m_socket.flush();
     }
     /// The next answer; status 0 when none comes (within `ms`, or before the connection ends).
-    RawAnswer receive(bool headOnly = false, int ms = 5000)
+    RawAnswer receive(bool headOnly = false, int ms = kHangLimitMs)
     {
         RawAnswer answer;
         const auto complete = [&] { return take(answer, headOnly); };
@@ -96,7 +98,7 @@ public:
 
     /// Runs the event loop until `done` or the time is over; whether it was done. Unlike QTest::qWaitFor() it does not sleep for 10 ms
     /// between two looks.
-    static bool spin(const std::function<bool()> &done, int ms = 5000)
+    static bool spin(const std::function<bool()> &done, int ms = kHangLimitMs)
     {
         const QDeadlineTimer end(ms);
         QTimer looks; // other threads may do what is waited for

@@ -196,7 +196,7 @@ private Q_SLOTS:
         const auto fixture = guarded(AccessMethod::Token, [&](HttpOptions &options) {
             options.access.tokenIsValid = [&](const QString &, const QString &) -> Result<bool> {
                 asked = true;
-                return release.get_future().wait_for(std::chrono::seconds(5)) == std::future_status::ready;
+                return release.get_future().wait_for(test::kHangLimit) == std::future_status::ready;
             };
         });
         RawClient writer(fixture->service->port());
@@ -319,7 +319,7 @@ private Q_SLOTS:
             QCOMPARE(fixture.service->port(), quint16(0));
             QLocalSocket client;
             client.connectToServer(path);
-            QVERIFY(client.waitForConnected(1000));
+            QVERIFY(client.waitForConnected(test::kHangLimitMs));
             client.write("GET /api/clusters HTTP/1.1\r\nHost: a\r\n\r\n");
             QByteArray answer;
             RawClient::spin([&] { return (answer += client.readAll()).contains("db1:3301"); });

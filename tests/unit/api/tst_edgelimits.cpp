@@ -198,11 +198,11 @@ private Q_SLOTS:
         QSignalSpy connected(&client, &QWebSocket::connected);
         QSignalSpy text(&client, &QWebSocket::textMessageReceived);
         client.open(QUrl(QStringLiteral("ws://127.0.0.1:%1/feed").arg(echo.edge.port())));
-        QVERIFY(connected.wait());
+        QVERIFY(connected.wait(test::kHangLimitMs));
         QVERIFY(RawClient::spin([&] { return echo.sockets.size() == 1; }));
         QCOMPARE(echo.edge.connections(), 0);
         echo.sockets[0]->sendTextMessage(QStringLiteral("hi"));
-        QVERIFY(text.wait());
+        QVERIFY(text.wait(test::kHangLimitMs));
         QCOMPARE(text[0][0].toString(), QStringLiteral("hi"));
     }
 

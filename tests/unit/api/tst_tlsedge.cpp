@@ -249,10 +249,10 @@ private Q_SLOTS:
         QSignalSpy connected(&client, &QWebSocket::connected);
         QSignalSpy text(&client, &QWebSocket::textMessageReceived);
         client.open(QUrl(u"wss://127.0.0.1:%1/feed"_s.arg(echo.port())));
-        QVERIFY2(connected.wait(), qPrintable(client.errorString()));
+        QVERIFY2(connected.wait(test::kHangLimitMs), qPrintable(client.errorString()));
         QVERIFY(RawClient::spin([&] { return echo.sockets.size() == 1; }));
         echo.sockets[0]->sendTextMessage(u"hi"_s);
-        QVERIFY(text.wait());
+        QVERIFY(text.wait(test::kHangLimitMs));
         QCOMPARE(text[0][0].toString(), u"hi"_s);
     }
 };

@@ -217,7 +217,7 @@ private:
         std::optional<ApiAnswer> answer;
         const ApiCall call = client.ask(
             method, {u"tag"_s, u"a/b"_s}, [&answer](const ApiAnswer &came) { answer = came; }, terms);
-        [&] { QTRY_VERIFY_WITH_TIMEOUT(answer, 15000); }();
+        [&] { QTRY_VERIFY(answer); }();
         return answer.value_or(ApiAnswer());
     }
 

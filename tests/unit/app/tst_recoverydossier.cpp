@@ -71,7 +71,7 @@ private:
     {
         auto &dossier = *qobject_cast<RecoveryDossier *>(m_dossier.get());
         dossier.ask(words("7:a"));
-        if (!QTest::qWaitFor([&] { return !dossier.asking(); }))
+        if (!test::waitUntil([&] { return !dossier.asking(); }))
             qFatal("no answer");
         return dossier;
     }

@@ -163,5 +163,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstAnalysisLog)
+BATON_TEST_IN_VIRTUAL_TIME(TstAnalysisLog)
 #include "tst_analysislog.moc"

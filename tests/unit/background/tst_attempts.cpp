@@ -122,5 +122,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstAttempts)
+BATON_TEST_IN_VIRTUAL_TIME(TstAttempts)
 #include "tst_attempts.moc"

@@ -227,5 +227,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstEventMover)
+BATON_TEST_IN_VIRTUAL_TIME(TstEventMover)
 #include "tst_eventmover.moc"

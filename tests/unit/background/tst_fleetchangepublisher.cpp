@@ -163,6 +163,6 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstFleetChangePublisher)
+BATON_TEST_IN_VIRTUAL_TIME(TstFleetChangePublisher)
 
 #include "tst_fleetchangepublisher.moc"

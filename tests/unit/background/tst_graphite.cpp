@@ -107,7 +107,7 @@ private Q_SLOTS:
         QTRY_VERIFY(deaf.socket);
         deaf.socket->setReadBufferSize(1);
         QTcpSocket *const before = deaf.socket;
-        QTRY_VERIFY_WITH_TIMEOUT(deaf.socket != before, 20'000); // replaced by a new connection
+        QTRY_VERIFY(deaf.socket != before); // replaced by a new connection
         QVERIFY(read > 2);
     }
 

@@ -131,12 +131,10 @@ class TstIsolationFence : public QObject
     /// Ticks until the condition holds.
     bool comes(const std::function<bool()> &holds)
     {
-        return QTest::qWaitFor(
-            [&] {
-                m_site->tick();
-                return holds();
-            },
-            60'000);
+        return test::waitUntil([&] {
+            m_site->tick();
+            return holds();
+        });
     }
     void closeByIsolation()
     {
@@ -270,5 +268,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstIsolationFence)
+BATON_TEST_IN_VIRTUAL_TIME(TstIsolationFence)
 #include "tst_isolationfence.moc"

@@ -19,8 +19,6 @@ class TstMasterPublisher : public QObject
 {
     Q_OBJECT
 
-    static constexpr int kPatience = 30'000;
-
     /// Says `host`, or `no host` for a master that is withdrawn.
     class Proxy final : public Destination
     {
@@ -111,7 +109,7 @@ private Q_SLOTS:
         QCOMPARE(site.recorded(), u"a:3306"_s);
         QCOMPARE(node.publisher.isMaster(u"main"_s, keyOf(u"a"_s)), std::optional(true));
         QCOMPARE(node.publisher.isMaster(u"main"_s, keyOf(u"b"_s)), std::optional(false));
-        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"a:3306"_s, kPatience);
+        QTRY_COMPARE(site.stored(), u"a:3306"_s);
         node.tick(100);
         node.publisher.stop();
         QCOMPARE(site.store.written().size(), 6);
@@ -124,7 +122,7 @@ private Q_SLOTS:
         node.tick(4);
         node.leads = false; // its lease has ended with the backend
         node.promote(u"b"_s, u"a"_s, site.clock.wall());
-        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"b:3306"_s, kPatience);
+        QTRY_COMPARE(site.stored(), u"b:3306"_s);
         node.leads = true;
         QCOMPARE(site.recorded(), u"a:3306"_s);
         node.tick(10); // the fleet still shows `a` as the writer
@@ -141,10 +139,10 @@ private Q_SLOTS:
         node.publisher.publish(event::RecoveryBegun{{}, failoverOfA()});
         node.publisher.awaitWithdrawal(keyOf(u"a"_s));
         QVERIFY(site.proxied() == u"no a" || log.with(u"the failover goes on"_s) == 1);
-        QTRY_COMPARE_WITH_TIMEOUT(site.proxied(), u"no a"_s, kPatience);
-        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"a:3306"_s, kPatience);
+        QTRY_COMPARE(site.proxied(), u"no a"_s);
+        QTRY_COMPARE(site.stored(), u"a:3306"_s);
         node.promote(u"b"_s, u"a"_s, site.clock.wall());
-        QTRY_COMPARE_WITH_TIMEOUT(site.proxied(), u"b"_s, kPatience);
+        QTRY_COMPARE(site.proxied(), u"b"_s);
     }
 
     void aProxyThatHangsHoldsUpNoFailover()
@@ -179,10 +177,10 @@ private Q_SLOTS:
         if (endsHere)
             node.publisher.publish(event::RecoveryEnded{ended});
         node.tick(endsHere ? 1 : 20);
-        QTRY_COMPARE_WITH_TIMEOUT(site.proxied(), u"no a"_s, kPatience);
+        QTRY_COMPARE(site.proxied(), u"no a"_s);
         site.see(u"a"_s, u"b"_s);
         node.tick();
-        QTRY_COMPARE_WITH_TIMEOUT(site.proxied(), u"a"_s, kPatience);
+        QTRY_COMPARE(site.proxied(), u"a"_s);
     }
 
     void aSwitchByOtherHandsIsFollowed()
@@ -192,7 +190,7 @@ private Q_SLOTS:
         node.tick(4);
         site.see(u"b"_s, u"a"_s);
         node.tick();
-        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"b:3306"_s, kPatience);
+        QTRY_COMPARE(site.stored(), u"b:3306"_s);
     }
 
     void aNameThatTheClusterNoLongerHasFollowsItsMaster()
@@ -231,7 +229,7 @@ private Q_SLOTS:
         next.tick(5);
         site.see(u"c"_s, u"a"_s);
         next.tick();
-        QTRY_COMPARE_WITH_TIMEOUT(site.stored(), u"c:3306"_s, kPatience);
+        QTRY_COMPARE(site.stored(), u"c:3306"_s);
         suspended.promote(u"b"_s, u"a"_s, started);
         suspended.publisher.stop();
         QCOMPARE(site.stored(), u"c:3306"_s);
@@ -278,9 +276,9 @@ private Q_SLOTS:
         node.tick(4);
         QVERIFY(NameTable(site.backend.db()).saveAddresses({{u"a"_s, u"10.0.0.7"_s, {}}}, site.clock.wall()).ok());
         node.tick(4);
-        QTRY_COMPARE_WITH_TIMEOUT(site.store.value(u"m/main/ipv4"_s), u"10.0.0.7"_s, kPatience);
+        QTRY_COMPARE(site.store.value(u"m/main/ipv4"_s), u"10.0.0.7"_s);
     }
 };
 
-BATON_TEST(TstMasterPublisher)
+BATON_TEST_IN_VIRTUAL_TIME(TstMasterPublisher)
 #include "tst_masterpublisher.moc"

@@ -17,8 +17,6 @@ class TstNotifier : public QObject
 {
     Q_OBJECT
 
-    static constexpr int kPatience = 30'000;
-
     /// What outlives a node. Its decisions can be stored with their answer lost.
     struct Site final : DecisionLog {
         HandClock clock;
@@ -68,9 +66,8 @@ class TstNotifier : public QObject
         /// All that the webhook has got, once nothing waits.
         QStringList told() const
         {
-            return QTest::qWaitFor([this] { return notifier.pending().first() == 0; }, kPatience)
-                ? site.webhook.lines()
-                : QStringList{u"late"_s};
+            return test::waitUntil([this] { return notifier.pending().first() == 0; }) ? site.webhook.lines()
+                                                                                       : QStringList{u"late"_s};
         }
     };
 
@@ -147,5 +144,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstNotifier)
+BATON_TEST_IN_VIRTUAL_TIME(TstNotifier)
 #include "tst_notifier.moc"

@@ -28,7 +28,7 @@ private Q_SLOTS:
                 writer.tick(true);
                 return stage.servers.state(u"a"_s).log.size() >= 1 + second / 5;
             };
-            QVERIFY(QTest::qWaitFor(hasWritten));
+            QVERIFY(test::waitUntil(hasWritten));
             QCOMPARE(stage.servers.state(u"a"_s).log.size(), 1 + second / 5);
             stage.clock.pass(1s);
         }
@@ -78,5 +78,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstPseudoGtidWriter)
+BATON_TEST_IN_VIRTUAL_TIME(TstPseudoGtidWriter)
 #include "tst_pseudogtidwriter.moc"

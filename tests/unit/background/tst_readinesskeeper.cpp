@@ -402,5 +402,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstReadinessKeeper)
+BATON_TEST_IN_VIRTUAL_TIME(TstReadinessKeeper)
 #include "tst_readinesskeeper.moc"

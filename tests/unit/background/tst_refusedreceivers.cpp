@@ -102,5 +102,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstRefusedReceivers)
+BATON_TEST_IN_VIRTUAL_TIME(TstRefusedReceivers)
 #include "tst_refusedreceivers.moc"

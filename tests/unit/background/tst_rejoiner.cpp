@@ -190,5 +190,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstRejoiner)
+BATON_TEST_IN_VIRTUAL_TIME(TstRejoiner)
 #include "tst_rejoiner.moc"

@@ -116,7 +116,7 @@ private Q_SLOTS:
             }
             return notes > 1;
         };
-        QVERIFY(QTest::qWaitFor(isLookedAtAgain, 60'000));
+        QVERIFY(test::waitUntil(isLookedAtAgain));
     }
     void anOperatorMaySwitchItOffAtAFormerMaster()
     {
@@ -169,5 +169,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstSemiSyncKeeper)
+BATON_TEST_IN_VIRTUAL_TIME(TstSemiSyncKeeper)
 #include "tst_semisynckeeper.moc"

@@ -182,5 +182,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstStragglers)
+BATON_TEST_IN_VIRTUAL_TIME(TstStragglers)
 #include "tst_stragglers.moc"

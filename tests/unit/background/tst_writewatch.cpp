@@ -106,7 +106,7 @@ class TstWriteWatch : public QObject
                 const std::lock_guard lock(hindrance.mutex);
                 return hindrance.looks;
             };
-            return QTest::qWaitFor([&, enough = looks() + times] {
+            return test::waitUntil([&, enough = looks() + times] {
                 stage.clock.pass(1s);
                 watch.tick(true);
                 return looks() >= enough;
@@ -115,7 +115,7 @@ class TstWriteWatch : public QObject
         /// Whether that is told in the end; time passes meanwhile.
         bool becomes(const QString &text)
         {
-            return QTest::qWaitFor([&] {
+            return test::waitUntil([&] {
                 stage.clock.pass(200ms);
                 watch.tick(true);
                 const std::lock_guard lock(mutex);
@@ -255,5 +255,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstWriteWatch)
+BATON_TEST_IN_VIRTUAL_TIME(TstWriteWatch)
 #include "tst_writewatch.moc"

@@ -35,7 +35,7 @@ private Q_SLOTS:
         {
             const RunRegistration registration(database, clock, u"topology"_s);
             QCOMPARE(beats(), 1);
-            QTRY_COMPARE_WITH_TIMEOUT(beats(), 2, 5000);
+            QTRY_COMPARE(beats(), 2);
         }
         const qint64 last = beats();
         QVERIFY(last >= 2);
@@ -43,5 +43,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstRegistration)
+BATON_TEST_IN_VIRTUAL_TIME(TstRegistration)
 #include "tst_registration.moc"

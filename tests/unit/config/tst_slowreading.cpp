@@ -32,5 +32,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstSlowReading)
+BATON_TEST_IN_VIRTUAL_TIME(TstSlowReading)
 #include "tst_slowreading.moc"

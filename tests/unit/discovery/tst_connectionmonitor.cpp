@@ -51,7 +51,7 @@ public:
     bool await(qsizetype count)
     {
         std::unique_lock lock(m_mutex);
-        return m_changed.wait_for(lock, 20s, [&] { return m_keys.size() >= count; });
+        return m_changed.wait_for(lock, test::kHangLimit, [&] { return m_keys.size() >= count; });
     }
     QStringList keys()
     {

@@ -54,5 +54,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstNameSettings)
+BATON_TEST_IN_VIRTUAL_TIME(TstNameSettings)
 #include "tst_namesettings.moc"

@@ -190,6 +190,6 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstServerNames)
+BATON_TEST_IN_VIRTUAL_TIME(TstServerNames)
 
 #include "tst_servernames.moc"

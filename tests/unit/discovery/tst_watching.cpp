@@ -83,7 +83,7 @@ private Q_SLOTS:
         FleetMarks marks;
         marks.marks[key].downtime = Downtime{{}, kLostInRecovery.toString(), {}, {}};
         asking.watch.setMarks(marks);
-        QTRY_VERIFY_WITH_TIMEOUT(asking.asked() > before + 1, 20000);
+        QTRY_VERIFY(asking.asked() > before + 1);
     }
 
     void whoIsForgottenWhileItIsAskedStaysSo()

@@ -17,7 +17,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Long, because a busy machine may cause elections at any time; they are waited out.
-constexpr int kGroupPatienceMs = 60'000;
 
 #ifdef BATON_IS_SANITIZED
 constexpr qsizetype kNoiseWords = 2'500;
@@ -93,12 +92,10 @@ struct Trio {
     /// Ticks until the condition holds, or returns false.
     bool await(const std::function<bool(GroupNode &leader)> &condition)
     {
-        return QTest::qWaitFor(
-            [&] {
-                GroupNode *leader = tick();
-                return leader && condition(*leader);
-            },
-            kGroupPatienceMs);
+        return test::waitUntil([&] {
+            GroupNode *leader = tick();
+            return leader && condition(*leader);
+        });
     }
     bool awaitAllVoting()
     {

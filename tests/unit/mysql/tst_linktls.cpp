@@ -60,7 +60,7 @@ private:
     static QByteArray received(QSslSocket &client)
     {
         const auto next = [&client](qsizetype size) {
-            while (client.bytesAvailable() < size && client.waitForReadyRead(5000)) {
+            while (client.bytesAvailable() < size && client.waitForReadyRead(test::kHangLimitMs)) {
             }
             return client.read(size);
         };
@@ -74,7 +74,7 @@ private:
         client.setPeerVerifyMode(QSslSocket::VerifyNone);
         client.setSocketDescriptor(socket);
         client.startServerEncryption();
-        if (!client.waitForEncrypted(5000) || received(client).isEmpty())
+        if (!client.waitForEncrypted(test::kHangLimitMs) || received(client).isEmpty())
             return;
         const QByteArray done("\0\0\0\2\0\0\0", 7);
         client.write(FakeServer::packet(3, done));

@@ -14,7 +14,6 @@ class TstDestinationSync : public QObject
 {
     Q_OBJECT
 
-    static constexpr int kPatience = 30'000;
     static constexpr Duration kRetry = 5ms;
     static bool leads() { return true; }
     static std::shared_ptr<const WantedMasters> wanted(const QString &host, qint64 generation,
@@ -34,11 +33,11 @@ private Q_SLOTS:
         store.isAway = true;
         DestinationSync sync(store.destination(), leads, kRetry);
         sync.want(wanted(u"a"_s, 1));
-        QTRY_COMPARE_WITH_TIMEOUT(sync.states().first().trouble, u"connection refused"_s, kPatience);
+        QTRY_COMPARE(sync.states().first().trouble, u"connection refused"_s);
         sync.want(wanted(u"b"_s, 2, {u"x"_s}));
-        QTRY_COMPARE_WITH_TIMEOUT(sync.states().first().pending, 2, kPatience);
+        QTRY_COMPARE(sync.states().first().pending, 2);
         store.isAway = false;
-        QTRY_COMPARE_WITH_TIMEOUT(sync.states().first().pending, 0, kPatience);
+        QTRY_COMPARE(sync.states().first().pending, 0);
         QCOMPARE(store.written().filter(u"m/shop="_s), QStringList{u"m/shop=b:3306"_s});
         QCOMPARE(
             log.all(),
@@ -59,7 +58,7 @@ private Q_SLOTS:
         QVERIFY(writing.wait());
         sync.want(wanted(u"b"_s, 3, {u"x"_s, u"y"_s}));
         mayGoOn.open();
-        QTRY_COMPARE_WITH_TIMEOUT(store.written().filter(u"hostname"_s).size(), 4, kPatience);
+        QTRY_COMPARE(store.written().filter(u"hostname"_s).size(), 4);
         QCOMPARE(store.written().filter(u"hostname"_s).at(1), u"m/shop/hostname=b"_s);
     }
 
@@ -68,9 +67,9 @@ private Q_SLOTS:
         MemoryKeyValues store;
         DestinationSync sync(store.destination(u"memory"_s, kRetry), leads, kRetry);
         sync.want(wanted(u"a"_s, 1));
-        QTRY_COMPARE_WITH_TIMEOUT(store.value(u"m/shop"_s), u"a:3306"_s, kPatience);
+        QTRY_COMPARE(store.value(u"m/shop"_s), u"a:3306"_s);
         store.put(u"m/shop"_s, u"elsewhere:1"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(store.value(u"m/shop"_s), u"a:3306"_s, kPatience);
+        QTRY_COMPARE(store.value(u"m/shop"_s), u"a:3306"_s);
     }
 
     void anEntryThatIsRefusedHoldsUpNoOther()
@@ -80,7 +79,7 @@ private Q_SLOTS:
         store.put(u"m/shop/generation"_s, u"9"_s);
         DestinationSync sync(store.destination(), leads, kRetry);
         sync.want(wanted(u"a"_s, 2, {u"x"_s}));
-        QTRY_VERIFY_WITH_TIMEOUT(sync.states().first().trouble.startsWith(u"shop: it has"), kPatience);
+        QTRY_VERIFY(sync.states().first().trouble.startsWith(u"shop: it has"));
         QCOMPARE(sync.states().first().pending, 1);
         QCOMPARE(store.value(u"m/x"_s), u"x:3306"_s);
     }
@@ -94,11 +93,11 @@ private Q_SLOTS:
         DestinationSync sync(home.destination(), leads, kRetry);
         for (const int generation : {1, 2}) {
             sync.want(wanted(u"a"_s, generation));
-            QTRY_COMPARE_WITH_TIMEOUT(well.value(u"m/shop/generation"_s).toInt(), generation, kPatience);
+            QTRY_COMPARE(well.value(u"m/shop/generation"_s).toInt(), generation);
         }
         QCOMPARE(sync.states().size(), 3);
         back.open();
-        QTRY_COMPARE_WITH_TIMEOUT(hanging.value(u"m/shop/generation"_s), u"2"_s, kPatience);
+        QTRY_COMPARE(hanging.value(u"m/shop/generation"_s), u"2"_s);
     }
 
     void theLastChangeIsDeliveredBeforeTheEndButOnlyByTheLeader()
@@ -111,5 +110,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstDestinationSync)
+BATON_TEST_IN_VIRTUAL_TIME(TstDestinationSync)
 #include "tst_destinationsync.moc"

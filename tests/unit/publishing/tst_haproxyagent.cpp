@@ -44,7 +44,7 @@ private Q_SLOTS:
         QVERIFY(check.waitForConnected());
         check.write(sent);
         check.flush();
-        QTRY_COMPARE_WITH_TIMEOUT(check.state(), QAbstractSocket::UnconnectedState, 30'000);
+        QTRY_COMPARE(check.state(), QAbstractSocket::UnconnectedState);
         QTEST(check.readAll(), "answer");
     }
 

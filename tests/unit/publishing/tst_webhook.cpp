@@ -12,7 +12,6 @@ class TstWebhook : public QObject
 {
     Q_OBJECT
 
-    static constexpr int kPatience = 30'000;
     static QJsonObject numbered(qint64 sequence) { return {{u"sequence"_s, sequence}, {u"type"_s, u"x"_s}}; }
 
 private Q_SLOTS:
@@ -34,10 +33,10 @@ private Q_SLOTS:
             webhook.spec(), [] { return true; }, 1ms);
         for (const int sequence : {1, 2, 3})
             sender.add(numbered(sequence));
-        QTRY_VERIFY_WITH_TIMEOUT(webhook.refused >= 3, kPatience);
+        QTRY_VERIFY(webhook.refused >= 3);
         QCOMPARE(sender.pending(), 3);
         webhook.isAway = false;
-        QTRY_COMPARE_WITH_TIMEOUT(sender.accepted(), 3, kPatience);
+        QTRY_COMPARE(sender.accepted(), 3);
         QCOMPARE(webhook.lines(), (QStringList{u"1 x"_s, u"2 x"_s, u"3 x"_s}));
         QCOMPARE(log.all().size(), 2);
     }
@@ -51,12 +50,12 @@ private Q_SLOTS:
         for (int sequence = 1; sequence <= WebhookSender::kMostKept + 2; ++sequence)
             sender.add(numbered(sequence));
         sender.add({{u"type"_s, u"own"_s}});
-        QTRY_COMPARE_WITH_TIMEOUT(sender.pending(), WebhookSender::kMostKept, kPatience);
+        QTRY_COMPARE(sender.pending(), WebhookSender::kMostKept);
         QCOMPARE(webhook.lines(), QStringList{u"0 own"_s});
         QCOMPARE(sender.accepted(), 2);
         QCOMPARE(log.with(u"the oldest ones are dropped"_s), 1);
     }
 };
 
-BATON_TEST(TstWebhook)
+BATON_TEST_IN_VIRTUAL_TIME(TstWebhook)
 #include "tst_webhook.moc"

@@ -100,7 +100,7 @@ private Q_SLOTS:
                                      },
                                      {[](const InstanceKey &, const WritingEnded &) {},
                                       [&](const InstanceKey &, const QString &) { ++complaints; }});
-            QTRY_VERIFY_WITH_TIMEOUT(guard.isOver(), 15000);
+            QTRY_VERIFY(guard.isOver());
             QCOMPARE(complaints.load(), error.native == 1205 ? kAttempts : 1);
         }
     }

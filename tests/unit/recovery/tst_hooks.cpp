@@ -214,7 +214,7 @@ private Q_SLOTS:
             QFile file(stat);
             return !file.open(QIODevice::ReadOnly) || file.readAll().contains(") Z ");
         };
-        QTRY_VERIFY_WITH_TIMEOUT(ended(), 20000);
+        QTRY_VERIFY(ended());
     }
 
     void oneInTheBackgroundIsNotWaitedFor()
@@ -232,7 +232,7 @@ private Q_SLOTS:
         QVERIFY(opened.open(QIODevice::WriteOnly));
         opened.write("go\n");
         opened.close();
-        QTRY_COMPARE_WITH_TIMEOUT(hooks.written(), QStringLiteral("go m\n"), 20000);
+        QTRY_COMPARE(hooks.written(), QStringLiteral("go m\n"));
     }
 
     void aShellThatIsNotThereIsNamed()

@@ -92,5 +92,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstReceiverTests)
+BATON_TEST_IN_VIRTUAL_TIME(TstReceiverTests)
 #include "tst_receivertests.moc"

@@ -48,7 +48,7 @@ class TstReturningMasters : public QObject
         const std::unique_ptr<MasterGuard> guard = duty.recoverer.guard(
             std::make_shared<const Server>(master),
             {[](const InstanceKey &, const WritingEnded &) {}, [](const InstanceKey &, const QString &) {}});
-        const bool ended = QTest::qWaitFor([&guard] { return guard->isOver(); }, 20000);
+        const bool ended = test::waitUntil([&guard] { return guard->isOver(); });
         return !ended || !duty.servers.state(master.key().host).isOn(u"read_only"_s);
     }
     static Downtime lost() { return {u"baton"_s, kLostInRecovery.toString(), {}, Wall(4000000000s)}; }
@@ -218,5 +218,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstReturningMasters)
+BATON_TEST_IN_VIRTUAL_TIME(TstReturningMasters)
 #include "tst_returningmasters.moc"

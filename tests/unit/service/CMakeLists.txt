@@ -4,7 +4,7 @@ baton_add_test(unit/service
   SOURCES
     ${PROJECT_SOURCE_DIR}/tests/support/memoryservice.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
     ${PROJECT_SOURCE_DIR}/tests/support/memorynetwork.cpp ${PROJECT_SOURCE_DIR}/tests/support/servicewatch.cpp
-    ${PROJECT_SOURCE_DIR}/tests/support/memorygroup.cpp ${PROJECT_SOURCE_DIR}/tests/support/virtualtime.cpp
+    ${PROJECT_SOURCE_DIR}/tests/support/memorygroup.cpp
     memorylife.cpp memoryquestions.cpp tst_aftermath.cpp tst_failoversinmemory.cpp tst_livesinmemory.cpp tst_recoverydispatcher.cpp
     tst_switchhooks.cpp tst_takeoversinmemory.cpp tst_watchinmemory.cpp
   OPTIMISED PARTS 6

@@ -289,5 +289,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstAttachedServers)
+BATON_TEST_IN_VIRTUAL_TIME(TstAttachedServers)
 #include "tst_attachedservers.moc"

@@ -215,5 +215,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstCloningSteps)
+BATON_TEST_IN_VIRTUAL_TIME(TstCloningSteps)
 #include "tst_cloningsteps.moc"

@@ -362,5 +362,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstDecidedSteps)
+BATON_TEST_IN_VIRTUAL_TIME(TstDecidedSteps)
 #include "tst_decidedsteps.moc"

@@ -459,5 +459,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstDrainingSteps)
+BATON_TEST_IN_VIRTUAL_TIME(TstDrainingSteps)
 #include "tst_drainingsteps.moc"

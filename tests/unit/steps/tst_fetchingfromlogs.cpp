@@ -118,5 +118,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstFetchingFromLogs)
+BATON_TEST_IN_VIRTUAL_TIME(TstFetchingFromLogs)
 #include "tst_fetchingfromlogs.moc"

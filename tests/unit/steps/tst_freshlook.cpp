@@ -137,5 +137,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstFreshLook)
+BATON_TEST_IN_VIRTUAL_TIME(TstFreshLook)
 #include "tst_freshlook.moc"

@@ -372,5 +372,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstHandoverSteps)
+BATON_TEST_IN_VIRTUAL_TIME(TstHandoverSteps)
 #include "tst_handoversteps.moc"

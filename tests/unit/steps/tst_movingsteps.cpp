@@ -430,5 +430,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstMovingSteps)
+BATON_TEST_IN_VIRTUAL_TIME(TstMovingSteps)
 #include "tst_movingsteps.moc"

@@ -242,5 +242,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstOtherLinks)
+BATON_TEST_IN_VIRTUAL_TIME(TstOtherLinks)
 #include "tst_otherlinks.moc"

@@ -273,5 +273,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstStepsInMemory)
+BATON_TEST_IN_VIRTUAL_TIME(TstStepsInMemory)
 #include "tst_stepsinmemory.moc"

@@ -149,5 +149,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstTakenBack)
+BATON_TEST_IN_VIRTUAL_TIME(TstTakenBack)
 #include "tst_takenback.moc"

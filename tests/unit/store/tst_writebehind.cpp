@@ -192,5 +192,5 @@ void TstWriteBehind::jobsRunInOrderOnOneThread()
     QVERIFY(thread != std::this_thread::get_id());
 }
 
-BATON_TEST(TstWriteBehind)
+BATON_TEST_IN_VIRTUAL_TIME(TstWriteBehind)
 #include "tst_writebehind.moc"

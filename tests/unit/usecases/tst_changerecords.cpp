@@ -146,5 +146,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstChangeRecords)
+BATON_TEST_IN_VIRTUAL_TIME(TstChangeRecords)
 #include "tst_changerecords.moc"

@@ -222,5 +222,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstChangesInMemory)
+BATON_TEST_IN_VIRTUAL_TIME(TstChangesInMemory)
 #include "tst_changesinmemory.moc"

@@ -113,5 +113,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstChanging)
+BATON_TEST_IN_VIRTUAL_TIME(TstChanging)
 #include "tst_changing.moc"

@@ -106,5 +106,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstRecoveries)
+BATON_TEST_IN_VIRTUAL_TIME(TstRecoveries)
 #include "tst_recoveries.moc"

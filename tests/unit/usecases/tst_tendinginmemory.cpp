@@ -152,5 +152,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstTendingInMemory)
+BATON_TEST_IN_VIRTUAL_TIME(TstTendingInMemory)
 #include "tst_tendinginmemory.moc"

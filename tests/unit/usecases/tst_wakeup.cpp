@@ -59,5 +59,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstWakeup)
+BATON_TEST_IN_VIRTUAL_TIME(TstWakeup)
 #include "tst_wakeup.moc"
