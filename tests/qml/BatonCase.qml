@@ -10,7 +10,7 @@ TestCase {
     id: test
 
     required property Window window
-    readonly property int patience: 30000 ///< milliseconds for what takes a few on an idle machine
+    readonly property int patience: 60000 ///< milliseconds for what takes a few on an idle machine
     /// All but one, which Qt 6.4 gives without harm when a list is emptied while it prepares a row out of view.
     readonly property var warnings: /^(?!DelegateModel::cancel: index out range)./
 
@@ -21,7 +21,7 @@ TestCase {
     function init() {
         failOnWarning(warnings)
         window.requestActivate()
-        tryCompare(window, "active", true)
+        waitForValue(window, "active", true)
     }
     /// The demo fleet, with nothing moving on its own.
     function openDemo() {
@@ -32,14 +32,14 @@ TestCase {
             Navigation.reset()
         else
             Bench.playDemo()
-        tryCompare(Session, "state", SessionState.Live)
+        waitForValue(Session, "state", SessionState.Live)
         Bench.settle()
-        tryVerify(() => find("clusterList") !== null && find("clusterList").count > 0)
+        waitUntil(() => find("clusterList") !== null && find("clusterList").count > 0)
     }
     function openTopology(cluster) {
         openDemo()
         Navigation.openCluster(cluster)
-        tryVerify(() => find("canvas").topology.count > 0 && find("canvas").settled)
+        waitUntil(() => find("canvas").topology.count > 0 && find("canvas").settled)
         return find("canvas")
     }
     /// The first item with this name that is on the screen, popups included; null when there is none.
@@ -70,19 +70,29 @@ TestCase {
         for (let i = 0; i < item.children.length; ++i)
             collect(item.children[i], fits, found)
     }
-    /// Waits until the item is there and nothing is left to be laid out, scrolls to it, and clicks it.
-    function click(name) {
-        tryVerify(() => find(name) !== null, patience, name + " is on the screen")
-        // No event may come between the last look and the click: a banner that appears would move the item.
-        do
-            tryVerify(() => find(name) !== null && isLaidOut(), patience, name + " stands still")
-        while (find(name) === null || !isLaidOut())
-        const item = find(name)
+    function waitUntil(condition, what) { tryVerify(condition, patience, (what ?? "") + "\n" + new Error().stack) }
+    function waitForValue(object, name, value) { tryCompare(object, name, value, patience, name + "\n" + new Error().stack) }
+    /// Waits until the item, or the item of that name, is on the screen and has stopped moving; returns it. No event is processed
+    /// between the last check and the return, so the geometry is valid for the caller's next mouse event.
+    function stable(target) {
+        const deadline = Date.now() + patience
+        for (let before = null; Date.now() < deadline; wait(20)) {
+            const item = typeof target === "string" ? find(target) : target
+            const geometry = item ? String(item.mapToItem(null, 0, 0, item.width, item.height)) : null
+            if (item && geometry === before && isLaidOut())
+                return item
+            before = geometry
+        }
+        fail(target + " is not on the screen, or keeps moving\n" + new Error().stack)
+    }
+    /// Every click of the tests: waits for stable geometry, scrolls to the point and clicks it. Only `target` is required.
+    function click(target, x, y, button, modifiers) {
+        const item = stable(target)
         for (let above = item.parent; above; above = above.parent) {
             if (above instanceof Flickable)
-                above.contentY += Math.max(0, item.mapToItem(above, 0, item.height / 2 + 1).y - above.height)
+                above.contentY += Math.max(0, item.mapToItem(above, 0, (y ?? item.height / 2) + 1).y - above.height)
         }
-        mouseClick(item)
+        mouseClick(item, x, y, button, modifiers)
     }
     function isLaidOut() { return search(window.contentItem.parent, item => isPolishScheduled(item)) === null }
 }

@@ -20,7 +20,7 @@ Item {
 
             function test_worstFirst() {
                 openDemo()
-                tryVerify(() => rows().length === find("clusterList").count)
+                waitUntil(() => rows().length === find("clusterList").count)
                 const shown = rows().sort((a, b) => a.index - b.index)
                 verify(shown.length >= 4)
                 for (let i = 1; i < shown.length; ++i)
@@ -31,15 +31,15 @@ Item {
                 openDemo()
                 const whole = find("clusterList").count
                 find("clusterFilter").text = "bill-04"
-                tryVerify(() => find("clusterList").count === 1)
-                tryVerify(() => rows().length === 1)
+                waitUntil(() => find("clusterList").count === 1)
+                waitUntil(() => rows().length === 1)
                 compare(rows()[0].alias, "billing")
                 find("clusterFilter").text = "there is none"
-                tryVerify(() => find("nothingFiltered") !== null)
+                waitUntil(() => find("nothingFiltered") !== null)
                 find("clusterFilter").forceActiveFocus()
                 keyClick(Qt.Key_Escape)
                 compare(find("clusterFilter").text, "")
-                tryVerify(() => find("clusterList").count === whole)
+                waitUntil(() => find("clusterList").count === whole)
                 verify(find("clusterList").activeFocus)
             }
             function test_arrowsChooseAndEnterOpens() {
@@ -54,39 +54,39 @@ Item {
                 compare(find("inspectorTitle").text, second.alias)
                 keyClick(Qt.Key_Return)
                 compare(Navigation.page, "topology")
-                tryVerify(() => find("canvas") !== null)
+                waitUntil(() => find("canvas") !== null)
                 verify(find("canvas").activeFocus)
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("clusterList") !== null && find("clusterList").activeFocus)
+                waitUntil(() => find("clusterList") !== null && find("clusterList").activeFocus)
             }
             function test_clickSelectsAndDoubleClickOpens() {
                 openDemo()
-                tryVerify(() => row("crm") !== null)
+                waitUntil(() => row("crm") !== null)
                 const crm = row("crm")
-                mouseClick(crm, 40, 20)
+                click(crm, 40, 20)
                 compare(Navigation.cluster, crm.name)
                 compare(Navigation.page, "clusters")
-                mouseDoubleClickSequence(crm, 40, 20)
+                mouseDoubleClickSequence(stable(crm), 40, 20)
                 compare(Navigation.page, "topology")
             }
             function test_emptyFleet() {
                 openDemo()
                 Bench.playNothing()
-                tryCompare(Session, "state", SessionState.Live)
-                tryVerify(() => find("noClusters") !== null)
+                waitForValue(Session, "state", SessionState.Live)
+                waitUntil(() => find("noClusters") !== null)
                 verify(find("clusterList") === null)
                 Session.disconnectNow()
             }
             function test_oneServerIsToldInPlace() {
                 openDemo()
                 Bench.playNothing()
-                tryVerify(() => find("noClusters") !== null)
+                waitUntil(() => find("noClusters") !== null)
                 verify(find("discoverButton") !== null)
                 verify(!find("discoverButton").enabled)
                 find("discoverField").text = "not a server:x"
                 find("discoverField").forceActiveFocus()
                 keyClick(Qt.Key_Return)
-                tryVerify(() => find("discoverError") !== null)
+                waitUntil(() => find("discoverError") !== null)
                 compare(find("discoverError").code, "BadKey")
                 verify(find("discoverError").text.includes("not a server:x"))
                 Session.disconnectNow()
@@ -95,14 +95,14 @@ Item {
                 openDemo()
                 verify(find("discoverField") === null)
                 click("addServer")
-                tryVerify(() => find("discoverField") !== null && find("discoverField").activeFocus)
+                waitUntil(() => find("discoverField") !== null && find("discoverField").activeFocus)
                 for (const letter of "db9")
                     keyClick(letter)
                 click("discoverButton")
-                tryVerify(() => find("discoverError") !== null)
+                waitUntil(() => find("discoverError") !== null)
                 compare(find("discoverError").code, "Demo")
                 click("addServer")
-                tryVerify(() => find("discoverField") === null)
+                waitUntil(() => find("discoverField") === null)
             }
             function test_everyAnswerHasWords_data() {
                 return ["Asking", "Found", "BadKey", "NotAllowed", "NotReached", "Failed", "Demo"].map(name => ({ tag: name }))
@@ -115,10 +115,10 @@ Item {
             function test_fortyClusters() {
                 Theme.move = 0
                 Bench.playMany(40, 49)
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Bench.settle()
                 const list = find("clusterList")
-                tryVerify(() => list.count === 40)
+                waitUntil(() => list.count === 40)
                 verify(list.columns >= 3, list.columns)
                 verify(list.contentHeight < 1.5 * win.height, list.contentHeight)
                 list.forceActiveFocus()
@@ -142,33 +142,33 @@ Item {
                 verify(find("search").activeFocus)
                 for (const letter of "bill-04")
                     keyClick(letter)
-                tryVerify(() => find("searchHits") !== null && find("searchHits").count === 1)
+                waitUntil(() => find("searchHits") !== null && find("searchHits").count === 1)
                 keyClick(Qt.Key_Return)
                 compare(Navigation.page, "topology")
                 compare(Navigation.selectedKey, "bill-04.billing.example:3306")
-                tryVerify(() => find("serverInspector") !== null)
+                waitUntil(() => find("serverInspector") !== null)
                 compare(find("search").text, "")
             }
             function test_searchFindsClustersAndSaysWhenNothing() {
                 openDemo()
                 find("search").begin()
                 find("search").text = "crm"
-                tryVerify(() => find("searchHits").count > 1 && find("searchHits").itemAtIndex(0) !== null)
+                waitUntil(() => find("searchHits").count > 1 && find("searchHits").itemAtIndex(0) !== null)
                 compare(find("searchHits").itemAtIndex(0).title, "crm")
                 compare(find("searchHits").itemAtIndex(0).key, "")
                 find("search").text = "zzz"
-                tryVerify(() => find("searchHits").count === 0)
+                waitUntil(() => find("searchHits").count === 0)
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("searchPanel") === null)
+                waitUntil(() => find("searchPanel") === null)
                 compare(find("search").text, "")
             }
             function test_problemsLeadToTheServer() {
                 openDemo()
                 verify(Session.problemCount > 0)
                 click("problemsButton")
-                tryVerify(() => find("problemsList") !== null && find("problemsList").itemAtIndex(0) !== null)
+                waitUntil(() => find("problemsList") !== null && find("problemsList").itemAtIndex(0) !== null)
                 const first = find("problemsList").itemAtIndex(0)
-                mouseClick(first)
+                click(first)
                 compare(Navigation.selectedKey, first.key)
                 compare(Navigation.page, "topology")
             }

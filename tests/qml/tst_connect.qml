@@ -18,7 +18,7 @@ Item {
                 failOnWarning(warnings)
                 Session.disconnectNow()
                 win.requestActivate()
-                tryCompare(win, "active", true)
+                waitForValue(win, "active", true)
                 Languages.current = "en"
             }
             function test_startsWithTwoFieldsAndAButton() {
@@ -62,7 +62,7 @@ Item {
                 find("address").text = row.address
                 find("address").forceActiveFocus()
                 keyClick(Qt.Key_Return)
-                tryCompare(Session, "state", SessionState.Failed)
+                waitForValue(Session, "state", SessionState.Failed)
                 const note = find("connectError")
                 verify(note !== null)
                 compare(note.code, row.code)
@@ -82,12 +82,12 @@ Item {
                 Session.disconnectNow()
                 find("tryDemo").forceActiveFocus(Qt.TabFocusReason)
                 keyClick(Qt.Key_Return)
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 verify(Session.isDemo)
                 verify(find("connectPage") === null)
                 verify(find("workbench") !== null)
                 click("leaveButton")
-                tryVerify(() => find("connectPage") !== null)
+                waitUntil(() => find("connectPage") !== null)
             }
         }
     }

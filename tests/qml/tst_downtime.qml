@@ -19,7 +19,7 @@ Item {
 
             function cleanup() {
                 Navigation.dialog = ""
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 Session.disconnectNow()
             }
             /// The drawing of a cluster whose service answers.
@@ -28,15 +28,15 @@ Item {
                 Theme.quick = 0
                 Preferences.owner = "ann"
                 Bench.playServed()
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Navigation.openCluster(cluster)
-                tryVerify(() => find("canvas").topology.count > 0 && find("canvas").settled)
+                waitUntil(() => find("canvas").topology.count > 0 && find("canvas").settled)
                 Navigation.selectAll(keys)
                 find("canvas").forceActiveFocus()
             }
             function opened() {
-                tryVerify(() => find("dialogTitle") !== null)
-                tryVerify(() => win.activeFocusItem.objectName === "downtimeReasonField")
+                waitUntil(() => find("dialogTitle") !== null)
+                waitUntil(() => win.activeFocusItem.objectName === "downtimeReasonField")
             }
             function words(item) { return search(item, child => child.text !== undefined && child.text !== "").text }
 
@@ -55,7 +55,7 @@ Item {
                 verify(find("span:2h").on)
                 find("downtimeOwner").text = "maria"
                 click("downtimeBegin")
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 compare(Bench.asked(), ["/api/begin-downtime/db-03.shop.example/3306/maria/backup/7200s",
                                         "/api/begin-downtime/db-12.shop.example/3306/maria/backup/7200s"])
                 compare(Preferences.owner, "maria")
@@ -65,15 +65,14 @@ Item {
                 const keys = [shop, "db-07.shop.example:3306", "db-12.shop.example:3306"]
                 openServed(shop, [])
                 for (const key of keys) {
-                    tryVerify(() => find("server:" + key) !== null && isLaidOut(), patience)
-                    const server = find("server:" + key)
-                    mouseClick(server, server.width / 2, server.height / 2, Qt.LeftButton, Qt.ControlModifier)
-                    tryVerify(() => Navigation.selection.includes(key), patience)
+                    const server = stable("server:" + key)
+                    click(server, server.width / 2, server.height / 2, Qt.LeftButton, Qt.ControlModifier)
+                    waitUntil(() => Navigation.selection.includes(key))
                 }
                 click("untilTomorrow")
-                tryVerify(() => find("span:tomorrow")?.on, patience)
+                waitUntil(() => find("span:tomorrow")?.on)
                 click("downtimeBegin")
-                tryVerify(() => Bench.asked().length === 3 && find("dialogTitle") === null, patience)
+                waitUntil(() => Bench.asked().length === 3 && find("dialogTitle") === null)
                 click("downtimeButton")
                 opened()
                 verify(find("span:30m").on)
@@ -99,9 +98,9 @@ Item {
                 keyClick(Qt.Key_M)
                 verify(find("spanEnd").text.startsWith("Ends "))
                 keyClick(Qt.Key_Return)
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 compare(Bench.asked(), ["/api/begin-downtime/db-03.shop.example/3306/ann/disk/5400s"])
-                tryVerify(() => find("canvas").activeFocus)
+                waitUntil(() => find("canvas").activeFocus)
             }
             function test_otherKeysWaitUntilItIsClosed() {
                 openServed(shop, [shop])
@@ -112,16 +111,16 @@ Item {
                 keyClick(Qt.Key_T)
                 compare(Navigation.dialog, "downtime")
                 keyClick(Qt.Key_Return)
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
             }
             function test_thousandsAtOnce() {
                 Theme.move = 0
                 Theme.quick = 0
                 Preferences.owner = "ann"
                 Bench.playLarge(2000)
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Navigation.openCluster("big-0001.big.example:3306")
-                tryVerify(() => find("canvas").topology.count === 2000 && find("canvas").settled)
+                waitUntil(() => find("canvas").topology.count === 2000 && find("canvas").settled)
                 find("canvas").forceActiveFocus()
                 keyClick(Qt.Key_A, Qt.ControlModifier)
                 keyClick(Qt.Key_D)
@@ -131,12 +130,12 @@ Item {
             function test_fromTheMenu() {
                 openServed(shop, [shop])
                 keyClick(Qt.Key_Menu)
-                tryVerify(() => find("serverMenu:downtime") !== null)
+                waitUntil(() => find("serverMenu:downtime") !== null)
                 keyClick(Qt.Key_Down)
                 keyClick(Qt.Key_Return)
                 opened()
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 compare(Navigation.dialog, "")
                 compare(Navigation.selection, [shop])
             }
@@ -147,12 +146,12 @@ Item {
                 opened()
                 find("downtimeReason").text = "disk"
                 click("downtimeBegin")
-                tryVerify(() => find("refusalError") !== null)
+                waitUntil(() => find("refusalError") !== null)
                 compare(find("refusalError").text, "db-12: The service refused.\nthe backend is away")
                 compare(Bench.asked().length, 3)
                 Bench.answerTo("/db-12", "")
                 click("retryButton")
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 compare(Bench.asked().length, 4)
                 verify(Bench.asked()[3].startsWith("/api/begin-downtime/db-12.shop.example/3306/"))
             }
@@ -164,7 +163,7 @@ Item {
                 find("downtimeReason").text = "disk"
                 click("downtimeBegin")
                 Navigation.dialog = ""
-                tryVerify(() => find("refusalError") !== null)
+                waitUntil(() => find("refusalError") !== null)
                 verify(find("refusalError").text.includes("your user may only read"))
                 compare(find("refusalError").code, "NotAllowed")
             }
@@ -176,10 +175,10 @@ Item {
                 const present = find("present:" + resting)
                 verify(present.text.startsWith("bill-07, until "), present.text)
                 compare(present.note, "ines: new disks")
-                tryVerify(() => find("silencedProblems") !== null && find("silencedProblems").count === 1)
+                waitUntil(() => find("silencedProblems") !== null && find("silencedProblems").count === 1)
                 verify(find("finding:bill-04.billing.example:3306") !== null)
                 click("downtimeEnd")
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 compare(Bench.asked(), ["/api/end-downtime/bill-07.billing.example/3306"])
             }
             function test_inTheDemo() {
@@ -190,18 +189,18 @@ Item {
                 opened()
                 find("downtimeReason").text = "disk"
                 click("downtimeBegin")
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 Bench.playOn(1100)
-                tryVerify(() => find("server:" + shop).downtimed)
+                waitUntil(() => find("server:" + shop).downtimed)
             }
             /// What is recorded cannot be forgotten.
             function test_theDemoSaysThatThereIsNoServiceToAsk() {
                 openTopology(shop)
                 Navigation.select(shop)
                 Navigation.dialog = "forget"
-                tryVerify(() => find("forgetSure") !== null)
+                waitUntil(() => find("forgetSure") !== null)
                 click("forgetSure")
-                tryVerify(() => find("refusalError") !== null)
+                waitUntil(() => find("refusalError") !== null)
                 verify(find("refusalError").text.includes("no service to ask"))
             }
         }

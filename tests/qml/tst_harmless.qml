@@ -27,7 +27,7 @@ Item {
                 while (find("serverMenuTitle") !== null || find("language:en") !== null)
                     keyClick(Qt.Key_Escape)
                 find("workbench").change.close()
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 Session.disconnectNow()
             }
             /// A service that answers, and a server of it that has marks already.
@@ -36,9 +36,9 @@ Item {
                 Theme.quick = 0
                 Preferences.owner = "ann"
                 Bench.playServed()
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Navigation.openServer(key)
-                tryVerify(() => find("canvas").topology.count > 0 && find("canvas").settled)
+                waitUntil(() => find("canvas").topology.count > 0 && find("canvas").settled)
                 find("canvas").forceActiveFocus()
             }
             /// The dialogs of the window, open or not.
@@ -72,8 +72,8 @@ Item {
                 begin("bill-07.billing.example:3306") // in downtime
                 Navigation.recovery = { uid: "1:a", failedKey: shop }
                 Navigation.dialog = row.name
-                tryVerify(() => find("dialogTitle") !== null)
-                tryVerify(() => !questions().some(dialog => dialog.asker.asking)) // it may read something first
+                waitUntil(() => find("dialogTitle") !== null)
+                waitUntil(() => !questions().some(dialog => dialog.asker.asking)) // it may read something first
                 keyClick(row.key)
                 nothingAsked()
                 keyClick(row.key)
@@ -84,11 +84,11 @@ Item {
                 begin(shop)
                 Bench.answerTo("/db-03", '{"Code":"ERROR","Message":"no"}')
                 keyClick(Qt.Key_D)
-                tryVerify(() => find("downtimeReason") !== null)
+                waitUntil(() => find("downtimeReason") !== null)
                 find("downtimeReason").text = "disk"
                 click("downtimeBegin")
                 Navigation.dialog = ""
-                tryVerify(() => find("refusalError") !== null)
+                waitUntil(() => find("refusalError") !== null)
                 const before = Bench.asked().length
                 keyClick(Qt.Key_Return)
                 verify(!questions().some(dialog => dialog.asker.asking))
@@ -106,9 +106,9 @@ Item {
                     while (find("serverMenuTitle") !== null || find("language:en") !== null || find("problemsList") !== null)
                         keyClick(Qt.Key_Escape)
                     Navigation.dialog = ""
-                    tryVerify(() => find("dialogTitle") === null)
+                    waitUntil(() => find("dialogTitle") === null)
                     Navigation.openServer(shop)
-                    tryVerify(() => find(row.tag) !== null)
+                    waitUntil(() => find(row.tag) !== null)
                 }
                 compare(Languages.current, "en")
             }
@@ -116,21 +116,21 @@ Item {
             function test_theMenuOfAServer() {
                 begin(shop)
                 keyClick(Qt.Key_Menu)
-                tryVerify(() => find("serverMenuTitle") !== null)
+                waitUntil(() => find("serverMenuTitle") !== null)
                 const hints = all(item => item.objectName.startsWith("serverMenu:")).map(item => item.hint).filter(hint => hint !== "")
                 verify(hints.length >= 7, hints.join())
                 keyClick(Qt.Key_Down)
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("serverMenuTitle") === null)
+                waitUntil(() => find("serverMenuTitle") === null)
                 for (const key of keys) { // each opening begins without a selected entry
                     keyClick(Qt.Key_Menu)
-                    tryVerify(() => find("serverMenuTitle") !== null)
+                    waitUntil(() => find("serverMenuTitle") !== null)
                     keyClick(key)
                     compare(Navigation.dialog, "")
                     compare(find("workbench").change.state, ChangeState.Idle)
                     if (find("serverMenuTitle") !== null)
                         keyClick(Qt.Key_Escape)
-                    tryVerify(() => find("serverMenuTitle") === null)
+                    waitUntil(() => find("serverMenuTitle") === null)
                 }
                 for (const hint of hints) {
                     const modifiers = hint.startsWith("Shift+") ? Qt.ShiftModifier : hint.startsWith("Ctrl+") ? Qt.ControlModifier : Qt.NoModifier
@@ -141,13 +141,13 @@ Item {
                         keyClick(key)
                         keyClick(key)
                         nothingAsked()
-                        tryVerify(() => find("workbench").change.state !== ChangeState.Planning)
+                        waitUntil(() => find("workbench").change.state !== ChangeState.Planning)
                         keyClick(key)
                         nothingAsked()
                         Navigation.dialog = ""
                         find("workbench").canvas.moves.cancel()
                         find("workbench").change.close()
-                        tryVerify(() => find("dialogTitle") === null)
+                        waitUntil(() => find("dialogTitle") === null)
                     }
                 }
             }

@@ -67,7 +67,7 @@ Item {
                 compare(Navigation.page, "topology")
                 keyClick(Qt.Key_1, Qt.ControlModifier)
                 compare(Navigation.page, "clusters")
-                tryVerify(() => find("clusterList").activeFocus)
+                waitUntil(() => find("clusterList").activeFocus)
             }
             function test_railFromTheKeyboard() {
                 openDemo()
@@ -81,11 +81,11 @@ Item {
                 openDemo()
                 find("problemsButton").forceActiveFocus(Qt.TabFocusReason)
                 keyClick(Qt.Key_Return)
-                tryVerify(() => find("problemsList") !== null)
+                waitUntil(() => find("problemsList") !== null)
                 keyClick(Qt.Key_Down)
                 keyClick(Qt.Key_Return)
                 verify(Navigation.selectedKey !== "")
-                tryVerify(() => find("problemsList") === null)
+                waitUntil(() => find("problemsList") === null)
             }
             function test_themeButton() {
                 openDemo()

@@ -33,7 +33,7 @@ Item {
             function show(page) {
                 if (page === "connect") {
                     Session.disconnectNow()
-                    tryVerify(() => find("connectPage") !== null)
+                    waitUntil(() => find("connectPage") !== null)
                     return
                 }
                 if (page === "takeover")
@@ -43,11 +43,11 @@ Item {
                     return
                 if (["problemsPage", "audit", "nodes", "sessions", "purge", "travel"].includes(page)) {
                     win.showShot(page.replace("Page", ""))
-                    return tryVerify(() => find("readingNote") === null && (page !== "travel" || find("travelTitle") !== null), patience)
+                    return waitUntil(() => find("readingNote") === null && (page !== "travel" || find("travelTitle") !== null))
                 }
                 if (page === "move" || page === "plan" || page === "ring") {
                     win.showShot(page)
-                    return tryVerify(() => find(page === "move" ? "moveWords" : "confirmPlan") !== null)
+                    return waitUntil(() => find(page === "move" ? "moveWords" : "confirmPlan") !== null)
                 }
                 Navigation.openCluster("bill-01.billing.example:3306")
                 Navigation.selectedKey = page === "server" ? "bill-07.billing.example:3306" : ""
@@ -67,7 +67,7 @@ Item {
                 Bench.tell("finding-opened", { finding: { analysis: { AnalyzedInstanceKey: { Hostname: "db-07.shop.example", Port: 3306 }, Analysis: "DeadMaster" },
                                                           evidence: { gate: { gate: "anti-flapping" } } } })
                 Navigation.openCluster("db-07.shop.example:3306")
-                tryVerify(() => find("failOverNow") !== null)
+                waitUntil(() => find("failOverNow") !== null)
             }
             /// The menu or the dialog for several servers, one of them in downtime.
             function ask(page) {
@@ -75,15 +75,15 @@ Item {
                 if (page === "menu") {
                     find("canvas").forceActiveFocus()
                     keyClick(Qt.Key_Menu)
-                    tryVerify(() => find("serverMenuTitle") !== null)
+                    waitUntil(() => find("serverMenuTitle") !== null)
                     return
                 }
                 Preferences.owner = "ann"
                 Navigation.dialog = page === "refused" ? "forget" : page
-                tryVerify(() => find("dialogTitle") !== null)
+                waitUntil(() => find("dialogTitle") !== null)
                 if (page === "refused") {
                     click("forgetSure")
-                    tryVerify(() => find("refusalError") !== null)
+                    waitUntil(() => find("refusalError") !== null)
                 }
             }
             /// Texts that do not stand in full where they are.
@@ -160,11 +160,11 @@ Item {
             function test_menu() {
                 openDemo()
                 click("languageButton")
-                tryVerify(() => find("language:zh_TW") !== null)
+                waitUntil(() => find("language:zh_TW") !== null)
                 compare(find("language:zh_TW").text, "繁體中文")
                 verify(find("language:en").chosen)
                 click("language:zh_TW")
-                tryCompare(Languages, "current", "zh_TW")
+                waitForValue(Languages, "current", "zh_TW")
             }
             function test_plurals() {
                 Languages.current = "en"

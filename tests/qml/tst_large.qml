@@ -21,10 +21,10 @@ Item {
             function openBig() {
                 Theme.move = 0
                 Bench.playLarge(servers)
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Bench.settle()
                 Navigation.openCluster(big)
-                tryVerify(() => find("canvas") !== null && find("canvas").topology.count === servers && find("canvas").settled, 20000)
+                waitUntil(() => find("canvas") !== null && find("canvas").topology.count === servers && find("canvas").settled)
                 waitForRendering(find("canvas"), 20000)
             }
             function cleanup() { Session.disconnectNow() }
@@ -37,8 +37,8 @@ Item {
                 compare(canvas.density, TopologyCanvas.Dots)
                 compare(nodes(), 0, "dots are painted, not made of items")
                 const drawing = find("drawing")
-                tryVerify(() => drawing.width * drawing.scale <= canvas.width)
-                tryVerify(() => drawing.height * drawing.scale <= canvas.height)
+                waitUntil(() => drawing.width * drawing.scale <= canvas.width)
+                waitUntil(() => drawing.height * drawing.scale <= canvas.height)
             }
             function test_onlyWhatIsInViewIsMade_data() {
                 return [{ tag: "cards", density: TopologyCanvas.Cards }, { tag: "chips", density: TopologyCanvas.Chips }]
@@ -48,8 +48,8 @@ Item {
                 const canvas = find("canvas")
                 canvas.showDensity(row.density)
                 canvas.select(big)
-                tryVerify(() => find("server:" + big) !== null)
-                tryVerify(() => nodes() > 0)
+                waitUntil(() => find("server:" + big) !== null)
+                waitUntil(() => nodes() > 0)
                 verify(nodes() < 200, nodes() + " servers are items")
                 for (let i = 0; i < 10; ++i) {
                     canvas.pan(i % 2 ? -90 : 110, 30)

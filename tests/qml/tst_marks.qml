@@ -20,7 +20,7 @@ Item {
 
             function cleanup() {
                 Navigation.dialog = ""
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 Session.disconnectNow()
             }
             /// The dialog of a menu entry, for these servers of a service that answers.
@@ -30,21 +30,21 @@ Item {
                 Preferences.owner = "ann"
                 Bench.playServed()
                 Bench.answerTo("/tags/", '["backup="]')
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Navigation.openCluster(shop)
-                tryVerify(() => find("canvas").topology.count > 0 && find("canvas").settled)
+                waitUntil(() => find("canvas").topology.count > 0 && find("canvas").settled)
                 Navigation.selectAll(keys)
                 find("canvas").forceActiveFocus()
                 keyClick(Qt.Key_Menu)
                 click("serverMenu:" + entry)
-                tryVerify(() => find("dialogTitle") !== null)
+                waitUntil(() => find("dialogTitle") !== null)
             }
-            function closed() { tryVerify(() => find("dialogTitle") === null) }
+            function closed() { waitUntil(() => find("dialogTitle") === null) }
 
             function test_promotionRule() {
                 choose("promotion", [preferred])
                 verify(find("rule:prefer").on)
-                tryVerify(() => find("dialogCancel").activeFocus)
+                waitUntil(() => find("dialogCancel").activeFocus)
                 for (let i = 0; i < 10 && !find("rule:prefer_not").activeFocus; ++i)
                     keyClick(Qt.Key_Tab)
                 keyClick(Qt.Key_Return)
@@ -53,17 +53,17 @@ Item {
             }
             function test_tags() {
                 choose("tags", [shop, preferred])
-                tryVerify(() => find("tagField").activeFocus && find("tag:backup") !== null)
+                waitUntil(() => find("tagField").activeFocus && find("tag:backup") !== null)
                 Bench.answerTo("/tags/", '["backup=","role=etl"]')
                 find("tagField").text = "role=etl"
                 keyClick(Qt.Key_Return)
-                tryVerify(() => find("tag:role=etl") !== null)
+                waitUntil(() => find("tag:role=etl") !== null)
                 compare(find("tag:role=etl").text, "role=etl")
                 compare(Bench.asked(), ["/api/tag/db-03.shop.example/3306?tag=role%3Detl", "/api/tag/db-07.shop.example/3306?tag=role%3Detl"])
                 compare(find("tagField").text, "")
                 Bench.answerTo("/tags/", '["role=etl"]')
                 click("tag:backup")
-                tryVerify(() => find("tag:backup") === null && find("tag:role=etl") !== null)
+                waitUntil(() => find("tag:backup") === null && find("tag:role=etl") !== null)
                 compare(Bench.asked().slice(2), ["/api/untag/db-03.shop.example/3306?tag=backup", "/api/untag/db-07.shop.example/3306?tag=backup"])
                 keyClick(Qt.Key_Escape)
                 closed()
@@ -80,19 +80,19 @@ Item {
             function test_tending() {
                 choose("tending", [preferred])
                 compare(find("dialogTitle").text, "Replication and logs of db-07")
-                tryVerify(() => find("dialogCancel").activeFocus)
+                waitUntil(() => find("dialogCancel").activeFocus)
                 verify(!find("act:delay-replication").enabled)
                 find("value:delay-replication").text = "600"
                 verify(find("act:delay-replication").enabled)
                 find("value:delay-replicationField").forceActiveFocus()
                 keyClick(Qt.Key_Return)
                 closed()
-                tryVerify(() => find("planSentence") !== null)
+                waitUntil(() => find("planSentence") !== null)
                 compare(find("planSentence").text, "db-07 · Replication: Delay")
-                tryVerify(() => Bench.asked().length > 0)
+                waitUntil(() => Bench.asked().length > 0)
                 compare(Bench.asked(), ["/api/delay-replication/db-07.shop.example/3306/600?plan=1"])
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("planSentence") === null)
+                waitUntil(() => find("planSentence") === null)
             }
             function test_masterByForce_data() {
                 return [{ tag: "master", server: shop, act: "failover", path: "db-03.shop.example/3306", sentence: "db-03 is replaced, whatever state it is in" },
@@ -101,43 +101,43 @@ Item {
             }
             function test_masterByForce(data) {
                 choose("tending", [data.server])
-                tryVerify(() => find("dialogCancel").activeFocus)
+                waitUntil(() => find("dialogCancel").activeFocus)
                 const other = data.act === "failover" ? "takeover" : "failover"
                 compare(find("act:force-master-" + other), null)
                 const act = find("act:force-master-" + data.act)
-                tryVerify(() => act.mapToItem(null, 0, act.height).y < win.height) // a dialog finds its size first
+                waitUntil(() => act.mapToItem(null, 0, act.height).y < win.height) // a dialog finds its size first
                 click(act.objectName)
                 closed()
-                tryVerify(() => find("planSentence") !== null)
+                waitUntil(() => find("planSentence") !== null)
                 compare(find("planSentence").text, data.sentence)
-                tryVerify(() => Bench.asked().length > 0)
+                waitUntil(() => Bench.asked().length > 0)
                 compare(Bench.asked(), ["/api/force-master-" + data.act + "/" + data.path + "?plan=1"])
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("planSentence") === null)
+                waitUntil(() => find("planSentence") === null)
             }
             function test_questions() {
                 choose("tending", [preferred])
-                tryVerify(() => find("dialogCancel").activeFocus)
+                waitUntil(() => find("dialogCancel").activeFocus)
                 Bench.answerTo("/last-pseudo-gtid", '{"Code":"OK","Message":"","Details":"binlog.000012:4711"}')
                 click("question:last-pseudo-gtid")
-                tryVerify(() => find("serverAnswer") !== null && find("serverAnswer").text === "binlog.000012:4711")
+                waitUntil(() => find("serverAnswer") !== null && find("serverAnswer").text === "binlog.000012:4711")
                 Bench.answerTo("/locate-gtid-errant", '{"Code":"ERROR","Message":"db-07 has no errant transactions"}')
                 click("question:locate-gtid-errant")
-                tryVerify(() => find("serverAnswer").text === "db-07 has no errant transactions")
+                waitUntil(() => find("serverAnswer").text === "db-07 has no errant transactions")
                 keyClick(Qt.Key_Escape)
                 closed()
             }
             function test_recoverySwitch() {
                 Bench.playServed()
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 click("recoverySwitch")
-                tryVerify(() => find("dialogCancel") !== null && find("dialogCancel").activeFocus)
+                waitUntil(() => find("dialogCancel") !== null && find("dialogCancel").activeFocus)
                 compare(find("dialogTitle").text, "Switch automatic recoveries off?")
                 Bench.answerTo("/disable", '{"Code":"ERROR","Message":"Unauthorized"}')
                 keyClick(Qt.Key_Tab)
                 verify(find("switchSure").activeFocus)
                 keyClick(Qt.Key_Return)
-                tryVerify(() => find("refusalError") !== null)
+                waitUntil(() => find("refusalError") !== null)
                 verify(find("refusalError").text.startsWith("The service takes no changes here"), find("refusalError").text)
                 Bench.answerTo("/disable", "")
                 click("retryButton")
@@ -148,12 +148,12 @@ Item {
                 Theme.move = 0 // the inspector must not slide while its link is clicked
                 Theme.quick = 0
                 Bench.playServed()
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Bench.playOn(40000)
                 Navigation.openServer(preferred)
-                tryVerify(() => find("acknowledge:" + shop) !== null)
+                waitUntil(() => find("acknowledge:" + shop) !== null)
                 click("acknowledge:" + shop)
-                tryVerify(() => win.activeFocusItem.objectName === "acknowledgeReasonField")
+                waitUntil(() => win.activeFocusItem.objectName === "acknowledgeReasonField")
                 compare(find("dialogTitle").text, "Acknowledge the recovery of " + shop)
                 keyClick(Qt.Key_Return)
                 compare(Bench.asked(), [])
@@ -167,7 +167,7 @@ Item {
             function test_forget() {
                 choose("forget", [shop, preferred])
                 compare(find("dialogTitle").text, "Forget 2 servers?")
-                tryVerify(() => find("dialogCancel").activeFocus)
+                waitUntil(() => find("dialogCancel").activeFocus)
                 keyClick(Qt.Key_Tab)
                 keyClick(Qt.Key_Return)
                 closed()

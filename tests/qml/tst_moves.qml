@@ -22,7 +22,7 @@ Item {
             /// The middle of a server, on the canvas.
             function middle(host) {
                 const place = find("canvas").topology.placeOf(key(host))
-                return find("drawing").mapToItem(find("canvas"), place.x + place.width / 2, place.y + place.height / 2)
+                return stable("drawing").mapToItem(find("canvas"), place.x + place.width / 2, place.y + place.height / 2)
             }
             /// The demo fleet from its beginning: other tests moved its servers.
             function openShop() {
@@ -44,7 +44,7 @@ Item {
                 mousePress(canvas, start.x, start.y, Qt.LeftButton)
                 for (const part of [0.1, 0.3, 0.6, 1])
                     mouseMove(canvas, start.x + (end.x - start.x) * part, start.y + (end.y - start.y) * part, -1, Qt.LeftButton)
-                tryVerify(() => canvas.moves.active && canvas.moves.fate !== null)
+                waitUntil(() => canvas.moves.active && canvas.moves.fate !== null)
             }
             function letGo(host) {
                 const end = middle(host)
@@ -53,14 +53,14 @@ Item {
             /// Clicks a button of the sheet, once the layout has placed it.
             function press(name) {
                 const apart = (left, right) => left.width > 0 && right.x >= left.x + left.width
-                tryVerify(() => find(name) !== null && find(name).enabled)
-                tryVerify(() => apart(find(name), find("closePlan")) || apart(find("closePlan"), find(name)))
+                waitUntil(() => find(name) !== null && find(name).enabled)
+                waitUntil(() => apart(find(name), find("closePlan")) || apart(find("closePlan"), find(name)))
                 click(name)
             }
             /// The demo fleet goes on until the change has ended.
             function playOut(state) {
                 let at = 1000
-                tryVerify(() => {
+                waitUntil(() => {
                     Bench.playOn(at += 500)
                     return change.state !== ChangeState.Running
                 })
@@ -70,7 +70,7 @@ Item {
             function test_possibleMastersLightUp() {
                 const canvas = openShop()
                 hold("db-12", "db-07")
-                tryVerify(() => find("moveTarget:" + key("db-07")) !== null)
+                waitUntil(() => find("moveTarget:" + key("db-07")) !== null)
                 verify(find("moveTarget:" + key("db-07")).possible)
                 verify(find("moveTarget:" + key("db-07")).aimed)
                 verify(search(find("moveTarget:" + key("db-07")), item => item.text === "GTID") !== null)
@@ -78,7 +78,7 @@ Item {
                 compare(find("moveWords").text, "below db-07 · GTID")
                 const over = middle("db-40-delayed")
                 mouseMove(canvas, over.x, over.y, -1, Qt.LeftButton)
-                tryVerify(() => find("moveWords").text.includes("delayed by 3600 s"))
+                waitUntil(() => find("moveWords").text.includes("delayed by 3600 s"))
                 // Dropped there, nothing happens.
                 letGo("db-40-delayed")
                 compare(change.state, ChangeState.Idle)
@@ -89,7 +89,7 @@ Item {
                 const canvas = openShop()
                 hold("db-12", "db-07")
                 letGo("db-07")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 // Nothing has happened, and nothing of the drawing is covered.
                 compare(master("db-12"), shop)
                 const sheet = find("planSheet")
@@ -102,19 +102,19 @@ Item {
                 press("confirmPlan")
                 compare(change.state, ChangeState.Running)
                 Bench.playOn(1200)
-                tryVerify(() => find("planStep:1").progress === StepProgress.Started)
+                waitUntil(() => find("planStep:1").progress === StepProgress.Started)
                 keyClick(Qt.Key_Escape)
                 verify(find("planSheet") !== null)
                 playOut()
-                tryVerify(() => master("db-12") === key("db-07"))
+                waitUntil(() => master("db-12") === key("db-07"))
                 compare(find("planStep:2").progress, StepProgress.Done)
-                tryVerify(() => find("undoChange") !== null)
+                waitUntil(() => find("undoChange") !== null)
                 press("undoChange")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 compare(master("db-12"), key("db-07"))
                 press("confirmPlan")
                 playOut()
-                tryVerify(() => master("db-12") === shop)
+                waitUntil(() => master("db-12") === shop)
                 compare(find("undoChange"), null)
                 click("closePlan")
                 verify(find("inspector") !== null)
@@ -125,21 +125,21 @@ Item {
                 hold("db-07", "db-03")
                 compare(find("moveWords").text, "master in place of db-03")
                 letGo("db-03")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 compare(find("planSentence").text, "db-07 becomes the master in place of db-03")
                 verify(search(find("outage"), item => item.text.startsWith("Nobody can write for about")) !== null)
                 verify(!find("confirmPlan").enabled)
                 find("clusterName").text = "shop-main"
                 press("confirmPlan")
                 playOut()
-                tryVerify(() => master("db-03") === key("db-07"))
+                waitUntil(() => master("db-03") === key("db-07"))
                 compare(master("db-07"), "")
                 press("undoChange")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 find("clusterName").text = "shop-main"
                 press("confirmPlan")
                 playOut()
-                tryVerify(() => master("db-07") === shop)
+                waitUntil(() => master("db-07") === shop)
                 click("closePlan")
             }
             function test_reasonsAreInTheReadersLanguage_data() { return [{ tag: "zh_CN" }, { tag: "zh_TW" }] }
@@ -147,7 +147,7 @@ Item {
                 openShop()
                 hold("db-12", "db-07")
                 letGo("db-07")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 Languages.current = data.tag
                 const reasons = all(item => item.objectName === "stepReason").map(item => item.text)
                 Languages.current = "en"
@@ -161,7 +161,7 @@ Item {
                 const start = middle("db-12")
                 const end = middle("db-07")
                 mouseDrag(canvas, start.x, start.y, end.x - start.x, end.y - start.y)
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 compare(change.otherKey, key("db-07"))
                 verify(!canvas.moves.active)
             }
@@ -179,33 +179,33 @@ Item {
                 openShop()
                 hold("db-09", "db-14")
                 keyClick(Qt.Key_Alt)
-                tryVerify(() => find("moveWords").text === "below db-14, all together · GTID")
+                waitUntil(() => find("moveWords").text === "below db-14, all together · GTID")
                 letGo("db-14")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 compare(change.verb, "relocate-replicas")
                 compare(change.steps.filter(step => step.kind === "point-to").length, 3)
                 press("confirmPlan")
                 playOut()
                 for (const host of ["db-21", "db-22", "db-23"])
-                    tryVerify(() => master(host) === key("db-14"))
+                    waitUntil(() => master(host) === key("db-14"))
             }
             function test_aMasterOnItsReplicaMakesCoMasters() {
                 const canvas = openShop()
                 hold("db-03", "db-07")
                 compare(find("moveWords").text, "co-master of db-07")
                 letGo("db-07")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 compare(change.verb, "make-co-master")
                 press("confirmPlan")
                 playOut()
-                tryVerify(() => master("db-03") === key("db-07"))
+                waitUntil(() => master("db-03") === key("db-07"))
                 compare(canvas.topology.get(shop).role, ServerRole.CoMaster)
-                tryVerify(() => find("undoChange") !== null)
+                waitUntil(() => find("undoChange") !== null)
                 press("undoChange")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 press("confirmPlan")
                 playOut()
-                tryVerify(() => master("db-03") === "")
+                waitUntil(() => master("db-03") === "")
             }
             /// Where writes stop, the cluster's name has to be typed, and a line shows from where on nothing can be undone.
             function test_theNameIsTypedWhereWritesStop() {
@@ -218,24 +218,24 @@ Item {
                 Bench.answerTo("plan=1", JSON.stringify({ Code: "OK", Message: "", Details: {
                     hash: "x", clusterName: shop, outageMicroseconds: 300000, knownLoss: 2, stages: stages } }))
                 change.preview(["take-over", server.host, "3306"])
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 verify(find("noReturn") !== null)
                 verify(search(find("outage"), item => item.text === "Nobody can write for about 300 ms") !== null)
                 verify(search(find("loss"), item => item.text === "2 transactions would be lost") !== null)
                 verify(!find("confirmPlan").enabled)
-                tryVerify(() => find("clusterName").activeFocus)
+                waitUntil(() => find("clusterName").activeFocus)
                 for (const letter of "shop-main")
                     keyClick(letter)
                 verify(find("confirmPlan").enabled)
                 keyClick(Qt.Key_Return)
-                tryCompare(change, "state", ChangeState.Done)
+                waitForValue(change, "state", ChangeState.Done)
                 compare(Bench.asked().filter(path => !path.includes("plan=1")), ["/api/take-over/db-12.shop.example/3306?confirm=x"])
             }
             function test_keyboardAlone() {
                 const canvas = openShop()
                 Navigation.selectedKey = key("db-12")
                 keyClick(Qt.Key_M)
-                tryVerify(() => canvas.moves.active && canvas.moves.fate === null)
+                waitUntil(() => canvas.moves.active && canvas.moves.fate === null)
                 keyClick(Qt.Key_Return) // on itself: nothing
                 verify(canvas.moves.active)
                 const seen = []
@@ -246,7 +246,7 @@ Item {
                 compare(canvas.moves.target, key("db-07"), seen.join())
                 verify(canvas.moves.fate.possible)
                 keyClick(Qt.Key_Return)
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 keyClick(Qt.Key_Return) // the key that dropped it does not confirm
                 compare(change.state, ChangeState.Ready)
                 for (let i = 0; i < 10 && !find("confirmPlan").activeFocus; ++i)
@@ -254,11 +254,11 @@ Item {
                 keyClick(Qt.Key_Return)
                 compare(change.state, ChangeState.Running)
                 playOut()
-                tryVerify(() => master("db-12") === key("db-07"))
+                waitUntil(() => master("db-12") === key("db-07"))
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => canvas.activeFocus)
+                waitUntil(() => canvas.activeFocus)
                 keyClick(Qt.Key_Z, Qt.ControlModifier)
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 compare(change.verb, "undo")
                 keyClick(Qt.Key_Escape)
                 compare(change.state, ChangeState.Idle)
@@ -267,38 +267,38 @@ Item {
             function test_fromTheMenu() {
                 const canvas = openShop()
                 const at = middle("db-12")
-                mouseClick(canvas, at.x, at.y, Qt.RightButton)
-                tryVerify(() => find("serverMenu:move") !== null)
+                click(canvas, at.x, at.y, Qt.RightButton)
+                waitUntil(() => find("serverMenu:move") !== null)
                 click("serverMenu:move")
-                tryVerify(() => find("serverMenuTitle") === null)
-                tryVerify(() => canvas.moves.activeFocus)
-                tryVerify(() => find("moveTarget:" + key("db-11")) !== null)
+                waitUntil(() => find("serverMenuTitle") === null)
+                waitUntil(() => canvas.moves.activeFocus)
+                waitUntil(() => find("moveTarget:" + key("db-11")) !== null)
                 keyClick(Qt.Key_Up)
                 compare(canvas.moves.target, key("db-11"))
                 keyClick(Qt.Key_Return)
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 keyClick(Qt.Key_Escape)
                 compare(change.state, ChangeState.Idle)
                 // Two cannot be moved at once.
                 Navigation.toggle(key("db-11"))
-                mouseClick(canvas, at.x, at.y, Qt.RightButton)
-                tryVerify(() => find("serverMenu:move") !== null)
+                click(canvas, at.x, at.y, Qt.RightButton)
+                waitUntil(() => find("serverMenu:move") !== null)
                 verify(!find("serverMenu:move").enabled)
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("serverMenu:move") === null)
+                waitUntil(() => find("serverMenu:move") === null)
             }
             function test_aimedWithAClick() {
                 const canvas = openShop()
                 Navigation.selectedKey = key("db-12")
                 keyClick(Qt.Key_M, Qt.ShiftModifier)
-                tryVerify(() => canvas.moves.active)
-                tryVerify(() => find("moveWords").text.includes("has no replicas"))
+                waitUntil(() => canvas.moves.active)
+                waitUntil(() => find("moveWords").text.includes("has no replicas"))
                 keyClick(Qt.Key_Escape)
                 keyClick(Qt.Key_M)
-                tryVerify(() => find("moveTarget:" + key("db-07")) !== null)
+                waitUntil(() => find("moveTarget:" + key("db-07")) !== null)
                 const at = middle("db-07")
-                mouseClick(canvas, at.x, at.y)
-                tryCompare(change, "state", ChangeState.Ready)
+                click(canvas, at.x, at.y)
+                waitForValue(change, "state", ChangeState.Ready)
                 compare(change.otherKey, key("db-07"))
                 compare(Navigation.selectedKey, key("db-12"))
             }
@@ -307,11 +307,11 @@ Item {
                 openShop()
                 hold("db-12", "db-14")
                 letGo("db-14")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 Bench.playOn(20000)
                 find("confirmPlan").forceActiveFocus(Qt.TabFocusReason)
                 keyClick(Qt.Key_Return)
-                tryCompare(change, "state", ChangeState.Changed)
+                waitForValue(change, "state", ChangeState.Changed)
                 keyClick(Qt.Key_Return) // a second key press must not confirm a plan that was not read yet
                 compare(change.state, ChangeState.Changed)
                 verify(find("planNews") !== null)
@@ -324,10 +324,10 @@ Item {
                 openShop()
                 hold("db-21", "db-03")
                 letGo("db-03")
-                tryCompare(change, "state", ChangeState.Ready)
+                waitForValue(change, "state", ChangeState.Ready)
                 Bench.playOn(15600)
                 press("confirmPlan")
-                tryCompare(change, "state", ChangeState.Refused)
+                waitForValue(change, "state", ChangeState.Refused)
                 verify(find("planError").text.includes("does not answer"))
                 compare(find("confirmPlan"), null)
                 compare(master("db-21"), key("db-09"))
@@ -335,7 +335,7 @@ Item {
             function test_aPictureThatIsOldMovesNobody() {
                 const canvas = openShop()
                 Bench.lose()
-                tryVerify(() => canvas.stale)
+                waitUntil(() => canvas.stale)
                 verify(!canvas.moves.begin(key("db-12"), false))
                 Session.disconnectNow()
             }

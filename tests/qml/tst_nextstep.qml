@@ -27,11 +27,11 @@ Item {
             function serve(key) {
                 Theme.move = Theme.quick = 0
                 Bench.playServed()
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Navigation.openServer(key)
-                tryVerify(() => find("canvas").topology.count > 0 && find("canvas").settled, patience)
+                waitUntil(() => find("canvas").topology.count > 0 && find("canvas").settled)
             }
-            function asks(path) { tryVerify(() => Bench.asked().includes(path), patience, path + " is among " + Bench.asked()) }
+            function asks(path) { waitUntil(() => Bench.asked().includes(path), path + " is among " + Bench.asked()) }
             function stopping(hash) {
                 const server = { host: "db-07.shop.example", port: 3306 }
                 return { hash: hash, clusterName: master, summary: "Stop it.", order: { command: "stop-replica", server: server },
@@ -48,11 +48,11 @@ Item {
                 const finding = gate => ({ finding: { analysis: { AnalyzedInstanceKey: { Hostname: "db-03.shop.example", Port: 3306 }, Analysis: "DeadMaster",
                                                                    Description: "It is dead." }, evidence: { gate: { gate: gate } } } })
                 Bench.tell("finding-opened", finding("filtered-out"))
-                tryVerify(() => find("failOverDead")?.text === "Fail over to db-07 now…", patience)
+                waitUntil(() => find("failOverDead")?.text === "Fail over to db-07 now…")
                 click("failOverDead")
                 asks("/api/force-master-failover/db-03.shop.example/3306?plan=1")
                 Bench.tell("finding-changed", finding("open"))
-                tryVerify(() => find("failOverDead") === null, patience)
+                waitUntil(() => find("failOverDead") === null)
             }
             function test_anOldMasterThatIsBack_data() {
                 return [{ tag: "may follow", said: answer("OK", ""), button: "letFollow", verb: "rejoin", text: "It has nothing that db-07 has not." },
@@ -75,7 +75,7 @@ Item {
                 serve(replica)
                 Bench.answerTo("/stop-replica/", answer("OK", "", stopping("mine")))
                 click("beside:stop-replica")
-                tryCompare(find("workbench").change, "state", ChangeState.Ready, patience)
+                waitForValue(find("workbench").change, "state", ChangeState.Ready)
                 click("confirmPlan")
                 tellChange("change:1", "ann", stopping("mine"))
                 tellChange("change:2", "Baton itself", stopping("own"))
@@ -102,12 +102,12 @@ Item {
                 Bench.answerTo("plan=1", answer("OK", "", stopping("h")))
                 Bench.answerTo("confirm=", answer("ERROR", row.why))
                 click("beside:stop-replica")
-                tryCompare(find("workbench").change, "state", ChangeState.Ready, patience)
+                waitForValue(find("workbench").change, "state", ChangeState.Ready)
                 click("confirmPlan")
-                tryVerify(() => find("planAgain") !== null, patience)
+                waitUntil(() => find("planAgain") !== null)
                 compare(find("endObstacle") !== null, row.offered)
                 click(row.offered ? "endObstacle" : "planAgain")
-                tryVerify(() => Bench.asked().length === 3, patience)
+                waitUntil(() => Bench.asked().length === 3)
                 compare(Bench.asked()[2], row.offered ? "/api/kill-session/db-03.shop.example/3306/36?plan=1" : Bench.asked()[0])
             }
             function test_whatCannotBeDoneIsGreyAndSaysWhy() {
@@ -122,7 +122,7 @@ Item {
                 Bench.answerTo("/v2/caller", '{"user":"bob","mayWrite":false}')
                 Bench.lose()
                 Session.retryNow()
-                tryVerify(() => find("readOnlyChip") !== null, patience)
+                waitUntil(() => find("readOnlyChip") !== null)
                 compare(find("beside:stop-replica").whyNot, Words.readOnly())
                 verify(!find("canvas").moves.begin(replica, false))
                 find("canvas").forceActiveFocus()
@@ -134,12 +134,12 @@ Item {
                 Bench.answerTo("/v2/explain/instance/db-07", JSON.stringify({ server: {
                     instance: { Key: { Hostname: "db-07.shop.example", Port: 3306 }, MasterKey: { Hostname: "db-03.shop.example", Port: 3306 }, ExecutedGtidSet: "fetched:1-9" },
                     observation: { contact: "answered", answeredAgoMs: 0 } } }))
-                tryVerify(() => search(find("serverInspector"), item => item.value === "fetched:1-9") !== null, patience)
+                waitUntil(() => search(find("serverInspector"), item => item.value === "fetched:1-9") !== null)
             }
             function test_aSwitchIsInTheMenuAndAmongTheCommands() {
                 serve(master)
                 click("moreButton")
-                tryVerify(() => find("serverMenu:switch") !== null, patience)
+                waitUntil(() => find("serverMenu:switch") !== null)
                 verify(!find("serverMenu:switch").enabled)
                 keyClick(Qt.Key_Escape)
                 Navigation.select(replica)
@@ -167,7 +167,7 @@ Item {
                 find("aliasField").text = "orders"
                 keyClick(Qt.Key_Return)
                 asks("/api/set-cluster-alias/db-03.shop.example%3A3306?alias=orders")
-                tryVerify(() => find("aliasField") === null, patience)
+                waitUntil(() => find("aliasField") === null)
             }
             function test_aServiceThatLetItsUserInIsSaved() {
                 serve(master)

@@ -32,26 +32,26 @@ Item {
             function connect() {
                 noticed.target = findChild(win, "notices")
                 Bench.playServed()
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
             }
             function texts(spy) { return Array.from(spy.signalArguments).filter(one => one[0] === dead).map(one => one[2]) }
             function failOver() {
                 Bench.playOn(20000)
-                tryVerify(() => texts(noticed).includes("db-07 took over from db-03."), patience)
+                waitUntil(() => texts(noticed).includes("db-07 took over from db-03."))
             }
             function hide() {
                 other.show()
-                tryVerify(() => {
+                waitUntil(() => {
                     other.requestActivate()
                     return other.active && !win.active
-                }, patience)
+                })
             }
 
             function test_aFailoverIsToldInTheBackground() {
                 hide()
                 connect()
                 Bench.playOn(15700)
-                tryVerify(() => texts(onDesktop).length > 0, patience)
+                waitUntil(() => texts(onDesktop).length > 0)
                 failOver()
                 const told = texts(onDesktop)
                 compare(told.length, new Set(told).size, "each thing once: " + told)
@@ -69,7 +69,7 @@ Item {
                 connect()
                 click("windowButton")
                 click("window:notifies")
-                tryCompare(Preferences, "notifies", false)
+                waitForValue(Preferences, "notifies", false)
                 hide()
                 failOver()
                 compare(onDesktop.count, 0)
@@ -79,7 +79,7 @@ Item {
                 const silence = noticed.target.silence
                 silence.interval = 1
                 Bench.lose()
-                tryVerify(() => Array.from(noticed.signalArguments).some(one => one[1] === "No news from Baton"), patience)
+                waitUntil(() => Array.from(noticed.signalArguments).some(one => one[1] === "No news from Baton"))
                 Bench.lose()
                 verify(!silence.running)
             }

@@ -25,7 +25,7 @@ Item {
                 Session.disconnectNow()
             }
             function named(prefix) { return all(item => item.objectName.startsWith(prefix)) }
-            function shown(name) { tryVerify(() => find(name) !== null, patience, name) }
+            function shown(name) { waitUntil(() => find(name) !== null, name) }
 
             function test_problemsAreSortedByUrgencyAndFiltered() {
                 openDemo()
@@ -37,7 +37,7 @@ Item {
                 const owner = list.model.owners[0]
                 click("filterOwner")
                 click("choice:" + owner)
-                tryVerify(() => list.count > 0 && list.count < whole && find("urgency:now") === null, patience)
+                waitUntil(() => list.count > 0 && list.count < whole && find("urgency:now") === null)
                 compare(list.itemAtIndex(0).downtimeOwner, owner)
                 find("filterCluster").value = "no such cluster"
                 compare(list.count, 0)
@@ -72,7 +72,7 @@ Item {
                 verify(search(find("setting:MySQLOrchestratorHost"), item => item.text === "It does not count: BackendDB is sqlite") !== null)
                 compare(find("setting:InstancePollSeconds"), null)
                 find("settingSearch").text = "poll"
-                tryVerify(() => named("setting:").map(line => line.row.key).join() === "InstancePollSeconds", patience)
+                waitUntil(() => named("setting:").map(line => line.row.key).join() === "InstancePollSeconds")
             }
             function test_plotsOfAServerAndOfACluster() {
                 openTopology(dead)
@@ -82,7 +82,7 @@ Item {
                 compare(plot.spanMs, 6 * 3600000)
                 compare(plot.runs([1, 2, -1, -1, 3]).map(run => run.length), [3, 2])
                 Navigation.select(dead)
-                tryVerify(() => find("plot:answerMs")?.lines.length === 1, patience)
+                waitUntil(() => find("plot:answerMs")?.lines.length === 1)
                 compare(find("plot:lagSeconds"), null) // a master has none
             }
             function test_aSessionIsEndedByAPlan() {
@@ -92,16 +92,16 @@ Item {
                 keyClick(Qt.Key_S)
                 shown("session:5")
                 compare(find("endSession:5"), null) // replication's
-                tryVerify(() => find("session:5").height > Theme.row, patience, "a row without buttons shows its text")
+                waitUntil(() => find("session:5").height > Theme.row, "a row without buttons shows its text")
                 click("endSession:36")
-                tryCompare(find("workbench").change, "state", ChangeState.Ready, patience)
+                waitForValue(find("workbench").change, "state", ChangeState.Ready)
                 compare(find("workbench").change.command, "baton -c kill-session -i " + successor + " -session 36")
             }
             function test_deletingLogsWantsTheServersName() {
                 openTopology(dead)
                 Navigation.select(successor)
                 click("beside:purge-binary-logs")
-                tryVerify(() => named("purgeBefore:").length > 1, patience)
+                waitUntil(() => named("purgeBefore:").length > 1)
                 const buttons = named("purgeBefore:")
                 compare(buttons[buttons.length - 1].whyNot, "This is the oldest one.")
                 compare(buttons[buttons.length - 2].text, "Delete the older 1.0 GiB…")
@@ -129,7 +129,7 @@ Item {
                 Bench.playOn(20000)
                 Navigation.openCluster(successor)
                 click("travelButton")
-                tryVerify(() => find("pastCanvas")?.topology.count > 0, patience)
+                waitUntil(() => find("pastCanvas")?.topology.count > 0)
                 const past = find("pastCanvas").topology
                 const travel = findChild(find("timeTravel"), "travel")
                 compare([past.get(successor).role, past.get(dead).state], [ServerRole.Master, ServerState.Unreachable])
@@ -139,29 +139,29 @@ Item {
                     keyClick(Qt.Key_Left)
                 compare(travel.atMs, travel.moments[0])
                 compare([past.get(successor).parentKey, past.get(dead).state], [dead, ServerState.Ok])
-                tryVerify(() => travel.rows().some(row => row.id === successor && row.before.master === "db-03" && row.after.master === ""), patience)
+                waitUntil(() => travel.rows().some(row => row.id === successor && row.before.master === "db-03" && row.after.master === ""))
                 verify(!find("pastCanvas").moves.begin(successor, false))
                 verify(isNaN(find("timeTravel").timeOf("25:00")))
                 compare(find("timeTravel").timeOf("2020-02-29 03:00"), new Date(2020, 1, 29, 3, 0).getTime())
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("canvas")?.activeFocus === true, patience)
+                waitUntil(() => find("canvas")?.activeFocus === true)
                 compare(find("canvas").topology.get(successor).role, ServerRole.Master)
             }
             function test_theButtonsAboveTheDrawingAreBackAfterATimeTravel() {
                 openTopology(dead)
                 const place = () => find("travelButton").mapToItem(null, 0, 0).x - find("densitySwitch").mapToItem(null, 0, 0).x
-                tryVerify(isLaidOut, patience)
+                waitUntil(isLaidOut)
                 const before = place()
                 click("travelButton")
                 click("rail:clusters")
                 Navigation.openCluster(dead)
-                tryVerify(() => isLaidOut() && place() === before, patience)
+                waitUntil(() => isLaidOut() && place() === before)
             }
             function test_theDrawingHidesNamesAndShowsDataCentres() {
                 openTopology(dead)
                 click("viewButton")
                 click("view:names")
-                tryVerify(() => named("server:").length > 0 && named("server:").every(node => /^server \d+$/.test(node.shownTitle)), patience)
+                waitUntil(() => named("server:").length > 0 && named("server:").every(node => /^server \d+$/.test(node.shownTitle)))
                 compare(named("center:"), [])
                 Navigation.showsCenters = true
                 verify(!Qt.colorEqual(find("center:ams").color, find("center:fra").color))
@@ -172,8 +172,8 @@ Item {
                 files.reset()
                 click("viewButton")
                 click("view:" + ending)
-                tryVerify(() => files.saved.endsWith(ending), patience)
-                tryVerify(() => find("view:" + ending) === null, patience)
+                waitUntil(() => files.saved.endsWith(ending))
+                waitUntil(() => find("view:" + ending) === null)
                 return files.saved
             }
             function test_theWholeClusterIsSavedAsCards() {
@@ -193,19 +193,19 @@ Item {
             }
             function test_aLargeClusterIsPrintedOnSeveralPages() {
                 Bench.playLarge(200)
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Navigation.openCluster("big-0001.big.example:3306")
-                tryVerify(() => find("canvas")?.settled, patience)
+                waitUntil(() => find("canvas")?.settled)
                 verify(Bench.pagesOfPdf(save("pdf")) > 1)
             }
             function test_theDemoLetsItsUserKillAMaster() {
                 Session.tryDemo()
                 shown("demoGuide")
                 // The script kills it by itself after a while, and brings it back.
-                tryVerify(() => find("killMaster") !== null, 60000)
+                waitUntil(() => find("killMaster") !== null)
                 find("killMaster").clicked()
                 compare(Navigation.page, "topology")
-                tryVerify(() => find("demoGuide").text.includes("is the master now"), patience)
+                waitUntil(() => find("demoGuide").text.includes("is the master now"))
             }
         }
     }

@@ -18,21 +18,21 @@ Item {
             function test_whatHappensAndWhatDoesNot() {
                 openDemo()
                 Navigation.page = "recoveries"
-                tryVerify(() => find("noRecoveries") !== null)
+                waitUntil(() => find("noRecoveries") !== null)
                 const held = "db-03.shop.example:3306"
                 Bench.playOn(15100) // the master does not answer, and not all replicas have been heard
-                tryVerify(() => find("unrecovered:" + held) !== null)
+                waitUntil(() => find("unrecovered:" + held) !== null)
                 verify(find("whyNotNote:" + held) === null)
                 find("whyNot:" + held).clicked()
-                tryVerify(() => find("whyNotNote:" + held) !== null)
+                waitUntil(() => find("whyNotNote:" + held) !== null)
                 verify(find("whyNotNote:" + held).why !== "")
                 Bench.playOn(20000) // a master has died and was replaced
-                tryVerify(() => find("unrecovered:" + held) === null)
-                tryVerify(() => find("step:set-writeable") !== null)
+                waitUntil(() => find("unrecovered:" + held) === null)
+                waitUntil(() => find("step:set-writeable") !== null)
                 verify(find("recoveryTitle").text.includes("took over from"), find("recoveryTitle").text)
                 verify(find("saveReport").enabled)
                 Languages.current = "zh_CN"
-                tryVerify(() => find("recoveryTitle").text.includes("接替"))
+                waitUntil(() => find("recoveryTitle").text.includes("接替"))
                 Languages.current = "en"
             }
         }

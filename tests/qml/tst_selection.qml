@@ -17,7 +17,7 @@ Item {
             readonly property string billing: "bill-01.billing.example:3306"
 
             function key(number) { return "bill-0" + number + ".billing.example:3306" }
-            function hit(number, button, modifiers) { mouseClick(find("server:" + key(number)), 30, 12, button, modifiers) }
+            function hit(number, button, modifiers) { click("server:" + key(number), 30, 12, button, modifiers) }
             function rings() { return all(item => ["selectionRing", "otherRing"].includes(item.objectName)).length }
 
             function test_severalByMouse() {
@@ -31,7 +31,7 @@ Item {
                 compare(rings(), 3)
                 hit(7, Qt.LeftButton, Qt.ControlModifier)
                 compare(Navigation.selection, [key(5), key(4)])
-                mouseClick(canvas, 6, 6, Qt.LeftButton, Qt.ControlModifier)
+                click(canvas, 6, 6, Qt.LeftButton, Qt.ControlModifier)
                 compare(Navigation.selection.length, 2)
                 hit(5, Qt.LeftButton, Qt.NoModifier)
                 compare(Navigation.selection, [key(5)])
@@ -59,18 +59,18 @@ Item {
                 hit(4, Qt.LeftButton, Qt.NoModifier)
                 hit(5, Qt.RightButton, Qt.NoModifier)
                 compare(Navigation.selection, [key(5)])
-                tryVerify(() => find("serverMenuTitle") !== null)
+                waitUntil(() => find("serverMenuTitle") !== null)
                 compare(find("serverMenuTitle").text, key(5))
                 keyClick(Qt.Key_Escape)
-                tryVerify(() => find("serverMenuTitle") === null)
+                waitUntil(() => find("serverMenuTitle") === null)
                 hit(4, Qt.LeftButton, Qt.ControlModifier)
                 hit(5, Qt.RightButton, Qt.NoModifier)
                 compare(Navigation.selection, [key(4), key(5)])
-                tryVerify(() => find("serverMenuTitle") !== null)
+                waitUntil(() => find("serverMenuTitle") !== null)
                 compare(find("serverMenuTitle").text, "2 servers")
                 click("serverMenu:copy")
-                tryVerify(() => find("serverMenuTitle") === null)
-                mouseClick(canvas, 6, 6, Qt.RightButton)
+                waitUntil(() => find("serverMenuTitle") === null)
+                click(canvas, 6, 6, Qt.RightButton)
                 verify(find("serverMenuTitle") === null)
             }
             function test_menuByKeyboard_data() {
@@ -83,12 +83,12 @@ Item {
                 verify(find("serverMenuTitle") === null)
                 keyClick(Qt.Key_Home)
                 keyClick(row.key, row.modifiers)
-                tryVerify(() => find("serverMenuTitle") !== null)
+                waitUntil(() => find("serverMenuTitle") !== null)
                 while (!find("serverMenu:copy").highlighted)
                     keyClick(Qt.Key_Down)
                 keyClick(Qt.Key_Return)
-                tryVerify(() => find("serverMenuTitle") === null)
-                tryVerify(() => canvas.activeFocus)
+                waitUntil(() => find("serverMenuTitle") === null)
+                waitUntil(() => canvas.activeFocus)
             }
         }
     }

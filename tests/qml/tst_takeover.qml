@@ -21,10 +21,10 @@ Item {
             function cleanup() {
                 Navigation.dialog = ""
                 find("workbench").change.close()
-                tryVerify(() => find("dialogTitle") === null)
+                waitUntil(() => find("dialogTitle") === null)
                 Session.disconnectNow()
             }
-            function says(text) { tryVerify(() => find("problemsButton").text === text, 5000, text) }
+            function says(text) { waitUntil(() => find("problemsButton").text === text, text) }
             function tellReadiness(cluster, gates) {
                 Bench.tell("readiness-changed", { readiness: { cluster: cluster, ready: gates.length === 0, blockers: gates.map(gate => ({ gate: gate, why: "so it is" })) } })
             }
@@ -32,25 +32,25 @@ Item {
             function test_allIsWellOnlyWhenSomebodyWouldTakeOver() {
                 Theme.quick = 0
                 Bench.playMany(1, 2)
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 const cluster = "c001-00.many.example:3306"
                 says("Successor not known")
                 tellReadiness(cluster, [])
                 says("All is well")
                 click("problemsButton")
-                tryVerify(() => find("problemsPanel") !== null || find("problemsList") !== null)
-                tryVerify(() => find("unready:" + cluster) === null, patience)
+                waitUntil(() => find("problemsPanel") !== null || find("problemsList") !== null)
+                waitUntil(() => find("unready:" + cluster) === null)
                 keyClick(Qt.Key_Escape)
                 tellReadiness(cluster, ["anti-flapping"])
                 says("The next failover is held up")
                 tellReadiness(cluster, ["no-candidate"])
                 says("No replica would take over")
                 click("problemsButton")
-                tryVerify(() => find("unready:" + cluster) !== null)
+                waitUntil(() => find("unready:" + cluster) !== null)
                 verify(search(find("unready:" + cluster), item => item.text === "c001 · so it is") !== null)
                 click("unready:" + cluster)
                 compare(Navigation.cluster, cluster)
-                tryVerify(() => find("clusterVerdict") !== null && find("clusterVerdict").text === "No replica would take over")
+                waitUntil(() => find("clusterVerdict") !== null && find("clusterVerdict").text === "No replica would take over")
                 tellReadiness(cluster, [])
                 says("All is well")
                 Bench.tell("audit", { audit: { type: "disable-global-recoveries" } })
@@ -65,27 +65,27 @@ Item {
                 openDemo()
                 compare(find("takeoverBanner"), null)
                 Bench.playOn(20000)
-                tryVerify(() => find("takeoverBanner") !== null)
+                waitUntil(() => find("takeoverBanner") !== null)
                 verify(/^db-07 took over from db-03 .*(ago|now)\.$/.test(find("takeoverBanner").text), find("takeoverBanner").text)
                 compare(find("failOverNow"), null)
                 click("acknowledgeTakeover")
                 Bench.playOn(20100)
-                tryVerify(() => find("takeoverBanner") === null)
+                waitUntil(() => find("takeoverBanner") === null)
             }
             /// The successor is dead too, and waits for the acknowledgement.
             function test_failsOverNow() {
                 Bench.playServed()
-                tryCompare(Session, "state", SessionState.Live)
+                waitForValue(Session, "state", SessionState.Live)
                 Bench.playOn(20000)
-                tryVerify(() => find("takeoverBanner") !== null)
+                waitUntil(() => find("takeoverBanner") !== null)
                 const key = { Hostname: "db-07.shop.example", Port: 3306 }
                 Bench.tell("finding-opened", { finding: { analysis: { AnalyzedInstanceKey: key, Analysis: "DeadMaster" }, evidence: { gate: { gate: "anti-flapping" } } } })
-                tryVerify(() => find("failOverNow") !== null)
+                waitUntil(() => find("failOverNow") !== null)
                 compare(find("takeoverBanner").note, "db-07 is dead too. Its failover waits until this one is acknowledged.")
                 click("failOverNow")
-                tryVerify(() => find("planSentence") !== null)
+                waitUntil(() => find("planSentence") !== null)
                 compare(find("planSentence").text, "db-07 is replaced, whatever state it is in")
-                tryVerify(() => Bench.asked().length > 0)
+                waitUntil(() => Bench.asked().length > 0)
                 compare(Bench.asked(), ["/api/force-master-failover/db-07.shop.example/3306?plan=1"])
             }
         }

@@ -56,8 +56,8 @@ Item {
                 click("density:" + row.density)
                 compare(canvas.density, row.density)
                 for (const type of ["ServerCard", "ServerChip"])
-                    tryVerify(() => drawn(type) === (type === row.type ? canvas.topology.count : 0))
-                tryCompare(find("overview"), "drawnDots", row.type === "" ? canvas.topology.count : 0)
+                    waitUntil(() => drawn(type) === (type === row.type ? canvas.topology.count : 0))
+                waitForValue(find("overview"), "drawnDots", row.type === "" ? canvas.topology.count : 0)
                 const drawing = find("drawing")
                 verify(drawing.x >= 0 && drawing.x + drawing.width * drawing.scale <= canvas.width + 1)
                 verify(find("density:" + row.density).on)
@@ -66,8 +66,8 @@ Item {
                 const canvas = openTopology(crm)
                 compare(canvas.density, TopologyCanvas.Cards)
                 Navigation.openCluster(analytics)
-                tryVerify(() => canvas.topology.count === 66)
-                tryVerify(() => canvas.density !== TopologyCanvas.Cards)
+                waitUntil(() => canvas.topology.count === 66)
+                waitUntil(() => canvas.density !== TopologyCanvas.Cards)
                 const drawing = find("drawing")
                 verify(drawing.x >= 0 && drawing.y >= 0)
                 verify(drawing.height * drawing.scale <= canvas.height)
@@ -89,7 +89,7 @@ Item {
                 const canvas = openTopology(crm)
                 const drawing = find("drawing")
                 const x = drawing.x
-                mouseDrag(canvas, 12, 12, 90, 40)
+                mouseDrag(stable(canvas), 12, 12, 90, 40)
                 verify(drawing.x > x + 40, drawing.x + " after " + x)
                 verify(!canvas.fitted)
             }
@@ -123,9 +123,9 @@ Item {
             }
             function test_selectionFillsTheInspector() {
                 openTopology(billing)
-                mouseClick(node("bill-04.billing.example"), 30, 12)
+                click(node("bill-04.billing.example"), 30, 12)
                 compare(Navigation.selectedKey, "bill-04.billing.example:3306")
-                tryVerify(() => find("serverInspector") !== null)
+                waitUntil(() => find("serverInspector") !== null)
                 compare(find("inspectorTitle").text, "bill-04")
                 compare(find("stateChip").text, "not replicating")
                 verify(find("serverError").code.includes("1236"))
@@ -133,9 +133,9 @@ Item {
                 click("masterLink")
                 compare(Navigation.selectedKey, billing)
                 compare(find("inspectorTitle").text, "bill-01")
-                mouseClick(find("canvas"), 6, 6)
+                click(find("canvas"), 6, 6)
                 compare(Navigation.selectedKey, "")
-                tryVerify(() => find("clusterInspector") !== null)
+                waitUntil(() => find("clusterInspector") !== null)
             }
             function test_statesHaveTheirPictures_data() {
                 return [{ tag: "lagging", host: "bill-03", picture: "lagging", measure: "5 min 41 s" },
@@ -155,7 +155,7 @@ Item {
                 verify(node("bill-07.billing.example").severity <= Severity.Notice)
                 verify(node("bill-06.billing.example").errantCount > 0)
                 Navigation.selectedKey = "bill-07.billing.example:3306"
-                tryVerify(() => search(find("serverInspector"), item => item.iconName === "downtimed" && item.note === "ines: new disks") !== null)
+                waitUntil(() => search(find("serverInspector"), item => item.iconName === "downtimed" && item.note === "ines: new disks") !== null)
             }
             function test_edgesByStyle() {
                 const canvas = openTopology(billing)
@@ -167,7 +167,7 @@ Item {
                 compare(inkBeside(canvas, "bill-04.billing.example:3306").toString(), Theme.color.critical.toString())
                 compare(inkBeside(canvas, "bill-02.billing.example:3306").toString(), Theme.color.edge.toString())
                 Navigation.openCluster("db-03.shop.example:3306")
-                tryVerify(() => canvas.topology.edges.countOf(EdgeStyle.Double) > 0)
+                waitUntil(() => canvas.topology.edges.countOf(EdgeStyle.Double) > 0)
             }
             /// The colour of the line that enters a server from the left: the strongest of the few pixels before it.
             function inkBeside(canvas, key) {
@@ -190,10 +190,10 @@ Item {
                 const canvas = openTopology(crm)
                 click("density:" + TopologyCanvas.Dots)
                 const place = canvas.topology.placeOf("crm-r3.crm.example:3306")
-                const at = find("drawing").mapToItem(canvas, place.x + place.width / 2, place.y + place.height / 2)
-                mouseClick(canvas, at.x, at.y)
+                const at = stable("drawing").mapToItem(canvas, place.x + place.width / 2, place.y + place.height / 2)
+                click(canvas, at.x, at.y)
                 compare(Navigation.selectedKey, "crm-r3.crm.example:3306")
-                tryVerify(() => find("selectionRing") !== null)
+                waitUntil(() => find("selectionRing") !== null)
             }
             function test_aDelayedReplicaSaysSo() {
                 openTopology("db-03.shop.example:3306")
@@ -207,7 +207,7 @@ Item {
                 for (const size of [[1024, 640], [1280, 800], [2560, 1440]]) {
                     win.width = size[0]
                     win.height = size[1]
-                    tryVerify(() => find("workbench").width === size[0])
+                    waitUntil(() => find("workbench").width === size[0])
                     waitForRendering(find("workbench"), 200)
                     const right = canvas.mapToItem(null, canvas.width, 0).x
                     verify(right <= find("inspector").mapToItem(null, 0, 0).x)
@@ -223,20 +223,20 @@ Item {
                 const servers = canvas.topology.count
                 Navigation.selectedKey = shop
                 Bench.playOn(16500)
-                tryVerify(() => canvas.topology.get(shop).state === ServerState.Unreachable)
+                waitUntil(() => canvas.topology.get(shop).state === ServerState.Unreachable)
                 verify(find("clusterFinding") !== null)
                 compare(find("bannerNote").text, "A recovery may begin")
-                tryVerify(() => find("gateNote") !== null)
-                tryVerify(() => all(item => item.objectName.startsWith("witness:")).length > 0)
+                waitUntil(() => find("gateNote") !== null)
+                waitUntil(() => all(item => item.objectName.startsWith("witness:")).length > 0)
                 Theme.move = 250
                 Bench.playOn(40000)
-                tryVerify(() => canvas.topology.cluster !== shop)
+                waitUntil(() => canvas.topology.cluster !== shop)
                 compare(Navigation.cluster, canvas.topology.cluster)
                 compare(Navigation.page, "topology")
                 const master = find("server:" + canvas.topology.cluster)
                 verify(master !== null)
                 compare(master.role, ServerRole.Master)
-                tryVerify(() => master.x === 0, 2000)
+                waitUntil(() => master.x === 0)
                 compare(canvas.topology.count, servers)
                 compare(Navigation.selectedKey, shop)
                 Theme.move = 0
@@ -248,7 +248,7 @@ Item {
                 verify(find("staleNote") === null)
                 compare(canvas.tokens.critical, Theme.color.critical)
                 Bench.lose()
-                tryCompare(Session, "state", SessionState.Stale)
+                waitForValue(Session, "state", SessionState.Stale)
                 verify(canvas.stale)
                 verify(find("staleNote") !== null)
                 verify(find("staleBanner") !== null)
