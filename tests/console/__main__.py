@@ -13,7 +13,7 @@ import shutil
 import sys
 import unittest
 
-from system import stage
+from system import core, stage
 from system.__main__ import conclude, run, sentence
 
 from . import OPTIONS, desktop, window
@@ -25,6 +25,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="console", description=__doc__)
     parser.add_argument("--baton", default=os.environ.get("BATON_BIN"))
     parser.add_argument("--console")
+    parser.add_argument("--core", action="store_true", help="only the scenarios of ./dev test")
     parser.add_argument("--keep", help="a folder for the pictures of the one test that is chosen")
     parser.add_argument("-k", dest="names", action="append", default=[], metavar="NAME")
     options = parser.parse_args()
@@ -38,7 +39,7 @@ def main() -> int:
     OPTIONS.keep = options.keep
     tests = [test for module in (window, desktop) for group in unittest.defaultTestLoader.loadTestsFromModule(module) for test in group
              if not options.names or any(word in sentence(test) or word in test.id() for word in options.names)]
-    return conclude(run(tests, 2))
+    return conclude(run(core.chosen(tests, core.IN_THE_CONSOLE) if options.core else tests, 2))
 
 
 if __name__ == "__main__":

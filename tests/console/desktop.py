@@ -109,7 +109,7 @@ class Desktop(OnScreen):
 
     def test_a_failover_is_told_on_the_desktop(self):
         self.launch("org.freedesktop.Notifications", "dunst", "-config", os.devnull)
-        self.wait_stored()
+        self.baton.wait_stored()
         console = self.show()
         console.wait(lambda seen: seen["verdict"] == "All is well", 30, "all is well")
         self.sb.fault("n1", "kill9")

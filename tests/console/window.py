@@ -209,7 +209,7 @@ class Window(OnScreen):
 
     def test_a_pool_selects_its_members_and_the_cluster_is_saved_for_paper(self):
         members = [self.sb.node(name).address for name in ("n3", "n4")]
-        self.wait_stored()
+        self.baton.wait_stored()
         self.baton.get(f"submit-pool-instances/readers?instances={','.join(members)}")
         console = self.open()
         self.appears("pool:readers")

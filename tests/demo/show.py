@@ -97,7 +97,7 @@ class Show:
         """Draws the plan as it was executed; returns the dossier and when the last replica followed."""
         paper, dossier = self.paper, self.baton.dossier(entry["UID"])
         begun = self.feed.wait(lambda message: message.get("kind") == "recovery-begun", 5)
-        done = chapters(dossier, begun and begun[1]["plan"], self.clock, self.names)
+        done = chapters(dossier, begun[1]["plan"], self.clock, self.names)
         paper.act("The plan, as it was carried out")
         paper.say(self.names.within(dossier["plan"]["summary"]), "bold")
         for replica in dossier["plan"]["replicas"]:

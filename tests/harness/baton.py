@@ -227,6 +227,24 @@ class Baton:
         return self.get(f"v2/recovery/{uid}")
 
     # ---- waiting -----------------------------------------------------------------------------------
+    def rounds(self, loop: str) -> int:
+        """How many rounds that loop of the service has completed: analysis, jobs or store."""
+        status, text = self._asked(lambda: self.client.raw("/metrics"))
+        found = re.search(rf'^baton_rounds_total{{loop="{loop}"}} (\S+)$', text.decode(), re.MULTILINE)
+        if not found:
+            raise BatonError(f"/metrics (status {status}) has no rounds of {loop}")
+        return int(float(found[1]))
+
+    def wait_rounds(self, loop: str, count: int) -> None:
+        """Waits until that many more rounds have ended. The first of them may have begun before this call."""
+        wanted = self.rounds(loop) + count
+        self._await(lambda: self.rounds(loop) >= wanted, process.HANG_LIMIT, f"the {loop} loop is stalled")
+
+    def wait_stored(self) -> None:
+        """Waits until the backend has every observation that the API has shown so far."""
+        self.wait_rounds("analysis", 1)  # the same thread hands the observations to the store
+        self.wait_rounds("store", 2)
+
     def wait_discovered(self, cluster: str, count: int, seconds: float = 30) -> list[dict]:
         """Waits until Baton sees `count` valid servers in that cluster, all replicas replicating; returns them."""
         def seen():

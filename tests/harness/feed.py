@@ -10,6 +10,8 @@ import struct
 import threading
 import time
 
+from sandbox import TooLate, process
+
 from . import wire
 from .api import Api, ApiError
 
@@ -50,8 +52,8 @@ class Feed:
                 if at >= after and (kind is None or message.get("kind") == kind)]
 
     def wait(self, wanted, seconds: float):
-        """The first (moment, message) for which `wanted(message)` is true, old ones included; None after `seconds`."""
-        deadline, seen = time.monotonic() + seconds, 0
+        """The first (moment, message) for which `wanted(message)` is true, old ones included; TooLate after `seconds`."""
+        deadline, seen = time.monotonic() + seconds * process.PATIENCE, 0
         with self._arrived:
             while True:
                 for at, message in self.messages[seen:]:
@@ -59,7 +61,7 @@ class Feed:
                         return at, message
                 seen = len(self.messages)
                 if not self._arrived.wait(max(0.0, deadline - time.monotonic())) and time.monotonic() >= deadline:
-                    return None
+                    raise TooLate(f"the feed did not send the expected message within {seconds:g} s")
 
     # ---- the protocol ------------------------------------------------------------------------------
     def _upgrade(self, api: Api, since: str) -> None:

@@ -13,10 +13,10 @@ ALIAS = "shop"
 NAMED = {"DetectClusterAliasQuery": f"SELECT '{ALIAS}'"}
 
 
-def fetch_all(say) -> dict[str, str]:
-    """Fetches every program; returns those that cannot be had, with the reason."""
+def fetch_all(say, names=tuple(programs.PROGRAMS)) -> dict[str, str]:
+    """Fetches the programs; returns those that cannot be had, with the reason."""
     missing = {}
-    for name in programs.PROGRAMS:
+    for name in names:
         try:
             programs.fetch(name, say)
         except CannotBeHad as error:

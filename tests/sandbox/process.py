@@ -13,6 +13,8 @@ from .errors import TooLate
 
 # The factor for all timeouts: sanitizers slow a program down. Every wait is measured here.
 PATIENCE = float(os.environ.get("BATON_PATIENCE", "1"))
+# Seconds for a wait whose limit only ends a test that hangs.
+HANG_LIMIT = 60
 
 # Lets servers use large pages, where the kernel gives them on request: half of the page faults at their start.
 LARGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}

@@ -121,7 +121,7 @@ class Servers(unittest.TestCase):
             self.assertEqual(sandbox.errant(), {})
             old, new, other = sandbox.nodes
             self.assertRaises(SandboxError, up)
-            self.assertIsNotNone(writer.first_ack_after(now(), 5, node="n1"))
+            writer.await_ack(now(), 5, node="n1")
             before = list(writer.acks())
             wait_until(lambda: not writer.lost("n2", before), 10, "n2 receives what n1 acknowledged")
             moment = sandbox.fault("n1", "kill9")
@@ -179,7 +179,7 @@ class Servers(unittest.TestCase):
             sandbox.fault("n2", "hang")
             wait_until(writer.errors, 10, "nobody acknowledges, so the writer is not answered")
             resumed = sandbox.fault("n2", "resume")
-            self.assertIsNotNone(writer.first_ack_after(resumed, 10))
+            writer.await_ack(resumed, 10)
             sandbox.fault("n1", "kill9")
             wait_until(lambda: not writer.lost("n2"), 10, "n2 executes all that was acknowledged")
 
@@ -199,7 +199,7 @@ class Servers(unittest.TestCase):
             wait_until(writer.errors, 5, "the isolated master answers nobody")
             self.assertEqual(sandbox.node("n2").replica_status().io, "Yes")
             healed = sandbox.fault("n1", "heal")
-            self.assertIsNotNone(writer.first_ack_after(healed, 10))
+            writer.await_ack(healed, 10)
 
 
 def main() -> None:

@@ -22,8 +22,9 @@ import unittest
 from harness import ApiError, ways
 from sandbox import CannotBeHad, SandboxError, TooLate
 from sandbox.flavours import FLAVOURS, USUAL, flavour
+from sandbox.programs import PROGRAMS
 
-from . import stage
+from . import core, keptlogs, stage
 from .failover import fleet
 from .network import besetting, chaos
 from .publishing import pointing
@@ -62,7 +63,7 @@ _SLOW = re.compile(r"not answer|in time|is in use|try again|timed out|still unde
 def is_late(error: BaseException) -> bool:
     """Whether a machine that others keep busy can be the whole reason."""
     refused = isinstance(error, (ApiError, stage.Refused)) and _SLOW.search(str(error))
-    return bool(refused) or isinstance(error, (TooLate, subprocess.TimeoutExpired))
+    return bool(refused) or isinstance(error, (TooLate, TimeoutError, subprocess.TimeoutExpired))
 
 
 class Report(unittest.TestResult):
@@ -114,9 +115,13 @@ class Report(unittest.TestResult):
     def _wrong(self, test, err, more: str = "") -> None:
         self.wrong.append(not is_late(err[1]))
         reason = f"{type(err[1]).__name__}: {next(iter(str(err[1]).splitlines()), '')}"[:300]
-        self.reason = self.reason or reason
         evidence = test.evidence() if isinstance(test, stage.Scenario) else ""
-        self._say(test, "FAILED", f": {reason}{f' {more}' if more else ''}\n{''.join(traceback.format_exception(*err))}{evidence}")
+        text = f": {reason}{f' {more}' if more else ''}\n{''.join(traceback.format_exception(*err))}{evidence}"
+        kept = keptlogs.keep(test, sentence(test) + text)
+        earlier = len(list(kept.parent.iterdir())) - 1
+        logs = f"logs: {kept}" + (f"; it has failed or been late before ({earlier}x): investigate it" if earlier else "")
+        self.reason = self.reason or f"{reason} ({logs})"
+        self._say(test, "FAILED", f"{text}\n{logs}")
 
 
 def sentence(test) -> str:
@@ -191,18 +196,20 @@ def available(name: str) -> None:
         flavour(name).fetch(lambda text: print(text, flush=True))
 
 
-def publishing(names: list[str], everything: bool, jobs: int) -> Counts:
-    """A program that cannot be had counts as skipped, and the scenarios run with the others."""
-    stage.OPTIONS.missing = ways.fetch_all(lambda text: print(text, flush=True))
-    for name, why in stage.OPTIONS.missing.items():
+def run_with_programs(tests: list[unittest.TestCase], wanted: list[str], jobs: int) -> Counts:
+    """Runs them with these stores and proxies. One that cannot be had counts as skipped, and the scenarios run with the others."""
+    missing = ways.fetch_all(lambda text: print(text, flush=True), wanted)
+    for name, why in missing.items():
         print(f"skipped publishing in {name}: {why}", flush=True)
-    counts = run(tests_of(PUBLISHING + (PUBLISHING_SLOWLY if everything else ()), names, everything), jobs)
-    return counts._replace(skipped=counts.skipped + len(stage.OPTIONS.missing))
+    stage.OPTIONS.missing = missing | {name: "not wanted" for name in PROGRAMS if name not in wanted}
+    counts = run(tests, jobs)
+    return counts._replace(skipped=counts.skipped + len(missing))
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="system", description=__doc__)
     parser.add_argument("--flavor", choices=sorted(FLAVOURS), default="mariadb")
+    parser.add_argument("--core", action="store_true", help="only the scenarios of ./dev test")
     parser.add_argument("--chaos", action="store_true", help="what needs network namespaces (root)")
     parser.add_argument("--long", action="store_true", help="with --chaos: each scenario on all servers")
     parser.add_argument("--fleet", action="store_true", help="the table of untidy replicas (a spread of it; --whole: all)")
@@ -211,7 +218,7 @@ def main() -> int:
     parser.add_argument("-k", dest="names", action="append", default=[], metavar="NAME")
     parser.add_argument("--whole", action="store_true", help="every scenario, where a flavour runs fewer")
     parser.add_argument("--sanitized", action="store_true", help="every scenario that needs no swift service")
-    parser.add_argument("--jobs", type=int, default=3, help="how many scenarios run at once")
+    parser.add_argument("--jobs", type=int, default=2, help="how many scenarios run at once")
     options = parser.parse_args()
     if not options.baton:
         parser.error("which Baton? Give --baton, or set BATON_BIN")
@@ -227,7 +234,12 @@ def main() -> int:
         return 1
     everything = options.whole or bool(options.names)
     if options.publishing:
-        return conclude(publishing(options.names, everything, options.jobs))
+        tests = tests_of(PUBLISHING + (PUBLISHING_SLOWLY if everything else ()), options.names, everything)
+        return conclude(run_with_programs(tests, list(PROGRAMS), options.jobs))
+    if options.core:
+        names, proxies = (core.ON_MARIADB, ["haproxy"]) if options.flavor == "mariadb" else ((), [])
+        tests = core.chosen(tests_of(LANE + PUBLISHING, [], True), core.ON_EVERY_SERVER + names)
+        return conclude(run_with_programs(tests, proxies, options.jobs))
     modules = CHAOS if options.chaos else LANE if everything else SHORTER.get(options.flavor, LANE)
     if options.sanitized:
         modules = tuple(name for name in LANE if name not in SWIFT)

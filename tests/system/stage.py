@@ -23,6 +23,9 @@ from .ending import Ending
 OPTIONS = argparse.Namespace(flavor="mariadb", baton=None, missing={})  # missing: stores and proxies that cannot be had
 # MySQL 5.6 has no named channels, speaks TLS 1.0, and with GTID its replicas always log.
 NOT_OLD = tuple(name for name in FLAVOURS if name != "mysql56")
+# Commands that also read what the service's background jobs have stored.
+READING_JOB_RESULTS = ("explain", "readiness", "replication-analysis")
+ANALYSIS_ROUNDS_PER_SECOND = 4
 _numbers, _lock = itertools.count(1), threading.Lock()
 
 
@@ -63,6 +66,7 @@ class Scenario(unittest.TestCase):
     flavors: tuple[str, ...] = ()  # the lanes it belongs to; empty: every one
     same_everywhere = False  # does not depend on the kind of server: runs on MariaDB only, unless all are wanted
     begins = True  # whether Baton is started before the test
+    waits_for_store = True  # whether a command first waits until the service has stored its observations
     ends_otherwise = ""  # why there is no fleet that works when a test has passed; a test may set it for itself
 
     def run(self, result=None):
@@ -107,7 +111,7 @@ class Scenario(unittest.TestCase):
         """Begins a new record of Baton's feed, `self.feed`."""
         self.feed = self.baton.feed()
         self.addCleanup(self.feed.close)
-        self.assertIsNotNone(self.feed.wait(lambda message: True, 10), "the feed says nothing")
+        self.feed.wait(lambda message: True, process.HANG_LIMIT)
 
     def small_disk(self, megabytes: int) -> pathlib.Path:
         """A file system of its own in the sandbox's folder, to be filled."""
@@ -137,10 +141,7 @@ class Scenario(unittest.TestCase):
 
     # ---- asking ------------------------------------------------------------------------------------
     def command(self, *arguments: str) -> str:
-        """What a command prints, run on the same store while the service runs.
-
-        The service stores what it observes later than its API tells it: for such facts, use `wait_printed`.
-        """
+        """What a command prints, run on the same store while the service runs. It sees all that the API has shown so far."""
         return self.said(0, *arguments).stdout
 
     def wait_printed(self, words: str, seconds: float, *arguments: str) -> None:
@@ -149,8 +150,12 @@ class Scenario(unittest.TestCase):
 
     def said(self, code: int | None, *arguments: str) -> subprocess.CompletedProcess:
         """The same with all that it says, where it ends with that exit code; None: with any."""
+        if self.waits_for_store and self.baton.alive:
+            self.baton.wait_stored()
+            if arguments[0] in READING_JOB_RESULTS:
+                self.baton.wait_rounds("jobs", 2)
         argv = self.sb.argv_in("ctl", [self.baton.binary, f"--config={self.baton.config}", "-c", *arguments])
-        done = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=False)
+        done = subprocess.run(argv, capture_output=True, text=True, timeout=process.HANG_LIMIT, check=False)
         if code == 0 and done.returncode:
             raise Refused(f"{' '.join(arguments)}: {done.stderr}")
         if code is not None:
@@ -161,12 +166,6 @@ class Scenario(unittest.TestCase):
         """Runs SQL on Baton's store, as an operator might."""
         with contextlib.closing(sqlite3.connect(self.baton.store, timeout=10)) as connection, connection:
             return connection.execute(sql, values).fetchall()
-
-    def wait_stored(self) -> None:
-        """Waits until the store has all servers as seen, because observations are written in batches."""
-        def count() -> int:
-            return self.store("SELECT COUNT(*) FROM database_instance WHERE last_seen > '2000'")[0][0]
-        self.wait(lambda: count() == self.nodes, 10, "everybody is stored")
 
     def log_lines(self, uid: str) -> list[str]:
         """The lines a recovery has logged so far, oldest first."""
@@ -228,8 +227,15 @@ class Scenario(unittest.TestCase):
             self.assertTrue(gate["why"], finding)
 
     def holds_for(self, seconds: float, condition, what: str) -> None:
-        """Checks that the condition holds for this long."""
-        deadline = time.monotonic() + seconds
-        while time.monotonic() < deadline:
+        """Checks that the condition holds while Baton does that many seconds' worth of analysis rounds.
+
+        A Baton that is short of CPU therefore cannot pass by not having acted yet. It never takes less than `seconds`.
+        """
+        earliest = time.monotonic() + seconds
+        wanted = self.baton.rounds("analysis") + seconds * ANALYSIS_ROUNDS_PER_SECOND
+
+        def is_over() -> bool:
+            over = time.monotonic() >= earliest and self.baton.rounds("analysis") >= wanted
             self.assertTrue(condition(), what)
-            time.sleep(0.1)
+            return over
+        process.wait_until(is_over, seconds + process.HANG_LIMIT, "the analysis loop is stalled", pause=0.1)

@@ -209,4 +209,4 @@ class Group(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])  # a lane also says which Baton: no test here needs one
+    unittest.main(argv=sys.argv[:1], verbosity=2)  # a lane also says which Baton: no test here needs one

@@ -68,8 +68,7 @@ class OnServer(Kept, Failover):
         self.wait(lambda: self.unhealthy(str(self.keeper.port)), 8, "health says that the backend is away")
         with self.sb.writer(rate=50) as writer:
             began = self.sb.fault("n1", "kill9")
-            time.sleep(4)  # many times what a failover takes
-            self.assertTrue(self.nobody_is_writeable())
+            self.holds_for(4, self.nobody_is_writeable, "nobody may be promoted")
             self.keeper.fault("start")
             self.failed_over(began, writer, 40)
         self.wait(self.healthy, 10, "the backend is back")
@@ -103,7 +102,9 @@ class OnServer(Kept, Failover):
 
     def answers_at_once(self) -> bool:
         began = time.monotonic()
-        return len(self.baton.get("all-instances")) == self.nodes and time.monotonic() - began < STALL / 10
+        known = self.baton.get("all-instances")
+        self.assert_in_time(time.monotonic() - began, STALL / 10, "a response from memory")
+        return len(known) == self.nodes
 
     def test_a_read_only_backend_is_named_as_such_and_nothing_begins(self):
         self.keeper.sql("SET GLOBAL read_only = 1")

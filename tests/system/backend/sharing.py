@@ -5,7 +5,6 @@
 import contextlib
 import pathlib
 import threading
-import time
 
 from harness import ApiError, Baton
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
@@ -135,7 +134,7 @@ class Suspended(Halted):
             self.goes.touch()
             former.resume()
             self.wait(lambda: "Stopping here: another process" in former.log_text(size), 10, "the former leader stops")
-            time.sleep(1)  # what it might do wrong it would do now
+            former.wait_rounds("jobs", 2)  # what it might do wrong it would do now
             self.assertEqual(self.settled().name, successor.name)
             acks = writer.acks()[-20:]
         self.assertEqual({ack.node for ack in acks}, {successor.address})

@@ -11,7 +11,6 @@ class Fenced(Switcher):
 
     def test_a_fenced_cluster_stays_so_until_somebody_ends_it(self):
         master = self.sb.master
-        self.wait_stored()
         with self.sb.writer(rate=100) as writer:
             writer.await_ack(0, 5)
             self.assertIn("would take over from", self.command("readiness", "-i", self.address("n1")))

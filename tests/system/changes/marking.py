@@ -61,7 +61,7 @@ class Marking(Scenario):
         self.assertEqual(self.baton.get(f"tags/{self.url('n2')}"), ["by=hand"])
 
     def test_an_acknowledged_mark_survives_a_crash(self):
-        self.wait_stored()
+        self.baton.wait_stored()
         for number in range(CRASHES):
             self.baton.get(f"begin-downtime/{self.url('n2')}/ops/crash{number}/1h")
             self.baton.kill9()
@@ -70,7 +70,7 @@ class Marking(Scenario):
             self.assertEqual(self.instance("n2")["DowntimeReason"], f"crash{number}", "the first answer shows it")
 
     def test_a_forgotten_server_is_gone_at_once(self):
-        self.wait_stored()
+        self.baton.wait_stored()
         self.sb.fault("n3", "kill9")
         self.baton.get(f"forget/{self.url('n3')}")
         keys = [one["Key"]["Port"] for one in self.baton.get("all-instances")]

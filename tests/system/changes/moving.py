@@ -115,7 +115,6 @@ class Moving(Mover):
         self.assert_complete()
 
     def test_every_command_does_what_it_says(self):
-        self.wait_stored()
 
         def command(name: str, server: str, *more: str) -> str:
             said = self.command(name, "-i", self.address(server), *more).strip()
@@ -149,7 +148,7 @@ class Moving(Mover):
 
     @same_everywhere
     def test_killed_or_stopped_at_each_step_a_move_is_finished_or_taken_back(self):
-        self.wait_stored()
+        self.baton.wait_stored()
         steps = self.move("relocate", "n3", "n2", "?plan=1")["Details"]["stages"]
         count = sum(len(stage["steps"]) for stage in steps)
         with self.sb.writer(rate=50):
@@ -172,6 +171,7 @@ class StoredSeldom(Mover):
 
     nodes, same_everywhere = 3, True
     settings = {"InstanceFlushIntervalMilliseconds": 3_600_000}
+    waits_for_store = False
 
     def test_a_command_sees_the_change_that_the_api_has_just_answered(self):
         self.move("relocate", "n3", "n2")

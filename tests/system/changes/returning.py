@@ -63,7 +63,6 @@ class ByHand(Returning):
         successor = self.replaced()
         self.sb.fault("n1", "start")
         self.wait(lambda: not servers.writeable(self.sb.master), 20, "it is read-only")
-        self.wait_stored()
         plan = self.command("rejoin", "-i", self.address("n1"), "-dry-run")
         self.assertIn(f"Let {self.address('n1')} follow {successor.address}", plan)
         self.assertIsNone(servers.source_of(self.sb.master))
@@ -147,7 +146,6 @@ class Cloned(Diverging):
         successor, _ = self.diverged()
         self.start_again()
         old = self.sb.master
-        self.wait_stored()
         plan = self.command("rebuild", "-i", old.address, "-dry-run")
         self.assertIn(f"Copy {old.address} anew from ", plan)
         self.assertIn(f"what only {old.address} has will be gone, 1 transactions: ", plan)

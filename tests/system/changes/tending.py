@@ -51,7 +51,6 @@ class Skipping(Tender):
         with servers.root_session(self.sb.master) as session:
             session(row)
         self.wait(lambda: replica.replica_status().sql == "No", 15, "its applier stopped at a row that it has")
-        self.wait_stored()
         self.do("skip-query", "n3")
         self.assert_follows("n3")
         self.assert_complete()
@@ -78,7 +77,6 @@ class SkippingAnonymous(Tender):
                 for mode in modes:
                     node.sql(f"SET GLOBAL {mode}")
         self.sb.master.sql(self.ROW.format(78))
-        self.wait_stored()
         self.do("skip-query", "n3")
         self.wait(lambda: 78 in servers.rows_of(self.sb.node("n3")), 10, "it has the row behind it")
 
@@ -87,7 +85,6 @@ class SkippingAnonymous(Tender):
 
 class Tending(Tender):
     def test_replication_is_stopped_started_and_forgotten(self):
-        self.wait_stored()
         with self.sb.writer(rate=100):
             for stop in ("stop-replica", "stop-replica-nice"):
                 self.do(stop, "n3")
@@ -109,7 +106,6 @@ class Tending(Tender):
         self.sb.caught_up("n2", "n1")
 
     def test_whoever_keeps_a_replica_from_stopping_is_named(self):
-        self.wait_stored()
         with servers.crowd(self.sb.node("n3"), 1) as (application,), application.cursor() as cursor:
             with self.sb.writer(rate=50):
                 self.stops_in_vain(cursor)
@@ -133,7 +129,6 @@ class Tending(Tender):
     def test_gtid_can_be_left_and_taken_up_again(self):
         if not self.gtid:
             self.skipTest("these servers have none")
-        self.wait_stored()
         with self.sb.writer(rate=100):
             self.do("disable-gtid", "n3")
             self.refuses("disable-gtid", "n3", "does not use GTID")
@@ -158,7 +153,6 @@ class Tending(Tender):
         return None
 
     def test_logs_writes_and_statements(self):
-        self.wait_stored()
         master = self.sb.master
         first, _ = master.binlog_position()
         stem, number = first.rsplit(".", 1)

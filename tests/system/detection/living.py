@@ -31,7 +31,7 @@ class LivingLocked(Living):
             self.assert_left_alone(4)
             self.assertFalse(blocked.acknowledged.is_set(), "there was no lock")
             session("UNLOCK TABLES")
-        self.assertTrue(blocked.acknowledged.wait(10))
+        self.wait(blocked.acknowledged.is_set, 10, "the commit still waits")
         self.wait_well()
 
 
@@ -72,6 +72,6 @@ class LivingRotating(Living):
             self.assertEqual(len(hanging), 1, "questions pile up")
             for node in self.sb.nodes[1:]:
                 node.sql("START REPLICA IO_THREAD")
-            self.assertTrue(blocked.acknowledged.wait(10))
+            self.wait(blocked.acknowledged.is_set, 10, "the commit still waits")
             rotation.join(10)
         self.wait_well()

@@ -66,13 +66,13 @@ class SemiSync(Scenario):
         self.assertIn("DetectSemiSyncEnforcedQuery", refused["evidence"]["gate"]["why"])
 
         self.start_receivers()
-        self.assertTrue(blocked.acknowledged.wait(10), "the commit still waits")
+        self.wait(blocked.acknowledged.is_set, 10, "the commit still waits")
         self.said("MasterWithTooManySemiSyncReplicas")
         self.wait(lambda: not self.store("SELECT 1 FROM database_instance_stale_binlog_coordinates"), 5, "it is forgotten")
 
         self.set_master("timeout", 100)  # from now on it gives up waiting
         self.stop("n2", "n3")
-        self.assertTrue(Write(self.sb.master, 2).acknowledged.wait(10), "it did not fall back")
+        self.wait(Write(self.sb.master, 2).acknowledged.is_set, 10, "it did not fall back")
         self.said("AllMasterReplicasNotReplicating", "NotEnoughValidSemiSyncReplicasStructureWarning")
         self.assert_no_failover()
 

@@ -6,7 +6,7 @@ import signal
 import threading
 import time
 
-from sandbox import process
+from sandbox import TooLate, process
 
 from .. import servers
 from .killing import Failover
@@ -63,9 +63,10 @@ class Crashing(Failover):
         watcher = threading.Thread(target=look, daemon=True)
         watcher.start()
         self.sb.fault(master.name, "kill9")
-        found = seen.wait(15)
+        found = seen.wait(process.HANG_LIMIT)
         seen.set()
-        self.assertTrue(found, f"no recovery begins\n{process.tail(self.baton.log, 20)}")
+        if not found:
+            raise TooLate("no recovery begins")
 
     # ---- a round ---------------------------------------------------------------------------------------
     def rounds(self, delays, end) -> None:
@@ -74,7 +75,8 @@ class Crashing(Failover):
             try:
                 master = self.round(milliseconds, master, end)
             except Exception as error:
-                raise AssertionError(f"ended after {milliseconds} ms: {error}") from error
+                error.add_note(f"Baton was ended after {milliseconds} ms")
+                raise
 
     def round(self, milliseconds: int, master, end):
         for path in self.baton.folder.glob("baton.sqlite*"):
@@ -82,13 +84,16 @@ class Crashing(Failover):
         self.baton.start()
         self.baton.discover(master.name)
         self.baton.wait_discovered(master.name, self.nodes)
-        self.wait_stored()
+        self.baton.wait_stored()
         end(milliseconds, master)
         self.assertFalse(self.baton.alive)
         self.baton.start()
-        successor = self.settled(30)
+        try:
+            successor = self.settled(process.HANG_LIMIT)
+            self.wait(lambda: any(one["IsSuccessful"] for one in self.baton.recoveries()), process.HANG_LIMIT, "a recovery is successful")
+        except TooLate as error:  # a second try would crash at another moment, and hide the fault
+            raise AssertionError(f"the recovery is never completed: {error}") from error
         self.assertNotEqual(successor.name, master.name)
-        self.wait(lambda: any(one["IsSuccessful"] for one in self.baton.recoveries()), 10, "a recovery is successful")
         self.assert_all_ended()
         self.baton.stop()
         self.sb.fault(master.name, "start")

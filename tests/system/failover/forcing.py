@@ -63,7 +63,6 @@ class Forcing(Switcher):
             cursor.execute("UNLOCK TABLES")
 
     def test_one_that_is_dead_is_replaced_by_whom_a_person_names(self):
-        self.wait_stored()
         lives = self.said(0, "recover", "-i", self.address("n1"))
         self.assertEqual(lives.stdout, "")
         self.assertIn("answers, so there is nothing to recover from", lives.stderr)
@@ -87,7 +86,6 @@ class MakingAMaster(Switcher):
     settings = {"RecoverMasterClusterFilters": []}
 
     def test_a_replica_takes_over_from_its_dead_master(self):
-        self.wait_stored()
         self.sb.fault("n1", "kill9")
         self.assertEqual(self.command("make-master", "-i", self.address("n3")).strip(), self.address("n3"))
         self.assertTrue(servers.writeable(self.sb.node("n3")))
@@ -122,7 +120,7 @@ class KilledOnTheWay(Switcher):
     STEPS = (2, 5, 9, 11, 13)
 
     def test_it_is_finished_or_taken_back(self):
-        self.wait_stored()
+        self.baton.wait_stored()
         for number in self.STEPS:
             with self.subTest(step=number):
                 master = servers.one_master(self.sb.nodes)
@@ -152,7 +150,6 @@ class ForcingAHungOne(Switcher):
     settings = {"RecoverMasterClusterFilters": []}
 
     def test_it_is_replaced_only_by_force_and_met_read_only(self):
-        self.wait_stored()
         with self.sb.writer(rate=100):
             self.sb.fault("n1", "hang")
             self.assertIn("it may live, because replicas are connected to it", self.said(1, "recover", "-i", self.address("n1")).stderr)

@@ -85,9 +85,9 @@ class Veto(Failover):
 
     def assert_is_not_tried_without_pause(self) -> None:
         """Hooks may page people, so a refused failover must not begin again and again."""
-        before = len(self.baton.recoveries())
-        time.sleep(3)
-        self.assertLessEqual(len(self.baton.recoveries()) - before, 3, "failovers are tried without pause")
+        began, before = time.monotonic(), len(self.baton.recoveries())
+        self.holds_for(3, lambda: len(self.baton.recoveries()) - before <= max(3, time.monotonic() - began),
+                       "failovers are tried more than once a second")
 
 
 class LateVeto(Failover):

@@ -113,7 +113,7 @@ class Locked(Acknowledging):
             self.switch(node, False)
         self.wait(lambda: self.acknowledging_now() == 0, 20, "nobody acknowledges")
         blocked = Write(self.sb.master, 1)
-        self.assertTrue(blocked.acknowledged.wait(40), "the commit still waits")
+        self.wait(blocked.acknowledged.is_set, 40, "the commit still waits")
         self.assertEqual(self.acknowledging_now(), 1)
 
 
@@ -123,5 +123,5 @@ class Exactly(Acknowledging):
 
     def test_exactly_as_many_acknowledge_as_are_waited_for(self):
         self.wait(lambda: self.acknowledging_now() == 1, 30, "one acknowledges")
-        self.assertTrue(Write(self.sb.master, 1).acknowledged.wait(10))
+        self.wait(Write(self.sb.master, 1).acknowledged.is_set, 10, "the commit still waits")
         self.wait(lambda: self.baton.finding("n1") is None, 10, "the master is well")

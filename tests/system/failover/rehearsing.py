@@ -35,7 +35,6 @@ class Rehearsed(Scenario):
     def test_ready_means_that_a_failover_would_succeed(self):
         self.ends_otherwise = "a failover that would not succeed is tried at the end"
         master = self.sb.master
-        self.wait_stored()
         self.wait_told("would take over from", 0)
         # Open connections go on with the old password.
         master.sql(f"ALTER USER '{ACCOUNT}'@'%' IDENTIFIED BY 'another-1-A'")

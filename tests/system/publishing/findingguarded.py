@@ -83,7 +83,7 @@ class FindingByCommand(Published):
             self.skipTest("no store can be had")
         self.begin(**dict.fromkeys(ways.settings(self.stores)))
         self.name_cluster()
-        self.wait_stored()
+        self.baton.wait_stored()
         self.baton.get(SUBMIT, LIMIT)
         self.baton.stop()
         self.begin(arguments=["-noop"], **ways.settings(self.stores))

@@ -65,7 +65,6 @@ class Switching(Switcher):
         self.assert_complete()
 
     def test_a_command_prints_the_new_master_and_leaves_the_old_one_to_people(self):
-        self.wait_stored()
         key, place = self.command("graceful-master-takeover", "-i", self.address("n1"), "-d", self.address("n4")).split()
         self.assertEqual(key, self.address("n4"))
         self.assertRegex(place, r"^.+\.\d+:\d+$")
@@ -368,7 +367,6 @@ class MovedByAnother(Switcher):
     settings = {"InstancePollSeconds": 60}  # masters are asked more often
 
     def test_the_next_failover_takes_everybody_along(self):
-        self.wait_stored()
         with self.sb.writer(rate=50) as writer:
             self.command(AUTO, "-i", self.address("n1"), "-d", self.address("n2"))
             self.wait(lambda: [self.baton.instance(name)["MasterKey"]["Port"] for name in ("n1", "n2")] == [self.sb.node("n2").port, 0], 10,
@@ -385,7 +383,7 @@ class KilledOnTheWay(Switcher):
     same_everywhere, lasts = True, 40
 
     def test_killed_at_each_step_a_switch_is_finished_or_taken_back(self):
-        self.wait_stored()
+        self.baton.wait_stored()
         plan = self.move(AUTO, "n1", "n2", "?plan=1")["Details"]
         count = sum(len(stage["steps"]) for stage in plan["stages"])
         master, replica = "n1", "n2"

@@ -26,7 +26,7 @@ class Asking(Scenario):
     @same_everywhere
     def test_the_client_says_what_the_command_line_says(self):
         master, replica = self.sb.master.address, self.sb.nodes[1].address
-        self.wait_stored()
+        self.baton.wait_stored()
         for words in (("clusters",), ("all-clusters-masters",), ("which-master", "-i", replica),
                       ("which-replicas", "-i", master), ("which-cluster", "-i", replica), ("is-replicating", "-i", replica),
                       ("which-cluster-instances", "-i", replica), ("which-cluster-master", "-i", replica),
@@ -59,7 +59,6 @@ class Asking(Scenario):
 
     def test_errant_transactions_are_located(self):
         replica = self.sb.nodes[1]
-        self.wait_stored()
         self.assertEqual(self.command("which-gtid-errant", "-i", replica.address), "\n")
         if self.kind.family == "mariadb":
             return  # it has no sets to compare

@@ -122,7 +122,6 @@ class CoMasters(Shapes):
         self.assertEqual(sorted(address for address, _ in drawn), sorted(node.address for node in self.sb.nodes))
         self.assertEqual([address for address, mode in drawn if mode == "rw"], [self.sb.master.address])
         self.assertEqual([self.baton.instance(name)["IsCoMaster"] for name in ("n1", "n2", "n3")], [True, True, False])
-        self.wait_stored()
         self.assertEqual(self.command("which-cluster-master", "-alias", self.sb.master.address),
                          f"{self.sb.master.address}\n")
 

@@ -264,7 +264,6 @@ class Forgetting(Scenario):
 
     def test_a_forgotten_replica_comes_back_when_its_master_still_knows_it(self):
         address = self.sb.node("n3").address
-        self.wait_stored()
         self.command("forget", "-i", address)
 
         def known():
@@ -275,7 +274,6 @@ class Forgetting(Scenario):
 
     def test_a_replica_that_nobody_refers_to_stays_forgotten(self):
         replica = self.sb.node("n3")
-        self.wait_stored()
         replica.fault("kill9")
         self.command("forget", "-i", replica.address)
         self.wait(lambda: len(self.baton.get("all-instances")) == 2, 5, "it is forgotten")

@@ -69,7 +69,6 @@ class TwoNames(Renamed):
         names = (replica.address, f"localhost:{replica.port}")
         self.begin_with(self.sb.master.address, replica.address)
         self.assert_one_entry(*names)
-        self.wait_stored()
         for name in names:  # the command line, from the store
             self.wait(lambda name=name: self.says("which-master", "-i", name) == f"{self.sb.master.address}\n", 10,
                       f"{name} leads to it")
