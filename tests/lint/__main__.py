@@ -3,10 +3,19 @@
 """`python3 -m lint [--tidy [BASE]] [--self-test]`: every rule; the last line is `N passed, N failed`."""
 
 import argparse
+import os
 import sys
 import unittest
 
-from . import effects, examples, formatting, gotchas, layers, sources, texts, translations
+from . import checkerexamples, checkers, effects, examples, formatting, gotchas, layers, newfiles, runnerexamples, sources, texts, tidy, translations
+
+
+def on_new_files(rule, baseline: str = newfiles.BASELINE):
+    def check(found):
+        exempt = newfiles.exempt_paths(sources.ROOT, baseline)
+        return rule([source for source in found if source.path not in exempt])
+    return check
+
 
 # (name, what it demands, rule)
 RULES = (
@@ -22,6 +31,7 @@ RULES = (
     ("reloads", "the parts of a service follow a reload", texts.reloads),
     ("skips", "a skipped test says why", texts.skips),
     ("waits", "tests wait for conditions, not for time", texts.waits),
+    ("test-helpers", "tests wait and click through the shared functions", texts.test_helpers),
     ("borrowed", "what a call returned is kept before it is referred to", texts.borrowed),
     ("headers", "#pragma once, no using namespace", texts.headers),
     ("names", "a class name stands for one class", layers.names),
@@ -35,35 +45,49 @@ RULES = (
     ("service-words", "what the service says of plans in every language", translations.service_words),
     ("scripts", "bash reads every script", formatting.scripts),
     ("format", "clang-format has nothing to change", formatting.formats),
+    ("ruff", "ruff accepts new Python files", on_new_files(checkers.ruff)),
+    ("shellcheck", "shellcheck accepts new scripts", on_new_files(checkers.shellcheck)),
+    ("qmllint", "qmllint accepts new QML sources", on_new_files(checkers.qmllint)),
 )
+
+
+def outcome_of(name: str, demand: str, rule, found) -> str:
+    """Runs a rule and prints its problems. Returns passed, failed or skipped."""
+    try:
+        problems = rule(found)
+    except newfiles.Unavailable as error:
+        if not os.environ.get("CI"):
+            print(f"skipped rule {name}: {error}")
+            return "skipped"
+        problems = [error]
+    for problem in problems:
+        print(f"{problem}  [{name}: {demand}]")
+    print(f"case rule {name}: {'FAILED' if problems else 'passed'}")
+    return "failed" if problems else "passed"
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="lint", description="Checks the sources without building them.")
-    parser.add_argument("--tidy", nargs="?", const="HEAD", metavar="BASE", help="also clang-tidy on files changed since BASE")
+    parser.add_argument("--tidy", nargs="?", const=newfiles.BASELINE, metavar="BASE", help="also clang-tidy on files that are new since BASE")
+    parser.add_argument("--only-tidy", action="store_true", help="clang-tidy, and no other rule")
     parser.add_argument("--self-test", action="store_true", help="also check that each rule catches its bad examples")
     chosen = parser.parse_args()
     found = sources.repository()
-    rules = list(RULES)
-    if chosen.tidy:
-        rules.append(("tidy", "clang-tidy has nothing to say", lambda files: formatting.tidy(files, chosen.tidy)))
-    passed = failed = 0
-    if not formatting.formatter():
-        print(f"format: left out, needs clang-format {formatting.FORMAT_VERSION}")
-        rules = [row for row in rules if row[0] != "format"]
-    for name, demand, rule in rules:
-        problems = rule(found)
-        for problem in problems:
-            print(f"{problem}  [{name}: {demand}]")
-        failed += bool(problems)
-        passed += not problems
+    rules = [] if chosen.only_tidy else list(RULES)
+    if chosen.tidy or chosen.only_tidy:
+        rules.append(("tidy", "clang-tidy accepts new C++ files", on_new_files(tidy.tidy, chosen.tidy or newfiles.BASELINE)))
+    outcomes = [outcome_of(*row, found) for row in rules]
+    passed, failed, skipped = map(outcomes.count, ("passed", "failed", "skipped"))
     if chosen.self_test:
-        result = unittest.TextTestRunner(stream=sys.stdout, verbosity=0).run(
-            unittest.defaultTestLoader.loadTestsFromModule(examples))
+        result = unittest.TextTestRunner(stream=sys.stdout, verbosity=2).run(
+            unittest.TestSuite(map(unittest.defaultTestLoader.loadTestsFromModule, (examples, checkerexamples, runnerexamples))))
+        for test, why in result.skipped:
+            print(f"skipped {test.id()}: {why}")
         bad = len(result.failures) + len(result.errors)
-        passed += result.testsRun - bad
+        passed += result.testsRun - bad - len(result.skipped)
         failed += bad
-    print(f"{passed} passed, {failed} failed")
+        skipped += len(result.skipped)
+    print(f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
     return 1 if failed else 0
 
 

@@ -117,6 +117,11 @@ class Rules(unittest.TestCase):
         self.caught(texts.waits, {"tests/unit/a.cpp": "QTest::qWait(100);\n"}, ":1")
         self.clean(texts.waits, {"tests/unit/a.cpp": "QTRY_COMPARE(a, 1);\n"})
 
+    def test_test_helpers(self):
+        self.caught(texts.test_helpers, {"tests/unit/a.cpp": "QTRY_VERIFY_WITH_TIMEOUT(a, 100);\n"}, ":1")
+        self.caught(texts.test_helpers, {"tests/qml/tst_a.qml": "mouseClick(item)\n"}, ":1")
+        self.clean(texts.test_helpers, {"tests/unit/a.cpp": "QTRY_VERIFY(a);\n", "tests/qml/tst_a.qml": "click(item)\n"})
+
     def test_headers(self):
         self.clean(texts.headers, {"model/a.h": HEADER + "using namespace std::chrono_literals;\n"})
         self.caught(texts.headers, {"model/a.h": "int x;\n"}, "pragma once")

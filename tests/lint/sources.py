@@ -4,10 +4,11 @@
 
 import dataclasses
 import pathlib
+import re
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-TEXT_SUFFIXES = {".cpp", ".h", ".py", ".sh", ".cmake", ".txt", ".md", ".json", ".qml", ".js", ".tsv", ".sql", ".supp", ".ts", ""}
+TEXT_SUFFIXES = {".c", ".cpp", ".h", ".py", ".sh", ".cmake", ".txt", ".md", ".json", ".qml", ".js", ".tsv", ".sql", ".supp", ".ts", ""}
 CODE_SUFFIXES = {".cpp", ".h", ".py", ".sh", ".cmake", ".qml", ".js"}
 
 
@@ -32,6 +33,10 @@ class Source:
     @property
     def is_cpp(self) -> bool:
         return self.suffix in (".cpp", ".h")
+
+    @property
+    def is_shell(self) -> bool:
+        return self.suffix == ".sh" or bool(re.match(r"#!.*\b(?:ba)?sh\b", self.text))
 
     @property
     def is_code(self) -> bool:

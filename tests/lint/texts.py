@@ -16,6 +16,7 @@ REGISTRY = re.compile(r"registry\.npmjs\.|\bnpmjs\.(?:com|org)|(?:deb|ftp|securi
 MACHINE_PATH = re.compile(r"(?<![\w.$}~])/(?:work|root|home/\w+)/\w")
 SKIP = re.compile(r"\bQSKIP\s*\(\s*(?!\"[^\"]{8,}|qPrintable|.*\.toUtf8)")
 WAIT = re.compile(r"QTest::qWait\(|QThread::[mu]?sleep\(|\bsleep_for\(|\bsleep_until\(")
+OWN_WAIT_OR_CLICK = re.compile(r"\b(?:QTRY_(?!VERIFY\(|COMPARE\()\w+|qWaitFor|tryVerify|tryCompare|mouseClick)\((?!\))")
 # What a call returns by value is gone before the loop's first turn, and with it what it kept alive.
 BORROWED = re.compile(r"\bfor \(.* : .*\)->\w+\)\s*\{?\s*$|&\s*\w+ = [^;]*\)->\w+;")
 MD_LINK = re.compile(r"\]\(([^)#\s]+)(?:#[^)]*)?\)")
@@ -80,6 +81,11 @@ def waits(sources: list[Source]) -> list[Problem]:
                     lambda s: s.suffix == ".cpp" and s.path.startswith("tests/"))
 
 
+def test_helpers(sources: list[Source]) -> list[Problem]:
+    return _matches(sources, OWN_WAIT_OR_CLICK, "use QTRY_VERIFY, QTRY_COMPARE, waitUntil(), waitForValue() or click()",
+                    lambda s: s.path.startswith(("tests/unit/", "tests/qml/tst_")))
+
+
 def headers(sources: list[Source]) -> list[Problem]:
     found = []
     for source in sources:
@@ -100,7 +106,7 @@ def registered(sources: list[Source]) -> list[Problem]:
         if source.suffix != ".cpp" or not source.path.startswith("tests/"):
             continue
         for name in re.findall(r"^class (Tst\w+)\b.*: public QObject", source.text, re.MULTILINE):
-            if f"BATON_TEST({name})" not in source.text:
+            if not re.search(rf"BATON_TEST(_IN_VIRTUAL_TIME)?\({name}\)", source.text):
                 found.append(Problem(source.path, 0, f"{name} is never registered: add BATON_TEST({name})"))
     return found
 

@@ -35,7 +35,7 @@ def sentences(text: str) -> list[str]:
 
 def service_words(sources: list[Source]) -> list[Problem]:
     """service.tsv has every text of the planners in every language, and no others."""
-    planners = [source for source in sources if source.path.startswith("model/planning/") and source.suffix == ".cpp"
+    planners = [source for source in sources if source.path.startswith(("model/planning/", "model/gtid/transactions.")) and source.suffix == ".cpp"
                 and source.name not in ("planjson.cpp", "changetext.cpp")]
     wanted = {said for source in planners for said in sentences(source.text)}
     table = next((source.lines for source in sources if source.path == SERVICE), ["\t".join(("en", *LANGUAGES))])

@@ -1,0 +1,96 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each external linter accepts a clean new file and refuses one with a defect."""
+
+import contextlib
+import io
+import json
+import os
+import pathlib
+import subprocess
+import tempfile
+import unittest
+from unittest import mock
+
+from . import checkers, newfiles, tidy
+from .sources import Source
+
+
+class Checkers(unittest.TestCase):
+    def setUp(self):
+        self.root = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
+        (self.root / "build/dev/qml_modules").mkdir(parents=True)
+        commands = [{"file": str(self.root / "a.cpp"), "command": "c++ -std=c++20 -o a.o -c a.cpp"}]
+        self.write("build/dev/compile_commands.json", json.dumps(commands))
+
+    def write(self, path, text):
+        (self.root / path).write_text(text, encoding="utf-8")
+        return Source(path, text)
+
+    def problems(self, checker, path, text):
+        try:
+            return "".join(map(str, checker([self.write(path, text)], self.root)))
+        except newfiles.Unavailable as error:
+            if os.environ.get("CI"):
+                raise
+            raise unittest.SkipTest(str(error)) from error
+
+    def environment(self, **values):
+        self.enterContext(mock.patch.dict(os.environ, values))
+
+    def test_ruff(self):
+        self.assertEqual(self.problems(checkers.ruff, "a.py", "print(1)\n"), "")
+        self.assertIn("F821", self.problems(checkers.ruff, "a.py", "print(unknown)\n"))
+
+    def test_shellcheck(self):
+        self.assertEqual(self.problems(checkers.shellcheck, "hook", '#!/bin/sh\nls "$1"\n'), "")
+        self.assertIn("SC2086", self.problems(checkers.shellcheck, "hook", "#!/bin/sh\nls $1\n"))
+
+    def test_qmllint(self):
+        self.assertEqual(self.problems(checkers.qmllint, "A.qml", "import QtQuick\nItem { width: 1 }\n"), "")
+        self.assertIn("widht", self.problems(checkers.qmllint, "A.qml", "import QtQuick\nItem { widht: 1 }\n"))
+
+    def test_clang_tidy(self):
+        self.environment(BATON_CACHE=str(self.root))
+        for path in ("a.cpp", "a.h"):
+            self.assertEqual(self.problems(tidy.tidy, path, "inline int *f() { return nullptr; }\n"), "")
+            for _ in range(2):  # a refusal is not cached
+                self.assertIn("modernize-use-nullptr", self.problems(tidy.tidy, path, "inline int *f() { return 0; }\n"))
+        self.assertIn("not found", self.problems(tidy.tidy, "a.cpp", '#include "absent.h"\n'))
+
+    def test_clang_tidy_runs_again_only_when_an_input_changes(self):
+        self.environment(BATON_CACHE=str(self.root))
+        text = '#include "old.h"\nType f() { return 0; }\n#include "a.moc"\n'
+        self.write("old.h", "using Type = int;\ninline int *exempt() { return 0; }\n")
+        self.assertEqual([self.problems(tidy.tidy, "a.cpp", text) for _ in range(2)], ["", ""])
+        self.assertEqual(self.output.getvalue(), "clang-tidy a.cpp\n")
+        self.write("old.h", "using Type = int *;\n")
+        self.assertIn("modernize-use-nullptr", self.problems(tidy.tidy, "a.cpp", text))
+
+    def test_a_checker_that_aborts_in_silence_fails(self):
+        self.assertIn("status -9", str(checkers.run_checker(["sh", "-c", "kill -9 $$"], "a.sh", self.root)[0]))
+
+    def test_a_missing_checker_fails_in_ci_and_is_named_elsewhere(self):
+        from .__main__ import outcome_of
+        for ci, outcome in (("true", "failed"), ("", "skipped")):
+            self.environment(PATH=str(self.root), CI=ci)
+            self.assertEqual(outcome_of("shellcheck", "", checkers.shellcheck, []), outcome)
+        self.assertEqual(self.output.getvalue().count("shellcheck is not installed"), 2)
+
+    def test_a_file_stays_exempt_when_it_is_moved_and_then_rewritten(self):
+        def git(*arguments):
+            subprocess.run(["git", "-c", "user.name=test", "-c", "user.email=test@baton.invalid", "-c", "commit.gpgsign=false", *arguments],
+                           cwd=self.root, check=True, capture_output=True)
+        git("init")
+        self.write("old.py", "old\n")
+        git("add", "old.py")
+        git("commit", "-m", "baseline")
+        git("mv", "old.py", "moved.py")
+        git("commit", "-m", "move")
+        self.write("moved.py", "rewritten\n")
+        self.write("old.py", "a new file at the old path\n")
+        git("add", "old.py", "moved.py")
+        git("commit", "-m", "rewrite")
+        git("mv", "moved.py", "staged.py")
+        self.assertEqual(newfiles.exempt_paths(self.root, "HEAD~2"), {"staged.py"})

@@ -1,0 +1,55 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""What the summary of a test run relies on: counting, late scenarios and negative checks. Needs no server."""
+
+import contextlib
+import io
+import itertools
+import os
+import pathlib
+import tempfile
+import types
+import unittest
+from unittest import mock
+
+from harness import counts
+from sandbox import TooLate
+from system import __main__ as runner
+from system import core, stage
+
+
+class Runner(unittest.TestCase):
+    def test_a_test_counts_once_however_often_it_runs(self):
+        log = ("1: PASS   : TstA::initTestCase()\n1: PASS   : TstA::parses(one)\n2: FAIL!  : TstA::parses(two) x\n"
+               "3: case topology: passed\ncase topology: passed\nFAILED  Killing: it dies (9.0 s): TooLate\n"
+               "ok      Killing: it dies (2.1 s)\ntest_a (up.Up.test_a) ... ok\n4 passed, 0 failed\n")
+        self.assertEqual(counts.test_names(log), {"TstA::parses", "topology", "Killing: it dies", "up.Up.test_a"})
+
+    def test_a_late_scenario_is_named_and_its_logs_are_kept(self):
+        attempts = itertools.count()
+
+        class Slow(unittest.TestCase):
+            def test_it(self):
+                self.sb = types.SimpleNamespace(folder=self.enterContext(tempfile.TemporaryDirectory()))
+                pathlib.Path(self.sb.folder, "baton.log").write_text("evidence", encoding="utf-8")
+                if next(attempts) % 2 == 0:
+                    raise TooLate("gave up")
+        kept = self.enterContext(tempfile.TemporaryDirectory())
+        self.enterContext(mock.patch.dict(os.environ, BATON_KEPT_LOGS=kept))
+        for run in (1, 2):
+            with contextlib.redirect_stdout(io.StringIO()) as output:
+                self.assertEqual(runner.run([Slow("test_it")], 1), runner.Counts(passed=0, late=1, failed=0, skipped=0))
+            self.assertIn(f"passed only alone: Slow: it: TooLate: gave up (logs: {kept}/", output.getvalue())
+            self.assertEqual("investigate" in output.getvalue(), run == 2)
+            self.assertEqual([log.read_text(encoding="utf-8") for log in pathlib.Path(kept).rglob("*baton.log")], ["evidence"] * run)
+
+    def test_a_negative_check_waits_for_a_slow_baton(self):
+        checks = []
+        scenario = stage.Scenario()
+        scenario.baton = types.SimpleNamespace(rounds=lambda _: len(checks) // 3)
+        with self.assertRaisesRegex(AssertionError, "failed over"):
+            scenario.holds_for(0.01, lambda: checks.append(None) or len(checks) <= 3, "Baton failed over")
+
+    def test_a_renamed_core_scenario_is_not_dropped(self):
+        with self.assertRaisesRegex(LookupError, "killing.Gone"):
+            core.chosen([self], ("killing.Gone",))

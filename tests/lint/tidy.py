@@ -1,0 +1,72 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""clang-tidy on sources and headers. A clean result is cached by the content of everything that the compiler reads."""
+
+import concurrent.futures
+import hashlib
+import json
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+import tempfile
+
+from sandbox.paths import cache_root
+
+from .checkers import find_program, run_checker
+from .newfiles import Unavailable
+from .sources import ROOT, Problem, Source
+
+CONFIGURATION = ROOT / ".clang-tidy"
+
+
+def _command_for(file: pathlib.Path, commands: list[dict]) -> list[str]:
+    """The compiler and its flags. A header gets those of the C++ source with the most similar path."""
+    suffix = ".c" if file.suffix == ".c" else ".cpp"
+    entry = max((one for one in commands if one["file"].endswith(suffix)),
+                key=lambda one: len(os.path.commonprefix([one["file"], str(file)])))
+    words = shlex.split(entry["command"])
+    return words[:words.index("-o")] + (["-xc++", "-Wno-pragma-once-outside-header"] if file.suffix == ".h" else [])
+
+
+def _fingerprint(path: str, command: list[str], version: str, root: pathlib.Path) -> str | None:
+    """The same in every clone. None if the file does not preprocess."""
+    done = subprocess.run([*command, "-M", "-MG", path], cwd=root, capture_output=True, text=True, check=False)
+    if done.returncode:
+        return None
+    digest = hashlib.sha256(" ".join([version, path, *command]).replace(str(root), "").encode() + CONFIGURATION.read_bytes())
+    for name in shlex.split(done.stdout.replace("\\\n", " "))[1:]:
+        if not name.endswith(".moc") and (root / name).is_file():
+            digest.update((root / name).read_bytes())
+    return digest.hexdigest()
+
+
+def tidy(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
+    program = find_program("clang-tidy")
+    database = root / "build/dev/compile_commands.json"
+    if not database.is_file():
+        raise Unavailable("clang-tidy needs compile commands: run cmake --preset dev first")
+    commands = json.loads(database.read_text(encoding="utf-8"))
+    version = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout
+    cache = cache_root().parent / "clang-tidy"
+    cache.mkdir(parents=True, exist_ok=True)
+
+    def check(source: Source) -> list[Problem]:
+        command = _command_for(root / source.path, commands)
+        fingerprint = _fingerprint(source.path, command, version, root)
+        if fingerprint and (cache / fingerprint).exists():
+            return []
+        print(f"clang-tidy {source.path}", flush=True)
+        with tempfile.TemporaryDirectory() as stubs:  # empty moc files, so that nothing has to be built first
+            for name in re.findall(r'#include "(\w+\.moc)"', source.text):
+                pathlib.Path(stubs, name).touch()
+            problems = run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", source.path, "--", f"-I{stubs}", *command[1:]],
+                                   source.path, root)
+        if fingerprint and not problems:
+            (cache / fingerprint).touch()
+        return problems
+
+    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        results = pool.map(check, [source for source in sources if source.is_cpp or source.suffix == ".c"])
+        return [problem for problems in results for problem in problems]
