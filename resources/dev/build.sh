@@ -20,6 +20,13 @@ export CCACHE_DEPEND=true
 # bin_of PRESET: the folder that holds `baton`.
 bin_of() { printf '%s\n' "$root/build/$1/bin"; }
 
+# configure PRESET: unless that has been done.
+configure() {
+  [ ! -e "build/$1/build.ninja" ] || return 0
+  say "configuring build/$1"
+  cmake --preset "$1" --no-warn-unused-cli -DBATON_PYTHON="$python" >&2
+}
+
 # build PRESET [TARGET...]: everything, or only the targets. What the compiler says goes to standard error. Two builds in one folder
 # would disturb each other: the second one waits.
 build() {
@@ -31,10 +38,7 @@ build() {
   mkdir -p build
   exec {lock}>"$folder.lock"
   flock "$lock"
-  if [ ! -e "$folder/build.ninja" ]; then
-    say "configuring $folder"
-    cmake --preset "$preset" >&2
-  fi
+  configure "$preset"
   say "building $folder"
   # Lets compilers use large pages, where the kernel gives them on request: clang has a sixth of the page faults.
   GLIBC_TUNABLES=glibc.malloc.hugetlb=1 cmake --build "$folder" -j "$(nproc)" "${targets[@]}" >&2 || die "the build failed (preset $preset)"

@@ -34,7 +34,6 @@ cmd_fuzz() {
 # A few seconds for each target, always the same way, and no further on a quick machine; as many at a time as there are processors.
 lane_fuzz() {
   local target running=() results=$root/build/lanes/fuzz
-  lane_build || return 0
   rm -rf "$results"
   mkdir -p "$results"
   for target in $(fuzz_targets); do
@@ -46,6 +45,7 @@ lane_fuzz() {
   for target in $(fuzz_targets); do
     if [ -e "$results/$target.passed" ]; then
       passed=$((passed + 1))
+      echo "case fuzz_$target: passed" >>"$log"
     else
       failed=$((failed + 1))
       echo "case fuzz_$target: FAILED" >>"$log"

@@ -7,37 +7,37 @@
 # rights to make network namespaces.
 
 lanes_quick="lint unit contract compat qml packages"
-# The sanitizers' lanes come last: what they need is built, and most of them run, while the others wait for servers (ahead.sh).
-lanes_all="$lanes_quick system-mysql97 system-mysql8020 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 system-mariadb fleet fleet-mysql97 publishing console system-asan unit-asan unit-tsan fuzz"
-# Run only when named: minutes of downloading, and the release build once more; a MySQL 5.6 that is had only as a stranger's package;
-# servers that speak as their neighbours do.
-lanes_named="install system-mysql56 system-mysql80 system-mysql84"
+lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
+# The core-* lanes are subsets of these.
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console unit-asan unit-tsan fuzz install"
+# Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
+lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
 
 cmd_test() {
-  local wanted=() chosen=$lanes_all require=no lane
+  local wanted=() chosen=$lanes_default require=no lane
   while (($#)); do
     case $1 in
       --quick) chosen=$lanes_quick; shift ;;
-      --lane) [ $# -ge 2 ] || die "--lane needs a name: $lanes_all $lanes_named"; wanted+=("$2"); shift 2 ;;
+      --full) chosen=$lanes_full; shift ;;
+      --lane) [ $# -ge 2 ] || die "--lane needs a name: $lanes_all"; wanted+=("$2"); shift 2 ;;
       --lane=*) wanted+=("${1#*=}"); shift ;;
       --sanitize) [ $# -ge 2 ] || die "--sanitize needs address or thread"; wanted+=("$(lanes_of_sanitizer "$2")"); shift 2 ;;
       --sanitize=*) wanted+=("$(lanes_of_sanitizer "${1#*=}")"); shift ;;
       --require) [ "${2:-}" = all ] || die "--require knows only 'all'"; require=all; shift 2 ;;
       --require=all) require=all; shift ;;
       Tst*) run_class "$1"; return ;;
-      --list) tr ' ' '\n' <<<"$lanes_all $lanes_named"; return ;;
+      --list) tr ' ' '\n' <<<"$lanes_all"; return ;;
       *) die "test does not know '$1'; see ./dev help" ;;
     esac
   done
   [ ${#wanted[@]} -eq 0 ] || chosen=${wanted[*]}
   for lane in $chosen; do
-    case " $lanes_all $lanes_named " in *" $lane "*) ;; *) die "there is no lane '$lane': $lanes_all $lanes_named" ;; esac
+    case " $lanes_all " in *" $lane "*) ;; *) die "there is no lane '$lane': $lanes_all" ;; esac
   done
   prepare_lanes "$chosen"
+  build_lanes "$chosen"
   keep_files_in_memory
-  build_ahead $chosen
-  run_beside $chosen
   run_lanes "$chosen" $require
 }
 
@@ -47,7 +47,7 @@ run_class() {
   while read -r file; do
     binaries+=("$(binary_of "$file")")
     [ -n "${binaries[-1]}" ] || die "$file is in no baton_add_test() of its folder"
-  done < <(grep -rlF "BATON_TEST($1)" tests --include='*.cpp' | sort)
+  done < <(grep -rlE "BATON_TEST(_IN_VIRTUAL_TIME)?\($1\)" tests --include='*.cpp' | sort)
   [ ${#binaries[@]} -gt 0 ] || die "there is no test class $1"
   need build console
   build dev "${binaries[@]}"
@@ -76,14 +76,39 @@ lanes_of_sanitizer() {
 # Packages for the chosen lanes, all before the first build.
 prepare_lanes() {
   local groups=(build console demo)
-  case " $1 " in *' lint '*) groups+=(lint) ;; esac
-  case " $1 " in *' console '* | *' qml '*) groups+=(screen) ;; esac
+  case " $1 " in *' lint '*) groups+=(lint tidy) ;; esac
+  case " $1 " in *'console '* | *' qml '*) groups+=(screen) ;; esac
   case " $1 " in *' console '*) groups+=(desktop) ;; esac
   case " $1 " in *' packages '* | *' install '*) groups+=(package) ;; esac
   case " $1 " in *' chaos '*) groups+=(pointing) ;; esac
   case " $1 " in *' system-mysql56 '*) groups+=(npm) ;; esac
   case " $1 " in *'asan '* | *'tsan '* | *' fuzz '*) (need "${groups[@]}" clang) && return ;; esac
   need "${groups[@]}"
+}
+
+# needs_of LANE: the preset and the targets that it needs beside the dev build; no target means all.
+needs_of() {
+  case $1 in
+    unit-asan) echo asan tests_unit tests_contract ;;
+    system-asan) echo asan baton ;;
+    unit-tsan) echo tsan tests_contract "${rooms_with_threads[@]/#/tst_unit_}" ;;
+    fuzz | minimal) echo "$1" ;;
+    install) echo release ;;
+  esac
+}
+
+lacks_clang() { [[ $1 =~ (asan|tsan|fuzz)$ ]] && ! command -v clang++ >/dev/null; }
+
+# Builds everything before the first test, so that no test competes with a compiler.
+build_lanes() {
+  local lane needs
+  build dev
+  for lane in $1; do
+    read -ra needs <<<"$(needs_of "$lane")"
+    [ ${#needs[@]} -eq 0 ] || lacks_clang "$lane" || build "${needs[@]}"
+  done
+  seconds_to_build=$SECONDS
+  mkdir -p build/lanes
 }
 
 # On a disk, servers and backends wait for it during a fifth of a lane. Tests kill processes, never the machine, so files in memory
@@ -102,16 +127,17 @@ run_lane() {
   local begin=$SECONDS log=$root/build/lanes/$1.log
   passed=0 failed=0 skipped=0 why=''
   rm -f "$log"
-  "lane_${1//-/_}" || true
+  if lacks_clang "$1"; then why='clang cannot be had'; else "lane_${1//-/_}" || true; fi
   seconds=$((SECONDS - begin))
 }
 
 run_lanes() {
   local lane require=$2 total_passed=0 total_failed=0 total_skipped=0
-  local rows=() names=() all_late=() all_skipped=() late state passed failed skipped why seconds
+  local rows=() logs=() names=() all_late=() all_skipped=() late state passed failed skipped why seconds
   for lane in $1; do
-    say "lane $lane (log: build/lanes/$lane.log)"
-    result_from_beside "$lane" || run_lane "$lane"
+    logs+=("build/lanes/$lane.log")
+    say "[${#logs[@]}/$(wc -w <<<"$1")] lane $lane (log: ${logs[-1]})"
+    run_lane "$lane"
     mapfile -t late < <(sed -n "s/^passed only alone: /LATE    $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
     all_late+=("${late[@]}")
     mapfile -t -O ${#all_skipped[@]} all_skipped < <(sed -nE "s/^(skipped|[0-9]+: SKIP   :) /SKIPPED $lane: /p" "build/lanes/$lane.log" 2>/dev/null)
@@ -140,6 +166,8 @@ run_lanes() {
   # Passed only when repeated alone: named, and not counted as passed, because a scenario that is often late hides something.
   [ ${#all_late[@]} -eq 0 ] || printf '%s\n' "${all_late[@]}" ''
   [ ${#names[@]} -eq 0 ] || printf '%s\n' "${names[@]}" ''
+  printf '%d tests, %d executions, %d late; %d s, of which %d s for packages and the build\n' "$("$python" -I tests/harness/counts.py "${logs[@]}")" \
+    $((total_passed + total_failed + ${#all_late[@]})) ${#all_late[@]} $SECONDS "$seconds_to_build"
   echo "$total_passed passed, $total_failed failed$([ $total_skipped -eq 0 ] || echo ", $total_skipped skipped")"
   [ "$total_failed" -eq 0 ]
 }
@@ -151,7 +179,7 @@ names_of_failed() {
   sed "s/^/FAILED  $1: /" <<<"${names:-${why:+$why; }see $log}"
 }
 
-lane_lint() { counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -m lint --self-test; }
+lane_lint() { counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m lint --self-test; }
 lane_unit() { ctest_lane dev unit; }
 # On SQLite, and on a server of each other engine that can be had; the sanitizer lanes below stay on SQLite.
 lane_contract() {
@@ -168,10 +196,13 @@ readonly rooms_with_threads=(api background cli core discovery ha plans publishi
 lane_unit_tsan() { only="^(contract|unit/($(IFS='|' && echo "${rooms_with_threads[*]}")))(/|\$)" ctest_lane tsan 'unit|contract'; }
 lane_qml() { ctest_lane dev qml; }
 lane_sandbox() { python_lane sandbox.selftest; }
+lane_core_mariadb() { python_lane system --core --flavor mariadb; }
+lane_core_mysql97() { python_lane system --core --flavor mysql97; }
+lane_core_console() { python_lane console --core; }
+lane_minimal() { python_lane packages.minimal; }
 lane_fleet() { python_lane system --fleet --flavor mariadb; }
 lane_fleet_mysql97() { python_lane system --fleet --flavor mysql97; }
-# Two at a time: each scenario has up to six more programs beside its servers.
-lane_publishing() { python_lane system --publishing --jobs 2; }
+lane_publishing() { python_lane system --publishing; }
 lane_system_mariadb() { python_lane system --flavor mariadb; }
 lane_system_mariadb118() { python_lane system --flavor mariadb118; }
 lane_system_mysql97() { python_lane system --flavor mysql97; }
@@ -180,8 +211,7 @@ lane_system_mysql80() { python_lane system --flavor mysql80; }
 lane_system_mysql8020() { python_lane system --flavor mysql8020; }
 lane_system_mysql56() { python_lane system --flavor mysql56; }
 # All that system-mariadb leaves out, and more: a service under AddressSanitizer is hardly slower where servers are what takes the time.
-# Four at a time: many of its scenarios wait for leases and elections.
-lane_system_asan() { sanitized_system_lane asan --jobs 4; }
+lane_system_asan() { sanitized_system_lane asan; }
 lane_console() { python_lane console; }
 # What is in the packages does not depend on how it was optimised.
 lane_packages() { counted packages_of dev; }
@@ -208,24 +238,6 @@ lane_year() {
   passed=$((passed + before)) skipped=$((skipped + left_out))
 }
 
-# Builds what the lane needs in this shell's child, so that a failing build fails the lane and not the whole run.
-lane_build() {
-  if [ "$(needs_of "$lane")" != dev ]; then
-    wait_ahead "$lane"
-    if ! (need clang); then
-      why='clang cannot be had'
-      return 1
-    fi
-  fi
-  # shellcheck disable=SC2046
-  if ! (build $(needs_of "$lane")) >"$log.build" 2>&1; then
-    tail -n 60 "$log.build" >&2
-    echo "case the build, see build/lanes/$lane.log.build: FAILED" >"$log"
-    failed=$((failed + 1)) why=''
-    return 1
-  fi
-}
-
 # sanitized PRESET COMMAND...: with what the sanitizers of that preset are told, for it and whatever it starts.
 sanitized() {
   local preset=$1 through=()
@@ -240,10 +252,9 @@ sanitized() {
 # ctest_lane PRESET LABELS (with `only`, a pattern of test names): counts Qt Test's own lines; a binary that dies counts as one
 # failure. Runs through the caller's `beside` command, if it has one.
 ctest_lane() {
-  local preset=$1 labels=$2 status=0 at_once through=("${beside[@]}")
-  lane_build || return 0
-  at_once=$(tests_at_once)
-  sanitized "$preset" "${through[@]}" ctest --test-dir "build/$preset" -L "^($labels)\$" ${only:+-R "$only"} -V -j "$at_once" >"$log" 2>&1 || status=$?
+  local preset=$1 labels=$2 status=0 through=("${beside[@]}")
+  sanitized "$preset" "${through[@]}" ctest --test-dir "build/$preset" -L "^($labels)\$" ${only:+-R "$only"} -V -j "$(nproc)" 2>&1 \
+    | tee "$log" | grep -aE --line-buffered '^ *[0-9]+/[0-9]+ Test ' >&2 || status=$?
   passed=$(grep -cE '^[0-9]+: (PASS   : .*|case .*: passed$)' "$log" || true)
   passed=$((passed - $(grep -cE '^[0-9]+: PASS   : .*::(init|cleanup)TestCase\(\)' "$log" || true)))
   failed=$(grep -cE '^[0-9]+: (FAIL!  |XPASS  |case .*: FAILED)' "$log" || true)
@@ -283,14 +294,12 @@ count_unittest() {
 
 # The same cases with their backend on a server of this flavour.
 compat_on() {
-  lane_build || return 0
   counted env PYTHONDONTWRITEBYTECODE=1 PYTHONUNBUFFERED=1 "$python" tests/compat/run.py --backend "$1" --baton "$(bin_of dev)/baton"
 }
 
 python_lane() {
   local package=$1
   shift
-  lane_build || return 0
   run_python_lane dev "$package" "$@"
 }
 
@@ -298,7 +307,6 @@ python_lane() {
 sanitized_system_lane() {
   local preset=$1
   shift
-  lane_build || return 0
   BATON_PATIENCE=3 run_python_lane "$preset" system --flavor mariadb --sanitized "$@"
 }
 
