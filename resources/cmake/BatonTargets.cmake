@@ -17,6 +17,9 @@ endif()
 target_compile_definitions(baton_flags INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_URL_CAST_FROM_STRING QT_NO_CAST_FROM_BYTEARRAY
   QT_NO_KEYWORDS QT_NO_FOREACH QT_DISABLE_DEPRECATED_BEFORE=0x060400)
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5) # what later versions deprecate may have no replacement in 6.4
+  target_compile_definitions(baton_flags INTERFACE QT_WARN_DEPRECATED_UP_TO=0x060400)
+endif()
 target_include_directories(baton_flags INTERFACE ${PROJECT_SOURCE_DIR})
 if(BATON_SANITIZE STREQUAL "address")
   target_compile_options(baton_flags INTERFACE -fsanitize=address,undefined -fno-omit-frame-pointer)
