@@ -29,6 +29,8 @@ def main() -> int:
     parser.add_argument("--keep", help="a folder for the pictures of the one test that is chosen")
     parser.add_argument("-k", dest="names", action="append", default=[], metavar="NAME")
     options = parser.parse_args()
+    if options.core and options.names:
+        parser.error("-k chooses among all scenarios: leave out --core")
     if not options.baton:
         parser.error("which Baton? Give --baton, or set BATON_BIN")
     if not shutil.which("Xvfb"):

@@ -237,11 +237,12 @@ class Window(OnScreen):
 
     def told_unreachable(self, address: str) -> float:
         """When the service said so to another reader of its feed."""
-        for at, message in self.feed.all("instance-changed"):
+        def tells_it(message: dict) -> bool:
+            if message.get("kind") != "instance-changed":
+                return False
             key = message["server"]["instance"]["Key"]
-            if f"{key['Hostname']}:{key['Port']}" == address and message["server"]["observation"]["contact"] == "unreachable":
-                return at
-        self.fail("the feed does not tell it")
+            return f"{key['Hostname']}:{key['Port']}" == address and message["server"]["observation"]["contact"] == "unreachable"
+        return self.feed.wait(tells_it, 20)[0]
 
     def names(self) -> list[str]:
         return [node.name for node in self.sb.nodes]

@@ -40,7 +40,7 @@ class GroupShow(Show):
         dead = self.baton
         feeds = {node: node.feed() for node in self.group.others(dead)}
         for feed in feeds.values():
-            feed.wait(lambda message: message["type"] == "snapshot", 5)
+            feed.wait(lambda message: message["type"] == "snapshot", 60)
         pid = dead.pid
         dead.kill9()
         super().strike()

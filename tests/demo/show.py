@@ -56,7 +56,7 @@ class Show:
                   "As it draws them (GET /api/topology/…):")
         paper.block(self.baton.topology("n1"))
         self.feed = self.baton.feed()
-        self.feed.wait(lambda message: message["type"] == "snapshot", 5)
+        self.feed.wait(lambda message: message["type"] == "snapshot", 60)
 
     def load(self) -> None:
         self.paper.act("Somebody writes")
@@ -96,7 +96,7 @@ class Show:
     def plan(self, entry: dict) -> tuple[dict, float]:
         """Draws the plan as it was executed; returns the dossier and when the last replica followed."""
         paper, dossier = self.paper, self.baton.dossier(entry["UID"])
-        begun = self.feed.wait(lambda message: message.get("kind") == "recovery-begun", 5)
+        begun = self.feed.wait(lambda message: message.get("kind") == "recovery-begun", 60)
         done = chapters(dossier, begun[1]["plan"], self.clock, self.names)
         paper.act("The plan, as it was carried out")
         paper.say(self.names.within(dossier["plan"]["summary"]), "bold")

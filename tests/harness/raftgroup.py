@@ -114,7 +114,7 @@ class RaftGroup:
     def others(self, *nodes: Baton) -> list[Baton]:
         return [node for node in self.nodes if node not in nodes]
 
-    def assert_alike(self, seconds: float = 30) -> None:
+    def assert_alike(self, seconds: float = process.HANG_LIMIT) -> None:
         """Waits until the SQLite stores of all that run hold the same decisions, records and servers."""
         def differing() -> list[str]:
             running = [node for node in self.nodes if node.alive]

@@ -15,7 +15,7 @@ from unittest import mock
 from harness import counts
 from sandbox import TooLate
 from system import __main__ as runner
-from system import core, stage
+from system import core, keptlogs, stage
 
 
 class Runner(unittest.TestCase):
@@ -37,7 +37,7 @@ class Runner(unittest.TestCase):
         kept = self.enterContext(tempfile.TemporaryDirectory())
         self.enterContext(mock.patch.dict(os.environ, BATON_KEPT_LOGS=kept))
         for run in (1, 2):
-            with contextlib.redirect_stdout(io.StringIO()) as output:
+            with contextlib.redirect_stdout(io.StringIO()) as output, mock.patch.object(keptlogs, "RUN", str(run)):
                 self.assertEqual(runner.run([Slow("test_it")], 1), runner.Counts(passed=0, late=1, failed=0, skipped=0))
             self.assertIn(f"passed only alone: Slow: it: TooLate: gave up (logs: {kept}/", output.getvalue())
             self.assertEqual("investigate" in output.getvalue(), run == 2)

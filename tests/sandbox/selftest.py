@@ -127,7 +127,7 @@ class Servers(unittest.TestCase):
             moment = sandbox.fault("n1", "kill9")
             wait_until(lambda: gone_wrong(new) and gone_wrong(other), 5, "replicas notice a killed master")
             new.sql(f"STOP {kind.replica_word}; SET GLOBAL read_only=0")
-            first = writer.first_ack_after(moment, 10)
+            first = writer.await_ack(moment, 10)
             self.assertEqual(first.node, new.address)
             self.assertEqual(writer.lost("n2", before), [])
             self.assertGreater(first.at, writer.last_ack_before(moment).at)

@@ -67,7 +67,7 @@ class Writer:
                 raise SandboxError("the writer ended")
         except SandboxError as error:
             self.stop()
-            raise SandboxError(f"{error}: {tail(log)} {self._errors[-3:]}") from error
+            raise type(error)(f"{error}: {tail(log)} {self._errors[-3:]}") from error
         return self
 
     def stop(self) -> None:

@@ -118,7 +118,7 @@ class Report(unittest.TestResult):
         evidence = test.evidence() if isinstance(test, stage.Scenario) else ""
         text = f": {reason}{f' {more}' if more else ''}\n{''.join(traceback.format_exception(*err))}{evidence}"
         kept = keptlogs.keep(test, sentence(test) + text)
-        earlier = len(list(kept.parent.iterdir())) - 1
+        earlier = len(list(kept.parents[1].iterdir())) - 1
         logs = f"logs: {kept}" + (f"; it has failed or been late before ({earlier}x): investigate it" if earlier else "")
         self.reason = self.reason or f"{reason} ({logs})"
         self._say(test, "FAILED", f"{text}\n{logs}")
@@ -220,6 +220,8 @@ def main() -> int:
     parser.add_argument("--sanitized", action="store_true", help="every scenario that needs no swift service")
     parser.add_argument("--jobs", type=int, default=2, help="how many scenarios run at once")
     options = parser.parse_args()
+    if options.core and options.names:
+        parser.error("-k chooses among all scenarios: leave out --core")
     if not options.baton:
         parser.error("which Baton? Give --baton, or set BATON_BIN")
     stage.OPTIONS.flavor, stage.OPTIONS.baton = options.flavor, options.baton

@@ -5,11 +5,11 @@
 import os
 import pathlib
 import shutil
-import tempfile
 import time
 import unittest
 
 DEFAULT_DIRECTORY = pathlib.Path(__file__).resolve().parents[2] / "build/lanes/kept"
+RUN = f"{time.strftime('%Y%m%d-%H%M%S')}-{os.getpid()}"
 
 
 def _directories(test: unittest.TestCase) -> set[pathlib.Path]:
@@ -21,14 +21,14 @@ def _directories(test: unittest.TestCase) -> set[pathlib.Path]:
 
 
 def keep(test: unittest.TestCase, report: str) -> pathlib.Path:
-    """Copies the report and every log to a new directory, beside those of the scenario's earlier failures; returns it."""
-    parent = pathlib.Path(os.environ.get("BATON_KEPT_LOGS", DEFAULT_DIRECTORY)) / test.id().replace("/", "_")[:200]
-    parent.mkdir(parents=True, exist_ok=True)
-    target = pathlib.Path(tempfile.mkdtemp(prefix=time.strftime("%Y%m%d-%H%M%S-"), dir=parent))
+    """Copies the report and every log to a new directory, SCENARIO/RUN/NUMBER; returns it."""
+    parent = pathlib.Path(os.environ.get("BATON_KEPT_LOGS", DEFAULT_DIRECTORY)) / test.id().replace("/", "_")[:200] / RUN
+    target = parent / str(len(list(parent.glob("*"))) + 1)
+    target.mkdir(parents=True)
     (target / "failure.txt").write_text(report, encoding="utf-8")
     for directory in _directories(test):
         try:
-            for log in directory.rglob("*.log"):
+            for log in (*directory.rglob("*.log"), *directory.rglob("log")):
                 shutil.copyfile(log, target / "-".join(log.relative_to(directory.parent).parts))
         except OSError as error:  # the servers still run, and may remove files
             print(f"not all logs of {directory} are kept: {error}")

@@ -144,9 +144,14 @@ class Scenario(unittest.TestCase):
         """What a command prints, run on the same store while the service runs. It sees all that the API has shown so far."""
         return self.said(0, *arguments).stdout
 
-    def wait_printed(self, words: str, seconds: float, *arguments: str) -> None:
+    def run_commands_at_once(self) -> None:
+        """Waits for the store one last time. For tests of commands that must be right while the store is behind."""
+        self.baton.wait_stored()
+        self.waits_for_store = False
+
+    def wait_printed(self, words: str, *arguments: str) -> None:
         """Waits until a command prints these words; until then it may end with any exit code."""
-        self.wait(lambda: words in self.said(None, *arguments).stdout, seconds, f"{arguments} print: {words}")
+        self.wait(lambda: words in self.said(None, *arguments).stdout, process.HANG_LIMIT, f"{arguments} print: {words}")
 
     def said(self, code: int | None, *arguments: str) -> subprocess.CompletedProcess:
         """The same with all that it says, where it ends with that exit code; None: with any."""

@@ -44,7 +44,7 @@ class OnServer(Kept, Failover):
                          [(1, successor.port, recovery["UID"])])
         # The command line reads and writes the same backend.
         replica = next(node for node in self.sb.nodes if node.name not in ("n1", successor.name))
-        self.wait_printed(f"{successor.address}\n", 10, "which-cluster-master", "-i", replica.address)
+        self.wait_printed(f"{successor.address}\n", "which-cluster-master", "-i", replica.address)
         self.command("begin-downtime", "-i", replica.address, "--owner", "me", "--reason", "disk", "--duration", "1h")
         self.assertEqual(self.command("which-cluster-master", "-i", replica.address).strip(), successor.address)
         self.wait(lambda: self.baton.instance(replica.name)["IsDowntimed"], 5, "the service reads what was decided")
@@ -102,9 +102,7 @@ class OnServer(Kept, Failover):
 
     def answers_at_once(self) -> bool:
         began = time.monotonic()
-        known = self.baton.get("all-instances")
-        self.assert_in_time(time.monotonic() - began, STALL / 10, "a response from memory")
-        return len(known) == self.nodes
+        return len(self.baton.get("all-instances")) == self.nodes and time.monotonic() - began < STALL / 10
 
     def test_a_read_only_backend_is_named_as_such_and_nothing_begins(self):
         self.keeper.sql("SET GLOBAL read_only = 1")

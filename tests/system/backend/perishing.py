@@ -11,6 +11,7 @@ import threading
 import time
 
 from harness import ApiError
+from sandbox import process
 
 from .keeping import DATABASE, Kept
 from ..stage import Scenario
@@ -125,9 +126,7 @@ class Perishing(Scenario):
         time.sleep(self.chance.uniform(0.05, 1.2))  # the random moment, not a wait for something
         self.kill(number)
         over.set()
-        for one in people:
-            one.join(30)
-            self.assertFalse(one.is_alive())
+        process.wait_until(lambda: not any(one.is_alive() for one in people), process.HANG_LIMIT, "a client still waits")
 
     def kill(self, _number: int) -> None:
         self.baton.kill9()

@@ -54,7 +54,7 @@ class HandedOver(Switcher):
         self.wait(lambda: not servers.writeable(former), 20, "the next process knows of it")
         # A replica that never was the master may be meant to take writes.
         self.command("set-writeable", "-i", other.address)
-        self.wait_printed(f"{other.address} (cluster {self.address('n2')}): WriteableReplica", 20, "replication-analysis")
+        self.wait_printed(f"{other.address} (cluster {self.address('n2')}): WriteableReplica", "replication-analysis")
         self.assertTrue(servers.writeable(other))
         self.command("set-read-only", "-i", other.address)
         self.wait(lambda: servers.one_master(self.sb.nodes) is self.sb.node("n2"), 20, "everybody follows")
@@ -64,4 +64,4 @@ class HandedOver(Switcher):
         self.ends_otherwise = "the master was made read-only by hand"
         self.command("set-read-only", "-i", former.address)
         ends = f"No server takes writes: {former.address} is read-only; set-writeable -i {former.address} ends that."
-        self.wait_printed(ends, 15, "explain", "-i", former.address)
+        self.wait_printed(ends, "explain", "-i", former.address)

@@ -81,7 +81,7 @@ class Marking(Scenario):
                    "owner, reason) VALUES (?, ?, 1, datetime('now', '-50 seconds'), datetime('now', '+1 hour'), 'orchestrator', "
                    "'lost-in-recovery')", *self.row("n2"))
         self.wait(lambda: self.instance("n2")["IsDowntimed"], 2, "n2 counts as lost")
-        self.wait_printed(self.sb.node("n2").address, 5, "which-lost-in-recovery")
+        self.wait_printed(self.sb.node("n2").address, "which-lost-in-recovery")
         self.wait(lambda: not self.instance("n2")["IsDowntimed"], 25, "n2 replicates, so that it is lost no more")
         lines = [line for line in self.baton.get("audit") if line["AuditType"] == "end-downtime"]
         self.assertEqual(len(lines), 1, json.dumps(lines))

@@ -115,6 +115,7 @@ class Moving(Mover):
         self.assert_complete()
 
     def test_every_command_does_what_it_says(self):
+        self.run_commands_at_once()
 
         def command(name: str, server: str, *more: str) -> str:
             said = self.command(name, "-i", self.address(server), *more).strip()

@@ -85,6 +85,7 @@ class SkippingAnonymous(Tender):
 
 class Tending(Tender):
     def test_replication_is_stopped_started_and_forgotten(self):
+        self.run_commands_at_once()
         with self.sb.writer(rate=100):
             for stop in ("stop-replica", "stop-replica-nice"):
                 self.do(stop, "n3")

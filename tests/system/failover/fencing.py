@@ -35,7 +35,7 @@ class Fencing(Failover):
                                   f"two servers take writes: {why}", 40)
         self.assertFalse(found["analysis"]["SkippableDueToDowntime"], "its own downtime excuses it")
         self.assertEqual(self.baton.findings()[0]["analysis"]["Analysis"], CODE, "something else is told first")
-        self.wait_printed(f"{old.address} (cluster {old.address}): {CODE}", 10, "replication-analysis")
+        self.wait_printed(f"{old.address} (cluster {old.address}): {CODE}", "replication-analysis")
         self.assertIn(CODE, self.command("explain", "-i", old.address))
         self.assertIn("Two servers", self.baton.explain(self.successor.address)["summary"])
         self.wait(lambda: self.told.exists() and f"{CODE} {old.port}" in self.told.read_text(), 10, "the hooks are told")

@@ -63,6 +63,7 @@ class Forcing(Switcher):
             cursor.execute("UNLOCK TABLES")
 
     def test_one_that_is_dead_is_replaced_by_whom_a_person_names(self):
+        self.run_commands_at_once()
         lives = self.said(0, "recover", "-i", self.address("n1"))
         self.assertEqual(lives.stdout, "")
         self.assertIn("answers, so there is nothing to recover from", lives.stderr)
@@ -86,6 +87,7 @@ class MakingAMaster(Switcher):
     settings = {"RecoverMasterClusterFilters": []}
 
     def test_a_replica_takes_over_from_its_dead_master(self):
+        self.run_commands_at_once()
         self.sb.fault("n1", "kill9")
         self.assertEqual(self.command("make-master", "-i", self.address("n3")).strip(), self.address("n3"))
         self.assertTrue(servers.writeable(self.sb.node("n3")))
@@ -150,6 +152,7 @@ class ForcingAHungOne(Switcher):
     settings = {"RecoverMasterClusterFilters": []}
 
     def test_it_is_replaced_only_by_force_and_met_read_only(self):
+        self.run_commands_at_once()
         with self.sb.writer(rate=100):
             self.sb.fault("n1", "hang")
             self.assertIn("it may live, because replicas are connected to it", self.said(1, "recover", "-i", self.address("n1")).stderr)

@@ -29,7 +29,7 @@ class Gated(Failover):
         master = self.sb.node("n1").address
         self.assertIn(reason, self.baton.explain("n1")["summary"])
         self.wait(lambda: f"DeadMaster on {master}: {reason}" in self.baton.log_text(), 10, "the log says so")
-        self.wait_printed(reason, 10, "explain", "-i", master)
+        self.wait_printed(reason, "explain", "-i", master)
         wanted = f"{master} (cluster {master}): DeadMaster"
         self.wait(lambda: any(line.startswith(wanted) for line in self.command("replication-analysis").splitlines()) == listed,
                   10, "the command replication-analysis says so")

@@ -99,7 +99,7 @@ class Killing(Failover):
             mine = found.get(successor.address)
             return mine and mine["ClusterAlias"] == "shop" and mine["CountInstances"] == 3
         self.wait(followed, 10, "the alias follows the new master")
-        self.wait_printed(f"{successor.address}\n", 10, "which-cluster-master", "-alias", "shop")
+        self.wait_printed(f"{successor.address}\n", "which-cluster-master", "-alias", "shop")
         self.assertEqual(self.command("which-cluster-master", "-alias", "shop"), f"{successor.address}\n")
 
 
@@ -219,7 +219,7 @@ class KillingAsynchronous(Failover):
             second = self.wait(lambda: self.successful(successor.name), 30, "its recovery is recorded")
         self.assertTrue(any(line.startswith("This is number 2 ") for line in self.log_lines(second["UID"])))
         self.settled()
-        self.wait_printed("would take over from", 20, "readiness")  # the third master is protected, too
+        self.wait_printed("would take over from", "readiness")  # the third master is protected, too
 
 
 class OnceInThePeriod(Failover):
@@ -238,7 +238,7 @@ class OnceInThePeriod(Failover):
                                         "the first recovery blocks another one")
             why = f"recovery {first['UID']} blocks another one of cluster {successor.address} for "
             self.assertIn(why, blocked["evidence"]["gate"]["why"])
-            self.wait_printed(why, 10, "explain", "-i", successor.address)
+            self.wait_printed(why, "explain", "-i", successor.address)
             self.holds_for(3, lambda: self.baton.finding(successor.name)["evidence"]["gate"]["gate"] == "anti-flapping",
                            "it is not tried again and again")
             self.assertEqual(len(self.baton.recoveries()), 1)

@@ -29,7 +29,7 @@ class Rehearsed(Scenario):
     def wait_told(self, words: str, code: int) -> None:
         """The service says so, and a command with that exit code."""
         self.wait(lambda: (now := self.told()) and words in now["text"] and now["ready"] == (code == 0), 20, words)
-        self.wait_printed(words, 5, "readiness", "-i", self.address("n1"))
+        self.wait_printed(words, "readiness", "-i", self.address("n1"))
         self.said(code, "readiness", "-i", self.address("n1"))
 
     def test_ready_means_that_a_failover_would_succeed(self):
@@ -60,7 +60,7 @@ class Rehearsed(Scenario):
         n3.sql("INSERT INTO test_baton.acknowledged VALUES (1, 1)")
         self.sb.master.sql("INSERT INTO test_baton.acknowledged VALUES (1, 2)")
         self.wait(lambda: n3.replica_status().sql == "No", 10, "it stops at a duplicate")
-        self.wait_printed("has stopped applying", 15, "explain", "-i", n3.address)
+        self.wait_printed("has stopped applying", "explain", "-i", n3.address)
         said = self.command("explain", "-i", n3.address)
         error = "Duplicate entry" if self.kind.family == "mariadb" else "failed executing transaction"
         for words in (error, f"skip-query -i {n3.address}", f"rebuild -i {n3.address}"):

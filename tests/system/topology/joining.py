@@ -194,7 +194,7 @@ class SeveralMasters(Failover):
     def test_moves_and_switches_take_one_channel(self):
         here, there = self.sb.node("n2"), self.other.node("n2")
         for node in (self.replica, here, there):
-            self.wait_printed(node.address, 10, "all-instances")
+            self.wait_printed(node.address, "all-instances")
         for channel, below, before in (("", here, self.sb.master), ("side", there, self.side)):
             with self.only_moves(channel, below):
                 self.command("relocate", "-i", self.replica.address, "-d", below.address)
