@@ -4,6 +4,10 @@
 # How a room becomes a target. A room is a folder; its links are its permission to include (tests/lint/layers.py checks
 # the same from the includes).
 
+if(CMAKE_CXX_COMPILER_LAUNCHER MATCHES "ccache" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  string(APPEND CMAKE_CXX_FLAGS " -fpch-preprocess") # ccache needs it for precompiled headers
+endif()
+
 # Options every target of ours is built with.
 add_library(baton_flags INTERFACE)
 target_compile_features(baton_flags INTERFACE cxx_std_20)

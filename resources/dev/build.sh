@@ -4,9 +4,6 @@
 #
 # Configuring and building the presets, through ccache.
 
-# CMake reads these when it first configures a directory. The presets themselves do not need ccache.
-export CMAKE_C_COMPILER_LAUNCHER=ccache CMAKE_CXX_COMPILER_LAUNCHER=ccache
-export CXXFLAGS=-fpch-preprocess
 # The first two words of sloppiness are needed for precompiled headers; `locale` lets builds in all languages share
 # objects. Paths are relative, so that clones share results.
 export CCACHE_SLOPPINESS=pch_defines,time_macros,locale
@@ -20,11 +17,11 @@ export CCACHE_DEPEND=true
 # bin_of PRESET: the folder that holds `baton`.
 bin_of() { printf '%s\n' "$root/build/$1/bin"; }
 
-# configure PRESET: unless that has been done.
+# configure PRESET: adds ccache, which the presets do not need; also to a directory that was configured by hand.
 configure() {
-  [ ! -e "build/$1/build.ninja" ] || return 0
+  if [ -e "build/$1/build.ninja" ] && grep -q '^CMAKE_CXX_COMPILER_LAUNCHER:.*=ccache$' "build/$1/CMakeCache.txt"; then return 0; fi
   say "configuring build/$1"
-  cmake --preset "$1" --no-warn-unused-cli -DBATON_PYTHON="$python" >&2
+  cmake --preset "$1" --no-warn-unused-cli -DBATON_PYTHON="$python" -DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache >&2
 }
 
 # build PRESET [TARGET...]: everything, or only the targets. What the compiler says goes to standard error. Two builds in one folder

@@ -93,7 +93,7 @@ needs_of() {
     system-asan) echo asan baton ;;
     unit-tsan) echo tsan tests_contract "${rooms_with_threads[@]/#/tst_unit_}" ;;
     fuzz | minimal) echo "$1" ;;
-    install) echo release ;;
+    install) [ "$(id -u)" -ne 0 ] || echo release ;;
   esac
 }
 
