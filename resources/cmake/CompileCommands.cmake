@@ -44,7 +44,7 @@ function(baton_export_directory directory)
   set(baton_unlisted ${baton_unlisted} PARENT_SCOPE)
 endfunction()
 
-file(GLOB_RECURSE baton_unlisted app/*.cpp model/*.cpp server/*.c server/*.cpp tests/*.cpp)
+file(GLOB_RECURSE baton_unlisted app/*.cpp model/*.cpp server/*.c server/*.cpp tests/*.c tests/*.cpp)
 baton_export_directory(${PROJECT_SOURCE_DIR})
 # Sources that only another configuration builds, such as the fuzz targets.
 baton_export_commands(baton_other_commands baton ${baton_unlisted})
