@@ -61,7 +61,7 @@ private Q_SLOTS:
     {
         FleetBuilder fleet;
         feed(fleet, true);
-        const Planner &planner = plannerForDeathOf(fleet.cluster(), *fleet.cluster().find(keyOf(m)));
+        const Planner planner = plannerForDeathOf(fleet.cluster(), *fleet.cluster().find(keyOf(m)));
         QCOMPARE(planner.kind, kDeadIntermediateKind);
         const Result<Plan> plan = planner.plan(fleet.cluster(), keyOf(m), {}, PlanPhase::AfterCheckpoint, {});
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));

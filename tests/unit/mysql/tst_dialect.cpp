@@ -87,7 +87,7 @@ private Q_SLOTS:
     void questions()
     {
         QFETCH(QString, version);
-        const Dialect &dialect = dialectFor(::version(version));
+        const Dialect dialect = dialectFor(::version(version));
         const QStringList asked{QString::fromLatin1(dialect.replicaStatus), QString::fromLatin1(dialect.binlogStatus),
                                 QString::fromLatin1(dialect.replicaHosts)};
         QTEST(asked, "questions");

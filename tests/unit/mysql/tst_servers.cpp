@@ -150,7 +150,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, file);
         const Recording recorded = recording(file);
-        const Dialect &row = dialectFor(instanceOf(recorded).version);
+        const Dialect row = dialectFor(instanceOf(recorded).version);
         const ResultSet status = recorded.sets.at(recorded.script.sections.indexOf(Section::ReplicaStatus));
         if (status.isEmpty())
             return;
