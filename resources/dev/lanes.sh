@@ -9,7 +9,7 @@
 lanes_quick="lint unit contract compat qml packages"
 lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console unit-asan unit-tsan fuzz install"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console unit-asan unit-tsan fuzz install"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -209,6 +209,7 @@ lane_system_mysql97() { python_lane system --flavor mysql97; }
 lane_system_mysql84() { python_lane system --flavor mysql84; }
 lane_system_mysql80() { python_lane system --flavor mysql80; }
 lane_system_mysql8020() { python_lane system --flavor mysql8020; }
+lane_system_mysql57() { python_lane system --flavor mysql57; }
 lane_system_mysql56() { python_lane system --flavor mysql56; }
 # All that system-mariadb leaves out, and more: a service under AddressSanitizer is hardly slower where servers are what takes the time.
 lane_system_asan() { sanitized_system_lane asan; }

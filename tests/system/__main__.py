@@ -52,6 +52,7 @@ SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",
                          "relaying", "mending", "tending"),
+           "mysql57": ("discovery", "killing", "hanging", "switching", "tending"),
            "mysql56": _BY_SERVER}
 
 

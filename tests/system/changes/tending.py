@@ -58,7 +58,7 @@ class Skipping(Tender):
 
 class SkippingByCoordinates(Skipping):
     gtid = False
-    flavors = ("mysql56", "mysql8020", "mysql97")
+    flavors = ("mysql56", "mysql57", "mysql8020", "mysql97")
 
 
 class SkippingAnonymous(Tender):

@@ -271,7 +271,7 @@ class KillingWithPseudoGtid(Failover):
     """MySQL without GTID; an operator's tool writes a marker statement now and then."""
 
     gtid = False
-    flavors = ("mysql56", "mysql8020", "mysql97")
+    flavors = ("mysql56", "mysql57", "mysql8020", "mysql97")
     settings = {"PseudoGTIDPattern": "pseudo_asc:", "PseudoGTIDPatternIsFixedSubstring": True, "PseudoGTIDMonotonicHint": "asc:"}
 
     def test_the_others_find_their_place_below_the_successor(self):

@@ -77,7 +77,7 @@ class Switching(Switcher):
 
 class SwitchingByCoordinates(Switching):
     gtid = False
-    flavors = ("mariadb", "mysql56", "mysql8020")
+    flavors = ("mariadb", "mysql56", "mysql57", "mysql8020")
 
 
 class WithoutAutocommit(Switcher):
