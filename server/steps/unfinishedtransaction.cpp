@@ -21,15 +21,26 @@ bool isBusyApplier(const ServerSession &one)
         && !one.state.startsWith(u"Waiting for work from SQL thread", Qt::CaseInsensitive);
 }
 
+/// MySQL 5.7: whether a worker has begun a transaction. Coordinates alone do not tell: they lag until the next checkpoint.
+bool hasOpenTransaction(ServerJob &job)
+{
+    const Answer answer = job.link.ask(QStringLiteral("SELECT @@GLOBAL.gtid_owned AS owned; "
+                                                      "SHOW GLOBAL STATUS LIKE 'Ongoing_anonymous_transaction_count'"));
+    return answer.sets.size() == 2
+        && (!answer.sets.first().text(u"owned").isEmpty() || answer.sets.last().number(u"Value") > 0);
+}
+
 /// The session of the coordinator whose receiver was stopped, or lost its master, within a transaction.
+/// MySQL 5.7 does not show a partly received transaction, so there any open one counts.
 std::optional<qint64> coordinatorOfUnfinished(ServerJob &job)
 {
     const Replication &link = job.instance.replication;
+    const ServerVersion &version = job.instance.version;
+    const bool showsQueueing = dialectFor(version).rights == RightsFamily::MySql8;
     // Coordinates are cheap to compare, and differ whenever something is left over.
-    const bool mayHold = dialectFor(job.instance.version).rights == RightsFamily::MySql8
-        && link.ioThread != ThreadState::Running && link.sqlThread == ThreadState::Running
-        && link.read != link.executed;
-    if (!mayHold)
+    const bool mayHold = !version.isMariaDb() && version.isAtLeast(5, 7) && link.ioThread != ThreadState::Running
+        && link.sqlThread == ThreadState::Running && link.read != link.executed;
+    if (!mayHold || (!showsQueueing && !hasOpenTransaction(job)))
         return std::nullopt;
     const Answer answer = job.link.ask(
         QStringLiteral(
@@ -37,8 +48,9 @@ std::optional<qint64> coordinatorOfUnfinished(ServerJob &job)
             "AS receiver JOIN performance_schema.replication_applier_status_by_coordinator AS applier "
             "ON applier.CHANNEL_NAME = receiver.CHANNEL_NAME JOIN performance_schema.threads AS thread "
             "ON thread.THREAD_ID = applier.THREAD_ID WHERE receiver.CHANNEL_NAME = %1 "
-            "AND receiver.SERVICE_STATE <> 'ON' AND receiver.QUEUEING_TRANSACTION <> ''")
-            .arg(sqlQuoted(link.channel)));
+            "AND receiver.SERVICE_STATE <> 'ON'%2")
+            .arg(sqlQuoted(link.channel),
+                 showsQueueing ? QStringLiteral(" AND receiver.QUEUEING_TRANSACTION <> ''") : QString()));
     if (answer.error || answer.sets.isEmpty() || answer.sets.first().isEmpty())
         return std::nullopt;
     return answer.sets.first().number(u"coordinator");

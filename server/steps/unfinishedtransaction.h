@@ -7,7 +7,7 @@
 
 namespace baton {
 
-// A master may die while it sends a transaction. The parallel appliers of MySQL 8.0 and later then hold the beginning, and STOP REPLICA waits
+// A master may die while it sends a transaction. The parallel appliers of MySQL 5.7 and later then hold the beginning, and STOP REPLICA waits
 // a minute for the rest. They drop it at once when the receiver hears from another server, or when their coordinator is killed.
 
 /// Whether every applier thread waits for more. "Has read all relay log" is the state of the coordinator only; its workers may still be busy.

@@ -212,11 +212,14 @@ void writeSuccessorStop(PlanWriter &writer, const FailoverCase &c)
 {
     writer.stage(QStringLiteral("Stop the successor's replication"));
     const bool waits = !c.donor && lacksRest(c.successor->instance);
+    // MySQL 5.7 does not tell of such a transaction, and rolling a large one back takes long.
+    const Instance &successor = c.successor->instance;
+    const bool mayRollBack = successor.version.majorText() == u"5.7" && !successor.sqlThreadUpToDate();
     writer.step(
         StepKind::StopReplication, c.successor->key(),
         waits ? QStringLiteral("It may wait a minute for a transaction that the dead master had only begun to send.")
               : QStringLiteral("A master does not replicate."),
-        OnFailure::ChooseAnother, waits ? kStopWithoutRest + kChangeBudget : kChangeBudget);
+        OnFailure::ChooseAnother, waits || mayRollBack ? kStopWithoutRest + kChangeBudget : kChangeBudget);
 }
 
 void writeReadingOfLogs(PlanWriter &writer, const FailoverCase &c)

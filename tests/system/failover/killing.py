@@ -137,6 +137,13 @@ class Halfway(Failover):
         return int(node.sql(f"SHOW {self.kind.replica_word} STATUS")[0]["Relay_Log_Space"])
 
 
+class HalfwayWithWorkers(Halfway):
+    """MySQL 5.7 does not show that it has received a part of a transaction."""
+
+    nodes, flavors = 3, ("mysql57",)
+    options = ("--slave-parallel-workers=4",)
+
+
 class HalfwayAlone(Halfway):
     """There is no other replica to hear from, so the applier has to be killed."""
 
