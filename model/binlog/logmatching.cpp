@@ -3,6 +3,7 @@
 #include "model/binlog/logmatching.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace baton {
 
@@ -28,22 +29,23 @@ bool PseudoGtidRules::isLater(const LogEvent &event, const QString &wanted) cons
 
 namespace {
 
-/// Events that one server writes and another does not for the same transaction: annotations, and the marker before a
-/// transaction without GTID (MySQL 5.7 and later).
+/// Events that one server writes and another does not for the same transaction: annotations, the header of a compressed
+/// transaction, and the marker before a transaction without GTID (MySQL 5.7 and later).
 bool isSkipped(const LogEvent &event, const QStringList &skip)
 {
-    const bool bare = event.type == u"Anonymous_Gtid" || event.type == u"Annotate_rows" || event.type == u"Rows_query";
+    const bool bare = event.type == u"Anonymous_Gtid" || event.type == u"Annotate_rows" || event.type == u"Rows_query"
+        || event.type == u"Transaction_payload";
     return bare || isHousekeeping(event)
         || std::any_of(skip.begin(), skip.end(), [&](const QString &text) { return event.text.contains(text); });
 }
 
-Result<std::optional<LogEvent>> nextDeed(const LogPair &pair)
+/// A statement that changes no data, and that operators also run on a single replica.
+bool isMaintenance(const LogEvent &event)
 {
-    while (true) {
-        BATON_TRY(event, pair.to());
-        if (!event || !isSkipped(*event, pair.skip))
-            return event;
-    }
+    static const QRegularExpression kForm(
+        QStringLiteral(R"(^(use `[^`]*`;\s*)?((ANALYZE|OPTIMIZE)\s+TABLES?|FLUSH)\b)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return event.type == u"Query" && kForm.match(comparableText(event.text)).hasMatch();
 }
 
 Error conflict(const QString &text)
@@ -85,10 +87,43 @@ public:
     }
 
 private:
+    Result<std::optional<LogEvent>> nextDeed()
+    {
+        if (m_unmatched)
+            return std::exchange(m_unmatched, std::nullopt);
+        while (true) {
+            BATON_TRY(event, m_pair.to());
+            if (!event || !isSkipped(*event, m_pair.skip))
+                return event;
+        }
+    }
+
+    /// The next event of the other log, past maintenance statements that only that log has.
+    Result<std::optional<LogEvent>> counterpartOf(const LogEvent &event)
+    {
+        while (true) {
+            BATON_TRY(other, nextDeed());
+            if (!other || same(event, *other))
+                return other;
+            if (other->type == u"Gtid") {
+                BATON_TRY(statement, nextDeed());
+                if (statement && isMaintenance(*statement))
+                    continue;
+                return differ(event, *other);
+            }
+            if (!isMaintenance(*other))
+                return other;
+        }
+    }
+
     /// The next event of the other log must be the same one.
     Status follow(const LogEvent &event)
     {
-        BATON_TRY(other, nextDeed(m_pair));
+        BATON_TRY(other, counterpartOf(event));
+        if (isMaintenance(event) && !(other && same(event, *other))) {
+            m_unmatched = other;
+            return Done{};
+        }
         if (!other)
             return Error{ErrorCode::Timeout,
                          QStringLiteral("The log ends at %1, before %2 of the other: it is behind")
@@ -101,9 +136,9 @@ private:
 
     Result<Coordinates> arrived(const LogEvent &event)
     {
-        if (isSkipped(event, m_pair.skip) || m_toEnd.isEmpty())
+        if (isSkipped(event, m_pair.skip) || isMaintenance(event) || m_toEnd.isEmpty())
             return answer();
-        BATON_TRY(other, nextDeed(m_pair));
+        BATON_TRY(other, counterpartOf(event));
         if (!other)
             return answer();
         return same(event, *other) ? Result<Coordinates>(other->at) : Result<Coordinates>(differ(event, *other));
@@ -130,8 +165,9 @@ private:
     }
 
     const LogPair &m_pair;
-    Coordinates m_fromEnd; ///< the end of the last event read
-    Coordinates m_toEnd;   ///< the end of the last event that is the same in both logs
+    std::optional<LogEvent> m_unmatched; ///< read from the other log, and still to be compared
+    Coordinates m_fromEnd;               ///< the end of the last event read
+    Coordinates m_toEnd;                 ///< the end of the last event that is the same in both logs
 };
 
 } // namespace

@@ -20,7 +20,7 @@ Result<ResultSet> askOne(Session &session, const QString &statement)
     return answer.sets.isEmpty() ? ResultSet() : answer.sets.last(); // the link may be named in a statement of its own
 }
 
-QString eventsStatement(LogKind kind, const LinkName &link, const QString &file, qint64 from, int count)
+QString eventsStatement(LogKind kind, const LinkName &link, const QString &file, qint64 from, qint64 count)
 {
     return link.before
         + QStringLiteral("SHOW %1 EVENTS IN %2 FROM %3 LIMIT %4")
@@ -36,6 +36,32 @@ Result<bool> relayLogExists(Session &session, const LinkName &link, const QStrin
     if (set.ok())
         return true;
     return set.error().native == kNoSuchLog ? Result<bool>(false) : Result<bool>(set.error());
+}
+
+/// The events inside a compressed transaction have no positions of their own: they get those of their Transaction_payload.
+QList<LogEvent> eventsIn(const ResultSet &rows, const QString &file, LogKind kind)
+{
+    QList<LogEvent> events;
+    qsizetype outer = 0; // the last event that has its own position
+    for (qsizetype row = 0; row < rows.size(); ++row) {
+        const qint64 end = rows.number(u"End_log_pos", row);
+        LogEvent event{{file, rows.number(u"Pos", row)},
+                       kind == LogKind::Binary ? end : 0,
+                       end,
+                       rows.text(u"Event_type", row),
+                       rows.text(u"Info", row)};
+        if (row > 0 && events.at(outer).type == u"Transaction_payload" && !event.type.contains(u"Gtid")
+            && !isHousekeeping(event)) {
+            event.at = events.at(outer).at;
+            event.next = events.at(outer).next;
+        } else {
+            // In a relay log End_log_pos is the master's; in a binary log of more than 4 GB it wraps.
+            for (; outer < row; ++outer)
+                events[outer].next = event.at.position;
+        }
+        events << event;
+    }
+    return events;
 }
 
 } // namespace
@@ -90,47 +116,38 @@ void LogReader::seek(const Coordinates &at)
     if (m_file < 0)
         m_file = m_files.size();
     m_from = at.position;
-    m_fetched = false;
+    m_events.clear();
+    m_more = true;
 }
 
-Status LogReader::fetch(qint64 from)
+Status LogReader::fetch()
 {
-    BATON_TRY(set, askOne(m_session, eventsStatement(m_kind, m_link, m_files.at(m_file), from, m_chunk)));
-    m_rows = std::move(set);
     m_row = 0;
-    m_fetched = true;
-    m_more = m_rows.size() >= m_chunk;
-    return Done{};
-}
-
-LogEvent LogReader::eventAt(qsizetype row) const
-{
-    const QString position = QStringLiteral("Pos");
-    LogEvent event;
-    event.at = {m_files.at(m_file), m_rows.number(position, row)};
-    event.end = m_rows.number(u"End_log_pos", row);
-    event.type = m_rows.text(u"Event_type", row);
-    event.text = m_rows.text(u"Info", row);
-    // In a relay log End_log_pos is the master's; in a binary log of more than 4 GB it wraps.
-    if (row + 1 < m_rows.size())
-        event.next = m_rows.number(position, row + 1);
-    else if (m_kind == LogKind::Binary)
-        event.next = event.end;
-    return event;
+    m_events.clear();
+    // A compressed transaction can only be read from its beginning, so it has to fit into one response.
+    for (qint64 count = m_chunk;; count *= 2) {
+        BATON_TRY(rows, askOne(m_session, eventsStatement(m_kind, m_link, m_files.at(m_file), m_from, count)));
+        m_events = eventsIn(rows, m_files.at(m_file), m_kind);
+        m_more = rows.size() >= count;
+        if (!m_more)
+            return Done{};
+        // An event ends where the next one begins, so the last event of a full response is read again with the events behind it.
+        m_from = m_events.last().at.position;
+        m_events.removeIf([this](const LogEvent &event) { return event.at.position == m_from; });
+        if (!m_events.isEmpty())
+            return Done{};
+    }
 }
 
 Result<std::optional<LogEvent>> LogReader::nextInFile()
 {
     if (m_file >= m_files.size())
         return std::optional<LogEvent>();
-    if (!m_fetched)
-        BATON_CHECK(fetch(m_from));
-    // An event ends where the next one begins, so the last event of a full answer is read again with the events behind it.
-    if (m_more && m_row + 1 == m_rows.size())
-        BATON_CHECK(fetch(m_rows.number(u"Pos", m_row)));
-    if (m_row >= m_rows.size())
+    if (m_more && m_row >= m_events.size())
+        BATON_CHECK(fetch());
+    if (m_row >= m_events.size())
         return std::optional<LogEvent>();
-    return std::optional<LogEvent>(eventAt(m_row++));
+    return std::optional<LogEvent>(m_events.at(m_row++));
 }
 
 Result<std::optional<LogEvent>> LogReader::next()
@@ -141,7 +158,7 @@ Result<std::optional<LogEvent>> LogReader::next()
             return event;
         ++m_file;
         m_from = 4;
-        m_fetched = false;
+        m_more = true;
     }
     return std::optional<LogEvent>();
 }

@@ -34,8 +34,7 @@ public:
     Result<std::optional<LogEvent>> next();
 
 private:
-    Status fetch(qint64 from);
-    LogEvent eventAt(qsizetype row) const;
+    Status fetch();
 
     Session &m_session;
     const LogKind m_kind;
@@ -43,10 +42,9 @@ private:
     const int m_chunk;
     const LinkName m_link;
     qsizetype m_file = 0;
-    qint64 m_from = 4; ///< what to ask for when nothing is at hand
-    bool m_fetched = false;
-    bool m_more = false; ///< the last row at hand may have events behind it
-    ResultSet m_rows;
+    qint64 m_from = 4;  ///< what to ask for when nothing is at hand
+    bool m_more = true; ///< the file may have events from there on
+    QList<LogEvent> m_events;
     qsizetype m_row = 0;
 };
 

@@ -44,6 +44,17 @@ private Q_SLOTS:
         QTest::newRow("up to a file's own event") << noisy << u"x.1:104"_s << some << u"y.1:104"_s;
         QTest::newRow("a marker without a name")
             << u"Query mark|Anonymous_Gtid g|Query a"_s << u"x.1:304"_s << u"Query mark|Query a"_s << u"y.1:204"_s;
+        const QString analyzed = u"Query mark|Query use `shop`; analyze table t|Query a|Query b"_s;
+        QTest::newRow("maintenance in the other") << some << u"x.1:304"_s << analyzed << u"y.1:404"_s;
+        QTest::newRow("maintenance in this one") << analyzed << u"x.1:404"_s << some << u"y.1:304"_s;
+        QTest::newRow("maintenance in both") << analyzed << u"x.1:204"_s << analyzed << u"y.1:204"_s;
+        const QString counted = u"Query mark|Gtid 0-1-5|Query a"_s;
+        QTest::newRow("maintenance with a GTID")
+            << counted << u"x.1:304"_s << u"Query mark|Gtid 0-2-5|Query FLUSH TABLES|Gtid 0-1-5|Query a"_s
+            << u"y.1:504"_s;
+        QTest::newRow("MariaDB's ANALYZE that writes")
+            << counted << u"x.1:304"_s << u"Query mark|Gtid 0-2-5|Query ANALYZE DELETE FROM t|Gtid 0-1-5|Query a"_s
+            << u"The logs differ"_s;
         QTest::newRow("annotations") << u"Query mark|Annotate_rows insert|Write_rows_v1 table_id: 7"_s << u"x.1:304"_s
                                      << u"Query mark|Rows_query x|Write_rows_v1 table_id: 18"_s << u"y.1:304"_s;
     }
