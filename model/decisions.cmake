@@ -15,6 +15,7 @@ set(BATON_MODEL_DECISIONS
   analysis/views.cpp
   isolation.cpp
   readiness.cpp
+  replicawarnings.cpp
   readonlyrights.cpp
   planning/failover/candidates.cpp
   planning/changes/changeorder.cpp

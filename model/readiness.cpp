@@ -6,6 +6,7 @@
 #include "model/isolation.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/readonlyrights.h"
+#include "model/replicawarnings.h"
 
 #include <algorithm>
 
@@ -188,6 +189,7 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     readiness.warnings = refusals;
     for (const QString &account : rehearsal.servers.value(master->key()).ignoringReadOnly)
         readiness.warnings << warnOfAccount(account, master->instance);
+    readiness.warnings << replicaWarnings(cluster, master->key(), policy, rehearsal);
     readiness.successor = plan->successor;
     judgeSuccessor(plan->successor, rehearsal.servers.value(plan->successor), readiness);
     const ServerPtr successor = cluster.find(plan->successor);

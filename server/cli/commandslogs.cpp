@@ -4,6 +4,7 @@
 #include "server/config/logrules.h"
 #include "server/config/settings.h"
 #include "server/core/clock.h"
+#include "server/mysql/logorder.h"
 #include "server/mysql/logsearch.h"
 #include "server/mysql/positionwait.h"
 
@@ -106,6 +107,27 @@ Status correlateRelay(const CommandContext &context)
     return Done{};
 }
 
+Result<LogOrder> logOrderOf(const Witness &one)
+{
+    BATON_TRY(setting, reorderingSetting(*one.session, one.instance.version));
+    return LogOrder{one.instance, setting};
+}
+
+/// Conflict if these logs of `one` and the binlog of `other` may be in different orders.
+Status checkOrder(const CommandContext &context, const Witness &one, LogKind kind, const Witness &other)
+{
+    BATON_TRY(reader, logOrderOf(one));
+    BATON_TRY(master, logOrderOf(other));
+    if (kind == LogKind::Binary) { // its binlog is what a replica of it would have received
+        reader.server.replication.master = std::exchange(reader.server.key, {});
+        reader.server.serverUuid.clear();
+    }
+    return checkSameOrder(reader, master, [&context](const InstanceKey &key) -> Result<LogOrder> {
+        BATON_TRY(above, witness(context, key));
+        return logOrderOf(above);
+    });
+}
+
 /// The logs up to the position to correlate.
 Result<SearchedLogs> logsUpTo(const CommandContext &context, const Witness &one, const Witness &other)
 {
@@ -135,6 +157,7 @@ Status correlateBinlog(const CommandContext &context)
     if (one.instance.key == other.instance.key)
         return Error{ErrorCode::InvalidArgument, u"-i and -d are the same server"_s};
     BATON_TRY(from, logsUpTo(context, one, other));
+    BATON_CHECK(checkOrder(context, one, from.kind, other));
     BATON_TRY(to, binaryLogs(*other.session, logChunk(context.settings)));
     const auto place = correlate(from, to, rules, context.settings.skipBinlogEventsContaining);
     if (!place)

@@ -12,6 +12,7 @@ baton_add_library(baton_mysql
     link.cpp
     linksettings.cpp
     logcoverage.cpp
+    logorder.cpp
     logreader.cpp
     logsearch.cpp
     localfault.cpp

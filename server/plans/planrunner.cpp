@@ -3,6 +3,7 @@
 #include "server/plans/planrunner.h"
 
 #include "server/core/log.h"
+#include "server/steps/matching.h"
 
 #include <condition_variable>
 #include <mutex>
@@ -362,9 +363,8 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
             m_result.successorBinlog,
             replacedBy,
             [this] { return m_delegate.isEnding(); },
-            [this, step](const Coordinates &from, Duration left) {
-                return m_delegate.fetchFromLogs(step, from, left);
-            }};
+            [this, step](const Coordinates &from, Duration left) { return m_delegate.fetchFromLogs(step, from, left); },
+            promotionPointIn(m_former + m_done, m_result.plan.successor)};
         StepOutcome outcome = runStep(m_jobs, step, options);
         const std::lock_guard lock(beginning->mutex);
         beginning->record = nullptr;
@@ -449,6 +449,7 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
             if (m_result.pastNoReturn)
                 m_unprepared.append(step.target);
             m_result.errors.append(QStringLiteral("%1 is lost: %2").arg(subject, one.record.outcome));
+            logWarning(m_result.errors.last());
             continue;
         }
         if (step.onFailure == OnFailure::LeaveTarget) {

@@ -3,7 +3,6 @@
 #include "server/steps/moving.h"
 
 #include "model/gtid/transactions.h"
-#include "server/mysql/logsearch.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/draining.h"
 #include "server/steps/unfinishedtransaction.h"
@@ -89,19 +88,6 @@ bool wereWrittenElsewhere(const Received &received, const Received &held, const 
 {
     return received.counting == GtidUse::MySql && !master.isReplica()
         && received.set.subtracted(held.set).onlyUuid(master.serverUuid).isEmpty();
-}
-
-/// The place in the other server's binary log up to which this server has executed the same.
-Result<Coordinates> samePlace(ServerJob &job, Session &other, const Instance &master, const Policy &policy)
-{
-    // The same change looks different in binary logs of different formats, and with several masters
-    // their transactions are mixed there. The relay log has the events as the master wrote them.
-    const bool relayOnly = job.instance.binlogFormat != master.binlogFormat || job.instance.isMultiSource();
-    BATON_TRY(from, deedsOf(job.link, job.instance, policy.logChunk, relayOnly));
-    if (from.kind == LogKind::Binary)
-        from.upTo = job.instance.binlog;
-    BATON_TRY(to, binaryLogs(other, policy.logChunk));
-    return correlate(from, to, *policy.pseudoGtid, policy.skipBinlogEvents);
 }
 
 } // namespace
@@ -199,32 +185,6 @@ Result<Place> placeFor(ServerJobs &jobs, const Step &step)
         return place;
     return Error{ErrorCode::Conflict, QStringLiteral("%1 does not tell where its log stands").arg(teller.toString()),
                  0};
-}
-
-Result<Place> matchedPlace(ServerJobs &jobs, const Step &step, const Policy &policy)
-{
-    if (!policy.pseudoGtid)
-        return Error{ErrorCode::Conflict, QStringLiteral("PseudoGTIDPattern is not set"), 0};
-    const Deadline patience{jobs.clock().now() + policy.drainTimeout};
-    while (true) {
-        BATON_TRY(master, stateOf(jobs, step.other));
-        const Result<Coordinates> place = jobs.with<Coordinates>(
-            step.target, step.budget, [&jobs, step, policy, master](ServerJob &job) -> Result<Coordinates> {
-                job.channel = step.channel;
-                BATON_CHECK(job.look());
-                const std::unique_ptr<Session> other = jobs.lineTo(step.other).connect();
-                return samePlace(job, *other, master, policy);
-            });
-        // The entry that is looked for may be among the transactions that `step.other` has not applied yet.
-        const bool willCome = !place.ok()
-            && (place.error().code == ErrorCode::Timeout
-                || (place.error().code == ErrorCode::NotFound && !hasAppliedAll(master)));
-        if (!willCome || patience.passed(jobs.clock().now()))
-            return place.ok() ? Result<Place>(Place{*place})
-                              : place.error().within(
-                                  QStringLiteral("%1 below %2").arg(step.target.toString(), step.other.toString()));
-        std::this_thread::sleep_for(50ms);
-    }
 }
 
 /// Whether the replica has got to `place`. GTIDs tell sooner: parallel appliers update their coordinates late (replica_checkpoint_period).

@@ -28,9 +28,6 @@ struct Place {
 /// The place from which a step by coordinates goes on, asked of the server that knows it; see Step::by.
 Result<Place> placeFor(ServerJobs &jobs, const Step &step);
 
-/// The place in the binary log of `step.other` from which the target of a Match goes on. The target's replication is stopped.
-Result<Place> matchedPlace(ServerJobs &jobs, const Step &step, const Policy &policy);
-
 /// Applies the master's log up to `place`, and no further unless `orFurther`. A replica that
 /// is past it already has nothing to do, because the other server is brought to its place.
 StepOutcome align(ServerJob &job, const Place &place, bool orFurther, const Clock &clock, Deadline deadline);

@@ -12,6 +12,7 @@
 #include "server/steps/draining.h"
 #include "server/steps/handover.h"
 #include "server/steps/logfetching.h"
+#include "server/steps/matching.h"
 #include "server/steps/moving.h"
 #include "server/steps/roles.h"
 #include "server/steps/tending.h"
@@ -554,7 +555,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     const bool goesByPlace = step.by.isValid() && step.kind != StepKind::Attach;
     if (step.kind == StepKind::Align || step.kind == StepKind::Match || goesByPlace) {
         const Result<Place> place =
-            step.kind == StepKind::Match ? matchedPlace(jobs, step, options.policy) : placeFor(jobs, step);
+            step.kind == StepKind::Match ? matchedPlace(jobs, step, options) : placeFor(jobs, step);
         if (!place.ok())
             return failed(place.error());
         task.place = *place;

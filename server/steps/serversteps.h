@@ -18,6 +18,12 @@ struct StepOutcome {
     InstanceKey silent{}; ///< the server that did not answer, or hung up; not set where all did
 };
 
+/// How far a successor had applied its master's binlog when it was made writable.
+struct PromotionPoint {
+    InstanceKey successor, oldMaster;
+    Coordinates executed;
+};
+
 struct StepOptions {
     Policy policy;
     /// Called with the state found before anything is changed, on the thread that will change it.
@@ -32,6 +38,7 @@ struct StepOptions {
     /// Carries out a FetchFromLogs, beginning at `from` in the dead master's binary log. Called
     /// on the thread that works on the target. `left`: the time until the caller gives up.
     std::function<Status(const Coordinates &from, Duration left)> fetchFromLogs{};
+    PromotionPoint promotion{}; ///< for Match
 };
 
 /// Carries out one step on its target server (every StepKind but RunHooks, Checkpoint and those on Baton's own records)

@@ -24,6 +24,7 @@ QJsonObject rehearsalJson(const Rehearsal &rehearsal)
         servers.insert(it.key().toString(),
                        QJsonObject{{QStringLiteral("refusal"), it->refusal.left(kLongestRefusal)},
                                    {QStringLiteral("rights"), QJsonArray::fromStringList(it->missingRights)},
+                                   {QStringLiteral("reordering"), it->reordering},
                                    {QStringLiteral("accounts"), QJsonArray::fromStringList(it->missingAccounts)},
                                    {QStringLiteral("ignoring"), QJsonArray::fromStringList(it->ignoringReadOnly)}});
     return {{QStringLiteral("servers"), servers},
@@ -65,7 +66,8 @@ Result<Rehearsal> NotedRehearsal::read()
         if (const auto key = InstanceKey::parse(it.key()); key.ok())
             rehearsal.servers.insert(*key,
                                      {it.value()[u"refusal"].toString(), textsIn(it.value()[u"rights"]),
-                                      textsIn(it.value()[u"accounts"]), textsIn(it.value()[u"ignoring"])});
+                                      textsIn(it.value()[u"accounts"]), textsIn(it.value()[u"ignoring"]),
+                                      it.value()[u"reordering"].toString()});
     }
     return rehearsal;
 }

@@ -34,6 +34,8 @@ public:
     {
         m_asked.append(text);
         const QString statement = QString(text).remove(QStringLiteral(" FOR CHANNEL ''"));
+        if (statement.startsWith(u"SHOW GLOBAL VARIABLES"))
+            return {{ResultSet()}, {}};
         if (statement == u"SHOW BINARY LOGS") {
             QList<ResultSet::Row> names;
             for (const auto &log : std::as_const(m_binary))

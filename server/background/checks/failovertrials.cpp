@@ -4,6 +4,7 @@
 
 #include "server/mysql/dialect.h"
 #include "server/mysql/heldrights.h"
+#include "server/mysql/logorder.h"
 #include "server/mysql/servererror.h"
 #include "server/recovery/hooktrial.h"
 #include "server/steps/clientsessions.h"
@@ -34,6 +35,12 @@ QStringList missingAmong(const QStringList &accounts, Session &session)
     for (qsizetype row = 0; row < answer.sets.first().size(); ++row)
         missing.removeAll(answer.sets.first().text(u"account", row));
     return missing;
+}
+
+void readReplicaSettings(Session &session, const Instance &replica, ServerTrial &trial)
+{
+    if (!replica.usesGtid())
+        trial.reordering = reorderingSetting(session, replica.version).valueOr({});
 }
 
 QString textOf(const InstanceKey &server, const ServerTrial &trial)
@@ -91,9 +98,13 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
         if (m_stopping)
             return {};
         const InstanceKey key = replica->key();
-        const auto trial = trialOf(*m_connect(key), replica->instance.version, accountsNeededAt(*cluster, *replica));
+        const auto session = m_connect(key);
+        auto trial = trialOf(*session, replica->instance.version, accountsNeededAt(*cluster, *replica));
+        const bool hasTrouble = trial && !trial->isGood();
+        if (trial && trial->refusal.isEmpty())
+            readReplicaSettings(*session, replica->instance, *trial);
         note(key, trial);
-        if (trial && !trial->isGood())
+        if (hasTrouble)
             return {kTroubleAgain, textOf(key, *trial)};
         return {isSuccessor ? kSuccessorAgain : kOtherAgain};
     });

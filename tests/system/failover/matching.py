@@ -54,3 +54,41 @@ class DifferentBinlogs(Matcher):
         self.sibling.sql(f"STOP {self.kind.replica_word} IO_THREAD")
         self.update(2, ["n2"])
         self.assert_sibling_is_matched()
+
+
+class DroppedEntries(Matcher):
+    flavors = ("mysql84",)
+
+    def test_a_replica_that_is_as_far_as_the_new_master_needs_no_entry(self):
+        self.reconfigure_candidate("CHANGE REPLICATION FILTER REPLICATE_WILD_IGNORE_TABLE = ('meta.%')")
+        self.write_entry()
+        self.update(1)
+        self.wait_printed("if they drop the Pseudo-GTID entries", "readiness")
+        self.candidate, self.sibling = self.sibling, self.candidate  # a replica with filters is not promoted
+        self.assert_sibling_is_matched()
+
+
+class CommitOrder(Matcher):
+    flavors = ("mysql84",)
+    options = ("--replica-preserve-commit-order=0",)
+
+    def test_a_sibling_that_is_behind_is_not_matched_against_a_reordered_binlog(self):
+        self.write_entry()
+        with servers.root_session(self.candidate) as session:
+            session("BEGIN")
+            session("SELECT id FROM test_baton.acknowledged WHERE id = 1 FOR SHARE")
+            self.update(1, ["n3"])
+            self.sibling.sql("STOP REPLICA IO_THREAD")
+            self.update(2, [])
+            self.wait(lambda: self.candidate.sql(ROWS)[1]["at_ms"] == 1, 20, "the second update overtakes the first")
+        refusal = self.said(None, "correlate-binlog-pos", "-i", self.sibling.address, "-d", self.candidate.address).stderr
+        self.assertEqual([key["Port"] for key in self.fail_over()["LostReplicas"]], [self.sibling.port])
+        self.assertEqual(servers.source_of(self.sibling), self.sb.master.address)
+        self.assertRegex(self.baton.log.read_text(), "WARN.* is lost: .*replica_preserve_commit_order=OFF")
+        self.assertIn("replica_preserve_commit_order=OFF", refusal)
+
+    def test_a_sibling_that_has_received_everything_is_kept(self):
+        self.wait_printed("replica_preserve_commit_order=OFF", "readiness")
+        self.write_entry()
+        self.update(1)
+        self.assert_sibling_is_matched()
