@@ -55,6 +55,7 @@ struct Policy {
     bool preventCrossDataCenter = false;             ///< PreventCrossDataCenterMasterFailover
     bool preventCrossRegion = false;                 ///< PreventCrossRegionMasterFailover
     bool failPromotionIfNotApplied = false;          ///< FailMasterPromotionIfSQLThreadNotUpToDate
+    bool delayPromotion = false;                     ///< DelayMasterPromotionIfSQLThreadNotUpToDate
     bool applyPromotion = true;                      ///< ApplyMySQLPromotionAfterMasterFailover
     bool detachLostReplicas = true;                  ///< DetachLostReplicasAfterMasterFailover and its synonym
     bool useSuperReadOnly = false;                   ///< UseSuperReadOnly

@@ -54,8 +54,6 @@ constexpr EffectRow kLacking[] = {
     {u"StaleSeedFailMinutes", Effect::Later, kAgentsAreNot},
     {u"SeedAcceptableBytesDiff", Effect::None, kOrchestratorNeverUsed},
     {u"SeedWaitSecondsBeforeSend", Effect::Later, kAgentsAreNot},
-    {u"DelayMasterPromotionIfSQLThreadNotUpToDate", Effect::None,
-     u"what a successor has received is always applied before it is promoted"},
     {u"PostponeReplicaRecoveryOnLagMinutes", Effect::None,
      u"no recovery waits for a replica that lags: all get their new master at the same time"},
     {u"ConsulKVStoreProvider", Effect::None, kOneTransaction},

@@ -67,6 +67,7 @@ void fillSwitches(const Settings &s, Policy &p)
     p.preventCrossDataCenter = s.preventCrossDataCenterMasterFailover;
     p.preventCrossRegion = s.preventCrossRegionMasterFailover;
     p.failPromotionIfNotApplied = s.failMasterPromotionIfSqlThreadNotUpToDate;
+    p.delayPromotion = s.delayMasterPromotionIfSqlThreadNotUpToDate;
     p.applyPromotion = s.applyMySqlPromotionAfterMasterFailover;
     p.detachLostReplicas = s.detachLostReplicasAfterMasterFailover;
     p.useSuperReadOnly = s.useSuperReadOnly;

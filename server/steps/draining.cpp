@@ -118,7 +118,7 @@ Status applierError(const Instance &instance)
                  0};
 }
 
-StepOutcome awaitApplied(ServerJob &job, Backlog &backlog, const Clock &clock, Deadline deadline)
+StepOutcome awaitApplied(ServerJob &job, Backlog &backlog, const Clock &clock, const ProgressDeadline &deadline)
 {
     constexpr Duration kStill = 300ms;
     const Mono began = clock.now();
@@ -126,7 +126,10 @@ StepOutcome awaitApplied(ServerJob &job, Backlog &backlog, const Clock &clock, D
         const Mono now = clock.now();
         if (const Status error = applierError(job.instance); !error.ok())
             return failed(error.error());
-        if (backlog.stillFor(job.instance, now) > kStill) {
+        const Duration still = backlog.stillFor(job.instance, now);
+        if (still == Duration::zero())
+            deadline.noteProgress(now);
+        if (still > kStill) {
             const Result<bool> idle = areAppliersIdle(job);
             if (!idle.ok())
                 return failed(idle.error());
@@ -246,7 +249,7 @@ StepOutcome withoutAcknowledgements(ServerJob &job, const std::function<StepOutc
     return outcome.status.ok() && !on.ok() ? failed(on.error()) : outcome;
 }
 
-StepOutcome drain(ServerJob &job, const QString &received, const Clock &clock, Deadline deadline)
+StepOutcome drain(ServerJob &job, const QString &received, const Clock &clock, const ProgressDeadline &deadline)
 {
     Backlog backlog(job.instance, received, clock.now());
     if (backlog.isApplied(job.instance))
@@ -271,6 +274,31 @@ StepOutcome drain(ServerJob &job, const QString &received, const Clock &clock, D
         const Status restored = applied.status.ok() ? restoreLink(job, prior) : Status(Done{});
         return restored.ok() ? applied : failed(restored.error());
     });
+}
+
+StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior)
+{
+    if (prior.value(u"semiSyncMaster").toBool() && !job.instance.semiSync.masterEnabled) {
+        const QString on = ReplicationWords::setSemiSyncMaster(job.instance.semiSync.sourceWords, true);
+        if (const Status set = job.link.execute(on); !set.ok())
+            return failed(set.error());
+    }
+    const bool changed = linkState(job.instance).value(u"gtidUse") != prior.value(u"gtidUse")
+        || job.instance.replication.sqlDelay != prior.value(u"delay").toInteger(job.instance.replication.sqlDelay);
+    if (changed && !hasAppliedAll(job.instance))
+        return {Done{},
+                QStringLiteral("it goes on applying what it has received, by coordinates and without its delay of %1 s")
+                    .arg(prior.value(u"delay").toInteger())};
+    return ended(restoreLink(job, prior), QStringLiteral("its link is as before"));
+}
+
+ProgressDeadline deadlineOf(const Step &step, const Policy &policy, Mono now)
+{
+    const bool catchesUp = step.kind == StepKind::Drain || step.kind == StepKind::Fetch;
+    if (!policy.delayPromotion || !catchesUp || step.onFailure != OnFailure::ChooseAnother)
+        return Deadline{now + step.budget};
+    const Duration stall = std::max<Duration>(step.budget, std::chrono::seconds(policy.reasonableLagSeconds));
+    return {Deadline{now + stall}, stall};
 }
 
 } // namespace baton

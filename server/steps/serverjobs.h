@@ -84,8 +84,10 @@ public:
     }
 
     /// Runs `work` over a connection to the server, on a pool thread, and waits for it at most `budget`. `Reply` travels by value.
+    /// After the budget it keeps waiting while `mayGoOn`, if given, is true.
     template<typename Reply>
-    Result<Reply> with(const InstanceKey &key, Duration budget, std::function<Result<Reply>(ServerJob &)> work)
+    Result<Reply> with(const InstanceKey &key, Duration budget, std::function<Result<Reply>(ServerJob &)> work,
+                       const std::function<bool()> &mayGoOn = {})
     {
         auto call = std::make_shared<Call<Reply>>();
         const std::shared_ptr<ServerJob> job = take(key);
@@ -100,7 +102,11 @@ public:
             call->done.notify_all();
         });
         std::unique_lock lock(call->mutex);
-        if (call->done.wait_for(lock, budget, [&call] { return call->reply.has_value(); })) {
+        const auto hasReply = [&call] { return call->reply.has_value(); };
+        Duration wait = budget;
+        while (!call->done.wait_for(lock, wait, hasReply) && mayGoOn && mayGoOn())
+            wait = 100ms;
+        if (hasReply()) {
             give(key, job);
             return std::move(*call->reply);
         }

@@ -163,7 +163,8 @@ struct Task {
     Entrance entrance; ///< to the new master, for Attach
     const Clock &clock;
     Deadline deadline;
-    ServerJobs::Line another; ///< for one more connection
+    ServerJobs::Line another;  ///< for one more connection
+    ProgressDeadline progress; ///< for Drain and Fetch
 };
 
 /// For a link that was not changed: the step may have stopped its threads, and come no further.
@@ -181,23 +182,6 @@ StepOutcome pointBack(ServerJob &job, const InstanceKey &master, Threads starts)
 {
     return ended(runAll(job, changeOfMaster(job, {master}) + wordsFor(job.instance).start(starts)),
                  QStringLiteral("below %1 again").arg(master.toString()));
-}
-
-/// Undoes a drain that failed or was interrupted: delay, GTID use and semi-sync are as before.
-StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior)
-{
-    if (prior.value(u"semiSyncMaster").toBool() && !job.instance.semiSync.masterEnabled) {
-        const QString on = ReplicationWords::setSemiSyncMaster(job.instance.semiSync.sourceWords, true);
-        if (const Status set = job.link.execute(on); !set.ok())
-            return failed(set.error());
-    }
-    const bool changed = linkState(job.instance).value(u"gtidUse") != prior.value(u"gtidUse")
-        || job.instance.replication.sqlDelay != prior.value(u"delay").toInteger(job.instance.replication.sqlDelay);
-    if (changed && !hasAppliedAll(job.instance))
-        return {Done{},
-                QStringLiteral("it goes on applying what it has received, by coordinates and without its delay of %1 s")
-                    .arg(prior.value(u"delay").toInteger())};
-    return ended(restoreLink(job, prior), QStringLiteral("its link is as before"));
 }
 
 /// What was fetched stays, because the master wrote it. Only a step that was interrupted leaves settings to restore.
@@ -309,12 +293,12 @@ StepOutcome pointToOther(ServerJob &job, const Task &task)
 
 constexpr std::array kServerSteps{
     StepRow{StepKind::StopReceiver, stopReceiverOf, takeBackThreads, Extent::Links},
-    StepRow{StepKind::Drain, [](ServerJob &job, const Task &t) { return drain(job, t.step.text, t.clock, t.deadline); },
+    StepRow{StepKind::Drain, [](ServerJob &job, const Task &t) { return drain(job, t.step.text, t.clock, t.progress); },
             [](ServerJob &job, const Undoing &u) { return takeBackDrain(job, u.prior); }},
     StepRow{StepKind::Fetch,
             [](ServerJob &job, const Task &t) {
                 return withoutAcknowledgements(
-                    job, [&] { return fetch(job, t.step.other, t.step.text, t.clock, t.deadline); });
+                    job, [&] { return fetch(job, t.step.other, t.step.text, t.clock, t.deadline, t.progress); });
             },
             takeBackMove},
     StepRow{
@@ -475,15 +459,28 @@ bool isLost(const Error &error)
 }
 
 StepOutcome within(ServerJobs &jobs, const InstanceKey &key, Duration budget,
-                   std::function<StepOutcome(ServerJob &)> work)
+                   std::function<StepOutcome(ServerJob &)> work, const std::function<bool()> &mayGoOn = {})
 {
     Result<StepOutcome> reply = jobs.with<StepOutcome>(
-        key, budget, [work = std::move(work)](ServerJob &job) -> Result<StepOutcome> { return work(job); });
+        key, budget, [work = std::move(work)](ServerJob &job) -> Result<StepOutcome> { return work(job); }, mayGoOn);
     StepOutcome outcome = reply.ok() ? std::move(reply).value() : failed(reply.error());
     const bool isSilent = !reply.ok() || (!outcome.status.ok() && isLost(outcome.status.error()));
     if (isSilent)
         outcome.silent = key;
     return outcome;
+}
+
+StepOutcome runTask(ServerJobs &jobs, const Task &task)
+{
+    static constexpr Duration kGrace = 100ms;
+    const auto mayGoOn = [&task] {
+        if (task.options.isEnding && task.options.isEnding())
+            task.progress.expire(task.clock.now());
+        return !task.progress.passed(task.clock.now() - kGrace);
+    };
+    return within(
+        jobs, task.step.target, task.step.budget + kGrace, [task](ServerJob &job) { return carryOut(job, task); },
+        task.options.policy.delayPromotion ? mayGoOn : std::function<bool()>());
 }
 
 /// The GTIDs that a server has applied, in its own notation.
@@ -535,7 +532,14 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
         return awaitReceived(jobs, step, deadline);
     if (step.kind == StepKind::AwaitCopy)
         return awaitCopy(jobs, step, options, deadline);
-    Task task{step, options, {}, {}, clock, deadline, jobs.lineTo(step.target)};
+    Task task{step,
+              options,
+              {},
+              {},
+              clock,
+              deadline,
+              jobs.lineTo(step.target),
+              deadlineOf(step, options.policy, clock.now())};
     if (step.kind == StepKind::Fetch) {
         const Result<QString> applied = appliedBy(jobs, step.other, step.budget);
         if (!applied.ok())
@@ -564,8 +568,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
         if (const Status ready = readyAsDonor(jobs, step.other); !ready.ok())
             return failed(ready.error());
     }
-    StepOutcome outcome =
-        within(jobs, step.target, step.budget + 100ms, [task](ServerJob &job) { return carryOut(job, task); });
+    StepOutcome outcome = runTask(jobs, task);
     if (step.kind == StepKind::Attach)
         outcome.text += describeOwn(jobs, step.target, step.other);
     return step.kind == StepKind::Clone && outcome.status.ok() ? cloneFrom(jobs, step, options, deadline) : outcome;

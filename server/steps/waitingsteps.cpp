@@ -172,14 +172,19 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
             .arg(name));
 }
 
-StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, const Clock &clock, Deadline deadline)
+StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, const Clock &clock,
+                  Deadline toConnect, const ProgressDeadline &deadline)
 {
     const QString before = job.instance.gtidExecuted;
     if (hasApplied(job.instance, gtids) && !holdsUnfinished(job))
         return {Done{}, QStringLiteral("it has everything that %1 has").arg(donor.toString())};
-    if (const StepOutcome pointed = pointTo(job, {donor}, clock, deadline); !pointed.status.ok())
+    if (const StepOutcome pointed = pointTo(job, {donor}, clock, toConnect); !pointed.status.ok())
         return pointed;
+    const Mono began = clock.now();
+    QString applied = before;
     while (!hasApplied(job.instance, gtids)) {
+        if (std::exchange(applied, job.instance.gtidExecuted) != job.instance.gtidExecuted)
+            deadline.noteProgress(clock.now());
         const Replication &link = job.instance.replication;
         if (link.lastSqlErrno != 0 && link.sqlThread == ThreadState::Stopped)
             return failed({ErrorCode::Conflict,
@@ -191,7 +196,7 @@ StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids
                            QStringLiteral("%1 has not got everything from %2 in time: applied %3, wanted %4")
                                .arg(job.instance.key.toString(), donor.toString(), job.instance.gtidExecuted, gtids),
                            0});
-        std::this_thread::sleep_for(1ms);
+        std::this_thread::sleep_for(pauseAfter(clock.now() - began) / 2);
         if (const Status looked = job.look(); !looked.ok())
             return failed(looked.error());
     }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/mysql/dialect.h"
+#include "server/steps/progressdeadline.h"
 #include "server/steps/serversteps.h"
 
 namespace baton {
@@ -49,6 +50,6 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
 /// Replicates from `donor` until `gtids`, which the donor has applied, are applied here.
 /// Everything received before must have been applied.
 StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, const Clock &clock,
-                  Deadline deadline);
+                  Deadline toConnect, const ProgressDeadline &deadline);
 
 } // namespace baton

@@ -4,6 +4,7 @@ baton_add_test(unit/steps
   SOURCES
     tst_attachedservers.cpp
     tst_attaching.cpp
+    tst_backlog.cpp
     tst_clientsessions.cpp
     tst_cloningsteps.cpp
     tst_decidedsteps.cpp
