@@ -442,6 +442,8 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
         }
         if (!one.status.ok() && step.kind == StepKind::ResetReplication && step.onFailure == OnFailure::Continue)
             forgetAgain(one.record);
+        if (!one.status.ok() && step.text == kUntilItApplies && step.onFailure == OnFailure::Continue)
+            m_result.errors.append(QStringLiteral("the transaction was skipped, then %1").arg(one.record.outcome));
         if (one.status.ok() || step.onFailure == OnFailure::Continue)
             continue;
         if (step.onFailure == OnFailure::LoseTarget) {

@@ -123,30 +123,6 @@ StepOutcome stopReplication(ServerJob &job, const Clock &clock, Deadline deadlin
         QStringLiteral("replication stopped"));
 }
 
-/// `watches`: see kUntilItApplies.
-StepOutcome startReplication(ServerJob &job, bool watches, const Clock &clock, Deadline deadline)
-{
-    if (!job.instance.threadsExist())
-        return {Done{}, QStringLiteral("it does not replicate")};
-    const StepOutcome started = pointTo(job, {job.instance.replication.master}, clock, deadline);
-    constexpr Duration kSoon = 500ms;
-    const Deadline soon{clock.now() + kSoon};
-    const Replication &link = job.instance.replication;
-    while (watches && started.status.ok() && !hasAppliedAll(job.instance) && !soon.passed(clock.now())) {
-        if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0)
-            return failed(
-                {ErrorCode::Conflict,
-                 QStringLiteral(
-                     "the applier of %1 has stopped again: %2. To leave that transaction out: skip-query -i %1")
-                     .arg(job.instance.key.toString(), link.lastSqlError),
-                 0});
-        std::this_thread::sleep_for(5ms);
-        if (const Status looked = job.look(); !looked.ok())
-            return failed(looked.error());
-    }
-    return started;
-}
-
 /// Runs a job that may stop the applier. The applier stops only when its commit is done, and with
 /// semi-sync that may wait for replicas that are not there. So acknowledgements are switched off then.
 StepOutcome released(ServerJob &job, const std::function<StepOutcome()> &work)
@@ -196,16 +172,6 @@ StepOutcome takeBackFetching(ServerJob &job, const QJsonObject &prior)
         return ended(enableSemiSync(job, job.instance.semiSync.waitForReplicaCount).status,
                      QStringLiteral("it waits for acknowledgements as before"));
     return {Done{}, QStringLiteral("it keeps what it got")};
-}
-
-/// Starts replication again, whether the transaction was skipped or not: if not, the applier
-/// stops there again. Relay logs that were discarded are received again.
-StepOutcome startAfterSkip(ServerJob &job, const QJsonObject &prior)
-{
-    if (!job.instance.threadsExist() || runningThreads(job.instance.replication) != Threads::None)
-        return {Done{}, QStringLiteral("its threads are as they were")};
-    const Threads threads = prior.value(u"receiver").toBool() ? Threads::Both : Threads::Applier;
-    return ended(runAll(job, {wordsFor(job.instance).start(threads)}), QStringLiteral("its replication was started"));
 }
 
 /// A step that is taken back, and the state that was there before it.

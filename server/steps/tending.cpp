@@ -4,6 +4,7 @@
 
 #include "model/gtid/gtidset.h"
 #include "model/gtid/mariadbgtid.h"
+#include "model/gtid/transactions.h"
 #include "server/steps/waitingsteps.h"
 
 #include <QRegularExpression>
@@ -59,7 +60,10 @@ StepOutcome skipOnMySql(ServerJob &job)
         return failed(gtid.error());
     if (*gtid == anonymous)
         return skipByCounter(job);
-    return ended(writeEmpty(job, *gtid), QStringLiteral("it leaves out %1").arg(*gtid));
+    const Status written = writeEmpty(job, *gtid);
+    // The commit may have succeeded although its response was lost.
+    const bool isSkipped = written.ok() || (job.look().ok() && hasApplied(job.instance, *gtid));
+    return ended(isSkipped ? Status(Done{}) : written, QStringLiteral("it leaves out %1").arg(*gtid));
 }
 
 Result<MariaDbGtidPosition> replicaPosition(ServerJob &job)
@@ -249,6 +253,37 @@ StepOutcome endStatement(ServerJob &job, qint64 session)
 {
     return ended(job.link.execute(QStringLiteral("KILL QUERY %1").arg(session)),
                  QStringLiteral("the statement of session %1 is ended").arg(session));
+}
+
+StepOutcome startReplication(ServerJob &job, bool watches, const Clock &clock, Deadline deadline)
+{
+    if (!job.instance.threadsExist())
+        return {Done{}, QStringLiteral("it does not replicate")};
+    const StepOutcome started = pointTo(job, {job.instance.replication.master}, clock, deadline);
+    constexpr Duration kSoon = 500ms;
+    const Deadline soon{clock.now() + kSoon};
+    const Replication &link = job.instance.replication;
+    while (watches && started.status.ok() && !hasAppliedAll(job.instance) && !soon.passed(clock.now())) {
+        if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0)
+            return failed(
+                {ErrorCode::Conflict,
+                 QStringLiteral(
+                     "the applier of %1 has stopped again: %2. To leave that transaction out: skip-query -i %1")
+                     .arg(job.instance.key.toString(), link.lastSqlError),
+                 0});
+        std::this_thread::sleep_for(5ms);
+        if (const Status looked = job.look(); !looked.ok())
+            return failed(looked.error());
+    }
+    return started;
+}
+
+StepOutcome startAfterSkip(ServerJob &job, const QJsonObject &prior)
+{
+    if (!job.instance.threadsExist() || runningThreads(job.instance.replication) != Threads::None)
+        return {Done{}, QStringLiteral("its threads are as they were")};
+    const Threads threads = prior.value(u"receiver").toBool() ? Threads::Both : Threads::Applier;
+    return ended(runAll(job, {wordsFor(job.instance).start(threads)}), QStringLiteral("its replication was started"));
 }
 
 } // namespace baton

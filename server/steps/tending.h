@@ -31,4 +31,11 @@ StepOutcome changeSemiSync(ServerJob &job, const QString &what);
 StepOutcome releaseCommits(ServerJob &job);
 StepOutcome endStatement(ServerJob &job, qint64 session);
 
+/// `watches`: see kUntilItApplies.
+StepOutcome startReplication(ServerJob &job, bool watches, const Clock &clock, Deadline deadline);
+
+/// Starts replication again, whether the transaction was skipped or not: if not, the applier
+/// stops there again. Relay logs that were discarded are received again.
+StepOutcome startAfterSkip(ServerJob &job, const QJsonObject &prior);
+
 } // namespace baton

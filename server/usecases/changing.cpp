@@ -41,8 +41,8 @@ ChangeEnd endOf(const RequestedChange &change)
         if (change.state == PlanState::Done && !end.moved.contains(move.server))
             end.moved << move.server;
     }
-    const bool movedNobody =
-        change.plan.moves.isEmpty() && !change.errors.isEmpty() && !change.plan.successor.isValid();
+    const bool movedNobody = change.plan.moves.isEmpty() && !change.errors.isEmpty() && !change.plan.successor.isValid()
+        && !change.isForGood;
     if (change.state != PlanState::Done || movedNobody || hasHangingCommits(change.recovery))
         end.status = Error{ErrorCode::Conflict, failureText(change.errors, change.state == PlanState::Undone), 0};
     return end;

@@ -272,6 +272,8 @@ Status skipQuery(const Change &change)
     change.writer.plan().warnings
         << QStringLiteral("%1 will lack what it skips, the rest of that transaction too").arg(change.name());
     BATON_CHECK(startReplica(change));
+    // The transaction stays skipped, whether replication then runs or not.
+    change.writer.plan().stages.last().steps.last().onFailure = OnFailure::Continue;
     say(change, QStringLiteral("Let %1 leave out the transaction that it stopped at."));
     return Done{};
 }

@@ -33,7 +33,8 @@ QStringList troublesOf(const QList<StepRecord> &steps)
 {
     QStringList troubles;
     for (const StepRecord &one : steps) {
-        if (one.state == StepState::Failed && one.step.onFailure != OnFailure::Continue)
+        if (one.state == StepState::Failed
+            && (one.step.onFailure != OnFailure::Continue || one.step.text == kUntilItApplies))
             troubles
                 << QStringLiteral("%1 %2: %3").arg(toString(one.step.kind), one.step.target.toString(), one.outcome);
     }

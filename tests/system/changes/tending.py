@@ -56,6 +56,21 @@ class Skipping(Tender):
         self.assert_complete()
 
 
+class SkippingTwice(Tender):
+    nodes, semi_sync, flavors = 2, False, ("mysql84",)
+
+    def test_a_skip_succeeds_although_the_next_transaction_fails(self):
+        replica = self.sb.node("n2")
+        rows = [f"INSERT INTO test_baton.acknowledged VALUES ({number}, 0)" for number in (-1, -2)]
+        self.write_on("n2", "SET SESSION sql_log_bin = 0", *rows)
+        self.sb.master.sql("; ".join(rows))
+        with self.sb.writer(rate=200):
+            for number in range(len(rows)):
+                self.wait(lambda: replica.replica_status().sql == "No", 15, "its SQL thread has stopped")
+                self.assertEqual(self.move("skip-query", "n2", more=f"?id={number}")["Code"], "OK")
+        self.assert_complete()
+
+
 class SkippingByCoordinates(Skipping):
     gtid = False
     flavors = ("mysql56", "mysql57", "mysql8020", "mysql97")

@@ -71,6 +71,19 @@ private Q_SLOTS:
         QCOMPARE(stage.fleet.picture(), u"a* b<a c<b"_s);
     }
 
+    void aSkipWhoseResponseIsLostIsReportedAsDone()
+    {
+        ServerStage stage(Flavor::MySQL);
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.link.applierError = u"Duplicate entry '7'"_s; });
+        stage.fleet.write(u"a"_s);
+        stage.between = [](const QString &, const QString &statement, const std::function<Answer()> &server) {
+            const Answer answer = server();
+            return statement.endsWith(u"COMMIT") ? Answer{{}, Error{ErrorCode::Unreachable, u"lost"_s, 2013}} : answer;
+        };
+        QVERIFY(stage.run(StepKind::SkipTransaction, u"b"_s).status.ok());
+        QCOMPARE(stage.gtidsOf(u"b"_s), stage.gtidsOf(u"a"_s));
+    }
+
     void aMasterThatHasPurgedWhatIsNeededIsNamed()
     {
         ServerStage stage;

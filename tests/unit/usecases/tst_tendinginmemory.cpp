@@ -83,6 +83,23 @@ private Q_SLOTS:
         QVERIFY2(town.make(u"skip-query"_s, u"b"_s).contains(u"nothing to skip"), "it runs");
     }
 
+    /// After an error a client would try again, and skip a second transaction.
+    void skipQuerySucceedsOnceItHasSkipped()
+    {
+        Town town;
+        town.servers.with(u"b"_s, [](MemoryServer &b) { b.link.applierError = u"Duplicate entry '7'"_s; });
+        town.servers.write(u"a"_s, 3);
+        town.lookAround();
+        town.servers.loseAnswer(u"START"_s, true);
+        const ChangeOrder order{u"skip-query"_s, {u"b"_s, 3306}, {}};
+        const ChangeRequest request{order.toString(), u"once"_s};
+        const ChangeEnd end = town.changes.carryOut(order, {}, request);
+        QVERIFY(end.status.ok());
+        QVERIFY(end.errors.value(0).startsWith(u"the transaction was skipped, then "));
+        const ChangeEnd again = town.changes.carryOut(order, {}, request);
+        QVERIFY(again.repeated && again.status.ok() && !again.errors.isEmpty());
+    }
+
     void errantTransactionsAreErasedOrWrittenAsEmptyOnes()
     {
         for (const QString &command : {u"gtid-errant-reset-master"_s, u"gtid-errant-inject-empty"_s}) {
