@@ -203,7 +203,8 @@ QString ReplicationWords::attach(const InstanceKey &master, const Coordinates &p
     options << option("DELAY", QStringLiteral("0"));
     for (const LinkSetting &setting : settings) {
         if (!setting.ofMySql || m_dialect.family != Flavor::MariaDB)
-            options << setting.option.arg(QLatin1StringView(m_dialect.change.side)) + u'=' + setting.value;
+            options << QString(setting.option).replace("%1"_L1, QLatin1StringView(m_dialect.change.side)) + u'='
+                    + setting.value;
     }
     return change(options);
 }

@@ -4,6 +4,7 @@
 
 #include "server/mysql/dialect.h"
 
+#include <QRegularExpression>
 #include <array>
 
 namespace baton {
@@ -55,7 +56,56 @@ std::optional<QString> valueOf(const SettingRow &setting, const ResultSet &statu
     return std::nullopt;
 }
 
+/// `'user'@'host'`, which the server shows with backslash escapes, quoted again.
+QString accountValue(const QString &shown)
+{
+    static const QRegularExpression kEscape(QStringLiteral(R"(\\(.))"));
+    const QString bare = shown.mid(1, shown.size() - 2);
+    const QString between = QStringLiteral("'@'");
+    return sqlQuoted(bare.section(between, 0, -2).replace(kEscape, QStringLiteral("\\1"))) + u'@'
+        + sqlQuoted(bare.section(between, -1));
+}
+
+LinkSettings channelSettingsIn(const ResultSet &row)
+{
+    LinkSettings settings;
+    const auto add = [&settings](const char *option, const QString &value, bool ofAccount = false) {
+        settings << LinkSetting{QString::fromLatin1(option), value, ofAccount, true};
+    };
+    if (const auto suites = row.cell(0, u"TLS_CIPHERSUITES"))
+        add("%1_TLS_CIPHERSUITES", sqlQuoted(*suites), true);
+    if (const QString algorithms = row.text(u"COMPRESSION_ALGORITHM");
+        !algorithms.isEmpty() && algorithms != u"uncompressed") {
+        add("%1_COMPRESSION_ALGORITHMS", sqlQuoted(algorithms));
+        add("%1_ZSTD_COMPRESSION_LEVEL", QString::number(row.number(u"ZSTD_COMPRESSION_LEVEL")));
+    }
+    if (const QString account = row.text(u"PRIVILEGE_CHECKS_USER"); !account.isEmpty())
+        add("PRIVILEGE_CHECKS_USER", accountValue(account));
+    if (row.text(u"REQUIRE_ROW_FORMAT") == u"YES")
+        add("REQUIRE_ROW_FORMAT", QStringLiteral("1"));
+    if (const QString check = row.text(u"REQUIRE_TABLE_PRIMARY_KEY_CHECK");
+        check == u"ON" || check == u"OFF" || check == u"GENERATE")
+        add("REQUIRE_TABLE_PRIMARY_KEY_CHECK", check);
+    if (row.flag(u"GTID_ONLY"))
+        add("GTID_ONLY", QStringLiteral("1"));
+    return settings;
+}
+
 } // namespace
+
+Result<LinkSettings> channelSettingsOf(Session &session, const Instance &replica)
+{
+    if (!replica.version.isMySqlFamily() || !replica.version.isAtLeast(8, 0, 18))
+        return LinkSettings();
+    const Answer answer = session.ask(
+        QStringLiteral(
+            "SELECT * FROM performance_schema.replication_connection_configuration "
+            "JOIN performance_schema.replication_applier_configuration USING (CHANNEL_NAME) WHERE CHANNEL_NAME = %1")
+            .arg(sqlQuoted(replica.replication.channel)));
+    if (answer.error)
+        return *answer.error;
+    return channelSettingsIn(answer.sets.value(0));
+}
 
 LinkSettings settingsOf(const ResultSet &status, const QString &channel)
 {

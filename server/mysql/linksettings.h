@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/mysql/resultset.h"
+#include "model/topology/instance.h"
+#include "server/mysql/session.h"
 
 #include <QList>
 
@@ -21,6 +22,9 @@ using LinkSettings = QList<LinkSetting>;
 /// The settings of a link as SHOW REPLICA/SLAVE STATUS shows them, for a new link that is to be the same. Options that are off are
 /// included, because the defaults depend on the server's version. Empty without such a link.
 LinkSettings settingsOf(const ResultSet &status, const QString &channel);
+
+/// The settings of a replica's channel that only performance_schema shows (MySQL 8.0.18 and later), as far as they are not the defaults.
+Result<LinkSettings> channelSettingsOf(Session &session, const Instance &replica);
 
 /// The settings for a new link when there is none to copy them from: the receiver tries to connect every second, for a day. By default
 /// servers wait a minute between attempts, and MySQL 8.4 and later give up after ten. `lacksTls`: the master offers none, and MySQL 9 would

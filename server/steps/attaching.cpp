@@ -79,6 +79,12 @@ Result<Entrance> askedOf(ServerJobs &jobs, const InstanceKey &key, const QString
             const Answer status = job.link.ask(QString::fromLatin1(dialectFor(job.instance.version).replicaStatus));
             if (!status.error && !status.sets.isEmpty())
                 entrance.settings = settingsOf(status.sets.first(), channel);
+            const Result<LinkSettings> more = channelSettingsOf(job.link, job.instance);
+            entrance.settings << more.valueOr({});
+            if (!more.ok())
+                entrance.unread =
+                    QStringLiteral("; PRIVILEGE_CHECKS_USER and other channel settings of %1 were not copied: %2")
+                        .arg(job.instance.key.toString(), more.error().message);
             (void)changeWordsFor(job);
             entrance.heartbeat = job.heartbeatPeriods.value(channel);
         }

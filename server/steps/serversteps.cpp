@@ -536,7 +536,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     }
     StepOutcome outcome = runTask(jobs, task);
     if (step.kind == StepKind::Attach)
-        outcome.text += describeOwn(jobs, step.target, step.other);
+        outcome.text += task.entrance.unread + describeOwn(jobs, step.target, step.other);
     return step.kind == StepKind::Clone && outcome.status.ok() ? cloneFrom(jobs, step, options, deadline) : outcome;
 }
 

@@ -32,7 +32,7 @@ from .publishing import pointing
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "sampling", "crashing", "gates", "mistaking",
         "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
         "migrating", "deploying", "enduring",
-        "matching",
+        "matching", "channels",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying")
@@ -42,7 +42,7 @@ PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded"), ("findingslowly",
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.
 _BY_SERVER = ("discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "mistaking", "living", "trusting", "moving",
-              "matching",
+              "matching", "channels",
               "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing")
 SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
