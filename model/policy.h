@@ -30,6 +30,9 @@ struct RecoveryBlock {
 /// failing is not recovered endlessly.
 constexpr RecoveryBlock kShippedBlock{std::chrono::hours(1), 3};
 
+/// Whether replicas are pointed to their master's virtual name: -skip-unresolve is Ignored, -skip-unresolve-check is Trusted.
+enum class VirtualNames { Checked, Trusted, Ignored };
+
 /// The settings that decisions read, already checked. One value per configuration; passed, never global.
 struct Policy {
     Duration instancePoll = 5s;                  ///< InstancePollSeconds
@@ -80,6 +83,8 @@ struct Policy {
     QStringList recoverMasterFilters;               ///< RecoverMasterClusterFilters, see clusterMatches()
     QStringList recoverIntermediateMasterFilters;   ///< RecoverIntermediateMasterClusterFilters
     QMap<QString, QString> clusterNameToAlias;      ///< ClusterNameToAlias: pattern → alias
+    VirtualNames virtualNames = VirtualNames::Checked;
+    bool trustBinlogServerNames = true; ///< SkipBinlogServerUnresolveCheck
     QString lostDowntimeOwner = QStringLiteral("orchestrator");
     Duration lostDowntime = std::chrono::hours(24 * 365);
 };

@@ -74,6 +74,8 @@ Result<Settings> settingsFor(const Arguments &arguments)
             return Error{ErrorCode::InvalidArgument, u"-http is a port or host:port, not '%1'"_s.arg(arguments.http)};
     }
     settings.policy.noop = settings.policy.noop || arguments.noop;
+    if (arguments.skipUnresolve || arguments.skipUnresolveCheck)
+        settings.policy.virtualNames = arguments.skipUnresolve ? VirtualNames::Ignored : VirtualNames::Trusted;
     return settings;
 }
 

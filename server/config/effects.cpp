@@ -35,7 +35,6 @@ constexpr EffectRow kLacking[] = {
      u"writes are always batched: one transaction holds everything observed since the last"},
     {u"DiscoveryQueueCapacity", Effect::None,
      u"at most one probe per server waits, so the queue cannot grow beyond the fleet"},
-    {u"SkipBinlogServerUnresolveCheck", Effect::Later, u"virtual names are kept, but not replicated from yet"},
     {u"RemoveTextFromHostnameDisplay", Effect::None,
      u"Baton serves no web pages; the console shortens names by itself"},
     {u"OAuthClientId", Effect::None, kOrchestratorNeverUsed},

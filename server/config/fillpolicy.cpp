@@ -76,6 +76,7 @@ void fillSwitches(const Settings &s, Policy &p)
     if (const Result<PseudoGtidRules> rules = pseudoGtidRules(s); rules.ok())
         p.pseudoGtid = *rules;
     p.skipBinlogEvents = s.skipBinlogEventsContaining;
+    p.trustBinlogServerNames = s.skipBinlogServerUnresolveCheck;
     p.logChunk = logChunk(s);
 }
 

@@ -364,7 +364,9 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
             replacedBy,
             [this] { return m_delegate.isEnding(); },
             [this, step](const Coordinates &from, Duration left) { return m_delegate.fetchFromLogs(step, from, left); },
-            promotionPointIn(m_former + m_done, m_result.plan.successor)};
+            promotionPointIn(m_former + m_done, m_result.plan.successor),
+            [this](const QString &host) { return m_records.plans.virtualNameOf(host); },
+            !m_result.plan.isChange() || m_result.plan.isSwitch()};
         StepOutcome outcome = runStep(m_jobs, step, options);
         const std::lock_guard lock(beginning->mutex);
         beginning->record = nullptr;

@@ -18,13 +18,26 @@ constexpr Duration kLookBudget = 1s;
 constexpr Duration kBusyBudget = 5s;
 constexpr Duration kLogsBudget = 500ms; ///< the server may wait for a lock; without an answer its logs are unknown
 
+/// Also knows a virtual name that the service has not looked up yet.
+InstanceKey keyBehind(const FleetSnapshot &fleet, const InstanceKey &given)
+{
+    QList<InstanceKey> named;
+    if (given.isValid() && !fleet.find(given)) {
+        for (const ServerPtr &server : fleet.servers) {
+            if (server->marks.virtualName == given.host && server->key().port == given.port)
+                named << server->key();
+        }
+    }
+    return named.size() == 1 ? named.first() : fleet.keyOf(given);
+}
+
 /// Gives the master the name by which the fleet knows it: the replica may use another one.
 void nameMaster(const FleetSnapshot &fleet, const Instance &before, Instance &fresh)
 {
     Replication &link = fresh.replication;
     const Replication &was = before.replication;
     const InstanceKey given = link.masterGiven.host.isEmpty() ? link.master : link.masterGiven;
-    link.master = given == was.masterGiven && !given.host.isEmpty() ? was.master : fleet.keyOf(given);
+    link.master = given == was.masterGiven && !given.host.isEmpty() ? was.master : keyBehind(fleet, given);
 }
 
 Result<Look> ask(ServerJobs &jobs, const Server &server, Extent extent, Duration budget)

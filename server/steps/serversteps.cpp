@@ -12,6 +12,7 @@
 #include "server/steps/draining.h"
 #include "server/steps/handover.h"
 #include "server/steps/logfetching.h"
+#include "server/steps/masteraddress.h"
 #include "server/steps/matching.h"
 #include "server/steps/moving.h"
 #include "server/steps/roles.h"
@@ -141,6 +142,7 @@ struct Task {
     Deadline deadline;
     ServerJobs::Line another;  ///< for one more connection
     ProgressDeadline progress; ///< for Drain and Fetch
+    MasterAddress address;     ///< of `step.other`
 };
 
 /// For a link that was not changed: the step may have stopped its threads, and come no further.
@@ -252,8 +254,10 @@ StepOutcome stopReceiverOf(ServerJob &job, const Task &task)
 StepOutcome pointToOther(ServerJob &job, const Task &task)
 {
     const Step &step = task.step;
+    const InstanceKey master = task.address.keyFor(job.instance.replication);
     return released(job, [&] {
-        return pointTo(job, {step.other, step.starts, step.text, task.place.at}, task.clock, task.deadline);
+        return pointTo(job, {master, step.starts, step.text, task.place.at, master != step.other}, task.clock,
+                       task.deadline);
     });
 }
 
@@ -332,7 +336,9 @@ constexpr std::array kServerSteps{
     StepRow{StepKind::AwaitCopy, nullptr, stays},
     StepRow{StepKind::Attach,
             [](ServerJob &job, const Task &t) {
-                return attachWithoutEvents(job, t.entrance, t.step.starts, t.clock, t.deadline);
+                Entrance entrance = t.entrance;
+                entrance.master = t.address.keyFor(job.instance.replication);
+                return attachWithoutEvents(job, entrance, t.step.starts, t.clock, t.deadline);
             },
             [](ServerJob &job, const Undoing &) { return resetReplication(job); }},
     StepRow{StepKind::StartReplication,
@@ -493,6 +499,9 @@ QString describeLasting(const Step &step)
 StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &options)
 {
     const Clock &clock = jobs.clock();
+    const Result<MasterAddress> address = addressFor(jobs, step, options);
+    if (!address.ok())
+        return failed(address.error());
     const Deadline deadline{clock.now() + step.budget};
     if (step.kind == StepKind::AwaitReceived)
         return awaitReceived(jobs, step, deadline);
@@ -505,7 +514,8 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
               clock,
               deadline,
               jobs.lineTo(step.target),
-              deadlineOf(step, options.policy, clock.now())};
+              deadlineOf(step, options.policy, clock.now()),
+              *address};
     if (step.kind == StepKind::Fetch) {
         const Result<QString> applied = appliedBy(jobs, step.other, step.budget);
         if (!applied.ok())
@@ -535,6 +545,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
             return failed(ready.error());
     }
     StepOutcome outcome = runTask(jobs, task);
+    outcome.text += address->unusable;
     if (step.kind == StepKind::Attach)
         outcome.text += task.entrance.unread + describeOwn(jobs, step.target, step.other);
     return step.kind == StepKind::Clone && outcome.status.ok() ? cloneFrom(jobs, step, options, deadline) : outcome;

@@ -39,6 +39,9 @@ struct StepOptions {
     /// on the thread that works on the target. `left`: the time until the caller gives up.
     std::function<Status(const Coordinates &from, Duration left)> fetchFromLogs{};
     PromotionPoint promotion{}; ///< for Match
+    /// Reads the virtual name of a host. Called on the caller's thread; empty: there are none.
+    std::function<Result<QString>(const QString &host)> virtualNameOf{};
+    bool mayUseRealName = false; ///< if the virtual name is unusable: better than to lose the replica
 };
 
 /// Carries out one step on its target server (every StepKind but RunHooks, Checkpoint and those on Baton's own records)

@@ -149,7 +149,7 @@ QStringList changeOfMaster(ServerJob &job, const NewMaster &to)
 StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline)
 {
     const Replication &link = job.instance.replication;
-    const bool moves = link.master != to.master;
+    const bool moves = link.master != to.master || (to.isVirtual && runningThreads(link) == Threads::None);
     if (const Status moved = moves ? runAll(job, changeOfMaster(job, to)) : Status(Done{}); !moved.ok())
         return failed(moved.error());
     const QString name = to.master.toString();

@@ -39,8 +39,9 @@ Status whileStanding(ServerJob &job, const std::function<Status()> &work);
 struct NewMaster {
     InstanceKey master;
     Threads starts = Threads::Both;
-    QString delay{};     ///< in seconds; empty: as it is
-    Coordinates place{}; ///< where it goes on in the master's log; empty: by GTID
+    QString delay{};        ///< in seconds; empty: as it is
+    Coordinates place{};    ///< where it goes on in the master's log; empty: by GTID
+    bool isVirtual = false; ///< its former master may have had the same name
 };
 /// The statements that give the link another master, and start nothing. An applier that holds an unfinished transaction goes on meanwhile.
 QStringList changeOfMaster(ServerJob &job, const NewMaster &to);

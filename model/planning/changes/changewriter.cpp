@@ -117,13 +117,25 @@ void ChangeWriter::secureReceived(const QList<ServerPtr> &servers, const Instanc
     }
 }
 
+/// Whether a replica knows its master by another name than it would be given now. Changing the name deletes the relay log, as a move does.
+static bool getsAnotherName(const Server &replica, const ServerPtr &master, const Policy &policy)
+{
+    const QString &given = replica.instance.replication.masterGiven.host;
+    if (!master || given.isEmpty())
+        return false;
+    const bool isVirtual = !master->marks.virtualName.isEmpty() && policy.virtualNames != VirtualNames::Ignored;
+    return given != (isVirtual ? master->marks.virtualName : master->key().host);
+}
+
 void ChangeWriter::moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey &master, MoveMethod method,
                               Unable unable)
 {
     const OnFailure onFailure = unable == Unable::IsLeft ? OnFailure::LeaveTarget : OnFailure::Abort;
     QList<ServerPtr> moved = servers;
-    moved.removeIf(
-        [&](const ServerPtr &server) { return m_fleet.keyOf(server->instance.replication.master) == master; });
+    moved.removeIf([&](const ServerPtr &server) {
+        return m_fleet.keyOf(server->instance.replication.master) == master
+            && !getsAnotherName(*server, m_fleet.find(master), m_policy);
+    });
     if (method == MoveMethod::Gtid)
         secureReceived(moved, master, onFailure);
     if (method == MoveMethod::PseudoGtid || method == MoveMethod::SameLog) {

@@ -7,6 +7,7 @@
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/nametable.h"
 
 #include <QJsonDocument>
 
@@ -85,6 +86,12 @@ Result<Promotion> PlanTable::promotionOver(const InstanceKey &master)
         return Promotion{one.successor, placeOfPromotion(done, one.successor)};
     }
     return Promotion();
+}
+
+Result<QString> PlanTable::virtualNameOf(const QString &host)
+{
+    BATON_TRY(name, NameTable(m_database).virtualName(host));
+    return name.value_or(QString());
 }
 
 Result<bool> PlanTable::wasAttachedSince(const InstanceKey &server, Wall since)

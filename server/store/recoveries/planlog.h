@@ -29,6 +29,8 @@ public:
     virtual bool isReplicated() const = 0;
     /// The newest promotion that replaced this master.
     virtual Result<Promotion> promotionOver(const InstanceKey &master) = 0;
+    /// The name that replicas of this host are to be pointed to (register-hostname-unresolve); empty for none.
+    virtual Result<QString> virtualNameOf(const QString &host) = 0;
 };
 
 } // namespace baton

@@ -71,6 +71,7 @@ public:
     Status stillOurs(const QString &uid) override;
     bool isReplicated() const override { return m_database.isReplicated(); }
     Result<Promotion> promotionOver(const InstanceKey &master) override;
+    Result<QString> virtualNameOf(const QString &host) override;
     /// Ends it, and lets go of its servers.
     Status closePlan(const QString &uid, PlanState state, Wall at);
 

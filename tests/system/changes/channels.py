@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What becomes of a channel's settings when Baton gives it another master."""
 
+from .. import servers
 from ..switchover.switching import AUTO, Switcher
 
 SETTINGS = ("SELECT * FROM performance_schema.replication_connection_configuration "
@@ -29,3 +30,21 @@ class ChannelSettings(Switcher):
         self.sb.fault("n2", "start")
         self.wait(lambda: self.said(None, "rejoin", "-i", self.address("n2")).returncode == 0, 30, "n2 rejoins")
         self.assertEqual(self.sb.node("n2").sql(SETTINGS), self.sb.node("n3" if master.name == "n1" else "n1").sql(SETTINGS))
+
+
+class VirtualName(Switcher):
+    same_everywhere = True
+
+    def test_a_replica_is_pointed_to_the_virtual_name_and_stays_in_its_cluster(self):
+        master, replica = self.sb.nodes[1:]
+        self.command("register-hostname-unresolve", "-i", master.address, "--hostname", "127.1")  # short for 127.0.0.1
+        self.command("relocate", "-i", replica.address, "-d", master.address)
+        self.assertEqual(servers.source_of(replica), f"127.1:{master.port}")
+        self.wait(lambda: self.baton.instance("n3")["MasterKey"] == {"Hostname": master.host, "Port": master.port}, 20, "n3 is below n2")
+        self.command("relocate", "-i", replica.address, "-d", self.address("n1"), "--skip-unresolve")
+        self.assert_tree()
+        self.command("repoint", "-i", replica.address)
+        self.assertEqual(servers.source_of(replica), f"127.1:{self.sb.master.port}")
+        self.command("deregister-hostname-unresolve", "-i", master.address)
+        self.wait(lambda: self.said(None, "repoint", "-i", replica.address).returncode == 0, 20, "the service has looked the name up")
+        self.assert_tree()

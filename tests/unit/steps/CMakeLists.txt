@@ -13,6 +13,7 @@ baton_add_test(unit/steps
     tst_fetchingfromlogs.cpp
     tst_freshlook.cpp
     tst_handoversteps.cpp
+    tst_masteraddress.cpp
     tst_movingsteps.cpp
     tst_otherlinks.cpp
     tst_steps.cpp
