@@ -19,7 +19,8 @@ struct ServerTrial {
     QStringList missingAccounts; ///< accounts that other replicas replicate with and that do not exist on this server
     /// On a master: accounts that have sessions there and may write even when it is read-only.
     QStringList ignoringReadOnly{};
-    QString reordering{}; ///< on a replica without GTID: the setting that lets its workers commit out of order
+    QString reordering{};        ///< on a replica without GTID: the setting that lets its workers commit out of order
+    bool usesSourceList = false; ///< SOURCE_CONNECTION_AUTO_FAILOVER
     bool isGood() const { return *this == ServerTrial(); }
     friend bool operator==(const ServerTrial &, const ServerTrial &) = default;
 };

@@ -14,6 +14,9 @@ QStringList replicaWarnings(const Cluster &cluster, const InstanceKey &master, c
     for (const ServerPtr &replica : replicas) {
         const QString name = replica->key().toString();
         const ServerTrial trial = rehearsal.servers.value(replica->key());
+        if (trial.usesSourceList)
+            warnings << u"%1 has SOURCE_CONNECTION_AUTO_FAILOVER=1 and may choose another master during a failover "
+                        "(switch it off, as Baton does when it repoints a replica)"_s.arg(name);
         if (!policy.pseudoGtid || replica->instance.usesGtid() || replicas.size() < 2)
             continue;
         if (!trial.reordering.isEmpty())

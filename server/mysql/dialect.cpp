@@ -264,6 +264,11 @@ QString ReplicationWords::fetchKey() const
     return change({QStringLiteral("GET_%1_PUBLIC_KEY=1").arg(QLatin1StringView(m_dialect.change.side))});
 }
 
+QString ReplicationWords::setAutoFailover(bool on) const
+{
+    return change({QStringLiteral("SOURCE_CONNECTION_AUTO_FAILOVER=%1").arg(int(on))});
+}
+
 QString ReplicationWords::setDelay(qint64 seconds) const
 {
     return change({option("DELAY", QString::number(seconds))});

@@ -180,6 +180,7 @@ public:
     QString useGtid(const QString &usingGtid) const;
     /// Replicates from that place in the master's binary log on.
     QString useCoordinates(const Coordinates &place) const;
+    QString setAutoFailover(bool on) const;
     QString setDelay(qint64 seconds) const;
     /// The receiver asks its master for the public key, and encrypts the password with it. MySQL 8.0 and later.
     QString fetchKey() const;

@@ -16,6 +16,7 @@
 #include "server/steps/matching.h"
 #include "server/steps/moving.h"
 #include "server/steps/roles.h"
+#include "server/steps/sourcelist.h"
 #include "server/steps/tending.h"
 #include "server/steps/unfinishedtransaction.h"
 #include "server/steps/waitingsteps.h"
@@ -256,8 +257,8 @@ StepOutcome pointToOther(ServerJob &job, const Task &task)
     const Step &step = task.step;
     const InstanceKey master = task.address.keyFor(job.instance.replication);
     return released(job, [&] {
-        return pointTo(job, {master, step.starts, step.text, task.place.at, master != step.other}, task.clock,
-                       task.deadline);
+        return pointWithoutSourceList(job, {master, step.starts, step.text, task.place.at, master != step.other},
+                                      task.clock, task.deadline);
     });
 }
 
@@ -353,7 +354,8 @@ constexpr std::array kServerSteps{
         nullptr},
     StepRow{StepKind::DetachMasterHost,
             [](ServerJob &job, const Task &t) {
-                return released(job, [&] { return detachMasterHost(job, t.step.other, t.clock, t.deadline); });
+                return released(
+                    job, [&] { return endSourceList(job, detachMasterHost(job, t.step.other, t.clock, t.deadline)); });
             },
             [](ServerJob &job, const Undoing &u) {
                 return job.instance.replication.master.isDetached() ? reattachMasterHost(job, u.clock, u.deadline)
@@ -403,6 +405,8 @@ StepOutcome carryOut(ServerJob &job, const Task &task)
     QJsonObject prior = priorOf(job.instance, row.reads);
     if (task.step.kind == StepKind::Drain)
         prior.insert(QStringLiteral("gtidOnly"), keepsGtidOnly(job));
+    if (endsSourceList(job, task.step))
+        prior.insert(kUsedSourceList, true);
     if (!task.place.at.isEmpty())
         prior.insert(QStringLiteral("place"), task.place.at.toString());
     constexpr std::array kStopOthers{StepKind::Attach, StepKind::SkipTransaction, StepKind::FetchFromLogs};
@@ -421,7 +425,8 @@ StepOutcome takeBack(ServerJob &job, const Undoing &undoing)
     job.channel = undoing.step.channel;
     if (const Status looked = job.look(row.reads); !looked.ok())
         return failed(looked.error());
-    return row.undo(job, undoing);
+    const StepOutcome undone = row.undo(job, undoing);
+    return undone.status.ok() ? ended(restoreSourceList(job, undoing.prior), undone.text) : undone;
 }
 
 /// Whether that says that the connection to the server broke, or that it was broken because no answer came.

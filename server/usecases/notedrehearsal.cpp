@@ -25,6 +25,7 @@ QJsonObject rehearsalJson(const Rehearsal &rehearsal)
                        QJsonObject{{QStringLiteral("refusal"), it->refusal.left(kLongestRefusal)},
                                    {QStringLiteral("rights"), QJsonArray::fromStringList(it->missingRights)},
                                    {QStringLiteral("reordering"), it->reordering},
+                                   {QStringLiteral("sourceList"), it->usesSourceList},
                                    {QStringLiteral("accounts"), QJsonArray::fromStringList(it->missingAccounts)},
                                    {QStringLiteral("ignoring"), QJsonArray::fromStringList(it->ignoringReadOnly)}});
     return {{QStringLiteral("servers"), servers},
@@ -67,7 +68,7 @@ Result<Rehearsal> NotedRehearsal::read()
             rehearsal.servers.insert(*key,
                                      {it.value()[u"refusal"].toString(), textsIn(it.value()[u"rights"]),
                                       textsIn(it.value()[u"accounts"]), textsIn(it.value()[u"ignoring"]),
-                                      it.value()[u"reordering"].toString()});
+                                      it.value()[u"reordering"].toString(), it.value()[u"sourceList"].toBool()});
     }
     return rehearsal;
 }

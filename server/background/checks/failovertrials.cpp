@@ -9,6 +9,7 @@
 #include "server/recovery/hooktrial.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/endwriting.h"
+#include "server/steps/sourcelist.h"
 
 namespace baton {
 
@@ -39,6 +40,7 @@ QStringList missingAmong(const QStringList &accounts, Session &session)
 
 void readReplicaSettings(Session &session, const Instance &replica, ServerTrial &trial)
 {
+    trial.usesSourceList = !sourceListOf(session, replica).valueOr({}).isEmpty();
     if (!replica.usesGtid())
         trial.reordering = reorderingSetting(session, replica.version).valueOr({});
 }

@@ -48,3 +48,29 @@ class VirtualName(Switcher):
         self.command("deregister-hostname-unresolve", "-i", master.address)
         self.wait(lambda: self.said(None, "repoint", "-i", replica.address).returncode == 0, 20, "the service has looked the name up")
         self.assert_tree()
+
+
+class SourceLists(Switcher):
+    flavors = ("mysql84", "mysql97")
+    begins = False
+
+    def begin_with_lists(self, retries: int) -> None:
+        for node in self.sb.nodes[1:]:
+            for rank, source in enumerate(one for one in self.sb.nodes if one is not node):
+                node.sql(f"SELECT asynchronous_connection_failover_add_source('', '{source.host}', {source.port}, '', {90 - rank})")
+            node.sql("STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_CONNECTION_AUTO_FAILOVER=1, SOURCE_CONNECT_RETRY=1, "
+                     f"SOURCE_RETRY_COUNT={retries}; START REPLICA")
+        self.assert_tree()
+        self.begin()
+
+    def assert_replaced_for_good(self) -> None:
+        master = self.settled(40)
+        (replica,) = (node for node in self.sb.nodes[1:] if node is not master)
+        self.assertEqual(replica.sql(SETTINGS)[0]["SOURCE_CONNECTION_AUTO_FAILOVER"], "0")
+        self.assertIn(f"SOURCE_CONNECTION_AUTO_FAILOVER is now off on {replica.address}", self.baton.log.read_text())
+
+    def test_a_repointed_replica_cannot_return_to_the_old_master(self):
+        self.begin_with_lists(1000)
+        self.wait_printed("SOURCE_CONNECTION_AUTO_FAILOVER=1", "readiness")
+        self.sb.fault("n1", "kill9")
+        self.assert_replaced_for_good()

@@ -47,6 +47,26 @@ private Q_SLOTS:
         QCOMPARE(stage.fleet.picture(), u"a* b<a c<a"_s);
     }
 
+    void aSourceListIsOffAfterAMoveAndOnAfterItsUndo()
+    {
+        for (const StepKind kind : {StepKind::PointTo, StepKind::DetachMasterHost}) {
+            bool isOn = true;
+            ServerStage stage(Flavor::MySQL);
+            stage.between = [&isOn](const QString &, const QString &statement, const std::function<Answer()> &server) {
+                if (statement.contains(u"AUTO_FAILOVER="))
+                    isOn = statement.contains(u"AUTO_FAILOVER=1");
+                if (isOn && statement.contains(u"asynchronous_connection_failover"))
+                    return Answer{{ResultSet({u"HOST"_s, u"PORT"_s}, {{u"a"_s, u"3306"_s}})}, {}};
+                return server();
+            };
+            QVERIFY(stage.run(kind, u"c"_s, u"b"_s).text.contains(u"AUTO_FAILOVER is now off on c:3306"));
+            QVERIFY(!isOn);
+            QVERIFY(stage.undo().status.ok());
+            QVERIFY(isOn);
+            QCOMPARE(stage.fleet.picture(), u"a* b<a c<a"_s);
+        }
+    }
+
     /// A replica that is to come to where another one stands applies up to there. Interrupted, it must not stop there later.
     void aReplicaThatWasToStopAtAPlaceGoesOn()
     {
