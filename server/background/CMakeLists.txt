@@ -24,6 +24,7 @@ baton_add_library(baton_background
     repair/rejoiner.cpp
     repair/semisynckeeper.cpp
     checks/silentreplicalog.cpp
+    repair/sourcelistrepair.cpp
     repair/stragglers.cpp
     housekeeping/tlsmemory.cpp
     housekeeping/topologyrecorder.cpp

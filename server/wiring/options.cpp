@@ -53,6 +53,11 @@ JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr
     return {settings.autoPseudoGtid && !settings.policy.noop, operationLink(settings, tlsRequirements)};
 }
 
+JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
+{
+    return {!settings.policy.noop, operationLink(settings, tlsRequirements)};
+}
+
 JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
     return {settings.moveEventsToNewMaster && !settings.policy.noop, operationLink(settings, tlsRequirements)};

@@ -21,6 +21,7 @@ using TlsRequirementsPtr = std::shared_ptr<TlsRequirements>;
 
 /// The settings as each part of the service takes them.
 LinkOptions probeLink(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {});
+JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
 JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
 JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
 JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);

@@ -110,6 +110,11 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , pseudoGtids(
           clock, serverWork, [this] { return watch.fleet(); },
           settings.of(pseudoGtids, pseudoGtidWriting, tlsRequirements))
+    , sourceLists(clock, serverWork,
+                  {[this] { return watch.fleet(); },
+                   [this](const QList<InstanceKey> &keys) { watch.awaitSeen(keys, clock.now()); }},
+                  settings.of(sourceLists, sourceListRepairing, tlsRequirements),
+                  settings.of(sourceLists, &Settings::policy))
     , eventMover(
           clock, serverWork, [this] { return watch.fleet(); }, *database, decisionLog, self.host,
           settings.of(eventMover, eventMoving, tlsRequirements))
@@ -127,6 +132,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                        readiness.tick(leads);
                        maintenanceJobs.tick(leads);
                        pseudoGtids.tick(leads);
+                       sourceLists.tick(leads && !backendSync.node().globallyDisabled);
                        eventMover.tick(leads);
                        writeWatch.tick(leads);
                        rejoiner.tick(leads);
@@ -373,6 +379,7 @@ void Services::stop()
     rejoiner.stop();
     stragglers.stop();
     refusedReceivers.stop();
+    sourceLists.stop();
     semiSync.stop();
     isolationFence.stop();
     graphite.stop();

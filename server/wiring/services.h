@@ -22,6 +22,7 @@
 #include "server/background/repair/refusedreceivers.h"
 #include "server/background/repair/rejoiner.h"
 #include "server/background/repair/semisynckeeper.h"
+#include "server/background/repair/sourcelistrepair.h"
 #include "server/background/repair/stragglers.h"
 #include "server/background/watchedfleet.h"
 #include "server/core/clock.h"
@@ -106,6 +107,7 @@ struct Services final : public ConfigurationReload {
     CustomQueryRunner customQueries;
     MaintenanceJobs maintenanceJobs;
     PseudoGtidWriter pseudoGtids;
+    SourceListRepair sourceLists;
     EventMover eventMover;
     WriteWatch writeWatch;
     BackendSync backendSync;

@@ -66,11 +66,39 @@ class SourceLists(Switcher):
     def assert_replaced_for_good(self) -> None:
         master = self.settled(40)
         (replica,) = (node for node in self.sb.nodes[1:] if node is not master)
+        self.wait(lambda: f"AUTO_FAILOVER is now off on {replica.address}" in self.baton.log.read_text(), 20, "the log says so")
         self.assertEqual(replica.sql(SETTINGS)[0]["SOURCE_CONNECTION_AUTO_FAILOVER"], "0")
-        self.assertIn(f"SOURCE_CONNECTION_AUTO_FAILOVER is now off on {replica.address}", self.baton.log.read_text())
 
     def test_a_repointed_replica_cannot_return_to_the_old_master(self):
         self.begin_with_lists(1000)
         self.wait_printed("SOURCE_CONNECTION_AUTO_FAILOVER=1", "readiness")
+        self.sb.fault("n1", "kill9")
+        self.assert_replaced_for_good()
+
+    def test_replicas_that_chose_each_other_get_a_master(self):
+        self.begin_with_lists(1)
+        self.baton.api("disable-global-recoveries")
+        self.sb.fault("n1", "kill9")
+        one, other = self.sb.nodes[1:]
+
+        def is_loop() -> bool:
+            return servers.follows(one, other) and servers.follows(other, one)
+        self.wait(is_loop, 30, "they form a loop")
+        self.holds_for(3, is_loop, "nothing is changed while recoveries are disabled")
+        self.baton.api("enable-global-recoveries")
+        self.assert_replaced_for_good()
+
+    def test_a_replica_that_chose_the_candidate_cannot_return_to_the_old_master(self):
+        self.begin_with_lists(1)
+        self.sb.node("n2").sql("STOP REPLICA; CHANGE REPLICATION SOURCE TO SOURCE_RETRY_COUNT=1000; START REPLICA")
+        self.baton.api("disable-global-recoveries")
+        self.sb.fault("n1", "kill9")
+        self.wait(lambda: servers.follows(self.sb.node("n3"), self.sb.node("n2")), 30, "n3 chooses n2")
+        self.move("discover", "n3")
+        self.baton.api("enable-global-recoveries")
+        self.assert_replaced_for_good()
+
+    def test_replicas_that_choose_during_the_failover_get_a_master(self):
+        self.begin_with_lists(1)
         self.sb.fault("n1", "kill9")
         self.assert_replaced_for_good()
