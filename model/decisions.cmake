@@ -47,5 +47,6 @@ set(BATON_MODEL_DECISIONS
   planning/failover/replacement.cpp
   planning/changes/serverchanges.cpp
   planning/failover/stragglers.cpp
+  planning/failover/strayreplicas.cpp
   gtid/transactions.cpp
 )

@@ -7,6 +7,7 @@
 #include "model/planning/channels.h"
 #include "model/planning/failover/logservers.h"
 #include "model/planning/failover/replicafates.h"
+#include "model/planning/failover/strayreplicas.h"
 #include "model/planning/mixedlinks.h"
 #include "model/planning/plan/plantexts.h"
 #include "model/planning/plan/planwriter.h"
@@ -391,7 +392,8 @@ ServerPtr coMasterOf(const Cluster &cluster, const Server &server)
 Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, const Policy &policy, PlanPhase phase,
                             const FailoverTerms &ordered)
 {
-    const Cluster cluster = withCountedReplicas(withoutLogServersBetween(known, failed), failed);
+    const Cluster cluster =
+        withCountedReplicas(withStrayReplicas(withoutLogServersBetween(known, failed), failed, ordered.before), failed);
     const ServerPtr server = cluster.find(failed);
     if (!server)
         return Error{ErrorCode::NotFound,

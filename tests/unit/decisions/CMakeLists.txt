@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_test(unit/decisions
   SOURCES tst_rules.cpp tst_structure.cpp tst_examples.cpp tst_analysispage.cpp tst_facts.cpp tst_analyzer.cpp story.cpp tst_evidence.cpp tst_evidencerefused.cpp tst_evidencemute.cpp tst_deathproof.cpp
-    tst_receivertests.cpp tst_gate.cpp tst_candidates.cpp tst_changes.cpp tst_compatibility.cpp tst_deadmaster.cpp tst_masterswitch.cpp tst_orderedrecovery.cpp tst_serverchanges.cpp tst_planjson.cpp tst_refusals.cpp tst_rebuilding.cpp tst_rejoining.cpp
+    tst_receivertests.cpp tst_gate.cpp tst_candidates.cpp tst_changes.cpp tst_compatibility.cpp tst_deadmaster.cpp tst_masterswitch.cpp tst_orderedrecovery.cpp tst_serverchanges.cpp
+    tst_strayreplicas.cpp tst_planjson.cpp tst_refusals.cpp tst_rebuilding.cpp tst_rejoining.cpp
     tst_deadintermediate.cpp tst_masterrepair.cpp tst_readiness.cpp tst_othersources.cpp tst_replacement.cpp tst_mixedlinks.cpp tst_unfinishedtransactions.cpp tst_unknownplaces.cpp tst_donors.cpp tst_lossestimate.cpp tst_untidyreplicas.cpp
     tst_hangingwrites.cpp tst_unwritablemaster.cpp tst_fedmasters.cpp tst_clusterfence.cpp tst_latereplicas.cpp tst_judgedmasters.cpp tst_judgedsigns.cpp
     tst_isolation.cpp
