@@ -22,6 +22,8 @@ public:
     /// `waiting`: the states in which sessions were found; `ended`: how many logged transactions have ended since the server's start.
     WriteTrouble look(const QStringList &waiting, qint64 ended, Mono at);
     bool isAnyoneWaiting() const { return m_since != kNever; }
+    /// As given to the last look.
+    qint64 ended() const { return m_ended; }
 
 private:
     qint64 m_ended = 0;

@@ -5,6 +5,7 @@
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
+#include "server/steps/clientsessions.h"
 
 namespace baton {
 
@@ -15,18 +16,37 @@ constexpr Duration kWriteEvery = 5s;
 constexpr Duration kBudget = 2s;
 constexpr Duration kWriteAgainAfter = 60s; ///< from a refusal to the next write
 
-/// information_schema would need a temporary table for the sessions, and the disk may be full.
-const QString kQuestion = QStringLiteral("SHOW PROCESSLIST; SHOW GLOBAL STATUS WHERE Variable_name IN "
-                                         "('Binlog_cache_use', 'Binlog_stmt_cache_use')");
+constexpr Duration kFilterAgainAfter = 60s;
 
-QStringList waitingIn(const Answer &answer)
+const QString kCountersQuery =
+    QStringLiteral("SHOW GLOBAL STATUS WHERE Variable_name IN ('Binlog_cache_use', 'Binlog_stmt_cache_use')");
+/// Lists every session, but needs no temporary table, so it works with a full disk.
+const QString kAllSessionsQuery = QStringLiteral("SHOW PROCESSLIST");
+
+QString waitingSessionsQuery()
 {
-    const QList<QStringView> interesting = HangingWrites::states();
     QStringList states;
-    for (qsizetype row = 0; !answer.error && row < answer.sets.first().size(); ++row) {
-        const QString state = answer.sets.first().text(u"State", row).toLower();
-        if (interesting.contains(state) && !answer.sets.first().text(u"Command", row).startsWith(u"Binlog Dump"))
-            states << state;
+    for (const QStringView state : HangingWrites::states())
+        states << state.toString();
+    return QStringLiteral("SELECT USER AS `User`, COMMAND AS `Command`, STATE AS `State` FROM "
+                          "information_schema.PROCESSLIST WHERE LOWER(STATE) IN ('%1')")
+        .arg(states.join(u"', '"));
+}
+
+/// On a master only clients count: threads of Group Replication, Galera and replication keep their last state while they are idle.
+/// On a candidate the SQL thread is the only writer, so nothing else would show that its disk is full.
+QStringList waitingIn(const Answer &answer, bool isCandidate)
+{
+    QStringList states;
+    if (answer.error || answer.sets.size() < 2)
+        return states;
+    const ResultSet &sessions = answer.sets.first();
+    for (qsizetype row = 0; row < sessions.size(); ++row) {
+        ServerSession session;
+        session.user = sessions.text(u"User", row);
+        session.command = sessions.text(u"Command", row);
+        if (!session.isServersOwn() || (isCandidate && !session.command.startsWith(u"Binlog Dump")))
+            states << sessions.text(u"State", row).toLower();
     }
     return states;
 }
@@ -39,14 +59,27 @@ qint64 endedIn(const Answer &answer)
     return ended;
 }
 
+/// The commit counters as the last result set. Before them the sessions, but only if the counters still stand at `ended`.
+Answer askForWrites(Session &link, qint64 ended, const QString &sessionsQuery)
+{
+    Answer counters = link.ask(kCountersQuery);
+    if (counters.error || endedIn(counters) != ended)
+        return counters;
+    return link.ask(sessionsQuery + QStringLiteral("; ") + kCountersQuery);
+}
+
+bool takesClientWrites(const Server &server)
+{
+    return (!server.instance.isReplica() || server.isCoMaster) && isInOffice(server);
+}
+
 /// Masters with replicas, and the replicas of one that cannot write.
 QList<ServerPtr> watchedIn(const Cluster &cluster)
 {
     QList<ServerPtr> watched;
     for (const ServerPtr &server : cluster.servers) {
-        const bool isMaster = !server->instance.isReplica() || server->isCoMaster;
         const QList<ServerPtr> replicas =
-            isMaster && isInOffice(*server) ? cluster.replicasOf(server->key()) : QList<ServerPtr>{};
+            takesClientWrites(*server) ? cluster.replicasOf(server->key()) : QList<ServerPtr>{};
         if (replicas.isEmpty())
             continue;
         watched << server;
@@ -119,8 +152,10 @@ void WriteWatch::watch(const ServerPtr &server, bool mayWrite)
 {
     const InstanceKey key = server->key();
     Seen &seen = m_seen[key];
+    seen.isCandidate = !takesClientWrites(*server);
     if (!std::exchange(seen.isLookedAt, true))
-        m_pool.post([this, context = m_context, key] { look(context, key); });
+        m_pool.post([this, context = m_context, key, ended = seen.waits.ended(),
+                     filters = m_clock.now() >= seen.nextFilter] { look(context, key, ended, filters); });
     // If other sessions wait already, a write would find out nothing new, and only wait with them.
     if (!mayWrite || seen.isWrittenTo || m_clock.now() < seen.nextWrite || seen.waits.isAnyoneWaiting())
         return;
@@ -142,14 +177,22 @@ void WriteWatch::forgetOthers(const QSet<InstanceKey> &watched)
     }
 }
 
-void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const InstanceKey &key)
+void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const InstanceKey &key, qint64 ended,
+                      bool filters)
 {
     const Mono at = m_clock.now();
-    const Result<Answer> answer = context->jobs.with<Answer>(
-        key, kBudget, [](ServerJob &job) -> Result<Answer> { return job.link.ask(kQuestion); });
+    const Result<Answer> answer =
+        context->jobs.with<Answer>(key, kBudget, [ended, filters](ServerJob &job) -> Result<Answer> {
+            return askForWrites(job.link, ended, filters ? waitingSessionsQuery() : kAllSessionsQuery);
+        });
     const std::lock_guard lock(m_mutex);
     Seen &seen = m_seen[key];
     seen.isLookedAt = false;
+    // The filter may have failed for lack of temporary space, which says nothing about commits.
+    if (filters && (!answer.ok() || answer->error)) {
+        seen.nextFilter = at + kFilterAgainAfter;
+        return;
+    }
     // The probes report a server that does not answer at all.
     if (!answer.ok() || (answer->error && isConnectionError(answer->error->native)))
         return;
@@ -164,7 +207,7 @@ void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const In
 WriteTrouble WriteWatch::troubleAfter(const InstanceKey &key, const Answer &answer, Mono at)
 {
     Seen &seen = m_seen[key];
-    if (const WriteTrouble hanging = seen.waits.look(waitingIn(answer), endedIn(answer), at))
+    if (const WriteTrouble hanging = seen.waits.look(waitingIn(answer, seen.isCandidate), endedIn(answer), at))
         return hanging;
     if (answer.error && saysDiskFull(answer.error->native, answer.error->message)) {
         const Mono since = seen.refused ? seen.refused.since : at;
@@ -180,7 +223,7 @@ WriteTrouble WriteWatch::troubleAfter(const InstanceKey &key, const Answer &answ
 /// A write that does not end is found among the server's sessions. So it goes on until look() has told of it.
 void WriteWatch::tryWrite(const std::shared_ptr<const JobContext> &context, const InstanceKey &key)
 {
-    constexpr Duration kLongEnough = HangingWrites::kTold + 2 * kLookEvery;
+    constexpr Duration kLongEnough = HangingWrites::kTold + 3 * kLookEvery;
     const Mono at = m_clock.now();
     const Result<Done> written =
         context->jobs.with<Done>(key, kLongEnough, [](ServerJob &job) { return write(job.link); });

@@ -11,8 +11,9 @@
 
 namespace baton {
 
-/// Finds masters that answer and cannot write: looks at their sessions every two seconds and, where that is allowed, writes to
-/// them every five. While a master cannot write, its replicas are looked at, too, because one of them may have to take over.
+/// Finds masters that answer and cannot write: reads their commit counters every two seconds, and their waiting sessions if nothing
+/// was committed. Where that is allowed, it writes to them every five seconds.
+/// While a master cannot write, its replicas are looked at, too, because one of them may have to take over.
 ///
 /// The write goes to a table of Baton's own and into no binary log, so that replicas need not have that table.
 class WriteWatch
@@ -34,11 +35,13 @@ private:
         WriteTrouble refused; ///< a statement that failed for want of room
         WriteTrouble told;
         Mono nextWrite = kNever;
-        bool isOverdue = false; ///< the newest write did not end
+        Mono nextFilter = kNever; ///< until then, the whole process list is fetched
+        bool isCandidate = false; ///< watched as a replica of a master that cannot write
+        bool isOverdue = false;   ///< the newest write did not end
         bool isLookedAt = false, isWrittenTo = false;
     };
     void watch(const ServerPtr &server, bool mayWrite);
-    void look(const std::shared_ptr<const JobContext> &context, const InstanceKey &key);
+    void look(const std::shared_ptr<const JobContext> &context, const InstanceKey &key, qint64 ended, bool filters);
     void tryWrite(const std::shared_ptr<const JobContext> &context, const InstanceKey &key);
     WriteTrouble troubleAfter(const InstanceKey &key, const Answer &answer, Mono at);
     void forgetOthers(const QSet<InstanceKey> &watched);

@@ -235,6 +235,7 @@ class Grouped(Scenario):
         lines = self.baton.topology("n1").splitlines()
         self.assertEqual([line.split(" [")[0].rstrip() for line in lines],
                          [one.address, f"‡ {two.address}", f"‡ {three.address}", f"+ {below.address}"])
+        self.holds_for(12, lambda: "UnwritableMaster" not in str(self.baton.finding("n1")), "idle group threads are no hanging commits")
         self.sb.fault("n1", "kill9")
         left = [node for node in (two, three)]
         elected = self.wait(lambda: next((node for node in left if self.member(node.name)[0] == "PRIMARY"), None), 30,

@@ -24,6 +24,10 @@ struct Hindrance {
     QString waiting;         ///< the state of a client's session
     QStringList writtenTo{}; ///< by Baton
     bool isLogged = false;   ///< one of these writes, so that it replicates
+    QString user = u"app"_s; ///< of the waiting session
+    bool commits = false;
+    bool lacksTemporarySpace = false;
+    int wholeLists = 0, filteredLists = 0;
 
     /// For a write that is under way at the end.
     void letGo()
@@ -35,7 +39,7 @@ struct Hindrance {
     Answer answer(const QString &host, const QString &statements)
     {
         std::unique_lock lock(mutex);
-        if (!statements.startsWith(u"SHOW ")) {
+        if (!statements.contains(u"SHOW ")) {
             if (writesTakeLonger) // the second question is asked when the first one has been judged
                 looked.wait_for(lock, 1s, [this, first = looks] { return !writesTakeLonger || looks >= first + 2; });
             if (statements.contains(u"CREATE TABLE"))
@@ -47,14 +51,24 @@ struct Hindrance {
             return isFull ? Answer{{}, Error{ErrorCode::Refused, u"No space left on device (28)"_s, 1026}}
                           : Answer{{{}}, {}};
         }
-        ++looks;
+        const bool listsSessions = statements.contains(u"PROCESSLIST");
+        looks += !listsSessions;
         lookedAt << host;
         looked.notify_all();
         if (isGone)
             return {{}, ScriptedSession::error(2013)};
-        const ResultSet sessions =
-            waiting.isEmpty() ? ResultSet() : oneRow({{u"State"_s, waiting}, {u"Command"_s, u"Query"_s}});
-        return {{sessions, oneRow({{u"Variable_name"_s, u"Binlog_cache_use"_s}, {u"Value"_s, u"7"_s}})}, {}};
+        const ResultSet counters =
+            oneRow({{u"Variable_name"_s, u"Binlog_cache_use"_s}, {u"Value"_s, QString::number(commits ? looks : 7)}});
+        if (!listsSessions)
+            return {{counters}, {}};
+        const bool isWhole = statements.startsWith(u"SHOW PROCESSLIST");
+        ++(isWhole ? wholeLists : filteredLists);
+        if (!isWhole && lacksTemporarySpace)
+            return {{}, ScriptedSession::error(1021)};
+        const ResultSet sessions = waiting.isEmpty()
+            ? ResultSet()
+            : oneRow({{u"User"_s, user}, {u"State"_s, waiting}, {u"Command"_s, u"Query"_s}});
+        return {{sessions, counters}, {}};
     }
 };
 
@@ -145,6 +159,46 @@ private Q_SLOTS:
         room.watch.stop();
         QVERIFY2(!room.hindrance.writtenTo.contains(u"b"_s), "a replica");
         QVERIFY2(!room.hindrance.isLogged, "a replica without the table would stop");
+    }
+
+    void aHealthyMasterNeverSendsAllItsSessions()
+    {
+        for (const bool commits : {false, true}) {
+            Room room;
+            room.hindrance.commits = commits;
+            QVERIFY(room.looksAgain(5));
+            room.watch.stop();
+            QCOMPARE(room.hindrance.wholeLists, 0);
+            QCOMPARE(room.hindrance.filteredLists == 0, commits);
+        }
+    }
+
+    void hangingCommitsAreFoundWithoutTemporarySpace()
+    {
+        Room room;
+        room.hindrance.lacksTemporarySpace = true;
+        room.set(false, u"Waiting for someone to free space"_s);
+        QVERIFY(room.becomes(u"a: its disk is full (state: waiting for someone to free space)"_s));
+        room.set(false);
+        QVERIFY(room.becomes(u"a: well"_s));
+    }
+
+    void systemThreadsCountOnCandidatesOnly()
+    {
+        Room room;
+        room.hindrance.user = u"system user"_s;
+        room.set(false, u"waiting for handler commit"_s);
+        const auto told = [&room] {
+            const std::lock_guard lock(room.mutex);
+            return room.told;
+        };
+        QVERIFY(room.looksAgain(10));
+        QCOMPARE(told(), QString());
+        room.change = [](Server &server) {
+            server.observation.writeTrouble = {WriteHindrance::Storage, at(0s), u"its disk is full"_s};
+        };
+        QTRY_VERIFY(room.looksAgain(1) && told().contains(u"commits do not end"));
+        QVERIFY(!told().startsWith(u"a:"));
     }
 
     void writesThatHangAreToldAndTheirEnd()
