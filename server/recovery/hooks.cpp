@@ -168,15 +168,14 @@ Status startInBackground(QProcess &process, const QString &shell, const QStringL
 }
 
 /// Notes the output of a hook that has ended by itself.
-Status resultOfHook(QProcess &process, const QString &command, const HookRunner::Note &note)
+Status resultOfHook(QProcess &process, const HookRunner::Note &note)
 {
     const QString output = QString::fromUtf8(process.readAll()).trimmed();
     if (!output.isEmpty())
         note(QStringLiteral("output: %1").arg(output.left(4000)));
     if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
         return Done{};
-    return Error{ErrorCode::Refused, QStringLiteral("exit code %1: %2").arg(process.exitCode()).arg(command),
-                 process.exitCode()};
+    return Error{ErrorCode::Refused, QStringLiteral("exit code %1").arg(process.exitCode()), process.exitCode()};
 }
 
 /// What the hooks of a list would be told in a failover of a cluster that does not exist.
@@ -259,14 +258,19 @@ Status HookRunner::run(const QString &list, const HookFacts &facts, bool failing
     const auto settings = m_settings.get();
     QElapsedTimer timer;
     timer.start();
+    int number = 0;
     for (const QString &hook : settings->lists.value(list)) {
+        ++number;
         HookPatience left = patience;
         if (left.limit)
             left.limit = std::max(*patience.limit - std::chrono::milliseconds(timer.elapsed()), 0ms);
         const Status done =
             runNoted(*settings, list, {substitutePlaceholders(hook, facts), hookEnvironment(facts), {}, left}, note);
-        if (!done.ok() && failing)
-            return done.error().within(list);
+        if (!done.ok() && failing) {
+            Error error = done.error().within(list);
+            error.message += QStringLiteral(" (hook %1)").arg(number);
+            return error;
+        }
     }
     return Done{};
 }
@@ -312,8 +316,18 @@ Status HookRunner::runNoted(const HookSettings &settings, const QString &list, c
     note(QStringLiteral("%1: %2 after %3: %4")
              .arg(list, done.ok() ? QStringLiteral("done") : QStringLiteral("failed"),
                   toHumanText(std::chrono::milliseconds(timer.elapsed())),
-                  done.ok() ? call.command : done.error().message));
+                  done.ok() ? call.command : done.error().message + QStringLiteral(": ") + call.command));
     return done;
+}
+
+QString withoutHookCommands(const QString &message)
+{
+    // What precedes a command or its output in Baton's records, and in those that orchestrator has left in the backend.
+    static const QRegularExpression prefix(QStringLiteral(
+        "^output: |Processes hook \\d+ of \\d+[^:]*: |"
+        "Processes: (?:running|(?:failed after [^:]*: )?(?:exit code \\d+|ended[^:]*)|(?:done|failed) after [^:]*): "));
+    const QRegularExpressionMatch match = prefix.match(message);
+    return match.hasMatch() ? message.first(match.capturedEnd()) + QStringLiteral("***") : message;
 }
 
 Plan withoutIdleHooks(Plan plan, const HookRunner &hooks)
@@ -331,8 +345,7 @@ Plan withoutIdleHooks(Plan plan, const HookRunner &hooks)
 
 Status HookRunner::runOne(const HookSettings &settings, const Call &call, const Note &note)
 {
-    const QString &command = call.command;
-    QString text = command.trimmed();
+    QString text = call.command.trimmed();
     const bool background = text.endsWith(u'&');
     if (background)
         text.chop(1);
@@ -359,12 +372,11 @@ Status HookRunner::runOne(const HookSettings &settings, const Call &call, const 
         process.kill();
         process.waitForFinished();
         return Error{ErrorCode::Timeout,
-                     waited == Waited::BatonEnds
-                         ? QStringLiteral("ended, because Baton is being stopped: %1").arg(command)
-                         : QStringLiteral("ended after %1: %2").arg(toHumanText(limit), command),
+                     waited == Waited::BatonEnds ? QStringLiteral("ended, because Baton is being stopped")
+                                                 : QStringLiteral("ended after %1").arg(toHumanText(limit)),
                      0};
     }
-    return resultOfHook(process, command, note);
+    return resultOfHook(process, note);
 }
 
 } // namespace baton

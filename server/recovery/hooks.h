@@ -64,6 +64,7 @@ public:
     using Note = std::function<void(const QString &)>;
     /// `failing` ends the list at the first command that fails and returns its error; otherwise failures are only noted.
     /// Every start and end is told to `note`. A command that ends in `&` is started and not waited for.
+    /// The error has the number of the command, never its text, because read-only users see errors.
     Status run(const QString &list, const HookFacts &facts, bool failing, const Note &note,
                const HookPatience &patience = {}) const;
     /// PostTakeMasterProcesses: they get both servers as arguments and in two variables, and no placeholders.
@@ -86,6 +87,9 @@ private:
     static Status runOne(const HookSettings &settings, const Call &call, const Note &note);
     Published<HookSettings> m_settings;
 };
+
+/// A line of a recovery's record for read-only users: `***` replaces the command line or output of a hook, which may hold secrets.
+QString withoutHookCommands(const QString &message);
 
 /// The plan without hook steps for which nothing is configured: they would only be noise in the record.
 Plan withoutIdleHooks(Plan plan, const HookRunner &hooks);

@@ -114,9 +114,11 @@ QStringList troublesBeforeFailover(const HookSettings &settings)
 {
     const QString list = QStringLiteral("PreFailoverProcesses");
     QStringList troubles;
+    int number = 0;
     for (const QString &command : settings.lists.value(list)) {
+        ++number;
         if (const QString trouble = troubleOf(command); !trouble.isEmpty())
-            troubles << QStringLiteral("%1 would fail: %2: %3").arg(list, trouble, command);
+            troubles << QStringLiteral("%1 would fail: %2 (hook %3)").arg(list, trouble, QString::number(number));
     }
     return troubles;
 }

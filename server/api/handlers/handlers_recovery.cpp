@@ -4,6 +4,7 @@
 #include "model/json/recoveryjson.h"
 #include "server/api/format/recordjson.h"
 #include "server/api/handlers/handlers.h"
+#include "server/recovery/hooks.h"
 
 namespace baton {
 
@@ -122,29 +123,48 @@ static void auditRecovery(const HandlerParts &parts, const ApiRequest &request, 
     });
 }
 
-static void auditRecoverySteps(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
+static QList<RecoveryAuditLine> redacted(QList<RecoveryAuditLine> lines)
 {
-    parts.recoveries.auditLines(
-        request.value("uid"), [parts, responder](const Result<QList<RecoveryAuditLine>> &found) {
-            if (!found)
-                return responder.answer(errorReply(found.error()));
-            const WireContext &context = parts.context();
-            responder.answer(
-                jsonReply(jsonList(found.value(), [&context](JsonWriter &out, const RecoveryAuditLine &each) {
-                    write(out, each, context);
-                })));
-        });
+    for (RecoveryAuditLine &line : lines)
+        line.message = withoutHookCommands(line.message);
+    return lines;
 }
 
-static void dossier(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
+static void auditRecoverySteps(const HandlerParts &parts, const QString &uid, bool mayWrite, const Responder &responder)
 {
-    parts.recoveries.dossier(request.value("uid"), [parts, responder](const Result<RecoveryDossier> &found) {
+    parts.recoveries.auditLines(uid, [parts, mayWrite, responder](const Result<QList<RecoveryAuditLine>> &found) {
         if (!found)
             return responder.answer(errorReply(found.error()));
+        const WireContext &context = parts.context();
+        responder.answer(jsonReply(
+            jsonList(mayWrite ? *found : redacted(*found),
+                     [&context](JsonWriter &out, const RecoveryAuditLine &each) { write(out, each, context); })));
+    });
+}
+
+static void dossier(const HandlerParts &parts, const QString &uid, bool mayWrite, const Responder &responder)
+{
+    parts.recoveries.dossier(uid, [parts, mayWrite, responder](const Result<RecoveryDossier> &found) {
+        if (!found)
+            return responder.answer(errorReply(found.error()));
+        RecoveryDossier shown = *found;
+        if (!mayWrite)
+            shown.audit = redacted(shown.audit);
         JsonWriter out;
-        writeDossier(out, found.value(), parts.context());
+        writeDossier(out, shown, parts.context());
         responder.answer(jsonReply(out.take()));
     });
+}
+
+/// For the record of one recovery, of which users who may write see more.
+static ApiHandler byPermission(Api &api, const HandlerParts &parts,
+                               void (*respond)(const HandlerParts &, const QString &, bool, const Responder &))
+{
+    return [&api, parts, respond](const ApiRequest &request, const Responder &responder) {
+        api.mayWrite(request, [parts, respond, responder, uid = request.value("uid")](const Result<bool> &may) {
+            respond(parts, uid, may.valueOr(false), responder);
+        });
+    };
 }
 
 void bindRecoveryHandlers(Api &api, const HandlerParts &parts)
@@ -159,10 +179,8 @@ void bindRecoveryHandlers(Api &api, const HandlerParts &parts)
     api.bind(OperationId::Findings, atOnce([parts](const ApiRequest &r) { return findings(parts, r); }));
     api.bind(OperationId::AuditRecovery,
              [parts](const ApiRequest &r, const Responder &responder) { auditRecovery(parts, r, responder); });
-    api.bind(OperationId::AuditRecoverySteps,
-             [parts](const ApiRequest &r, const Responder &responder) { auditRecoverySteps(parts, r, responder); });
-    api.bind(OperationId::RecoveryDossier,
-             [parts](const ApiRequest &r, const Responder &responder) { dossier(parts, r, responder); });
+    api.bind(OperationId::AuditRecoverySteps, byPermission(api, parts, auditRecoverySteps));
+    api.bind(OperationId::RecoveryDossier, byPermission(api, parts, dossier));
 }
 
 } // namespace baton

@@ -105,6 +105,24 @@ private Q_SLOTS:
         QCOMPARE(fixture->discovery.threads.size(), size_t(write.status == 200 ? 1 : 0));
     }
 
+    void hookCommandsAreHiddenFromReaders()
+    {
+        const auto fixture = guarded(AccessMethod::Multi);
+        fixture->history.recoveries = {fixture->recovery()};
+        for (const QString &line : {u"PreFailoverProcesses: running: vip\n-p hush"_s, u"output: hush"_s,
+                                    u"PostFailoverProcesses: done after 3 ms: vip hush"_s,
+                                    u"PreFailoverProcesses: failed after 3 ms: exit code 7: vip hush"_s,
+                                    u"run-hooks: PreFailoverProcesses: ended after 60 s: vip hush"_s,
+                                    u"Running PreFailoverProcesses hook 1 of 2: vip hush"_s, u"promoted: db2"_s})
+            fixture->history.lines.append({1, u"17:abc"_s, fixture->clock.wall(), line});
+        for (const char *request : {"GET /api/audit-recovery-steps/17:abc", "GET /api/v2/recovery/17:abc"}) {
+            QCOMPARE(fixture->ask(request, basic("dba:s3cret")).body.count("hush"), 6);
+            const QByteArray shown = fixture->ask(request, basic("readonly:")).body;
+            QVERIFY2(!shown.contains("hush"), shown.constData());
+            QVERIFY2(shown.contains("exit code 7: ***") && shown.contains("promoted: db2"), shown.constData());
+        }
+    }
+
     /// Permission to write does not extend to foreign pages in the user's browser.
     void sitesWriteNothing_data()
     {

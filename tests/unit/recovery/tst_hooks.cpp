@@ -159,7 +159,9 @@ private Q_SLOTS:
         QVERIFY(!ran.ok());
         QCOMPARE(ran.error().code, ErrorCode::Refused);
         QCOMPARE(ran.error().native, 7);
-        QCOMPARE(ran.error().message, kList + QStringLiteral(": exit code 7: exit 7"));
+        QCOMPARE(ran.error().message, kList + QStringLiteral(": exit code 7 (hook 1)"));
+        for (const QString &note : std::as_const(hooks.notes))
+            QVERIFY2(note.endsWith(u"exit 7") && !withoutHookCommands(note).contains(u"exit 7"), qPrintable(note));
         QVERIFY(hooks.written().isEmpty());
     }
 

@@ -65,6 +65,9 @@ private Q_SLOTS:
         QVERIFY(troublesBeforeFailover(settings).isEmpty());
         settings.lists[u"PreFailoverProcesses"_s] = {u"/no/such/program"_s};
         QCOMPARE(troublesBeforeFailover(settings).size(), 1);
+        settings.lists[u"PreFailoverProcesses"_s] = {u"true"_s, u"/no/such/hook --password=s3cret"_s};
+        QCOMPARE(troublesBeforeFailover(settings),
+                 QStringList{u"PreFailoverProcesses would fail: there is no /no/such/hook (hook 2)"_s});
     }
 };
 
