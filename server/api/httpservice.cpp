@@ -159,6 +159,9 @@ Status HttpService::listen()
     BATON_CHECK(checkAccess(m_parts->options.access));
     BATON_CHECK(m_parts->tls.begin());
     BATON_CHECK(m_parts->bind());
+    const bool isRestricted = !m_parts->options.listenSocket.isEmpty() || m_parts->certificates.demands();
+    for (const QString &warning : proxyWarnings(m_parts->options.access, isRestricted))
+        logWarning(warning);
     return m_parts->startFeed();
 }
 
@@ -169,7 +172,8 @@ Status HttpService::Parts::bind()
     BATON_TRY(place, ListenAddress::parse(options.listenAddress));
     BATON_TRY(address, place.address());
     BATON_CHECK(edge.listen(address, place.port));
-    if (!address.isLoopback() && !guard.authenticates() && !certificates.demands()) {
+    if (!address.isLoopback() && !guard.authenticates() && !certificates.demands()
+        && options.access.allowedAddresses.isEmpty()) {
         logWarning(QStringLiteral("THE HTTP API IS OPEN TO EVERYBODY who reaches %1: it listens beyond this machine "
                                   "without authentication. Set ListenAddress to 127.0.0.1:%2, or an "
                                   "AuthenticationMethod.")

@@ -87,7 +87,7 @@ public:
     /// Where events are published, from any thread, as long as the service exists.
     EventSink &events();
     /// Takes over what may change while it serves: ReadOnly, RequirePostForWrites, AuthUserHeader,
-    /// PowerAuthUsers, PowerAuthGroups, SSLValidOUs, StatusOUVerify.
+    /// PowerAuthUsers, PowerAuthGroups, HTTPAllowedAddresses, SSLValidOUs, StatusOUVerify.
     void reconfigure(const HttpOptions &options);
     /// Takes over its certificate and key as just read again, for connections to come. What is wrong with them is logged, and
     /// the ones in use stay.

@@ -3,8 +3,10 @@
 #include "server/config/draft.h"
 #include "server/config/effects.h"
 #include "server/config/literals.h"
+#include "server/config/shownvalue.h"
 
 #include <QFileInfo>
+#include <QHostAddress>
 
 namespace baton {
 namespace {
@@ -53,6 +55,19 @@ void checkFile(Draft &draft, const NeededFile &needed)
         draft.problem(key, QStringLiteral("\"%1\" cannot be read by this user; %2 needs it").arg(needed.file, reason));
 }
 
+void checkAllowedAddresses(Draft &draft)
+{
+    for (const QString &text : std::as_const(draft.settings.httpAllowedAddresses)) {
+        // Qt would take "10.1" for a whole network.
+        const QString address = text.section(u'/', 0, 0);
+        const bool isComplete = address.contains(u':') || address.split(u'.', Qt::SkipEmptyParts).size() == 4;
+        if (!isComplete || QHostAddress::parseSubnet(text).first.isNull())
+            draft.problem(QStringLiteral("HTTPAllowedAddresses"),
+                          QStringLiteral("expected an IP address, or a network such as 10.0.0.0/24, found \"%1\"")
+                              .arg(shownValue(text)));
+    }
+}
+
 /// Refuses settings that need a feature which this build does not have.
 void checkBuildOptions([[maybe_unused]] Draft &draft)
 {
@@ -89,6 +104,7 @@ void checkCompany(Draft &draft)
                       QStringLiteral("must name a header when AuthenticationMethod is proxy"));
     for (const auto &[key, advice] : missedKeys(s))
         draft.warn(key, advice);
+    checkAllowedAddresses(draft);
     checkBuildOptions(draft);
     warnOfLiterals(draft);
     if (s.instancePollSeconds == 0)

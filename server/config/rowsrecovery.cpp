@@ -139,6 +139,8 @@ const QList<SettingRow> &recoverySettingRows()
          u"List one server that answers at several addresses as several; for load tests"},
         {u"RequirePostForWrites", &Settings::requirePostForWrites,
          u"Routes that change something answer to POST only, not to GET"},
+        {u"HTTPAllowedAddresses", &Settings::httpAllowedAddresses,
+         u"IP addresses and networks from which alone requests are accepted; empty: all"},
         {u"HookHiddenVariables", &Settings::hookHiddenVariables,
          u"Variables of the service's environment that hooks do not get; * stands for any text"},
         {u"EtcdAddress", &Settings::etcdAddress,

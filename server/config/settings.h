@@ -131,6 +131,7 @@ struct Settings {
     QString authUserHeader = QStringLiteral("X-Forwarded-User");
     QStringList powerAuthUsers = {QStringLiteral("*")};
     QStringList powerAuthGroups;
+    QStringList httpAllowedAddresses; // Baton's own
     qint64 accessTokenUseExpirySeconds = 60;
     qint64 accessTokenExpiryMinutes = 1440;
 

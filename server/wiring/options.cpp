@@ -165,6 +165,8 @@ HttpOptions httpOptions(const Settings &settings)
     options.access.userHeader = settings.authUserHeader;
     options.access.powerUsers = settings.powerAuthUsers;
     options.access.powerGroups = settings.powerAuthGroups;
+    if (settings.listenSocket.isEmpty()) // clients of a Unix socket have no address
+        options.access.allowedAddresses = settings.httpAllowedAddresses;
     options.access.isInGroups = isInSystemGroups;
     options.tls = listenerFiles(settings);
     // Against DNS rebinding. Not needed with passwords or cookies, which browsers keep for each host name, nor with TLS, where the

@@ -53,6 +53,21 @@ QByteArray cookie(const RequestHead &head, QByteArrayView name)
     return {};
 }
 
+/// A dual-stack socket shows IPv4 clients as ::ffff:a.b.c.d.
+QHostAddress unmapped(const QHostAddress &peer)
+{
+    bool isV4 = false;
+    const quint32 v4 = peer.toIPv4Address(&isV4);
+    return isV4 ? QHostAddress(v4) : peer;
+}
+
+bool isAllowed(const QHostAddress &peer, const QStringList &networks)
+{
+    return networks.isEmpty() || std::ranges::any_of(networks, [&peer](const QString &network) {
+               return peer.isInSubnet(QHostAddress::parseSubnet(network));
+           });
+}
+
 } // namespace
 
 AccessGuard::AccessGuard(AccessOptions options, const Clock &clock)
@@ -68,6 +83,7 @@ void AccessGuard::reconfigure(const AccessOptions &options)
     m_options.userHeader = options.userHeader;
     m_options.powerUsers = options.powerUsers;
     m_options.powerGroups = options.powerGroups;
+    m_options.allowedAddresses = options.allowedAddresses;
     m_members.clear();
 }
 
@@ -80,6 +96,12 @@ StoreWork &AccessGuard::work()
 
 std::variant<Caller, HttpReply> AccessGuard::identify(const HttpRequest &request)
 {
+    if (const QHostAddress peer = unmapped(request.peer); !isAllowed(peer, m_options.allowedAddresses)) {
+        const QString why =
+            QStringLiteral("Requests from %1 are refused: it is not in HTTPAllowedAddresses.").arg(peer.toString());
+        m_log.tell(why);
+        return errorReply(why, 403);
+    }
     switch (m_options.method) {
     case AccessMethod::Basic:
     case AccessMethod::Multi: return identifyByPassword(request);

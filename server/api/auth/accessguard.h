@@ -29,6 +29,7 @@ struct AccessOptions {
     QString userHeader = QStringLiteral("X-Forwarded-User"); ///< AuthUserHeader
     QStringList powerUsers = {QStringLiteral("*")};          ///< PowerAuthUsers
     QStringList powerGroups;                                 ///< PowerAuthGroups
+    QStringList allowedAddresses;                            ///< HTTPAllowedAddresses
     /// Whether a public and a secret token belong together and have not expired. Blocking: called on a thread of the guard's.
     std::function<Result<bool>(const QString &publicToken, const QString &secretToken)> tokenIsValid;
     /// The secret that belongs to a public token, once. Blocking, on any thread.
@@ -41,6 +42,9 @@ struct AccessOptions {
 
 /// An error, as a sentence, when the settings do not make sense together; then nothing may be served.
 Status checkAccess(const AccessOptions &options);
+/// Warnings for the start: what authentication by a proxy does not protect with these settings. `isRestricted`: a Unix socket or client
+/// certificates keep others than the proxy out.
+QStringList proxyWarnings(const AccessOptions &options, bool isRestricted);
 /// Whether the operating system has `user` in one of `groups`, which are names.
 bool isInSystemGroups(const QString &user, const QStringList &groups);
 
@@ -55,11 +59,12 @@ class AccessGuard
 public:
     AccessGuard(AccessOptions options, const Clock &clock);
 
-    /// The caller, or the answer to send instead: 401 for a wrong name or password, 429 after too many of them.
+    /// The caller, or the answer to send instead: 401 for a wrong name or password, 429 after too many of them,
+    /// 403 for an address that is not allowed.
     std::variant<Caller, HttpReply> identify(const HttpRequest &request);
     /// Whether the caller may write: answers at once or later in this thread. An error when that could not be found out.
     void mayWrite(const HttpRequest &request, const Caller &caller, std::function<void(Result<bool>)> answer);
-    /// Takes over AuthUserHeader, PowerAuthUsers and PowerAuthGroups; the rest holds until a restart.
+    /// Takes over AuthUserHeader, PowerAuthUsers, PowerAuthGroups and HTTPAllowedAddresses; the rest holds until a restart.
     void reconfigure(const AccessOptions &options);
     bool authenticates() const { return m_options.method != AccessMethod::Open; }
 

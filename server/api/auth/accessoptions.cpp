@@ -52,6 +52,24 @@ Status checkAccess(const AccessOptions &options)
     return Done{};
 }
 
+QStringList proxyWarnings(const AccessOptions &options, bool isRestricted)
+{
+    QStringList warnings;
+    if (options.method != AccessMethod::Proxy)
+        return warnings;
+    if (options.powerUsers.contains(QStringLiteral("*")))
+        warnings
+            << QStringLiteral(
+                   "AuthenticationMethod is proxy and PowerAuthUsers has \"*\": every request may write, even without the %1 header. List the users in PowerAuthUsers.")
+                   .arg(options.userHeader);
+    if (!isRestricted && options.allowedAddresses.isEmpty())
+        warnings
+            << QStringLiteral(
+                   "AuthenticationMethod is proxy: anyone who reaches the port directly can name any user in %1. List the proxy in HTTPAllowedAddresses, or use ListenSocket.")
+                   .arg(options.userHeader);
+    return warnings;
+}
+
 bool isInSystemGroups(const QString &user, const QStringList &groups)
 {
     std::vector<char> room(64 << 10);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/edge/socketfile.h"
+#include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/servicefixture.h"
 
@@ -103,6 +104,35 @@ private Q_SLOTS:
         if (write.status == 500 && !fields.contains("broken"))
             QCOMPARE(write.body, R"({"Code":"ERROR","Message":"Unauthorized","Details":null})");
         QCOMPARE(fixture->discovery.threads.size(), size_t(write.status == 200 ? 1 : 0));
+    }
+
+    void onlyListedAddressesAreServed()
+    {
+        const auto fixture = guarded(AccessMethod::Proxy,
+                                     [](HttpOptions &options) { options.access.allowedAddresses = {u"127.0.0.2"_s}; });
+        for (const char *request : {"GET /api/clusters", "GET /api/discover/db4/3304"})
+            QCOMPARE(fixture->ask(request, "X-User: ann\r\nX-Forwarded-For: 127.0.0.2\r\n").status, 403);
+        AccessOptions options;
+        AccessGuard guard(options, fixture->clock);
+        options.allowedAddresses = {u"10.0.0.0/24"_s, u"::1"_s};
+        guard.reconfigure(options);
+        const auto accepts = [&guard](const QString &address) {
+            HttpRequest request;
+            request.peer = QHostAddress(address);
+            return std::holds_alternative<Caller>(guard.identify(request));
+        };
+        QVERIFY(accepts(u"10.0.0.7"_s) && accepts(u"::ffff:10.0.0.7"_s) && accepts(u"::1"_s));
+        QVERIFY(!accepts(u"10.0.1.7"_s) && !accepts(u"::2"_s) && !accepts({}));
+    }
+
+    void anUnprotectedProxySetupIsWarnedOf()
+    {
+        const LogLines log;
+        guarded(AccessMethod::Proxy, [](HttpOptions &options) { options.access.allowedAddresses = {u"::1"_s}; });
+        QCOMPARE(log.all(), QStringList());
+        guarded(AccessMethod::Proxy, [](HttpOptions &options) { options.access.powerUsers = {u"*"_s}; });
+        QCOMPARE(log.all().filter(u"without the X-User header"_s).size(), 1);
+        QCOMPARE(log.all().filter(u"HTTPAllowedAddresses"_s).size(), 1);
     }
 
     void hookCommandsAreHiddenFromReaders()

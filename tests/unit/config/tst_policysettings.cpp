@@ -6,6 +6,7 @@
 #include "server/config/settingsrows.h"
 #include "server/config/settingstext.h"
 #include "tests/support/testmain.h"
+#include "tests/unit/config/configfiles.h"
 
 #include <QFile>
 #include <QTemporaryDir>
@@ -42,6 +43,7 @@ private Q_SLOTS:
     void filtersMatchAsUpstreams_data();
     void filtersMatchAsUpstreams();
     void theSampleLoadsToTheDefaults();
+    void allowedAddressesAreChecked();
     void everyKeyIsExplained();
     void aFileIsChecked();
     void allMistakesOfAFileAreToldAtOnce();
@@ -123,6 +125,18 @@ void TstPolicySettings::theSampleLoadsToTheDefaults()
             QCOMPARE(row.name() + valueText(row, sample), row.name() + valueText(row, defaults));
     }
     QVERIFY(sample.policy.detachLostReplicas);
+}
+
+void TstPolicySettings::allowedAddressesAreChecked()
+{
+    const test::Files files;
+    const auto loads = [&files](const QByteArray &address) {
+        return files.load("{\"HTTPAllowedAddresses\": [\"" + address + "\"]}").ok();
+    };
+    for (const char *good : {"10.0.0.7", "10.0.0.0/24", "::1", "fd00::/8"})
+        QVERIFY2(loads(good), good);
+    for (const char *bad : {"", "proxy", "10.1", "10.0.0.", "10.0.0.0/33", "10.0.0.7:80"})
+        QVERIFY2(!loads(bad), bad);
 }
 
 void TstPolicySettings::everyKeyIsExplained()
