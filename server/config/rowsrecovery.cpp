@@ -141,6 +141,8 @@ const QList<SettingRow> &recoverySettingRows()
          u"Routes that change something answer to POST only, not to GET"},
         {u"HTTPAllowedAddresses", &Settings::httpAllowedAddresses,
          u"IP addresses and networks from which alone requests are accepted; empty: all"},
+        {u"SnapshotTopologiesPurgeDays", &Settings::snapshotTopologiesPurgeDays,
+         u"Retention of topology snapshots; 0 keeps them for ever", SettingUse::Live, 0},
         {u"HookHiddenVariables", &Settings::hookHiddenVariables,
          u"Variables of the service's environment that hooks do not get; * stands for any text"},
         {u"EtcdAddress", &Settings::etcdAddress,

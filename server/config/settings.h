@@ -91,6 +91,7 @@ struct Settings {
     bool skipMaxScaleCheck = true;
     qint64 unseenInstanceForgetHours = 240;
     qint64 snapshotTopologiesIntervalHours = 0;
+    qint64 snapshotTopologiesPurgeDays = 0; // Baton's own
     qint64 discoveryMaxConcurrency = 300;
     qint64 discoveryQueueCapacity = 100000;
     qint64 discoveryQueueMaxStatisticsSize = 120;

@@ -59,6 +59,7 @@ constexpr ValueRule kRules[] = {
     // Audit
     {u"AuditLogFile", K::FileToWrite},
     {u"AuditPurgeDays", K::Range, 0, kDays},
+    {u"SnapshotTopologiesPurgeDays", K::Range, 0, kDays},
     // Agents
     {u"UnseenAgentForgetHours", K::Range, 0, kHours},
     {u"SeedWaitSecondsBeforeSend", K::Range, 0, kMany},

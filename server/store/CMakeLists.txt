@@ -35,6 +35,7 @@ baton_add_library(baton_store
     recoveries/planhistory.cpp
     recoveries/plantable.cpp
     tables/pooltable.cpp
+    purgebatch.cpp
     recoveries/recoverycodec.cpp
     recoveries/recoverylines.cpp
     recoveries/recoveryquestions.cpp
@@ -42,6 +43,7 @@ baton_add_library(baton_store
     recoveries/registration.cpp
     raft/replicatedstore.cpp
     tables/requesttable.cpp
+    retention.cpp
     sql/row.cpp
     schema/schema.cpp
     schema/schemachanges.cpp

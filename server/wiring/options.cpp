@@ -179,9 +179,7 @@ HttpOptions httpOptions(const Settings &settings)
 
 BackendSyncRules backendSyncRules(const Settings &settings)
 {
-    return {settings.policy, std::chrono::minutes(settings.candidateInstanceExpireMinutes),
-            std::chrono::hours(24 * settings.auditPurgeDays), std::chrono::minutes(settings.instancePoolExpiryMinutes),
-            std::chrono::minutes(settings.accessTokenExpiryMinutes)};
+    return {settings.policy, std::chrono::minutes(settings.candidateInstanceExpireMinutes)};
 }
 
 MaintenanceRules maintenanceRules(const Settings &settings)

@@ -91,6 +91,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , monitor(settings.of(monitor, &Settings::policy), {}, dispatcher, demotedMasters, events)
     , changePublisher(store, events, discovers)
     , analyses(*database, store, clock, settings.of(analyses, analysesKept))
+    , retention(*database, clock, settings.of(retention, retentionRules))
     , reasons(*database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); })
     , failoverTrials(
           clock,
@@ -131,6 +132,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                        reasons.tick(leads);
                        readiness.tick(leads);
                        maintenanceJobs.tick(leads);
+                       retention.tick();
                        pseudoGtids.tick(leads);
                        sourceLists.tick(leads && !backendSync.node().globallyDisabled);
                        eventMover.tick(leads);

@@ -34,6 +34,7 @@
 #include "server/ha/raftleadership.h"
 #include "server/publishing/haproxyagent.h"
 #include "server/service.h"
+#include "server/store/retention.h"
 #include "server/store/tables/audittable.h"
 #include "server/store/tables/tlstable.h"
 #include "server/store/tables/topologyhistory.h"
@@ -101,6 +102,7 @@ struct Services final : public ConfigurationReload {
     FailureMonitor monitor;
     FleetChangePublisher changePublisher;
     AnalysisLog analyses;
+    Retention retention;
     ReasonKeeper reasons;
     FailoverTrials failoverTrials;
     ReadinessKeeper readiness;

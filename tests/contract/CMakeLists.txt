@@ -8,6 +8,7 @@ baton_add_test(contract
     ${PROJECT_SOURCE_DIR}/tests/support/memorydecisionlogmarks.cpp tst_annotations.cpp tst_migrating.cpp
     ${tables}/tst_instancetable.cpp ${tables}/tst_marktables.cpp ${tables}/tst_nodetable.cpp ${tables}/tst_plantable.cpp
     ${tables}/tst_recoverytable.cpp ${tables}/tst_registration.cpp ${tables}/tst_storedecisionlog.cpp
+    ${tables}/tst_retention.cpp
     ${tables}/tst_auditoutputs.cpp ${tables}/tst_coordinatestable.cpp ${tables}/tst_nametable.cpp
     ${tables}/tst_replicatedstore.cpp ${tables}/tst_storedrows.cpp ${tables}/tst_topologyhistory.cpp ${tables}/tst_writebehind.cpp
   ALONE tst_annotations.cpp ${tables}/tst_replicatedstore.cpp ${tables}/tst_recoverytable.cpp ${tables}/tst_storedecisionlog.cpp ${tables}/tst_marktables.cpp

@@ -41,9 +41,11 @@ void AnalysisLog::tick(bool leads)
 {
     const Mono now = m_clock.now();
     if (now >= m_nextPurge) {
-        m_nextPurge = now + std::chrono::hours(1);
-        if (const Status done = m_table.purge(m_clock.wall() - m_keep.load()); !done.ok())
-            logWarning(QStringLiteral("Old analyses cannot be deleted: %1").arg(done.error().message));
+        const Result<bool> hasMore = m_table.purge(m_clock.wall() - m_keep.load());
+        if (!hasMore.valueOr(false))
+            m_nextPurge = now + std::chrono::hours(1);
+        if (!hasMore.ok())
+            logWarning(QStringLiteral("Old analyses cannot be deleted: %1").arg(hasMore.error().message));
     }
     // By then every server has answered, or was found not to.
     if (leads && !m_endedLeft && now - m_started >= std::chrono::minutes(1))

@@ -140,7 +140,6 @@ Status BackendSync::run()
         m_parts.recoveries.expireBlocks(rules()->policy.recoveryBlock.period, rules()->policy.detectionBlock, now));
     BATON_CHECK(followLost(leading));
     m_parts.jobs(leading);
-    BATON_CHECK(purge());
     return resumeLeft();
 }
 
@@ -263,22 +262,6 @@ Status BackendSync::followLost(bool leads)
     if (lostNeedRenewal(*fleet, policy, wall))
         (void)m_parts.decisionLog.submit(
             decision::renewLostInRecovery(m_parts.self.host, wall, wall + policy.lostDowntime));
-    return Done{};
-}
-
-/// Once an hour: records that are old enough go.
-Status BackendSync::purge()
-{
-    const Mono now = m_parts.clock.now();
-    if (now < m_nextPurge)
-        return Done{};
-    m_nextPurge = now + std::chrono::hours(1);
-    const Wall old = m_parts.clock.wall() - rules()->keepRecords;
-    BATON_CHECK(m_parts.audit.purge(old));
-    BATON_CHECK(m_parts.recoveries.purge(old));
-    BATON_CHECK(m_parts.decisionLog.purge(old));
-    BATON_CHECK(m_parts.decisions.purge(m_parts.clock.wall() - rules()->poolExpiry,
-                                        m_parts.clock.wall() - rules()->tokenExpiry, old));
     return Done{};
 }
 

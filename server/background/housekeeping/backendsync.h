@@ -24,9 +24,6 @@ namespace baton {
 struct BackendSyncRules {
     Policy policy;
     Duration candidateExpiry = std::chrono::minutes(60);
-    Duration keepRecords = std::chrono::hours(7 * 24); ///< AuditPurgeDays
-    Duration poolExpiry = std::chrono::minutes(60);    ///< InstancePoolExpiryMinutes
-    Duration tokenExpiry = std::chrono::hours(24);     ///< AccessTokenExpiryMinutes
 };
 
 /// What the tick reads, and what it informs.
@@ -76,7 +73,6 @@ private:
     Status readDecisions();
     Status followLost(bool leads);
     Status followKeys();
-    Status purge();
     void conclude(const Status &status);
     void noteSilence();
     void stopLeading();
@@ -94,7 +90,6 @@ private:
     Mono m_asked = kNever; ///< when the tick under way began; the ticking thread only
     Published<Standing> m_standing{std::make_shared<const Standing>()}; ///< as the failure monitor was told
     // The store's thread only.
-    Mono m_nextPurge = kNever;
     Mono m_nextLost = kNever;
     QSet<InstanceKey> m_listed;
     Published<NodeFacts> m_node{std::make_shared<const NodeFacts>()};

@@ -31,7 +31,10 @@ Status TopologyRecorder::record(const FleetSnapshot &fleet)
     if (m_clock.now() < m_nextPurge)
         return Done{};
     m_nextPurge = m_clock.now() + 1h;
-    return m_table.purge(m_clock.wall() - m_keep.load());
+    BATON_TRY(hasMore, m_table.purge(m_clock.wall() - m_keep.load()));
+    if (hasMore)
+        m_nextPurge = kNever;
+    return Done{};
 }
 
 } // namespace baton

@@ -3,6 +3,7 @@
 #include "server/store/recoveries/analysistable.h"
 
 #include "model/analysis/finding.h"
+#include "server/store/purgebatch.h"
 
 namespace baton {
 
@@ -84,12 +85,10 @@ Result<QList<InstanceKey>> AnalysisTable::withProblem()
     return keys;
 }
 
-Status AnalysisTable::purge(Wall before)
+Result<bool> AnalysisTable::purge(Wall before)
 {
-    BATON_CHECK(m_database.write(
-        QStringLiteral("delete from database_instance_analysis_changelog where analysis_timestamp < ?"),
-        {sqlTimeNotNull(before)}));
-    return Done{};
+    return purgeBatch(m_database, {u"database_instance_analysis_changelog", u"changelog_id", u"analysis_timestamp"},
+                      sqlTimeNotNull(before));
 }
 
 } // namespace baton

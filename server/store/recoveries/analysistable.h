@@ -42,8 +42,8 @@ public:
     Result<QList<AnalysisChange>> ofCluster(const QString &clusterName, int most);
     /// Servers that had a problem when they were last noted.
     Result<QList<InstanceKey>> withProblem();
-    /// Deletes what is older than `before`.
-    Status purge(Wall before);
+    /// Deletes one batch of what is older than `before`. True if more may be left.
+    Result<bool> purge(Wall before);
 
 private:
     Database &m_database;

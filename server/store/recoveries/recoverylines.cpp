@@ -87,15 +87,17 @@ Status RecoveryTable::purge(Wall before)
         // Read first, because MySQL does not delete from a table that the same statement reads.
         QStringList uids;
         BATON_CHECK(m_database.read(
-            QStringLiteral("select recovery_uid from baton_plan group by recovery_uid having max(created_at) < ? and "
-                           "sum(state = 'open') = 0"),
-            {toMicroseconds(before)}, [&](const Row &row) { uids.append(row.text(0)); }));
+            QStringLiteral(
+                "select recovery_uid from baton_plan expired where created_at < ? and not exists (select 1 from "
+                "baton_plan kept where kept.recovery_uid = expired.recovery_uid and (kept.created_at >= ? or kept.state = 'open'))"),
+            {toMicroseconds(before), toMicroseconds(before)}, [&](const Row &row) { uids.append(row.text(0)); }));
+        if (uids.isEmpty())
+            return Done{};
         // A step that made a server read-only by hand is kept until the server is writeable again: closedByHand() needs it.
         BATON_CHECK(m_database.read(
             QStringLiteral(
-                "select recovery_uid from baton_step closed where kind = ? and state = 'done' and not exists "
-                "(select 1 from baton_step later where later.target = closed.target and later.kind in (?, ?) "
-                "and later.state = 'done' and later.started_at > closed.started_at)"),
+                "select recovery_uid from baton_step where kind = ? and state = 'done' and (target, started_at) in "
+                "(select target, max(started_at) from baton_step where kind in (?, ?) and state = 'done' group by target)"),
             {toString(StepKind::SetReadOnly), toString(StepKind::SetReadOnly), toString(StepKind::SetWriteable)},
             [&](const Row &row) { uids.removeAll(row.text(0)); }));
         for (const QString &uid : uids) {

@@ -53,11 +53,4 @@ Result<QList<AuditEntry>> AuditTable::read(int page, const QString &where, Binds
     return entries;
 }
 
-Status AuditTable::purge(Wall before)
-{
-    BATON_CHECK(
-        m_database.write(QStringLiteral("delete from audit where audit_timestamp < ?"), {sqlTimeNotNull(before)}));
-    return Done{};
-}
-
 } // namespace baton

@@ -33,8 +33,6 @@ public:
     /// The same, of a cluster, by all the names that it has had.
     Result<QList<AuditEntry>> listOfClusters(int page, const QStringList &names);
     Result<QList<AuditEntry>> newest(int most) { return read(0, {}, {}, most); }
-    /// Deletes what is older than `before` (AuditPurgeDays).
-    Status purge(Wall before);
 
 private:
     Result<QList<AuditEntry>> read(int page, const QString &where, Binds binds, int pageSize = kPageSize);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/tables/topologytable.h"
 
+#include "server/store/purgebatch.h"
 #include "server/store/tables/instancecolumns.h"
 
 namespace baton {
@@ -53,8 +54,20 @@ Result<QList<TopologyChange>> TopologyTable::ofClusters(const QStringList &names
                 binds);
 }
 
+Result<bool> TopologyTable::purge(Wall before)
+{
+    Wall end = before;
+    // The oldest rows are those that the last batch has kept.
+    BATON_CHECK(m_database.read(
+        u"select since from baton_topology where since > (select min(since) from baton_topology) "
+        "and since < ? order by since limit 1 offset ?"_s,
+        {toMicroseconds(before), kPurgeBatch}, [&end](const Row &row) { end = fromMicroseconds(row.number(0)); }));
+    BATON_CHECK(compact(end));
+    return end < before;
+}
+
 /// The last of a server's old rows stays, and gets the time `before`: the topologies of earlier moments are no longer whole.
-Status TopologyTable::purge(Wall before)
+Status TopologyTable::compact(Wall before)
 {
     return m_database.batch([&]() -> Status {
         BATON_TRY(old, read(u"where t.since < ?"_s, {toMicroseconds(before)}));

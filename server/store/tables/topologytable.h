@@ -18,10 +18,11 @@ public:
     Result<PastTopology> newest();
     /// All changes of the servers that have been in a cluster of one of these names, oldest first.
     Result<QList<TopologyChange>> ofClusters(const QStringList &names);
-    /// Deletes what is not needed to tell the topologies from `before` on.
-    Status purge(Wall before);
+    /// Deletes one batch of what is not needed to tell the topologies from `before` on. True if more is left.
+    Result<bool> purge(Wall before);
 
 private:
+    Status compact(Wall before);
     Result<QList<TopologyChange>> read(const QString &choice, const Binds &binds);
 
     Database &m_database;

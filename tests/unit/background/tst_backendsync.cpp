@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/store/retention.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/background/synced.h"
@@ -250,6 +251,8 @@ private Q_SLOTS:
     void recordsGoWhenTheyAreOldEnough()
     {
         Synced node;
+        Retention retention(node.store.db(), node.clock, {});
+        node.duringJobs = [&retention] { retention.tick(); };
         const Wall begin = node.clock.wall();
         const InstanceKey m = keyOf(u"m"_s);
         VERIFY_OK(node.audit.add({0, begin, u"begin-downtime"_s, m, {}, {}}));

@@ -15,6 +15,7 @@ baton_add_test(unit/store
     tst_registration.cpp
     tst_replicatedstore.cpp
     tst_requesttable.cpp
+    tst_retention.cpp
     tst_schema.cpp
     tst_sqltext.cpp
     tst_storedecisionlog.cpp

@@ -131,9 +131,7 @@ void TstNodeTable::auditIsListedNewestFirst()
     QCOMPARE(table.list(0)->first().message, QStringLiteral("24"));
     QCOMPARE(table.list(1)->size(), 5);
     QCOMPARE(table.list(0, key("db1"))->size(), 12);
-    VERIFY_OK(table.purge(at(20)));
-    QCOMPARE(table.list(0)->size(), 5);
-    QVERIFY(table.list(0)->last().at == at(20));
+    QVERIFY(table.list(0)->last().at == at(5));
 }
 
 BATON_TEST(TstNodeTable)

@@ -177,10 +177,9 @@ private Q_SLOTS:
     {
         Settings settings;
         settings.candidateInstanceExpireMinutes = 7;
-        settings.auditPurgeDays = 3;
         settings.policy.recoveryBlock = 5s;
         const BackendSyncRules rules = backendSyncRules(settings);
-        QVERIFY(rules.candidateExpiry == 7min && rules.keepRecords == std::chrono::hours(72));
+        QVERIFY(rules.candidateExpiry == 7min);
         QVERIFY(rules.policy.recoveryBlock == 5s);
     }
 
