@@ -14,11 +14,10 @@ namespace {
 /// So many plans, and as many lines of the audit, are searched.
 constexpr int kMostSearched = 5000;
 
-AuditedAct actOf(const RecordedPlan &recorded)
+AuditedAct actOf(const Plan &plan, Wall at)
 {
-    const Plan &plan = recorded.plan;
     const Planner *planner = plannerOf(plan.kind);
-    AuditedAct act{recorded.at,
+    AuditedAct act{at,
                    plan.isByHand() ? plan.order.command
                        : planner   ? planner->auditType.toString()
                                    : plan.kind,
@@ -26,8 +25,8 @@ AuditedAct actOf(const RecordedPlan &recorded)
                    plan.clusterName,
                    plan.summary,
                    plan.order.by,
-                   plan.order.from,
-                   toString(recorded.state)};
+                   plan.order.from};
+    act.isChange = plan.isByHand();
     for (const InstanceKey &key : changedBy(plan)) {
         if (key != act.server)
             act.others << key.toString();
@@ -37,6 +36,8 @@ AuditedAct actOf(const RecordedPlan &recorded)
 
 bool hasWords(const AuditedAct &act, const QStringList &words)
 {
+    if (words.isEmpty())
+        return true;
     const QString all =
         (QStringList{act.what, act.server.toString(), act.clusterName, act.text, act.by, act.from, act.outcome}
          + act.others)
@@ -47,24 +48,65 @@ bool hasWords(const AuditedAct &act, const QStringList &words)
 
 } // namespace
 
-Result<AuditTrail> auditTrail(Database &database, const QString &search, qsizetype most)
+PlannedActs::PlannedActs(Database &database) : m_database(database), m_cache(2 * kMostSearched) {}
+
+Status PlannedActs::load(const QList<RecordedPlan> &recorded)
 {
-    BATON_TRY(plans, PlanTable(database).newest(kMostSearched, kReceiverTestKind));
-    BATON_TRY(lines, AuditTable(database).newest(kMostSearched));
-    AuditTrail trail{
-        {}, database.auditOutputs()->backend, plans.size() < kMostSearched && lines.size() < kMostSearched};
-    QHash<std::pair<QString, InstanceKey>, Wall> firstPlanned;
-    for (const RecordedPlan &plan : std::as_const(plans)) {
-        trail.acts << actOf(plan);
-        firstPlanned.insert({trail.acts.last().what, trail.acts.last().server}, plan.at);
+    QStringList missing;
+    for (const RecordedPlan &one : recorded) {
+        if (!m_cache.object({one.uid, one.revision})) // unlike contains(), this protects it from eviction
+            missing << one.uid;
     }
+    if (missing.isEmpty())
+        return Done{};
+    BATON_TRY(plans, PlanTable(m_database).plans(missing));
+    for (const RecordedPlan &one : recorded) {
+        if (const auto plan = plans.constFind(one.uid); plan != plans.cend())
+            m_cache.insert({one.uid, one.revision}, new AuditedAct(actOf(*plan, one.at))); // the cache owns it
+    }
+    return Done{};
+}
+
+Result<bool> PlannedActs::visit(const std::function<bool(const AuditedAct &)> &take)
+{
+    constexpr qsizetype kLoadedAtOnce = 50;
+    BATON_TRY(recorded, PlanTable(m_database).newest(kMostSearched, kReceiverTestKind));
+    const std::lock_guard lock(m_mutex);
+    for (qsizetype index = 0; index < recorded.size(); ++index) {
+        if (index % kLoadedAtOnce == 0)
+            BATON_CHECK(load(recorded.mid(index, kLoadedAtOnce)));
+        const RecordedPlan &one = recorded.at(index);
+        AuditedAct *act = m_cache.object({one.uid, one.revision});
+        if (!act)
+            continue;
+        act->outcome = toString(one.state);
+        if (!take(*act))
+            return false;
+    }
+    return recorded.size() < kMostSearched;
+}
+
+Result<AuditTrail> auditTrail(Database &database, PlannedActs &planned, const QString &search, qsizetype most)
+{
+    const QStringList words = search.simplified().split(u' ', Qt::SkipEmptyParts);
+    AuditTrail trail{{}, database.auditOutputs()->backend};
+    QHash<std::pair<QString, InstanceKey>, Wall> firstPlanned;
+    BATON_TRY(sawAllPlans, planned.visit([&](const AuditedAct &act) {
+        firstPlanned.insert({act.what, act.server}, act.at);
+        if (hasWords(act, words))
+            trail.acts << act;
+        return trail.acts.size() <= most;
+    }));
+    BATON_TRY(lines, AuditTable(database).newest(kMostSearched));
+    trail.isWhole = sawAllPlans && lines.size() < kMostSearched;
     for (const AuditEntry &line : std::as_const(lines)) {
         // The end of a plan has a line too, with whole seconds.
-        if (line.at + 1s < firstPlanned.value({line.type, line.key}, Wall::max()))
-            trail.acts << AuditedAct{line.at, line.type, line.key, line.clusterName, line.message.simplified()};
+        if (line.at + 1s >= firstPlanned.value({line.type, line.key}, Wall::max()))
+            continue;
+        const AuditedAct act{line.at, line.type, line.key, line.clusterName, line.message.simplified()};
+        if (hasWords(act, words))
+            trail.acts << act;
     }
-    const QStringList words = search.simplified().split(u' ', Qt::SkipEmptyParts);
-    trail.acts.removeIf([&words](const AuditedAct &act) { return !hasWords(act, words); });
     std::stable_sort(trail.acts.begin(), trail.acts.end(),
                      [](const AuditedAct &a, const AuditedAct &b) { return a.at > b.at; });
     trail.isWhole = trail.isWhole && trail.acts.size() <= most;

@@ -36,7 +36,7 @@ public:
     }
     Result<AuditTrail> trail(const QString &search, qsizetype most) const
     {
-        return auditTrail(m_database, search, most);
+        return auditTrail(m_database, m_planned, search, most);
     }
     /// The recorded changes of the servers that have been in the cluster, oldest first.
     Result<QList<TopologyChange>> timeline(const Cluster &cluster) const;
@@ -53,6 +53,7 @@ private:
 
     Database &m_database;
     const Clock &m_clock;
+    mutable PlannedActs m_planned{m_database};
 };
 
 } // namespace baton

@@ -23,24 +23,39 @@ static bool takesBack(const Plan &undo, const Plan &done)
 
 Result<QList<RecordedPlan>> PlanTable::newest(int most, const QString &exceptKind)
 {
-    struct Stored {
-        QString json, state;
-        Wall at;
-    };
-    QList<Stored> stored;
+    // created_at has no index, but SQLite knows the order of insertion.
+    const QStringView order =
+        m_database.engine() == Engine::Sqlite ? QStringView(u"rowid") : QStringView(u"created_at");
+    QList<RecordedPlan> found;
     BATON_CHECK(m_database.read(
         QStringLiteral(
-            "select json, created_at, state from baton_plan where kind <> ? and state <> ? order by created_at desc limit ?"),
-        {exceptKind, toString(PlanState::Superseded), most}, [&stored](const Row &row) {
-            stored << Stored{row.text(0), row.text(2), fromMicroseconds(row.number(1))};
+            "select recovery_uid, revision, created_at, state from baton_plan where kind <> ? and state <> ? "
+            "order by %1 desc limit ?")
+            .arg(order),
+        {exceptKind, toString(PlanState::Superseded), most}, [&found](const Row &row) {
+            found << RecordedPlan{row.text(0), int(row.number(1)), fromMicroseconds(row.number(2)),
+                                  parsePlanState(row.text(3)).valueOr(PlanState::Failed)};
         }));
+    std::stable_sort(found.begin(), found.end(),
+                     [](const RecordedPlan &a, const RecordedPlan &b) { return a.at > b.at; });
+    return found;
+}
+
+Result<QHash<QString, Plan>> PlanTable::plans(const QStringList &uids)
+{
+    QHash<QString, QString> stored;
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select recovery_uid, json from baton_plan where recovery_uid in (%1) and state <> ?")
+            .arg(QStringList(uids.size(), QStringLiteral("?")).join(u',')),
+        Binds(uids.cbegin(), uids.cend()) << toString(PlanState::Superseded),
+        [&stored](const Row &row) { stored.insert(row.text(0), row.text(1)); }));
     // Parsed afterwards: a failover may be waiting for the connection.
-    QList<RecordedPlan> plans;
-    for (const Stored &one : std::as_const(stored)) {
-        if (const Result<Plan> plan = planFromJson(QJsonDocument::fromJson(one.json.toUtf8()).object()); plan.ok())
-            plans << RecordedPlan{*plan, one.at, parsePlanState(one.state).valueOr(PlanState::Failed)};
+    QHash<QString, Plan> parsed;
+    for (auto it = stored.cbegin(); it != stored.cend(); ++it) {
+        if (const Result<Plan> one = planFromJson(QJsonDocument::fromJson(it->toUtf8()).object()); one.ok())
+            parsed.insert(it.key(), *one);
     }
-    return plans;
+    return parsed;
 }
 
 Result<Plan> PlanTable::lastMoveOf(const InstanceKey &server)

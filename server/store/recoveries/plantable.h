@@ -28,8 +28,10 @@ struct UnfinishedPlan {
     Recovery recovery;       ///< default-constructed when there is no such row (a plan made by hand)
 };
 
+/// The newest revision of a stored plan, without its content.
 struct RecordedPlan {
-    Plan plan; ///< the newest revision
+    QString uid;
+    int revision = 0;
     Wall at;
     PlanState state = PlanState::Open;
 };
@@ -78,6 +80,8 @@ public:
     Result<Plan> plan(const QString &uid);
     /// The newest plans that are not of that kind, newest first.
     Result<QList<RecordedPlan>> newest(int most, const QString &exceptKind);
+    /// The newest revisions by uid, without those that are gone or unreadable.
+    Result<QHash<QString, Plan>> plans(const QStringList &uids);
     /// Whether an open plan of any process makes `server` a master.
     Result<bool> isBeingPromoted(const InstanceKey &server);
     /// The newest change by hand that succeeded, was not undone, and moved `server` or a replica to or from it; NotFound when there

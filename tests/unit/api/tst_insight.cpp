@@ -97,6 +97,28 @@ private Q_SLOTS:
         QVERIFY(newest.acts.size() == 1 && !newest.isWhole);
     }
 
+    void theAuditParsesAPlanOnceAndFollowsItsState()
+    {
+        ServiceFixture fixture;
+        Database &database = *fixture.store.database;
+        PlanTable plans(database);
+        const Wall now = fixture.clock.wall();
+        const auto shown = [&fixture] {
+            const QJsonValue acts = fixture.json("/api/v2/audit")[u"acts"];
+            return QString(column(acts, u"text") + u' ' + column(acts, u"outcome"));
+        };
+        Plan plan;
+        plan.summary = u"first"_s;
+        VERIFY_OK(plans.savePlan(u"1"_s, plan, now));
+        QCOMPARE(shown(), u"first open"_s);
+        plan.summary = u"second"_s;
+        VERIFY_OK(plans.replacePlan(u"1"_s, plan, now));
+        QCOMPARE(shown(), u"second open"_s);
+        VERIFY_OK(plans.closePlan(u"1"_s, PlanState::Done, now));
+        VERIFY_OK(database.write(u"update baton_plan set json = ''"_s));
+        QCOMPARE(shown(), u"second done"_s);
+    }
+
     void aForwardedRequestNamesBothAddresses()
     {
         HttpRequest first, second;
