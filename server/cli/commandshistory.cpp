@@ -11,12 +11,13 @@ namespace {
 /// Of one server, or of the cluster with the given alias.
 Result<QList<Happening>> happeningsAskedFor(const CommandContext &context)
 {
+    PlannedActs planned(context.database);
     if (context.arguments.alias.isEmpty()) {
         BATON_TRY(server, knownInstance(context));
-        return happeningsOf(context.database, server->key());
+        return happeningsOf(context.database, planned, server->key());
     }
     BATON_TRY(cluster, neededCluster(context));
-    return happeningsOf(context.database, *cluster);
+    return happeningsOf(context.database, planned, *cluster);
 }
 
 Status history(const CommandContext &context)
@@ -40,7 +41,7 @@ QList<CommandSpec> historyCommands()
     return {
         {"history", "", "Information", "-i -alias", "What was done to a server (-i) or in a cluster (-alias)",
          Runs::PerInstance, history,
-         "Audited operations and recoveries, newest first: time (UTC), server, what, and its text, separated by tabs. The "
+         "Changes, audited operations and recoveries, newest first: time (UTC), server, what, and its text, separated by tabs. The "
          "newest 100 of each."},
         {"snapshot-topologies", "", "Meta", "", "Record all topologies as they are now", Runs::Once, snapshotTopologies,
          "topology -pattern draws what was recorded.", Effect::Writes},

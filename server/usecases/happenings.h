@@ -4,6 +4,7 @@
 
 #include "model/topology/fleet.h"
 #include "server/store/sql/database.h"
+#include "server/usecases/audittrail.h"
 
 namespace baton {
 
@@ -16,8 +17,8 @@ struct Happening {
 };
 
 /// What happened to one server, newest first: the last 100 recoveries and lines of the audit. Blocking (SQL).
-Result<QList<Happening>> happeningsOf(Database &database, const InstanceKey &key);
+Result<QList<Happening>> happeningsOf(Database &database, PlannedActs &planned, const InstanceKey &key);
 /// The same in a cluster, also under the names that it had before its masters were replaced.
-Result<QList<Happening>> happeningsOf(Database &database, const Cluster &cluster);
+Result<QList<Happening>> happeningsOf(Database &database, PlannedActs &planned, const Cluster &cluster);
 
 } // namespace baton

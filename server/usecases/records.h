@@ -32,7 +32,7 @@ public:
     template<typename Subject>
     Result<QList<Happening>> happenings(const Subject &subject) const
     {
-        return happeningsOf(m_database, subject);
+        return happeningsOf(m_database, m_planned, subject);
     }
     Result<AuditTrail> trail(const QString &search, qsizetype most) const
     {

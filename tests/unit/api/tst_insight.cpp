@@ -119,6 +119,33 @@ private Q_SLOTS:
         QCOMPARE(shown(), u"second done"_s);
     }
 
+    void theHistoryHasEachChangeOnceWithOrWithoutTheAudit()
+    {
+        ServiceFixture fixture;
+        Database &database = *fixture.store.database;
+        const InstanceKey db2{u"db2"_s, 3302}, db3{u"db3"_s, 3303};
+        const Wall now = fixture.clock.wall();
+        Cluster cluster;
+        Plan plan;
+        plan.kind = kChangeKind.toString();
+        plan.clusterName = cluster.name = u"db1:3301"_s;
+        plan.summary = u"Move it."_s;
+        plan.order = {u"relocate"_s, db3, db2, {}, u"ann"_s};
+        VERIFY_OK(PlanTable(database).savePlan(u"1"_s, plan, now - 2h, PlanState::Failed));
+        VERIFY_OK(PlanTable(database).savePlan(u"2"_s, plan, now - 1h, PlanState::Done));
+        VERIFY_OK(PlanTable(database).savePlan(u"3"_s, plan, now, PlanState::Done));
+        VERIFY_OK(AuditTable(database).add({0, now, u"relocate"_s, db3, cluster.name, u"audited"_s}));
+        const auto texts = [&fixture](const auto &subject) {
+            QStringList found;
+            for (const Happening &one : fixture.records.happenings(subject).valueOr({}))
+                found << one.text;
+            return found;
+        };
+        QCOMPARE(texts(db3), (QStringList{u"audited"_s, u"Move it. By ann"_s, u"failed: Move it. By ann"_s}));
+        QCOMPARE(texts(cluster), texts(db3));
+        QCOMPARE(texts(db2), QStringList());
+    }
+
     void aForwardedRequestNamesBothAddresses()
     {
         HttpRequest first, second;
