@@ -179,9 +179,7 @@ void takeBackendHost(Draft &draft)
 void chooseBackend(Draft &draft, const QProcessEnvironment &environment)
 {
     Settings &s = draft.settings;
-    static const QStringList mysqlKeys = {KEY("MySQLOrchestratorHost"), KEY("MySQLOrchestratorPort"),
-                                          KEY("MySQLOrchestratorDatabase"), KEY("MySQLOrchestratorUser"),
-                                          KEY("MySQLOrchestratorCredentialsConfigFile")};
+    const QStringList mysqlKeys = mySqlBackendKeys();
     const bool speaksOfMySql =
         std::any_of(mysqlKeys.cbegin(), mysqlKeys.cend(), [&](const QString &key) { return s.isGiven(key); });
     if (!s.isGiven(KEY("BackendDB")) && !speaksOfMySql) {
@@ -357,6 +355,12 @@ void adjustPseudoGtid(Draft &draft)
 }
 
 } // namespace
+
+QStringList mySqlBackendKeys()
+{
+    return {KEY("MySQLOrchestratorHost"), KEY("MySQLOrchestratorPort"), KEY("MySQLOrchestratorDatabase"),
+            KEY("MySQLOrchestratorUser"), KEY("MySQLOrchestratorCredentialsConfigFile")};
+}
 
 void adjust(Draft &draft, const QProcessEnvironment &environment)
 {

@@ -40,6 +40,8 @@ Draft readSettings(const QStringList &files, const QProcessEnvironment &environm
 void readFile(Draft &draft, const QString &file);
 /// What runs after reading: credentials, environment, old names of keys, and keys that depend on others.
 void adjust(Draft &draft, const QProcessEnvironment &environment);
+/// Setting any of these keys selects the MySQL backend, unless BackendDB is set.
+QStringList mySqlBackendKeys();
 /// Checks keys that need others: files that TLS needs (for the listener see listenercheck.h), users that authentication needs.
 void checkCompany(Draft &draft);
 /// Fills settings.policy from values that were checked.

@@ -49,14 +49,13 @@ QString oldNameOf(const SettingRow &row)
     return {};
 }
 
-/// The value in the sample file: what holds without the key, as far as one text can be right on every machine.
+/// The value in the sample file, with which Baton behaves as without a file.
 QString sampleValue(const SettingRow &row)
 {
-    // The default of BackendDB would need a MySQL server; an SQLite file works everywhere.
-    if (row.name() == u"BackendDB")
-        return QStringLiteral("\"sqlite\"");
-    if (row.name() == u"SQLite3DataFile")
-        return QStringLiteral("\"/var/lib/baton/baton.sqlite3\"");
+    // These keys have an effect merely by being set, even to their default. null leaves them unset.
+    if (row.name() == u"RecoveryPeriodBlockSeconds" || row.name() == u"BackendDB"
+        || mySqlBackendKeys().contains(row.name()))
+        return QStringLiteral("null");
     if (row.name() == u"DetachLostReplicasAfterMasterFailover")
         return QStringLiteral("true"); // on unless a file turns it off
     return valueText(row, Settings{});

@@ -120,10 +120,9 @@ void TstPolicySettings::theSampleLoadsToTheDefaults()
     const Settings sample = loaded(printSample().toUtf8());
     QVERIFY2(sample.warnings.isEmpty(), qPrintable(sample.warnings.join(u'\n')));
     const Settings defaults = loaded("{}");
-    for (const SettingRow &row : settingRows()) {
-        if (row.name() != u"SQLite3DataFile")
-            QCOMPARE(row.name() + valueText(row, sample), row.name() + valueText(row, defaults));
-    }
+    for (const SettingRow &row : settingRows())
+        QCOMPARE(row.name() + valueText(row, sample), row.name() + valueText(row, defaults));
+    QCOMPARE(sample.policy.recoveryBlock.failovers, defaults.policy.recoveryBlock.failovers);
     QVERIFY(sample.policy.detachLostReplicas);
 }
 
