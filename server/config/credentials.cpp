@@ -5,8 +5,6 @@
 
 #include "server/config/textfile.h"
 
-#include <QFile>
-
 namespace baton {
 namespace {
 
@@ -89,10 +87,10 @@ Result<Credentials> parseCredentials(const QString &text)
 
 Result<Credentials> readCredentials(const QString &file)
 {
-    QFile opened(file);
-    if (!opened.open(QIODevice::ReadOnly))
-        return Error{ErrorCode::NotFound, QStringLiteral("%1 cannot be read: %2").arg(file, opened.errorString())};
-    const TextFile text = TextFile::decode(opened.readAll(), u'[');
+    const Result<QByteArray> bytes = readSmallFile(file);
+    if (!bytes.ok())
+        return Error{bytes.error().code, file + u' ' + bytes.error().message};
+    const TextFile text = TextFile::decode(*bytes, u'[');
     const auto parsed = parseCredentials(text.text);
     if (parsed.ok() && parsed->user.isEmpty() && parsed->password.isEmpty())
         return Error{ErrorCode::InvalidArgument, QStringLiteral("%1 names neither a user nor a password").arg(file)};

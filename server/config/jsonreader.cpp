@@ -14,6 +14,8 @@ namespace baton {
 namespace {
 
 constexpr int kDeepest = 64;
+constexpr int kMostKeys = 20'000;
+constexpr int kMostMistakes = 100;
 
 /// One pass over the text; the first error ends it, unless they are collected.
 class Reader
@@ -122,7 +124,7 @@ private:
                 return node;
             if (more.ok())
                 continue;
-            if (!m_mistakes || depth > 1)
+            if (!m_mistakes || depth > 1 || m_keys > kMostKeys || m_mistakes->size() == kMostMistakes)
                 return more.error();
             m_mistakes->append({key, more.error()});
             if (!goOn())
@@ -136,6 +138,9 @@ private:
         skipSpace();
         if (peek() == u'}' && !node.members.isEmpty()) // after the last comma
             return !take(u'}');
+        if (++m_keys > kMostKeys)
+            return fail(
+                QStringLiteral("has more than the limit of %1 keys; check that it is the right file").arg(kMostKeys));
         m_isSecret = false;
         if (peek() != u'"')
             return fail(QStringLiteral("expected a key in double quotes, found %1").arg(found())
@@ -279,6 +284,7 @@ private:
     QList<JsonMistake> *const m_mistakes; ///< null: the first one ends it
     qsizetype m_at = 0;
     int m_line = 1;
+    int m_keys = 0;          ///< at all depths
     bool m_isSecret = false; ///< whether the newest key is that of a secret
 };
 

@@ -7,8 +7,8 @@
 #include "server/config/jsonreader.h"
 #include "server/config/settingsrows.h"
 #include "server/config/shownvalue.h"
+#include "server/config/textfile.h"
 
-#include <QFile>
 #include <QRegularExpression>
 
 namespace baton {
@@ -202,7 +202,10 @@ void setKey(Draft &draft, const QString &key, const JsonNode &node)
     if (isIgnoredKey(key))
         return;
     const SettingRow *begins = settingInFront(key);
-    const QString nearest = begins ? begins->name() : nearestSetting(key);
+    // Each suggestion compares the key with all known ones.
+    constexpr qsizetype kMostSuggestions = 100, kLongestKey = 100;
+    const bool suggests = draft.settings.warnings.size() < kMostSuggestions && key.size() <= kLongestKey;
+    const QString nearest = begins ? begins->name() : suggests ? nearestSetting(key) : QString();
     const QString place = QStringLiteral("%1:%2: ").arg(draft.lastFile).arg(node.line);
     draft.settings.warnings.append(
         place + (isWord(key) ? key + QStringLiteral(": ") : QString())
@@ -251,15 +254,15 @@ Status Draft::verdict() const
 void readFile(Draft &draft, const QString &file)
 {
     draft.lastFile = file;
-    QFile opened(file);
-    if (!opened.open(QIODevice::ReadOnly)) {
+    const Result<QByteArray> bytes = readSmallFile(file);
+    if (!bytes.ok()) {
         draft.isIncomplete = true;
-        draft.problems.append(QStringLiteral("%1: cannot be read: %2").arg(file, opened.errorString()));
+        draft.problems.append(bytes.error().within(file).message);
         return;
     }
     QString warning;
     QList<JsonMistake> mistakes;
-    const auto json = readJson(opened.readAll(), &warning, &mistakes);
+    const auto json = readJson(*bytes, &warning, &mistakes);
     if (!warning.isEmpty())
         draft.settings.warnings.append(file + u':' + warning);
     for (const JsonMistake &one : std::as_const(mistakes)) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/config/textfile.h"
 
+#include <QFile>
 #include <QStringDecoder>
 
 namespace baton {
@@ -58,6 +59,19 @@ TextFile TextFile::decode(const QByteArray &bytes, char16_t first)
         file.text.chop(1);
     file.text = withPlainLineEnds(file.text);
     return file;
+}
+
+Result<QByteArray> readSmallFile(const QString &path)
+{
+    constexpr qint64 kMostBytes = 1 << 20;
+    QFile file(path);
+    if (!file.open(QIODevice::ReadOnly))
+        return Error{ErrorCode::NotFound, QStringLiteral("cannot be read: %1").arg(file.errorString())};
+    const QByteArray bytes = file.read(kMostBytes + 1); // pipes and devices have no size
+    if (bytes.size() > kMostBytes)
+        return Error{ErrorCode::InvalidArgument,
+                     QStringLiteral("is larger than the limit of 1 MiB; check that it is the right file")};
+    return bytes;
 }
 
 } // namespace baton

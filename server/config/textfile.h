@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/result.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -16,5 +18,8 @@ struct TextFile {
     /// `first`: the character that such a file begins with, as a rule.
     static TextFile decode(const QByteArray &bytes, char16_t first);
 };
+
+/// The content of a configuration or credentials file, which may have 1 MiB at most. The error does not name the file.
+Result<QByteArray> readSmallFile(const QString &path);
 
 } // namespace baton

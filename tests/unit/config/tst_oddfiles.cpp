@@ -17,6 +17,7 @@ private Q_SLOTS:
     void damagedFiles();
     void damagedCredentials();
     void swappedValues();
+    void hugeFilesAreRefused();
 };
 
 /// A new file for every attempt: truncating an existing one waits for the disk.
@@ -100,6 +101,20 @@ void TstOddFiles::swappedValues()
         }
     }
     QCOMPARE(tried, 190 * int(values.size()));
+}
+
+void TstOddFiles::hugeFilesAreRefused()
+{
+    const Files files;
+    const auto refusal = [](const auto &result) { return result.ok() ? QString() : result.error().message; };
+    QVERIFY(files.load(QByteArray("{}").leftJustified(1 << 20)).ok());
+    const QString huge = files.write("huge", QByteArray("{}").leftJustified((1 << 20) + 1));
+    QVERIFY(refusal(loadSettings({huge}, files.environment)).contains(u"limit of 1 MiB"));
+    QVERIFY(refusal(readCredentials(huge)).contains(u"limit of 1 MiB"));
+    const QByteArray keys = '{' + QByteArray("\"Debugg\": 1,\n").repeated(50'000) + '}';
+    QVERIFY(refusal(files.load(keys)).contains(u"limit of 20000 keys"));
+    QVERIFY(refusal(files.load("{\"db\": " + keys + '}')).contains(u"limit of 20000 keys"));
+    QCOMPARE(refusal(files.load('{' + QByteArray("\"Debug\": yes,\n").repeated(1000) + '}')).count(u'\n'), 100);
 }
 
 BATON_TEST(TstOddFiles)
