@@ -193,6 +193,7 @@ int runService(const Settings &settings, const ServiceOptions &options)
         return fatal(started.error().message);
     }
     logStart(services, self, options, effective.policy.noop);
+    warnOfMissingAccount(settings);
     serveUntilStopped(services);
     leaveSignals();
     return 0;

@@ -137,6 +137,7 @@ struct Instance {
     SemiSync semiSync;
     Group group;
     QList<InstanceKey> replicas;      ///< connected replicas as this server names them
+    int binlogReaders = 0;            ///< connections that read its binary log, whether or not their address is known
     std::optional<qint64> lagSeconds; ///< the lag query's answer, else secondsBehindMaster
     QString suggestedClusterAlias;
     QString clusterDomain;

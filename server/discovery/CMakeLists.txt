@@ -5,6 +5,7 @@ baton_add_library(baton_discovery
     connectionmonitor.cpp
     customqueries.cpp
     customqueryrunner.cpp
+    discoveryhints.cpp
     electedprimary.cpp
     fleetstate.cpp
     hostnameresolver.cpp

@@ -151,6 +151,7 @@ Instance readAnswers(const ProbeScript &script, const QList<ResultSet> &sets, co
         case Section::Heartbeats: readHeartbeats(set, read); break;
         case Section::Dumpers:
             dumpers = &set;
+            read.binlogReaders = int(set.size());
             read.replicas = readDumpers(set, before.key, {before.key.port});
             break;
         case Section::Replicas: read.replicas = readReplicas(set, dumpers, before.key); break;

@@ -208,6 +208,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
            }},
           settings.of(semiSync, &Settings::policy))
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
+    , missingReplicas(settings.of(missingReplicas, &Settings::discoverByShowSlaveHosts))
     , topologyRecorder(*database, clock, settings.of(topologyRecorder, recordsKept))
     , publisher(publisherParts(self.host), settings.of(publisher, publisherOptions))
     , haProxyAgent(int(settings.now().defaultInstancePort),
@@ -318,6 +319,7 @@ void Services::noteFleet(bool leads)
 {
     const FleetPtr fleet = watch.fleet();
     silentReplicas.tick(*fleet, clock.now());
+    missingReplicas.tick(*fleet, clock.now());
     curves.note(*fleet, clock.now());
     topologyRecorder.tick(*fleet, leads || raft);
 }

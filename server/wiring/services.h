@@ -29,6 +29,7 @@
 #include "server/core/eventbus.h"
 #include "server/core/metrics.h"
 #include "server/core/sharedclock.h"
+#include "server/discovery/discoveryhints.h"
 #include "server/discovery/oneserver.h"
 #include "server/ha/backendlease.h"
 #include "server/ha/raftleadership.h"
@@ -122,6 +123,7 @@ struct Services final : public ConfigurationReload {
     SemiSyncKeeper semiSync;
     IsolationFence isolationFence;
     SilentReplicaLog silentReplicas;
+    MissingReplicaLog missingReplicas;
     Curves curves;
     TopologyRecorder topologyRecorder;
     MasterPublisher publisher;

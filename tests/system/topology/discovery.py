@@ -74,6 +74,11 @@ class FromOutside(Scenario):
         self.assertEqual(self.command("discover", "-i", address), f"{address}\n")
         self.baton.wait_discovered("n1", self.nodes)
 
+    def test_replicas_on_other_ports_are_explained(self):
+        self.baton.start(DiscoverByShowSlaveHosts=False)
+        self.baton.discover("n1")
+        self.wait(lambda: "set DiscoverByShowSlaveHosts to true" in self.baton.log.read_text(), 60, "the log names the key")
+
 
 class Shapes(Scenario):
     """Topologies that are no star, each found from its first server."""
