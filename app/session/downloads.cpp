@@ -9,10 +9,10 @@
 
 namespace baton {
 
-/// Spreadsheets execute texts that begin like a formula.
+/// Spreadsheets execute texts that begin like a formula, some also after a tab, a line break or a space.
 static QString csvCell(QString text)
 {
-    if (!text.isEmpty() && QStringLiteral("=+-@").contains(text.front()))
+    if (!text.isEmpty() && (text.front().isSpace() || QStringLiteral("=+-@").contains(text.front())))
         text.prepend(u'\'');
     return u'"' + text.replace(u'"', QStringLiteral("\"\"")) + u'"';
 }

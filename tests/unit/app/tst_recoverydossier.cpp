@@ -57,6 +57,8 @@ private Q_SLOTS:
         QVERIFY(contentOf(dossier.saved()).contains(R"("UID": "7:a")"));
         dossier.saveCsv(words("one.csv"), {QStringList{words("Step"), words("=all, \"applied\"")}});
         QCOMPARE(contentOf(dossier.saved()), QByteArray("\xEF\xBB\xBF\"Step\",\"'=all, \"\"applied\"\"\"\r\n"));
+        dossier.saveCsv(words("one.csv"), {QStringList{words("\t=1"), words("\r=2"), words(" =3")}});
+        QCOMPARE(contentOf(dossier.saved()), QByteArray("\xEF\xBB\xBF\"'\t=1\",\"'\r=2\",\"' =3\"\r\n"));
         dossier.saveReport(words("one.html"), words("a & b"), {words("fact")}, {QStringList(words("<ok>"))});
         const QByteArray html = contentOf(dossier.saved());
         QVERIFY2(html.contains("<h1>a &amp; b</h1>") && html.contains("<th>&lt;ok&gt;</th>")
