@@ -78,9 +78,12 @@ ClientArguments fromEnvironment(const QProcessEnvironment &environment)
     arguments.authUser = environment.value(u"ORCHESTRATOR_AUTH_USER"_s);
     arguments.authPassword = environment.value(u"ORCHESTRATOR_AUTH_PASSWORD"_s);
     arguments.authHeader = environment.value(u"ORCHESTRATOR_AUTH_USER_HEADER"_s);
-    // The variables that curl, and so upstream's script, looks at.
-    const QString trusted = environment.value(u"CURL_CA_BUNDLE"_s, environment.value(u"SSL_CERT_FILE"_s));
-    arguments.caFile = environment.value(u"ORCHESTRATOR_SSL_CA_FILE"_s, trusted);
+    // The last one that is set wins. The first two are those that curl, and so upstream's script, looks at.
+    for (const QString &variable : {u"SSL_CERT_FILE"_s, u"CURL_CA_BUNDLE"_s, u"ORCHESTRATOR_SSL_CA_FILE"_s}) {
+        if (environment.contains(variable))
+            arguments.caVariable = variable;
+    }
+    arguments.caFile = environment.value(arguments.caVariable);
     arguments.certificateFile = environment.value(u"ORCHESTRATOR_SSL_CERT_FILE"_s);
     arguments.keyFile = environment.value(u"ORCHESTRATOR_SSL_PRIVATE_KEY_FILE"_s);
     arguments.owner = environment.value(u"USER"_s, systemUser());

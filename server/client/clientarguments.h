@@ -36,6 +36,7 @@ struct ClientArguments {
     QString hostname;
     QString defaultPort = QStringLiteral("3306");
     QString caFile;                   ///< authorities to trust instead of the system's
+    QString caVariable;               ///< the environment variable that names caFile
     QString certificateFile, keyFile; ///< to show to a service that asks for a certificate
     QString confirm;                  ///< the hash of a plan
     QStringList typed; ///< every flag with its value, but for -dry-run, -confirm and what is secret: to be typed again

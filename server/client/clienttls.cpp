@@ -28,12 +28,12 @@ static Result<QList<QSslCertificate>> certificates(const QString &file, const QS
     return found;
 }
 
-Result<QSslConfiguration> readClientTls(const ClientArguments &arguments)
+static Result<QSslConfiguration> tlsFromFiles(const ClientArguments &arguments)
 {
     QSslConfiguration made = QSslConfiguration::defaultConfiguration();
     made.setProtocol(QSsl::TlsV1_2OrLater);
     if (!arguments.caFile.isEmpty()) {
-        BATON_TRY(trusted, certificates(arguments.caFile, u"ORCHESTRATOR_SSL_CA_FILE"_s));
+        BATON_TRY(trusted, certificates(arguments.caFile, arguments.caVariable));
         made.setCaCertificates(trusted);
     }
     const QString keyVariable = u"ORCHESTRATOR_SSL_PRIVATE_KEY_FILE"_s;
@@ -54,6 +54,18 @@ Result<QSslConfiguration> readClientTls(const ClientArguments &arguments)
     return Error{
         ErrorCode::InvalidArgument,
         u"%1: \"%2\" holds no RSA or EC private key in PEM without a passphrase"_s.arg(keyVariable, arguments.keyFile)};
+}
+
+Result<QSslConfiguration> readClientTls(const ClientArguments &arguments)
+{
+    Result<QSslConfiguration> tls = tlsFromFiles(arguments);
+    const auto isHttps = [](const QString &endpoint) { return endpoint.startsWith(u"https:", Qt::CaseInsensitive); };
+    if (tls.ok() || std::any_of(arguments.endpoints.cbegin(), arguments.endpoints.cend(), isHttps))
+        return tls;
+    // A redirect to HTTPS must not fall back to the system's CAs.
+    QSslConfiguration trustsNobody = QSslConfiguration::defaultConfiguration();
+    trustsNobody.setCaCertificates({});
+    return trustsNobody;
 }
 
 } // namespace baton

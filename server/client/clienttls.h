@@ -10,7 +10,7 @@
 namespace baton {
 
 /// The authorities that the client trusts and the certificate that it shows, from the files that the arguments name. The error
-/// names variable and file.
+/// names variable and file. Unusable files are no error if all endpoints are plain HTTP.
 Result<QSslConfiguration> readClientTls(const ClientArguments &arguments);
 
 } // namespace baton

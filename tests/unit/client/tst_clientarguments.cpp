@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/clientarguments.h"
+#include "server/client/clienttls.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;
@@ -28,6 +29,17 @@ private Q_SLOTS:
         QCOMPARE(trusted({u"SSL_CERT_FILE=a"_s, u"CURL_CA_BUNDLE=b"_s, u"ORCHESTRATOR_SSL_CA_FILE=c"_s}), u"c"_s);
         const auto shown = parse({}, {u"ORCHESTRATOR_SSL_CERT_FILE=d"_s, u"ORCHESTRATOR_SSL_PRIVATE_KEY_FILE=e"_s});
         QCOMPARE(shown->certificateFile + shown->keyFile, u"de"_s);
+    }
+
+    void aMissingCaFileMattersForHttpsOnly()
+    {
+        const auto tls = [](const QString &api) {
+            return readClientTls(*parse({}, {u"CURL_CA_BUNDLE=/no/such/file"_s, u"ORCHESTRATOR_API="_s + api}));
+        };
+        const auto plain = tls(u"http://a/api"_s);
+        QVERIFY(plain.ok() && plain->caCertificates().isEmpty());
+        const auto mixed = tls(u"http://a/api https://b/api"_s);
+        QVERIFY(!mixed.ok() && mixed.error().message.startsWith(u"CURL_CA_BUNDLE: "));
     }
 
     void readsFlags()
