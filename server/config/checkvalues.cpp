@@ -80,6 +80,8 @@ QString wordProblem(const SettingRow &row, const ValueRule &rule, const QString 
 QString placeProblem(const SettingRow &row, const ValueRule &rule, const QString &text)
 {
     static const QRegularExpression url(QStringLiteral("^\\s*https?://([^/@]+)(/\\S*)?\\s*$"));
+    if (row.name() == u"ConsulAddress" && text.trimmed().startsWith(u"unix:///"))
+        return {};
     const QString authority = rule.kind == ValueKind::Urls ? url.match(text).captured(1) : QString();
     const Place place = parsePlace(authority.isEmpty() ? text : authority);
     const bool needsPort = rule.kind == ValueKind::Urls && authority.isEmpty();

@@ -14,6 +14,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+bool isSocket(const QUrl &url)
+{
+    return url.scheme() == u"unix";
+}
+
 class Consul final : public KeyValueStore
 {
 public:
@@ -21,6 +26,8 @@ public:
         : m_options(std::move(options))
         , m_endpoint(u"KV"_s, m_options.tls, kDestinationTimeout)
     {
+        if (isSocket(m_options.url))
+            m_endpoint.useSocket(m_options.url.path());
     }
 
     Result<QList<DestinationSpec>> branches() override
@@ -54,7 +61,7 @@ private:
     {
         if (!m_options.dataCenter.isEmpty())
             query << u"dc="_s + m_options.dataCenter;
-        QUrl url = m_options.url;
+        QUrl url = isSocket(m_options.url) ? QUrl() : m_options.url;
         url.setPath(url.path() + path, QUrl::DecodedMode);
         url.setQuery(query.join(u'&'));
         return m_endpoint.ask(verb, url, {{"X-Consul-Token", m_options.token}}, body);
@@ -99,7 +106,8 @@ private:
 
 DestinationSpec consulDestination(const ConsulOptions &options)
 {
-    const QString place = options.url.adjusted(QUrl::RemoveUserInfo).authority();
+    const QString place =
+        isSocket(options.url) ? options.url.path() : options.url.adjusted(QUrl::RemoveUserInfo).authority();
     return {options.dataCenter.isEmpty() ? u"Consul at "_s + place : u"Consul's data centre "_s + options.dataCenter,
             50s, [options] { return std::make_unique<Consul>(options); }};
 }

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/jsonendpoint.h"
 
+#include "server/publishing/socketexchange.h"
+
 #include <QEventLoop>
+#include <QLocalSocket>
 #include <QNetworkProxy>
 #include <QNetworkReply>
 #include <QSslKey>
@@ -50,6 +53,13 @@ Status JsonEndpoint::awaitAnswer(QNetworkReply &reply) const
     QTimer limit;
     limit.callOnTimeout(&loop, &QEventLoop::quit);
     limit.start(std::chrono::ceil<std::chrono::milliseconds>(m_timeout));
+    QTimer poll;
+    poll.callOnTimeout(&loop, [this, &loop] {
+        if (m_isEnding())
+            loop.quit();
+    });
+    if (m_isEnding)
+        poll.start(500ms);
     if (!reply.isFinished())
         loop.exec();
     if (!reply.isFinished()) {
@@ -85,10 +95,45 @@ JsonEndpoint::JsonEndpoint(QString keys, TlsFiles tls, Duration timeout)
     m_network.setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
 }
 
+static JsonEndpoint::Reply replyOf(int status, const QByteArray &body, const JsonEndpoint::Headers &sent)
+{
+    constexpr qsizetype kMostQuoted = 200;
+    QString text = QString::fromUtf8(body).simplified();
+    for (const auto &[name, value] : sent) {
+        if (!value.isEmpty())
+            text.replace(value, u"***"_s);
+    }
+    return {status, QJsonDocument::fromJson(body), text.left(kMostQuoted)};
+}
+
+/// Qt has HTTP over Unix sockets only from 6.8 on. In HTTP/1.0 the response has no chunks, and ends with the connection.
+Result<JsonEndpoint::Reply> JsonEndpoint::askBySocket(const QByteArray &verb, const QUrl &url, const Headers &headers,
+                                                      const QByteArray &body) const
+{
+    QByteArray request = verb + ' ' + url.toEncoded(QUrl::RemoveScheme | QUrl::RemoveAuthority);
+    request += " HTTP/1.0\r\nHost: localhost\r\nUser-Agent: Baton\r\nContent-Type: application/json\r\n";
+    for (const auto &[name, value] : headers) {
+        if (!value.isEmpty())
+            request += name + ": " + value.toUtf8().simplified() + "\r\n";
+    }
+    request += "Content-Length: " + QByteArray::number(body.size()) + "\r\n\r\n" + body;
+    QLocalSocket socket;
+    socket.connectToServer(m_socket);
+    BATON_TRY(response, exchangeOnce(socket, request, m_timeout));
+    const qsizetype headEnd = response.indexOf("\r\n\r\n");
+    if (!response.startsWith("HTTP/1.") || headEnd < 0)
+        return Error{ErrorCode::Unreachable, u"the socket does not respond in HTTP"_s};
+    Reply reply = replyOf(response.first(headEnd).split(' ').value(1).toInt(), response.mid(headEnd + 4), headers);
+    if (reply.status == 200 && reply.json.isNull())
+        return Error{ErrorCode::Unreachable, u"its response is incomplete, or is not JSON"_s};
+    return reply;
+}
+
 Result<JsonEndpoint::Reply> JsonEndpoint::ask(const QByteArray &verb, const QUrl &url, const Headers &headers,
                                               const QJsonDocument &body)
 {
-    constexpr qsizetype kMostQuoted = 200;
+    if (!m_socket.isEmpty())
+        return askBySocket(verb, url, headers, body.toJson(QJsonDocument::Compact));
     if (url.host().isEmpty() || (url.scheme() != u"http" && url.scheme() != u"https"))
         return Error{ErrorCode::Unreachable, u"that is neither host:port nor a URL with http or https"_s};
     QNetworkRequest request(url.adjusted(QUrl::RemoveUserInfo));
@@ -111,14 +156,10 @@ Result<JsonEndpoint::Reply> JsonEndpoint::ask(const QByteArray &verb, const QUrl
         m_network.clearConnectionCache();
         return answered.error();
     }
-    const QByteArray data = reply->readAll();
-    QString text = QString::fromUtf8(data).simplified();
-    for (const auto &[name, value] : headers) {
-        if (!value.isEmpty())
-            text.replace(value, u"***"_s);
-    }
-    return Reply{reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt(), QJsonDocument::fromJson(data),
-                 text.left(kMostQuoted)};
+    Reply result =
+        replyOf(reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt(), reply->readAll(), headers);
+    result.retryAfter = reply->rawHeader("Retry-After");
+    return result;
 }
 
 } // namespace baton

@@ -22,11 +22,16 @@ class JsonEndpoint
 public:
     /// `tls` is configured by the keys that begin with `keys` and `SSL`; the files are read for each request, so that renewed ones count.
     JsonEndpoint(QString keys, TlsFiles tls, Duration timeout);
+    /// Requests go to this Unix socket, in plain HTTP, instead of their URL's host.
+    void useSocket(const QString &path) { m_socket = path; }
+    /// A request over TCP is aborted soon after this returns true.
+    void abortWhen(std::function<bool()> isEnding) { m_isEnding = std::move(isEnding); }
 
     struct Reply {
         int status = 0;
         QJsonDocument json;
-        QString text; ///< the beginning of the body, for messages
+        QString text;            ///< the beginning of the body, for messages
+        QByteArray retryAfter{}; ///< the header
         /// The error that a status other than the expected ones stands for.
         Error error() const;
     };
@@ -37,11 +42,15 @@ public:
 
 private:
     Result<QSslConfiguration> clientTls() const;
+    Result<Reply> askBySocket(const QByteArray &verb, const QUrl &url, const Headers &headers,
+                              const QByteArray &body) const;
     Status awaitAnswer(QNetworkReply &reply) const;
 
     const QString m_keys;
     const TlsFiles m_tls;
     const Duration m_timeout;
+    QString m_socket;
+    std::function<bool()> m_isEnding;
     QNetworkAccessManager m_network;
 };
 

@@ -6,6 +6,7 @@
 #include "server/core/process.h"
 #include "server/publishing/jsonendpoint.h"
 
+#include <QDateTime>
 #include <QMessageAuthenticationCode>
 
 namespace baton {
@@ -20,8 +21,19 @@ QByteArray webhookSignature(const QString &secret, const QString &id, qint64 sec
     return "v1," + QMessageAuthenticationCode::hash(message, key, QCryptographicHash::Sha256).toBase64();
 }
 
-static Status postEvent(JsonEndpoint &endpoint, const QUrl &url, const QString &secret, const QJsonObject &event,
-                        Wall now)
+Duration retryAfter(const QByteArray &header, Wall now)
+{
+    constexpr qint64 kMostSeconds = 3600;
+    const QDateTime date =
+        QDateTime::fromString(QString::fromLatin1(header).replace(u"GMT"_s, u"+0000"_s), Qt::RFC2822Date);
+    const qint64 seconds = date.isValid()
+        ? date.toSecsSinceEpoch() - std::chrono::floor<std::chrono::seconds>(now.time_since_epoch()).count()
+        : header.toLongLong();
+    return std::chrono::seconds(std::clamp<qint64>(seconds, 0, kMostSeconds));
+}
+
+static Result<WebhookResponse> postEvent(JsonEndpoint &endpoint, const QUrl &url, const QString &secret,
+                                         const QJsonObject &event, Wall now)
 {
     const QString id = event[u"id"].toString();
     const qint64 seconds = std::chrono::floor<std::chrono::seconds>(now.time_since_epoch()).count();
@@ -36,17 +48,15 @@ static Status postEvent(JsonEndpoint &endpoint, const QUrl &url, const QString &
                             u"Basic "_s
                                 + QString::fromLatin1(QByteArray::fromPercentEncoding(user.toLatin1()).toBase64()));
     BATON_TRY(reply, endpoint.ask("POST", url, headers, body));
-    if (reply.status / 100 == 2)
-        return Done{};
-    // Without the body, which may quote the URL.
-    return Error{ErrorCode::Refused, u"it answers with status %1"_s.arg(reply.status)};
+    return WebhookResponse{reply.status, retryAfter(reply.retryAfter, now)}; // not the body: it may quote the URL
 }
 
 WebhookSpec httpWebhook(int number, const QUrl &url, const QString &secret, const QString &authorities,
                         const Clock &clock)
 {
-    const auto open = [url, secret, authorities, &clock]() -> WebhookCall {
-        const auto endpoint = std::make_shared<JsonEndpoint>(u"Webhook"_s, TlsFiles{{}, {}, authorities, {}}, 5s);
+    const auto open = [url, secret, authorities, &clock](const std::function<bool()> &isEnding) -> WebhookCall {
+        const auto endpoint = std::make_shared<JsonEndpoint>(u"Webhook"_s, TlsFiles{{}, {}, authorities, {}}, 30s);
+        endpoint->abortWhen(isEnding);
         return [=, &clock](const QJsonObject &event) { return postEvent(*endpoint, url, secret, event, clock.wall()); };
     };
     return {u"webhook %1 at %2"_s.arg(QString::number(number), url.host()),
@@ -127,11 +137,23 @@ void WebhookSender::noteAccepted(const QJsonObject &event)
         m_accepted = sequence;
 }
 
+/// Logs the first failure of a series.
+Duration WebhookSender::pauseAfter(const Result<WebhookResponse> &failure, Duration before) const
+{
+    const WebhookResponse response = failure.valueOr({});
+    if (before == Duration::zero() && !m_wake.closed())
+        logError(u"The %1 does not accept events; Baton keeps them and tries again: %2."_s.arg(
+            m_spec.name, failure.ok() ? u"it answers with status %1"_s.arg(response.status) : failure.error().message));
+    const bool isOverloaded = response.status == 429 || response.status == 502 || response.status == 504;
+    return std::max(response.retryAfter,
+                    std::clamp(2 * before, (isOverloaded ? 5 : 1) * m_firstPause, 300 * m_firstPause));
+}
+
 void WebhookSender::run()
 {
     using Steady = std::chrono::steady_clock;
     nameThread("webhook");
-    const WebhookCall call = m_spec.open();
+    const WebhookCall call = m_spec.open([this] { return m_wake.closed(); });
     Duration pause = Duration::zero();
     Steady::time_point notBefore;
     while (!m_wake.closed()) {
@@ -141,16 +163,20 @@ void WebhookSender::run()
             m_wake.take(now >= notBefore ? now + m_firstPause : notBefore);
             continue;
         }
-        const Status sent = call(*event);
-        const bool hadFailed = pause > Duration::zero();
-        if (sent.ok())
+        const Result<WebhookResponse> response = call(*event);
+        if (response.ok() && response->status == 410) {
+            logError(
+                u"The %1 responds with 410 Gone, and is disabled. Remove it from WebhookURLs, or repair it; then restart Baton."_s
+                    .arg(m_spec.name));
+            m_wake.close();
+            return;
+        }
+        const bool isAccepted = response.ok() && response->status / 100 == 2;
+        if (isAccepted)
             noteAccepted(*event);
-        if (sent.ok() && hadFailed)
+        if (isAccepted && pause > Duration::zero())
             logWarning(u"The %1 accepts events again."_s.arg(m_spec.name));
-        if (!sent.ok() && !hadFailed)
-            logError(u"The %1 does not accept events; Baton keeps them and tries again: %2."_s.arg(
-                m_spec.name, sent.error().message));
-        pause = sent.ok() ? Duration::zero() : std::clamp(2 * pause, m_firstPause, 300 * m_firstPause);
+        pause = isAccepted ? Duration::zero() : pauseAfter(response, pause);
         notBefore = Steady::now() + pause;
     }
 }

@@ -17,13 +17,22 @@ namespace baton {
 /// Base64 after that.
 QByteArray webhookSignature(const QString &secret, const QString &id, qint64 seconds, const QByteArray &body);
 
+/// The pause that a `Retry-After` header asks for, in seconds or as a date: zero if it is malformed, and an hour at most.
+Duration retryAfter(const QByteArray &header, Wall now);
+
+struct WebhookResponse {
+    int status = 0; ///< of HTTP
+    Duration retryAfter{};
+};
+
 /// Sends one event and waits for the answer. Made, used and destroyed on one thread.
-using WebhookCall = std::function<Status(const QJsonObject &event)>;
+using WebhookCall = std::function<Result<WebhookResponse>(const QJsonObject &event)>;
 
 struct WebhookSpec {
     QString name;     ///< for people; the URL may be a secret
     QString identity; ///< the same for the same URL, in every process
-    std::function<WebhookCall()> open;
+    /// A call gives up when `isEnding` returns true.
+    std::function<WebhookCall(const std::function<bool()> &isEnding)> open;
 };
 
 /// `number`: its place in WebhookURLs, from 1. `clock` outlives what it opens.
@@ -31,7 +40,7 @@ WebhookSpec httpWebhook(int number, const QUrl &url, const QString &secret, cons
                         const Clock &clock);
 
 /// Sends events to one webhook in their order, each until it is accepted, on a thread of its own. Any thread; only the destructor waits,
-/// for a call that is under way.
+/// until a running call has given up. After 410 Gone it sends nothing more.
 class WebhookSender
 {
 public:
@@ -54,6 +63,7 @@ public:
 
 private:
     void run();
+    Duration pauseAfter(const Result<WebhookResponse> &failure, Duration before) const;
     std::optional<QJsonObject> next() const;
     void noteAccepted(const QJsonObject &event);
 

@@ -7,6 +7,7 @@ import http.server
 import json
 import ssl
 import threading
+import time
 import typing
 
 
@@ -31,6 +32,7 @@ class _Handler(http.server.BaseHTTPRequestHandler):
         if status is None:
             self.rfile.read()  # until the sender gives up
             return
+        time.sleep(receiver.delay)
         self.send_response(status)
         self.send_header("Location", "/elsewhere")
         self.send_header("Content-Length", "0")
@@ -49,6 +51,7 @@ class Receiver:
 
     def __init__(self, tls: tuple | None = None) -> None:
         self.status: int | None = 204
+        self.delay = 0.0  # seconds that it needs for a response
         self.calls: list[Call] = []
         self._server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), _Handler)
         self._server.receiver = self

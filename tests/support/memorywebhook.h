@@ -14,7 +14,7 @@ class MemoryWebhook
 public:
     WebhookSpec spec(const QString &name = QStringLiteral("webhook 1"))
     {
-        return {name, name, [this] { return [this](const QJsonObject &event) { return take(event); }; }};
+        return {name, name, [this](const auto &) { return [this](const QJsonObject &event) { return take(event); }; }};
     }
     QList<QJsonObject> events() const
     {
@@ -34,7 +34,7 @@ public:
     std::atomic<int> refused = 0;
 
 private:
-    Status take(const QJsonObject &event)
+    Result<WebhookResponse> take(const QJsonObject &event)
     {
         if (isAway) {
             ++refused;
@@ -42,7 +42,7 @@ private:
         }
         const std::lock_guard lock(m_mutex);
         m_events << event;
-        return Done{};
+        return WebhookResponse{204};
     }
 
     mutable std::mutex m_mutex;

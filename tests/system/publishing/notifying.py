@@ -183,3 +183,17 @@ class NotifiedOfQuorum(Notified, Grouped):
         away[0].start(60)
         self.wait(lambda: len(self.events("quorum.regained")) > regained, 90, "the webhook is not told of quorum.regained")
         self.follow_leader()
+
+
+class NotifiedSlowly(Notified, Scenario):
+    nodes = 2
+
+    def test_a_slow_receiver_gets_each_event_once_and_a_gone_one_is_disabled(self):
+        self.receiver.delay = 6
+        self.begin_downtime("n2")
+        self.told("downtime.begun")
+        self.receiver.status = 410
+        self.baton.api(f"end-downtime/{self.at('n2').replace(':', '/')}")
+        self.wait(lambda: len(self.receiver.calls) > 1, 60, "the receiver is not called again")
+        self.assertEqual([call.event["sequence"] for call in self.receiver.calls], [1, 2])
+        self.wait(lambda: "410 Gone" in self.baton.log_text(), 60, "the webhook is not disabled")

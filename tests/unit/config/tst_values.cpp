@@ -111,7 +111,7 @@ void TstValues::doubtfulValues_data()
     };
     row("\"AgentsServerPort\": \"\"", "it is ignored, as the key has no effect");
     row("\"AgentsServerPort\": 3001", "it is ignored, as the key has no effect");
-    row("\"ConsulAddress\": \"unix:///run/consul\"", "expected host:port, or a URL with http or https");
+    row("\"ConsulAddress\": \"unix://run/consul\"", "expected host:port, or a URL with http or https");
     row("\"ConsulScheme\": \"\"", "expected http or https, found \"\"");
     row("\"WebhookSSLCAFile\": \"/no\"", "\"/no\" cannot be read by this user");
     row("\"DefaultRaftPort\": 0", "expected a whole number, 1 to 65535, found 0");

@@ -3,6 +3,7 @@
 #include "tests/support/loglines.h"
 #include "tests/support/memorywebhook.h"
 #include "tests/support/testmain.h"
+#include "tests/support/virtualtime.h"
 
 using namespace baton;
 using namespace baton::test;
@@ -39,6 +40,40 @@ private Q_SLOTS:
         QTRY_COMPARE(sender.accepted(), 3);
         QCOMPARE(webhook.lines(), (QStringList{u"1 x"_s, u"2 x"_s, u"3 x"_s}));
         QCOMPARE(log.all().size(), 2);
+    }
+
+    void retryAfterIsSecondsOrADate()
+    {
+        const Wall now{1772366400s};
+        QCOMPARE(retryAfter("120", now), Duration(2min));
+        QCOMPARE(retryAfter("Sun, 01 Mar 2026 12:00:30 GMT", now), Duration(30s));
+        QCOMPARE(retryAfter("99999999999999999", now), Duration(1h));
+        for (const char *header : {"", "-5", "soon", "Sun, 01 Mar 2026 11:00:00 GMT"})
+            QCOMPARE(retryAfter(header, now), Duration::zero());
+    }
+
+    void theResponseDecidesWhenAnEventIsRepeated()
+    {
+        using Steady = std::chrono::steady_clock;
+        const LogLines log;
+        const QList<WebhookResponse> responses{{429}, {503, 400ms}, {204}, {410}};
+        QList<Steady::time_point> calls;
+        const WebhookCall call = [&](const QJsonObject &) {
+            calls << Steady::now();
+            return responses.value(calls.size() - 1);
+        };
+        {
+            WebhookSender sender(
+                {u"webhook"_s, {}, [&call](const auto &) { return call; }}, [] { return true; }, 1ms);
+            for (const int sequence : {1, 2, 3})
+                sender.add(numbered(sequence));
+            QTRY_COMPARE(log.with(u"410 Gone"_s), 1);
+            VirtualTime::pass(10s);
+            QCOMPARE(sender.pending(), 2);
+        }
+        QCOMPARE(calls.size(), responses.size());
+        QVERIFY(calls.at(1) - calls.at(0) >= 5ms);
+        QVERIFY(calls.at(2) - calls.at(1) >= 400ms);
     }
 
     void aFollowerSendsOnlyItsOwnAndKeepsTheNewest()
