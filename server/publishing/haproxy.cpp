@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/haproxy.h"
 
-#include <QDeadlineTimer>
+#include "server/core/log.h"
+#include "server/publishing/socketexchange.h"
+
 #include <QHostInfo>
 #include <QLocalSocket>
 #include <QNetworkProxy>
@@ -14,19 +16,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// HAProxy answers one line, and closes the connection.
+/// A stats socket closes the connection after one line, the master socket only on `quit`.
 template<typename Socket>
 Result<QString> exchangeLine(Socket &socket, const QString &line)
 {
-    const QDeadlineTimer limit(kDestinationTimeout);
-    if (!socket.waitForConnected(int(limit.remainingTime())))
-        return Error{ErrorCode::Unreachable, socket.errorString()};
-    socket.write(line.toUtf8() + '\n');
-    QByteArray answer;
-    while (!limit.hasExpired() && socket.waitForReadyRead(int(limit.remainingTime())))
-        answer += socket.readAll();
-    if (socket.state() == Socket::ConnectedState)
-        return Error{ErrorCode::Timeout, u"no answer within "_s + toHumanText(kDestinationTimeout)};
+    BATON_TRY(answer, exchangeOnce(socket, line.toUtf8() + "; quit\n", kDestinationTimeout));
     return QString::fromUtf8(answer).trimmed();
 }
 
@@ -41,23 +35,84 @@ public:
         if (server.isEmpty())
             return Done{};
         BATON_TRY(addresses, addressesOf(entry));
-        BATON_TRY(before, addressIn(server));
-        if (before.port == entry.master.port && addresses.contains(QHostAddress(before.host)))
-            return Done{};
-        const InstanceKey wanted{addresses.first().toString(), entry.master.port};
+        const auto isMaster = [&](const InstanceKey &address) {
+            return address.port == entry.master.port && addresses.contains(QHostAddress(address.host));
+        };
+        BATON_TRY(workers, listWorkers());
+        BATON_TRY(before, addressIn(workers.current, server));
+        if (!isMaster(before)) {
+            BATON_CHECK(setAddress(workers.current, server, {addresses.first().toString(), entry.master.port}));
+            if (workers.current.isEmpty() && m_delivered.value(entry.name) == entry
+                && !std::exchange(m_hasWarned, true))
+                logWarning(
+                    u"HAProxy at %1 had lost the address of %2. If it was reloaded, a failover cannot end the sessions of its "
+                    "old process; give Baton its master socket instead."_s.arg(m_options.socket, server));
+        }
+        m_delivered.insert(entry.name, entry);
+        Status all = Done{};
+        for (const QString &worker : std::as_const(workers.old)) {
+            const Result<InstanceKey> address = addressIn(worker, server);
+            if (address.ok() ? isMaster(*address)
+                             : !isAway(address.error())) // it may have ended, or never had this server
+                continue;
+            // Not Unreachable, which would hold up the other clusters.
+            if (const Status ended = address.ok() ? endSessions(worker, server) : address.error(); !ended.ok())
+                all = Error{ErrorCode::Conflict,
+                            u"an old process may have sessions with an old master: "_s + ended.error().message};
+        }
+        return all;
+    }
+
+private:
+    /// The prefixes by which the master socket passes a command on. A stats socket has none.
+    struct Workers {
+        QString current;
+        QStringList old; ///< from before a reload
+    };
+
+    Result<Workers> listWorkers() const
+    {
+        BATON_TRY(table, ask(u"show proc"_s));
+        Workers workers;
+        if (table.startsWith(u"#<PID>"))
+            workers.current = u"@1 "_s;
+        const QString old = table.section(u"# old workers"_s, 1).section(u'#', 0, 0);
+        for (const QString &line : old.split(u'\n', Qt::SkipEmptyParts))
+            workers.old << u"@!%1 "_s.arg(line.section(u' ', 0, 0).toLongLong());
+        return workers;
+    }
+
+    Status setAddress(const QString &worker, const QString &server, const InstanceKey &wanted) const
+    {
         // In one line, so that the sessions with the old master end even if this process does.
         BATON_TRY(said,
-                  ask(u"set server %1 addr %2 port %3; shutdown sessions server %1"_s.arg(
-                      server, wanted.host, QString::number(wanted.port))));
-        BATON_TRY(after, addressIn(server));
+                  ask(u"%1set server %2 addr %3 port %4; %1shutdown sessions server %2"_s.arg(
+                      worker, server, wanted.host, QString::number(wanted.port))));
+        BATON_TRY(after, addressIn(worker, server));
         if (after == wanted)
             return Done{};
         return Error{
             ErrorCode::Refused,
-            u"%1 keeps %2: %3; the socket needs \"level admin\""_s.arg(server, before.toString(), said.simplified())};
+            u"%1 keeps %2: %3; the socket needs \"level admin\""_s.arg(server, after.toString(), said.simplified())};
     }
 
-private:
+    /// One by one, because an old worker refuses every command on a server with "Proxy is disabled".
+    Status endSessions(const QString &worker, const QString &server) const
+    {
+        constexpr qsizetype kCommandsPerLine = 50;
+        BATON_TRY(sessions, ask(worker + u"show sess"_s));
+        const QString route = u" be=%1 srv=%2 "_s.arg(server.section(u'/', 0, 0), server.section(u'/', 1));
+        QStringList commands;
+        for (const QString &line : sessions.split(u'\n').filter(route))
+            commands << worker + u"shutdown session "_s + line.section(u':', 0, 0);
+        for (qsizetype first = 0; first < commands.size(); first += kCommandsPerLine) {
+            BATON_TRY(said, ask(commands.mid(first, kCommandsPerLine).join(u"; ")));
+            if (said.contains(u"Permission denied"))
+                return Error{ErrorCode::Refused, u"the socket needs \"level admin\""_s};
+        }
+        return Done{};
+    }
+
     struct Lookup {
         QList<QHostAddress> addresses;
         QDeadlineTimer holds{};
@@ -99,9 +154,9 @@ private:
         return exchangeLine(socket, line);
     }
 
-    Result<InstanceKey> addressIn(const QString &server) const
+    Result<InstanceKey> addressIn(const QString &worker, const QString &server) const
     {
-        BATON_TRY(table, ask(u"show servers state "_s + server.section(u'/', 0, 0)));
+        BATON_TRY(table, ask(worker + u"show servers state "_s + server.section(u'/', 0, 0)));
         QStringList columns;
         for (const QString &line : table.split(u'\n')) {
             const QStringList cells = line.split(u' ');
@@ -118,6 +173,8 @@ private:
 
     const HaProxyOptions m_options;
     QHash<QString, Lookup> m_lookups; ///< by host
+    PublishedMasters m_delivered;
+    bool m_hasWarned = false;
 };
 
 } // namespace

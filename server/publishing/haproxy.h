@@ -7,7 +7,7 @@
 namespace baton {
 
 struct HaProxyOptions {
-    QString socket;                       ///< of its runtime API: a path, or `host:port`
+    QString socket;                       ///< its master socket or a stats socket: a path, or `host:port`
     QMap<QString, QString> writerServers; ///< `backend/server` by the name of the cluster; others are left alone
 };
 
