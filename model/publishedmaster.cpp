@@ -4,6 +4,8 @@
 
 #include "model/topology/fleetquestions.h"
 
+#include <QRegularExpression>
+
 namespace baton {
 
 static bool isAtTheTop(const Server &server)
@@ -29,6 +31,30 @@ QList<std::pair<QString, QString>> keysOf(const QString &key, const PublishedMas
             {key + QStringLiteral("/port"), QString::number(entry.master.port)},
             {key + QStringLiteral("/ipv4"), entry.ipv4},
             {key + QStringLiteral("/ipv6"), entry.ipv6}};
+}
+
+Status checkHasOwnKeys(const QString &alias)
+{
+    static const QRegularExpression clash(
+        QStringLiteral(R"((^|/)\.{0,2}(/|$)|/(hostname|port|ipv4|ipv6|generation)(/|$))"));
+    if (!alias.contains(clash))
+        return Done{};
+    return Error{
+        ErrorCode::InvalidArgument,
+        QStringLiteral("the alias %1 could overwrite another cluster's keys; choose one in which no part between "
+                       "slashes is empty, a dot, two dots, hostname, port, ipv4, ipv6 or generation")
+            .arg(alias)};
+}
+
+Status checkFitsAllStores(const QString &alias)
+{
+    for (const char32_t code : alias.toUcs4()) {
+        if (QChar::category(code) == QChar::Other_Control || (code >= 0xD800 && code <= 0xF8FF) || code >= 0xFFF0)
+            return Error{ErrorCode::InvalidArgument,
+                         QStringLiteral("not every key-value store accepts U+%1 in an alias; leave it out")
+                             .arg(QString::number(code, 16).toUpper().rightJustified(4, u'0'))};
+    }
+    return checkHasOwnKeys(alias);
 }
 
 WriterClaims::WriterClaims(const FleetSnapshot &fleet) : m_fleet(fleet)

@@ -15,8 +15,12 @@ struct PublishedMaster {
     InstanceKey master;
     qint64 generation = 0;  ///< grows with every change, so that an older value never replaces a newer one
     QString ipv4{}, ipv6{}; ///< of the master's host; empty when it has none, or none is known
-    /// The master is being replaced, and is to get no clients. Not recorded; set only for destinations that `withdraw`.
-    bool isWithdrawn = false;
+    // The rest is not recorded, and is set only for destinations that `withdraw`.
+    bool isWithdrawn = false; ///< the master is being replaced, and is to get no clients
+    bool onlyRestores =
+        false; ///< a withdrawal is to be undone, and nothing else: the master has not been seen to take writes
+    QSet<InstanceKey> masterNames{}; ///< further names and addresses of the master, in lower case
+    QSet<InstanceKey> memberNames{}; ///< those of all servers of its cluster, and of the masters that it has replaced
     friend bool operator==(const PublishedMaster &, const PublishedMaster &) = default;
 };
 /// By name.
@@ -28,6 +32,11 @@ qint64 nextGeneration(qint64 before, Wall decided);
 
 /// `key` with `host:port`, and below it `hostname`, `port`, `ipv4` and `ipv6`: orchestrator's keys, in its order.
 QList<std::pair<QString, QString>> keysOf(const QString &key, const PublishedMaster &entry);
+
+/// Fails for an alias whose keys could be those of another alias: `shop/hostname`, `x/../shop`.
+Status checkHasOwnKeys(const QString &alias);
+/// The same, and for characters that ZooKeeper does not accept.
+Status checkFitsAllStores(const QString &alias);
 
 /// What the servers of a fleet say about the master that a name should lead to.
 class WriterClaims

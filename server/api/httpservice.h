@@ -42,6 +42,7 @@ struct HttpOptions {
     UnitRules units;                                        ///< which client certificates are accepted
     AccessOptions access;                                   ///< authentication; checked by listen()
     TimeForm timeForm = TimeForm::Sqlite;                   ///< how the backend's time columns look on the wire
+    bool servesPrometheus = true;                           ///< PrometheusEnabled
     qint64 instanceWriteBufferSize = 100;
     qint64 instanceFlushIntervalMilliseconds = 100;
     EdgeLimits limits;

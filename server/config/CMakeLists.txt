@@ -14,6 +14,7 @@ baton_add_library(baton_config
     listenercheck.cpp
     literals.cpp
     logrules.cpp
+    proxysettings.cpp
     readfile.cpp
     reload.cpp
     rowspeople.cpp

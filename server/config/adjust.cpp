@@ -5,6 +5,7 @@
 #include "server/config/draft.h"
 #include "server/config/goexpressions.h"
 #include "server/config/literals.h"
+#include "server/config/proxysettings.h"
 #include "server/config/settingsrows.h"
 #include "server/config/shownvalue.h"
 #include "server/config/sqlitefile.h"
@@ -258,23 +259,6 @@ void adjustInterfaces(Draft &draft)
     s.consulMaxKvsPerTransaction = std::clamp<qint64>(s.consulMaxKvsPerTransaction, 5, 64);
 }
 
-/// `values`: what `key` gives for each cluster. They become part of commands, so nothing but `form` may pass.
-void checkProxyValues(Draft &draft, const QString &key, const QMap<QString, QString> &values, const QString &form,
-                      const QString &example)
-{
-    const QRegularExpression good(QRegularExpression::anchoredPattern(form));
-    for (const auto &[name, value] : values.asKeyValueRange()) {
-        if (!good.match(value).hasMatch())
-            draft.problem(key,
-                          QStringLiteral("expected a value such as \"%1\" for %2, found \"%3\"")
-                              .arg(example, shownValue(name), shownValue(value)));
-        else if (const QString first = values.key(value); first != name)
-            draft.problem(key,
-                          QStringLiteral("%1 and %2 both have \"%3\"; each cluster needs its own")
-                              .arg(shownValue(first), shownValue(name), value));
-    }
-}
-
 void adjustPublishing(Draft &draft, const QProcessEnvironment &environment)
 {
     Settings &s = draft.settings;
@@ -282,24 +266,10 @@ void adjustPublishing(Draft &draft, const QProcessEnvironment &environment)
     expandPassword(draft, KEY("ProxySQLAdminPassword"), s.proxySqlAdminPassword, environment);
     if (s.consulAclToken.isEmpty() && !s.consulAddress.isEmpty()) // as with every client of Consul
         s.consulAclToken = environment.value(KEY("CONSUL_HTTP_TOKEN"));
-    checkProxyValues(draft, KEY("ProxySQLWriterHostgroups"), s.proxySqlWriterHostgroups, KEY("0|[1-9][0-9]{0,8}"),
-                     KEY("10"));
-    checkProxyValues(draft, KEY("HAProxyWriterServers"), s.haProxyWriterServers, KEY("[\\w.:-]+/[\\w.:-]+"),
-                     KEY("backend/server"));
-    const auto needBoth = [&draft](const QString &one, bool hasOne, const QString &other, bool hasOther) {
-        if (hasOne != hasOther)
-            draft.problem(hasOne ? one : other, QStringLiteral("needs %1, too").arg(hasOne ? other : one));
-    };
-    needBoth(KEY("ProxySQLAdminAddresses"), !s.proxySqlAdminAddresses.isEmpty(), KEY("ProxySQLWriterHostgroups"),
-             !s.proxySqlWriterHostgroups.isEmpty());
-    needBoth(KEY("HAProxyRuntimeSockets"), !s.haProxyRuntimeSockets.isEmpty(), KEY("HAProxyWriterServers"),
-             !s.haProxyWriterServers.isEmpty());
-    for (const QString &socket : std::as_const(s.haProxyRuntimeSockets)) {
-        if (!socket.startsWith(u'/') && !InstanceKey::parse(socket, 0).valueOr({}).isValid())
-            draft.problem(KEY("HAProxyRuntimeSockets"),
-                          QStringLiteral("expected a path that begins with /, or host:port, found \"%1\"")
-                              .arg(shownValue(socket)));
-    }
+    checkProxies(draft);
+    if (s.failRecoveryOnFailedPostFailoverProcesses)
+        draft.warn(KEY("FailRecoveryOnFailedPostFailoverProcesses"),
+                   QStringLiteral("has no effect: a recovery that has promoted a master stays successful"));
     if (!s.haProxyAgentAddress.isEmpty() && !ListenAddress::parse(s.haProxyAgentAddress).ok())
         draft.problem(
             KEY("HAProxyAgentAddress"),
@@ -312,6 +282,7 @@ void checkClientTlsFiles(Draft &draft)
     const Settings &s = draft.settings;
     for (const auto &[key, file] : {std::pair{KEY("WebhookSSLCAFile"), s.webhookSslCaFile},
                                     {KEY("KVSSLCAFile"), s.kvSslCaFile},
+                                    {KEY("ProxySQLAdminSSLCAFile"), s.proxySqlAdminSslCaFile},
                                     {KEY("KVSSLCertFile"), s.kvSslCertFile},
                                     {KEY("KVSSLPrivateKeyFile"), s.kvSslPrivateKeyFile}}) {
         if (!file.isEmpty() && !QFileInfo(file).isReadable())

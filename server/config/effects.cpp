@@ -57,6 +57,8 @@ constexpr EffectRow kLacking[] = {
      u"no recovery waits for a replica that lags: all get their new master at the same time"},
     {u"ConsulKVStoreProvider", Effect::None, kOneTransaction},
     {u"ConsulMaxKVsPerTransaction", Effect::None, kOneTransaction},
+    {u"FailRecoveryOnFailedPostFailoverProcesses", Effect::None,
+     u"a recovery that has promoted a master stays successful; its steps show the failed hook"},
     {u"WebMessage", Effect::None, u"Baton serves no web pages"},
 };
 

@@ -81,6 +81,8 @@ constexpr ValueRule kRules[] = {
     {u"ZkAddress", K::Hosts},
     {u"EtcdAddress", K::Urls},
     {u"ProxySQLAdminAddresses", K::Hosts},
+    {u"ProxySQLAdminPort", K::Range, 1, 65535},
+    {u"ProxySQLPreFailoverAction", K::Words, 0, 0, u" ,offline_hard,offline_soft,weight_zero,none"},
 };
 
 } // namespace

@@ -93,6 +93,7 @@ struct RecoveryStep {
 };                          ///< before a step starts and after it ended
 struct RecoveryEnded {
     Recovery recovery;
+    bool undone = false; ///< everything was rolled back
 };
 /// A change that a person asked for begins, and ends; its steps are told as a recovery's are.
 struct ChangeBegun {

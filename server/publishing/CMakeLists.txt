@@ -8,9 +8,12 @@ baton_add_library(baton_publishing
     etcd.cpp
     haproxy.cpp
     haproxyagent.cpp
+    hostlookups.cpp
     jsonendpoint.cpp
     keyvaluestore.cpp
     proxysql.cpp
+    proxysqlservers.cpp
+    servernameindex.cpp
     webhook.cpp
   LINK baton_config baton_mysql Qt6::Network)
 if(BATON_ZOOKEEPER)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/destinations.h"
 
-#include "server/config/settings.h"
+#include "server/config/proxysettings.h"
 #include "server/publishing/consul.h"
 #include "server/publishing/etcd.h"
 #include "server/publishing/haproxy.h"
@@ -44,20 +44,45 @@ static QList<DestinationSpec> storesOf(const Settings &settings)
     return specs;
 }
 
+static QList<DestinationSpec> proxySqlsOf(const Settings &settings)
+{
+    const QString action = settings.proxySqlPreFailoverAction.trimmed().toLower();
+    ProxySqlOptions options{{},
+                            settings.proxySqlAdminUser.isEmpty() ? u"admin"_s : settings.proxySqlAdminUser,
+                            settings.proxySqlAdminPassword,
+                            {}};
+    if (!action.isEmpty())
+        options.withdrawal = action;
+    if (settings.proxySqlAdminUseTls)
+        options.tls = ServerTls{
+            u"ProxySQLAdmin"_s, settings.proxySqlAdminSslCaFile, {}, {}, {}, !settings.proxySqlAdminSslSkipVerify};
+    QList<DestinationSpec> specs;
+    const ProxyTargets targets = proxySqlTargets(settings);
+    for (const auto &[address, hostgroups] : targets.asKeyValueRange()) {
+        ProxySqlOptions one = options;
+        one.admin = InstanceKey::fromString(address).valueOr({});
+        for (const auto &[name, number] : hostgroups.asKeyValueRange())
+            one.writerHostgroups.insert(name, number.toInt());
+        specs << proxySqlDestination(one);
+    }
+    if (settings.proxySqlAdminAddress.isEmpty() || settings.proxySqlWriterHostgroup == 0)
+        return specs;
+    options.admin = InstanceKey::parse(settings.proxySqlAdminAddress, int(settings.proxySqlAdminPort)).valueOr({});
+    options.writerHostgroup = int(settings.proxySqlWriterHostgroup);
+    options.readerHostgroup = int(settings.proxySqlReaderHostgroup);
+    if (action.isEmpty())
+        options.withdrawal = u"offline_soft"_s;
+    return specs << proxySqlDestination(options);
+}
+
 QList<DestinationSpec> destinationsOf(const Settings &settings)
 {
-    constexpr int kAdminPort = 6032;
     if (settings.policy.noop)
         return {};
-    QList<DestinationSpec> specs = storesOf(settings);
-    QMap<QString, int> hostgroups;
-    for (const auto &[name, number] : settings.proxySqlWriterHostgroups.asKeyValueRange())
-        hostgroups.insert(name, number.toInt());
-    for (const QString &address : settings.proxySqlAdminAddresses)
-        specs << proxySqlDestination({InstanceKey::parse(address, kAdminPort).valueOr({}), settings.proxySqlAdminUser,
-                                      settings.proxySqlAdminPassword, hostgroups});
-    for (const QString &socket : settings.haProxyRuntimeSockets)
-        specs << haProxyDestination({socket, settings.haProxyWriterServers});
+    QList<DestinationSpec> specs = storesOf(settings) + proxySqlsOf(settings);
+    const ProxyTargets targets = haProxyTargets(settings);
+    for (const auto &[socket, servers] : targets.asKeyValueRange())
+        specs << haProxyDestination({socket, servers});
     return specs;
 }
 

@@ -7,6 +7,7 @@ namespace baton {
 Status KeyValueStore::deliver(const QString &prefix, const PublishedMaster &entry)
 {
     constexpr int kMostWrites = 3;
+    BATON_CHECK(checkHasOwnKeys(entry.name));
     const QString key = prefix + entry.name;
     const std::pair guard(key + QStringLiteral("/generation"), QString::number(entry.generation));
     const Pairs wanted = keysOf(key, entry) << guard;

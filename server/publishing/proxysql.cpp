@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/proxysql.h"
 
+#include "server/core/log.h"
 #include "server/core/serverconnection.h"
-#include "server/mysql/dialect.h"
+
+#include <QDeadlineTimer>
 
 namespace baton {
 
@@ -11,113 +13,239 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+Status logInToAdmin(ServerConnection &connection, const ProxySqlOptions &options)
+{
+    constexpr int kAccessDenied = 1045, kTlsError = 2026;
+    ServerLogin login;
+    login.host = options.admin.host;
+    login.port = options.admin.port;
+    login.user = options.user;
+    login.password = options.password;
+    login.tls = options.tls ? &*options.tls : nullptr;
+    login.connectTimeoutSeconds = login.timeoutSeconds = int(kDestinationTimeout.count());
+    auto fault = connection.open(login);
+    if (!fault)
+        return Done{};
+    if (fault->number == kAccessDenied)
+        fault->said += u"; check ProxySQLAdminUser and its password"_s;
+    if (fault->number == kTlsError)
+        fault->said += u"; check ProxySQLAdminUseTLS, ProxySQLAdminSSLCAFile and ProxySQLAdminSSLSkipVerify"_s;
+    return Error{ErrorCode::Unreachable, fault->said};
+}
+
+Result<proxysql::Table> askAdmin(ServerConnection &connection, const ProxySqlOptions &options, const QString &statement)
+{
+    constexpr int kFirstClientError = 2000, kLastClientError = 2999;
+    if (!connection.isOpen())
+        BATON_CHECK(logInToAdmin(connection, options));
+    proxysql::Table table;
+    const auto fault = connection.ask(statement, [&table](ServerRows &rows) {
+        while (rows.next()) {
+            proxysql::Row &row = table.emplaceBack();
+            for (int column = 0; column < rows.width(); ++column)
+                row.insert(QString::fromUtf8(rows.name(column)), QString::fromUtf8(rows.cell(column)));
+        }
+    });
+    if (!fault)
+        return table;
+    connection.close();
+    const bool isLost = fault->number >= kFirstClientError && fault->number <= kLastClientError;
+    return Error{isLost ? ErrorCode::Unreachable : ErrorCode::Refused, u"%1: %2"_s.arg(statement, fault->said)};
+}
+
 class ProxySql final : public Destination
 {
 public:
-    explicit ProxySql(ProxySqlOptions options) : m_options(std::move(options)) {}
+    ProxySql(ProxySqlOptions options, ProxySqlAdmin admin, HostLookups::Resolve resolve)
+        : m_options(std::move(options))
+        , m_ask(std::move(admin))
+        , m_lookups(std::move(resolve))
+    {
+    }
 
     Status deliver(const QString &, const PublishedMaster &entry) override
     {
-        if (!m_options.writerHostgroups.contains(entry.name))
+        if (m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name))
             return Done{};
-        const int group = m_options.writerHostgroups.value(entry.name);
-        const QList<InstanceKey> alone{entry.master};
-        BATON_TRY(running, serversIn(u"runtime_mysql_servers"_s, group));
-        if (entry.isWithdrawn)
-            return running.contains(entry.master) ? withdraw(group, entry.master) : Done{};
-        if (running == alone && !m_unsaved)
-            return Done{};
-        m_unsaved = true;
-        // submit-masters-to-kv-stores may do the same at this moment, and have inserted the row first.
-        if (const Status made = makeOnlyServer(group, entry.master); !made.ok())
-            BATON_CHECK(isAway(made.error()) ? made : makeOnlyServer(group, entry.master));
-        BATON_CHECK(ask(u"LOAD MYSQL SERVERS TO RUNTIME"_s));
-        BATON_CHECK(ask(u"SAVE MYSQL SERVERS TO DISK"_s));
-        m_unsaved = false;
-        BATON_TRY(after, serversIn(u"runtime_mysql_servers"_s, group));
-        if (after == alone)
-            return Done{};
-        return Error{ErrorCode::Conflict,
-                     u"it does not keep %1 alone in hostgroup %2; take that out of mysql_replication_hostgroups"_s.arg(
-                         entry.master.toString(), QString::number(group))};
+        BATON_CHECK(finishMemory());
+        const bool isRecheck = std::exchange(m_entries[entry.name], entry) == entry;
+        // Reading the runtime table locks it, so one reading serves the rechecks of all clusters.
+        if (!isRecheck || m_readingHolds.hasExpired() || !isUpToDate(entry))
+            BATON_CHECK(read());
+        if (!serves(entry))
+            return explainNotServed(entry, isRecheck);
+        m_isOwnerSettled = true;
+        if (!isUpToDate(entry)) {
+            BATON_CHECK(write(entry));
+            BATON_CHECK(read());
+        }
+        return verify(entry);
     }
 
 private:
-    Status ask(const QString &statement, const ServerConnection::RowsReader &read = {})
+    using Table = proxysql::Table;
+
+    int hostgroupOf(const PublishedMaster &entry) const
     {
-        constexpr int kFirstClientError = 2000, kLastClientError = 2999;
-        if (!m_connection.isOpen()) {
-            ServerLogin login;
-            login.host = m_options.admin.host;
-            login.port = m_options.admin.port;
-            login.user = m_options.user;
-            login.password = m_options.password;
-            login.connectTimeoutSeconds = login.timeoutSeconds = int(kDestinationTimeout.count());
-            if (const auto fault = m_connection.open(login))
-                return Error{ErrorCode::Unreachable,
-                             fault->number == 1045 ? fault->said + u"; check ProxySQLAdminUser and its password"_s
-                                                   : fault->said};
-        }
-        const auto fault = m_connection.ask(statement, read);
-        if (!fault)
-            return Done{};
-        m_connection.close();
-        const bool isLost = fault->number >= kFirstClientError && fault->number <= kLastClientError;
-        return Error{isLost ? ErrorCode::Unreachable : ErrorCode::Refused, u"%1: %2"_s.arg(statement, fault->said)};
+        return m_options.writerHostgroups.value(entry.name, m_options.writerHostgroup);
     }
 
-    /// A server that was removed stays in the running configuration as OFFLINE_HARD for a while; it is left out there.
-    Result<QList<InstanceKey>> serversIn(const QString &table, int group)
+    Status read()
     {
-        QList<InstanceKey> servers;
-        const bool isRunning = table.startsWith(u"runtime");
-        const auto take = [&servers, isRunning](ServerRows &rows) {
-            while (rows.next()) {
-                if (!isRunning || rows.cell(2) != QByteArrayView("OFFLINE_HARD"))
-                    servers << InstanceKey{QString::fromUtf8(rows.cell(0)), rows.cell(1).toInt()};
-            }
+        BATON_TRY(runtime, m_ask(u"SELECT * FROM runtime_mysql_servers"_s));
+        BATON_TRY(memory, m_ask(u"SELECT * FROM mysql_servers"_s));
+        BATON_TRY(monitored,
+                  m_ask(u"SELECT writer_hostgroup FROM mysql_replication_hostgroups UNION "
+                        "SELECT writer_hostgroup FROM runtime_mysql_replication_hostgroups"_s));
+        m_loaded = proxysql::asLoaded(runtime, memory);
+        m_memory = memory;
+        m_monitored = monitored;
+        m_readingHolds = QDeadlineTimer(500ms);
+        for (const proxysql::Row &row : m_loaded + m_memory) // so that a failover finds them resolved
+            m_lookups.addressesOf(proxysql::serverOf(row).host);
+        return Done{};
+    }
+
+    bool isAmong(const InstanceKey &server, const QSet<InstanceKey> &names)
+    {
+        if (names.contains({server.host.toLower(), server.port}))
+            return true;
+        // By family, because only one of the two may be known. A name with several servers behind it means none of them.
+        QSet<InstanceKey> ipv4, ipv6;
+        for (const QString &address : m_lookups.addressesOf(server.host, 1s).value_or(QStringList()))
+            (address.contains(u':') ? ipv6 : ipv4).insert({address, server.port});
+        return (!ipv4.isEmpty() && names.contains(ipv4)) || (!ipv6.isEmpty() && names.contains(ipv6));
+    }
+
+    /// For each server in ProxySQLWriterHostgroup, whether it belongs to the entry's cluster.
+    QSet<bool> membership(const PublishedMaster &entry)
+    {
+        QSet<bool> found;
+        for (const proxysql::Row &row : proxysql::activeRows(m_loaded, m_options.writerHostgroup))
+            found << isAmong(proxysql::serverOf(row), entry.memberNames);
+        return found;
+    }
+
+    bool serves(const PublishedMaster &entry)
+    {
+        return m_options.writerHostgroup == 0 || membership(entry) == QSet{true};
+    }
+
+    Status explainNotServed(const PublishedMaster &entry, bool isRecheck)
+    {
+        const QString group = u"hostgroup %1 (ProxySQLWriterHostgroup)"_s.arg(m_options.writerHostgroup);
+        if (membership(entry).contains(true))
+            return Error{ErrorCode::Conflict,
+                         group
+                             + u" also has servers that are not in this cluster, and is left as it is; remove them"_s};
+        if (isRecheck && !std::exchange(m_isOwnerSettled, true))
+            logWarning(
+                u"ProxySQL at %1 is not updated until %2 has a server of a published cluster; add the master there."_s
+                    .arg(m_options.admin.toString(), group));
+        return Done{};
+    }
+
+    Table changed(const Table &table, const PublishedMaster &entry)
+    {
+        QSet<InstanceKey> names = entry.masterNames;
+        const Duration patience = entry.ipv4.isEmpty() && entry.ipv6.isEmpty() ? 1s : 0s;
+        for (const QString &address : m_lookups.addressesOf(entry.master.host, patience).value_or(QStringList()))
+            names.insert({address, entry.master.port});
+        const auto isMaster = [&](const InstanceKey &server) {
+            return server == entry.master || isAmong(server, names);
         };
-        BATON_CHECK(
-            ask(u"SELECT hostname, port, status FROM %1 WHERE hostgroup_id = %2"_s.arg(table).arg(group), take));
-        return servers;
+        const proxysql::Writer writer{entry.master, isMaster, hostgroupOf(entry), m_options.readerHostgroup};
+        if (entry.isWithdrawn)
+            return proxysql::withdrawn(table, writer, m_options.withdrawal);
+        return entry.onlyRestores ? proxysql::restored(table, writer)
+                                  : proxysql::withOnlyWriter(table, writer, m_loaded + m_memory);
     }
 
-    /// OFFLINE_HARD also ends the sessions that ProxySQL has there. It is not saved: the successor follows at once.
-    Status withdraw(int group, const InstanceKey &master)
+    /// Memory counts too: an old master that stayed there would come back with anybody's next load.
+    bool isUpToDate(const PublishedMaster &entry)
     {
-        BATON_CHECK(ask(u"UPDATE mysql_servers SET status = 'OFFLINE_HARD' "
-                        "WHERE hostgroup_id = %1 AND hostname = %2 AND port = %3"_s.arg(
-                            QString::number(group), sqlQuoted(master.host), QString::number(master.port))));
-        return ask(u"LOAD MYSQL SERVERS TO RUNTIME"_s);
+        return !serves(entry)
+            || (!m_unsaved && changed(m_loaded, entry) == m_loaded && changed(m_memory, entry) == m_memory);
     }
 
-    /// The master takes over the row of its predecessor, with its limits and its use_ssl.
-    Status makeOnlyServer(int group, const InstanceKey &master)
+    /// ProxySQL loads only whole tables. So memory is made equal to runtime but for this change, and gets the edits that others have not
+    /// loaded back afterwards.
+    Status write(const PublishedMaster &entry)
     {
-        BATON_TRY(listed, serversIn(u"mysql_servers"_s, group));
-        const QString id = QString::number(group), host = sqlQuoted(master.host), port = QString::number(master.port);
-        if (listed.isEmpty())
-            return ask(
-                u"INSERT INTO mysql_servers (hostgroup_id, hostname, port) VALUES (%1, %2, %3)"_s.arg(id, host, port));
-        const InstanceKey kept = listed.contains(master) ? master : listed.first();
-        BATON_CHECK(ask(u"UPDATE mysql_servers SET hostname = %1, port = %2, status = 'ONLINE' "
-                        "WHERE hostgroup_id = %3 AND hostname = %4 AND port = %5"_s.arg(
-                            host, port, id, sqlQuoted(kept.host), QString::number(kept.port))));
-        return ask(u"DELETE FROM mysql_servers WHERE hostgroup_id = %1 AND NOT (hostname = %2 AND port = %3)"_s.arg(
-            id, host, port));
+        const Table runtime = changed(m_loaded, entry);
+        QStringList statements = proxysql::statementsBetween(m_memory, runtime);
+        if (runtime != m_loaded)
+            statements << u"LOAD MYSQL SERVERS TO RUNTIME"_s;
+        m_unsaved = m_unsaved || !entry.isWithdrawn; // the promotion waits for a withdrawal, and follows at once
+        if (m_unsaved)
+            statements << u"SAVE MYSQL SERVERS TO DISK"_s;
+        m_readingHolds = {};
+        m_memoryEdits = proxysql::statementsBetween(runtime, changed(m_memory, entry));
+        for (const QString &statement : std::as_const(statements)) {
+            if (const auto done = m_ask(statement); !done.ok()) {
+                (void)finishMemory(); // or else at the next delivery
+                return done.error();
+            }
+        }
+        m_unsaved = false;
+        return finishMemory();
+    }
+
+    /// A statement that is refused is reported and not repeated, or it would block every later failover.
+    Status finishMemory()
+    {
+        while (!m_memoryEdits.isEmpty()) {
+            const auto done = m_ask(m_memoryEdits.first());
+            if (done.ok() || !isAway(done.error()))
+                m_memoryEdits.removeFirst();
+            BATON_CHECK(done);
+        }
+        return Done{};
+    }
+
+    Status verify(const PublishedMaster &entry)
+    {
+        const QString group = QString::number(hostgroupOf(entry));
+        if (m_monitored.contains(proxysql::Row{{u"writer_hostgroup"_s, group}}))
+            return Error{
+                ErrorCode::Conflict,
+                u"hostgroup %1 is also in mysql_replication_hostgroups, so ProxySQL's monitor makes every server "
+                "with read_only=0 a writer; delete that row and load the servers to runtime"_s.arg(group)};
+        if (changed(m_loaded, entry) == m_loaded)
+            return Done{};
+        return Error{ErrorCode::Conflict,
+                     u"hostgroup %1 does not keep the change for %2; find the other program that writes it"_s.arg(
+                         group, entry.master.toString())};
     }
 
     const ProxySqlOptions m_options;
-    ServerConnection m_connection;
-    bool m_unsaved = false; ///< after its restart it might run with the old master again
+    const ProxySqlAdmin m_ask;
+    HostLookups m_lookups;
+    PublishedMasters m_entries; ///< as last delivered
+    Table m_loaded, m_memory, m_monitored;
+    QDeadlineTimer m_readingHolds;
+    QStringList m_memoryEdits;     ///< statements that are due after a load
+    bool m_unsaved = false;        ///< after its restart it might run with the old master again
+    bool m_isOwnerSettled = false; ///< the cluster of ProxySQLWriterHostgroup was found, or reported as missing
 };
 
 } // namespace
 
+std::unique_ptr<Destination> openProxySql(const ProxySqlOptions &options, ProxySqlAdmin admin,
+                                          HostLookups::Resolve resolve)
+{
+    return std::make_unique<ProxySql>(options, std::move(admin), std::move(resolve));
+}
+
 DestinationSpec proxySqlDestination(const ProxySqlOptions &options)
 {
-    return {u"ProxySQL at "_s + options.admin.toString(), 4s, [options] { return std::make_unique<ProxySql>(options); },
-            true};
+    const auto open = [options] {
+        return openProxySql(options,
+                            [options, connection = std::make_shared<ServerConnection>()](const QString &statement) {
+                                return askAdmin(*connection, options, statement);
+                            });
+    };
+    return {u"ProxySQL at "_s + options.admin.toString(), 4s, open, true};
 }
 
 } // namespace baton

@@ -2,7 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "server/core/servertls.h"
 #include "server/publishing/destination.h"
+#include "server/publishing/hostlookups.h"
+#include "server/publishing/proxysqlservers.h"
 
 namespace baton {
 
@@ -10,7 +13,16 @@ struct ProxySqlOptions {
     InstanceKey admin; ///< its admin port
     QString user, password;
     QMap<QString, int> writerHostgroups; ///< by the name of the cluster; others are left alone
+    int writerHostgroup = 0;             ///< instead: for the cluster whose servers are in it; 0: none
+    int readerHostgroup = 0;
+    QString withdrawal = QStringLiteral("offline_hard"); ///< ProxySQLPreFailoverAction, in lower case
+    std::optional<ServerTls> tls{};
 };
+
+/// Runs one statement at the admin port.
+using ProxySqlAdmin = std::function<Result<proxysql::Table>(const QString &statement)>;
+std::unique_ptr<Destination> openProxySql(const ProxySqlOptions &options, ProxySqlAdmin admin,
+                                          HostLookups::Resolve resolve = {});
 
 /// One ProxySQL, in which the master is the only server of its cluster's hostgroup of writers.
 DestinationSpec proxySqlDestination(const ProxySqlOptions &options);

@@ -496,7 +496,7 @@ void Recoverer::settle(Recovery recovery, const Execution &execution, const Find
                         false, [this, &recovery](const QString &message) { note(recovery.uid, message); });
     QList<InstanceKey> everybody = recovery.participating;
     everybody.append(recovery.oldMaster);
-    m_parts.events.publish(event::RecoveryEnded{recovery});
+    m_parts.events.publish(event::RecoveryEnded{recovery, execution.undone});
     // The watch must have seen these servers anew: their former state would look like another failure.
     m_parts.watch.awaitSeen(everybody, m_parts.clock.now());
 }

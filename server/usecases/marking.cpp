@@ -4,6 +4,7 @@
 
 #include "server/core/log.h"
 #include "server/publishing/destinations.h"
+#include "server/publishing/servernameindex.h"
 #include "server/store/tables/accesstokentable.h"
 #include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/keyvaluetable.h"
@@ -328,7 +329,7 @@ Result<QList<KeyValue>> Marking::submitMasters(const QString &by, const QList<Cl
         const QList<KeyValue> own = KeyValueTable::rowsOf(policy.keyValuePrefix, *entry);
         // A successor may have been published a moment ago, and proxies keep no generation that would protect it.
         if (const ServerPtr master = cluster->find(entry->master); master && master->observation.valid())
-            entries << *entry;
+            entries << withNames(*entry, cluster);
         else
             withheld << entry->name;
         names << cluster->name;
@@ -384,6 +385,8 @@ Status Marking::enableGlobalRecoveries(const QString &by)
 
 Status Marking::setClusterAlias(const QString &by, const QString &clusterName, const QString &alias)
 {
+    if (!alias.isEmpty())
+        BATON_CHECK(checkFitsAllStores(alias));
     BATON_CHECK(decide(decision::setClusterAliasOverride(by, m_clock.wall(), clusterName, alias),
                        {{}, clusterName, QStringLiteral("alias: %1, by: %2").arg(alias, by)},
                        ErrorCode::InvalidArgument));

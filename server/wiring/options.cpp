@@ -154,6 +154,7 @@ HttpOptions httpOptions(const Settings &settings)
     options.listenAddress = settings.listenAddress;
     options.urlPrefix = settings.urlPrefix;
     options.statusEndpoint = settings.statusEndpoint;
+    options.servesPrometheus = settings.prometheusEnabled;
     options.readOnly = settings.readOnly || settings.isOutsideRaft;
     options.instanceWriteBufferSize = settings.instanceWriteBufferSize;
     options.instanceFlushIntervalMilliseconds = settings.instanceFlushIntervalMilliseconds;

@@ -8,12 +8,15 @@ Each has `settings()` for Baton, and `master(alias)`: the one server that it sen
 import contextlib
 import csv
 import pathlib
+import re
+import shlex
+import signal
 import socket
 import socketserver
 import threading
 
 import pymysql
-from sandbox import Sandbox, programs
+from sandbox import Sandbox, process, programs
 
 from .baton import free_port
 from .program import LOOPBACK, Program, Unanswered
@@ -109,6 +112,40 @@ class HaProxyTold(HaProxy):
         return None if found == self._nowhere else found
 
 
+class HaProxyOfManual(HaProxy):
+    """The manual's sample below Debian's defaults, in master-worker mode as Debian runs it. Baton uses the master socket."""
+
+    name = "HAProxy master"
+    _MANUAL = pathlib.Path(__file__).resolve().parents[2] / "resources/docs/applications.md"
+    _DEFAULTS = "defaults\n mode http\n option httplog\n timeout connect 5000\n timeout client 50000\n timeout server 50000\n"
+
+    def settings(self) -> dict:
+        return {"HAProxyRuntimeSockets": [str(self.folder / "m")], "HAProxyWriterServers": {"shop": "shop/master"}}
+
+    def command_line(self) -> list[str]:
+        sample = re.search(r"```haproxy\n(.*?)```", self._MANUAL.read_text(encoding="utf-8"), re.DOTALL)[1]
+        sample = sample.replace("bind :3306", f"bind {self.address}").replace("master 127.0.0.1:1", f"master {LOOPBACK}:{self.admin_port}")
+        config, program = self.folder / "haproxy.cfg", self.folder / "haproxy"
+        config.write_text(f"global\n maxconn 200\n nbthread 1\n stats socket {self.socket} level admin\n{self._DEFAULTS}{sample}", encoding="utf-8")
+        # A reload executes argv[0], which has to go through the package's loader again.
+        loader, *rest = programs.argv("haproxy")
+        program.write_text(f'#!/bin/sh\nexec {shlex.quote(loader)} --argv0 "$0" {shlex.join(rest)} "$@"\n', encoding="utf-8")
+        program.chmod(0o755)
+        return [str(program), "-W", "-S", str(self.folder / "m"), "-db", "-f", str(config)]
+
+    def servers(self) -> dict[str, str]:
+        return {row["addr"]: row["status"] for row in csv.DictReader(self.tell("show stat shop 4 -1").splitlines())}
+
+    def reload(self) -> None:
+        def worker() -> list[str]:
+            with contextlib.suppress(OSError):
+                return re.findall(r"\nPid: (\d+)", self.tell("show info"))
+            return []
+        before = worker()
+        process.send(self.pid, self._mark, signal.SIGUSR2)
+        process.wait_until(lambda: worker() not in (before, []), 60, "HAProxy does not reload")
+
+
 # mysql_servers as ProxySQL 2 has it.
 _COLUMNS = """hostgroup_id INT NOT NULL DEFAULT 0, hostname VARCHAR(255) NOT NULL, port INT NOT NULL DEFAULT 3306,
     gtid_port INT NOT NULL DEFAULT 0, status VARCHAR(20) NOT NULL DEFAULT 'ONLINE', weight INT NOT NULL DEFAULT 1,
@@ -158,11 +195,12 @@ class ProxySqlStandIn:
     name = "ProxySQL"
     USER, PASSWORD, HOSTGROUP = "radmin", "radmin-sandbox", 10
 
-    def __init__(self, sandbox_name: str, baton: str, alias: str) -> None:
+    def __init__(self, sandbox_name: str, baton: str, alias: str, options: tuple[str, ...] = ()) -> None:
         self._alias = alias
-        self._sandbox = Sandbox.up(sandbox_name, nodes=1, baton=baton, replace=True, options=("--init-connect=USE main",))
+        self._sandbox = Sandbox.up(sandbox_name, nodes=1, baton=baton, replace=True, options=("--init-connect=USE main", *options))
         self._node = self._sandbox.master
         self.log = self._node.log
+        self.tables_address = self._node.address  # without LOAD and SAVE, but with TLS if `options` set it up
         try:
             self._node.sql(self._schema())
             self._front = socketserver.ThreadingTCPServer((LOOPBACK, 0), _Rewriter)
@@ -177,6 +215,7 @@ class ProxySqlStandIn:
         statements = ["CREATE DATABASE main", "USE main", f"CREATE TABLE mysql_servers ({_COLUMNS})",
                       f"CREATE USER {self.USER} IDENTIFIED BY '{self.PASSWORD}'", f"GRANT SELECT, EXECUTE ON main.* TO {self.USER}",
                       f"GRANT INSERT, UPDATE, DELETE ON main.mysql_servers TO {self.USER}", "SET GLOBAL innodb_flush_log_at_trx_commit = 1"]
+        statements += [f"CREATE TABLE {layer}mysql_replication_hostgroups (writer_hostgroup INT)" for layer in ("", "runtime_")]
         for table in _COPIES.values():
             statements += [f"CREATE TABLE {table} LIKE mysql_servers",
                            f"CREATE PROCEDURE fill_{table}() BEGIN START TRANSACTION; DELETE FROM {table}; "

@@ -45,7 +45,7 @@ class HttpStore(Store):
         self.headers: dict[str, str] = {}
         if certificates:
             self._tls = ssl.create_default_context(cafile=certificates / "ca.pem")
-            self._tls.load_cert_chain(certificates / "dba.pem", certificates / "dba.key")
+            self._tls.load_cert_chain(certificates / "nameless.pem", certificates / "nameless.key")
 
     def ask(self, method: str, path: str, body: str | dict | None = None) -> str | None:
         """The body of the answer; None for 404."""
@@ -102,6 +102,12 @@ class Consul(HttpStore):
     def delete(self, key: str) -> None:
         self.ask("DELETE", f"/v1/kv/{key}")
 
+    def listen_on_socket(self) -> str:
+        """Before the start. Returns the address of a Unix socket that it serves as well."""
+        address = f"unix://{self.folder}/s"
+        self._config["addresses"] = {"http": f"{LOOPBACK} {address}"}
+        return address
+
     def centres(self) -> list[str]:
         return json.loads(self.ask("GET", "/v1/catalog/datacenters"))
 
@@ -121,10 +127,12 @@ class Etcd(HttpStore):
     def __init__(self, parent: pathlib.Path, certificates: pathlib.Path | None = None) -> None:
         super().__init__(parent, certificates)
         self._peer = f"http://{LOOPBACK}:{free_port()}"
+        self.asks_for_certificates = False  # with users, its gateway then refuses one that has a common name
 
     def command_line(self) -> list[str]:
-        # No client certificate is asked for: with users, etcd's gateway refuses one that has a common name.
         tls = [f"--cert-file={self.certificates}/server.pem", f"--key-file={self.certificates}/server.key"] if self.certificates else []
+        if self.asks_for_certificates:
+            tls += ["--client-cert-auth", f"--trusted-ca-file={self.certificates}/ca.pem"]
         return [*programs.argv("etcd"), "--name=only", f"--listen-client-urls={self.url}", f"--advertise-client-urls={self.url}",
                 f"--listen-peer-urls={self._peer}", f"--initial-advertise-peer-urls={self._peer}", f"--initial-cluster=only={self._peer}",
                 "--heartbeat-interval=50", "--election-timeout=500", "--bcrypt-cost=4", *tls, f"--data-dir={self.folder}/data"]

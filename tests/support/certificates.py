@@ -13,6 +13,7 @@ chain.pem                   server.pem with its authority behind it
 server-locked.key           the same key, encrypted with the passphrase `open sesame`
 other.key, ed.key           keys without a certificate; the second of a kind that Baton does not take
 dba.pem, web.pem, none.pem  clients of the units (dba, ops), (web) and of none, each with NAME.key
+nameless.pem, nameless.key  a client without a common name
 forged.pem                  a client of the unit dba, signed by ca2; late.pem is of dba and expired
 """
 
@@ -113,6 +114,8 @@ def make(folder: pathlib.Path) -> None:
     authority.client("dba", ("dba", "ops"))
     authority.client("web", ("web",))
     authority.client("none", ())
+    authority.write("nameless", authority.signed(authority.builder(
+        x509.Name([x509.NameAttribute(NameOID.ORGANIZATIONAL_UNIT_NAME, "dba")]), authority.new_key("nameless"))))
     authority.client("late", ("dba",), begins=NOW - 3 * DAY, ends=NOW - DAY)
     other.client("forged", ("dba",))
 

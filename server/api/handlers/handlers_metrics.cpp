@@ -200,6 +200,8 @@ HttpReply debug(const HandlerParts &parts, bool metrics)
 
 HttpReply forPrometheus(const HandlerParts &parts)
 {
+    if (!parts.options.servesPrometheus)
+        return textReply(404, "PrometheusEnabled is false\n");
     const NodeFacts node = parts.node.node();
     const PublishingView *view = parts.ports.publishing;
     const auto &pending = parts.ports.pendingEvents;

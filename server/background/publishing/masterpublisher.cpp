@@ -37,36 +37,62 @@ void MasterPublisher::publish(Event event)
 {
     if (const auto *step = std::get_if<event::RecoveryStep>(&event); step && step->replaces.isValid())
         followPromotion(*step);
+    else if (step && step->step.step.kind != StepKind::RunHooks)
+        withdraw(step->step.recoveryUid);
     else if (const auto *recovery = std::get_if<event::RecoveryBegun>(&event))
-        withdraw(recovery->plan);
+        begin(recovery->recovery.uid, recovery->plan);
     else if (const auto *change = std::get_if<event::ChangeBegun>(&event))
-        withdraw(change->plan);
+        begin(change->uid, change->plan);
     else if (const auto *recovered = std::get_if<event::RecoveryEnded>(&event))
-        endWithdrawal(recovered->recovery.oldMaster);
+        end(recovered->recovery.uid, recovered->recovery.oldMaster,
+            recovered->undone && !recovered->recovery.successful);
     else if (const auto *changed = std::get_if<event::ChangeEnded>(&event))
-        endWithdrawal(changed->plan.oldMaster);
+        end(changed->uid, changed->plan.oldMaster, changed->undone && !changed->successful);
 }
 
-/// Not in a switch: its master is read-only before the successor takes writes.
-void MasterPublisher::withdraw(const Plan &plan)
+void MasterPublisher::begin(const QString &uid, const Plan &plan)
 {
-    if (!plan.successor.isValid() || plan.successor == plan.oldMaster || plan.isSwitch())
-        return;
+    // A switchover needs no withdrawal: its master is read-only before the new one takes writes.
+    const bool isFailover = plan.successor.isValid() && plan.successor != plan.oldMaster && !plan.isSwitch();
+    const ClusterPtr cluster = m_parts.fleet()->clusterOf(plan.oldMaster);
     const std::lock_guard lock(m_mutex);
+    m_replacements.insert(uid, {plan.oldMaster, cluster, isFailover});
+}
+
+void MasterPublisher::withdraw(const QString &uid)
+{
+    const std::lock_guard lock(m_mutex);
+    const auto failover = m_replacements.find(uid);
+    if (failover == m_replacements.end() || !std::exchange(failover->isToWithdraw, false))
+        return;
     for (Entry &entry : m_entries) {
-        if (entry.value.master == plan.oldMaster)
-            entry.withdrawnUntil = m_parts.clock.now() + kLongestWithdrawal;
+        if (entry.value.master != failover->oldMaster)
+            continue;
+        if (!entry.withdrawnUntil)
+            failover->withdrawn << entry.value.name;
+        entry.withdrawnUntil = m_parts.clock.now() + kLongestWithdrawal;
+        entry.isRestored = false;
     }
     deliver();
 }
 
-void MasterPublisher::endWithdrawal(const InstanceKey &master)
+/// Without a rollback a candidate may have been promoted, so the old master stays withdrawn.
+void MasterPublisher::end(const QString &uid, const InstanceKey &master, bool isRolledBack)
 {
     const std::lock_guard lock(m_mutex);
+    const bool beganElsewhere = !m_replacements.contains(uid);
+    const QStringList withdrawn = m_replacements.take(uid).withdrawn;
     for (Entry &entry : m_entries) {
-        if (entry.withdrawnUntil && entry.value.master == master)
+        if (entry.value.master != master)
+            continue;
+        if (isRolledBack && (beganElsewhere || withdrawn.contains(entry.value.name))) {
+            entry.withdrawnUntil.reset();
+            entry.isRestored = true;
+        } else if (entry.withdrawnUntil) {
             entry.withdrawnUntil = m_parts.clock.now();
+        }
     }
+    deliver();
 }
 
 void MasterPublisher::awaitWithdrawal(const InstanceKey &master) const
@@ -97,10 +123,36 @@ void MasterPublisher::followPromotion(const event::RecoveryStep &step)
             if (m_entries[name].value.master == step.replaces)
                 change(name, step.step.step.target, step.step.started);
         }
+        if (const QString name = nameToAdd(step); !name.isEmpty())
+            change(name, step.step.step.target, step.step.started);
         m_promoted = step.step.started;
         deliver();
     }
     m_parts.tickSoon();
+}
+
+bool MasterPublisher::isPublished(const InstanceKey &master) const
+{
+    return std::any_of(m_entries.cbegin(), m_entries.cend(),
+                       [&master](const Entry &entry) { return entry.isConfirmed && entry.value.master == master; });
+}
+
+/// The name of the promotion's cluster, if it has no entry yet or one that has missed an earlier change.
+QString MasterPublisher::nameToAdd(const event::RecoveryStep &step) const
+{
+    const ClusterPtr before = m_replacements.value(step.step.recoveryUid).cluster;
+    const ClusterPtr cluster = before ? before : m_parts.fleet()->clusterOf(step.replaces);
+    const ServerPtr old = cluster ? cluster->find(step.replaces) : nullptr;
+    if (!old || (old->depth > 0 && !old->isCoMaster))
+        return {};
+    const QString name = cluster->alias.isEmpty() ? cluster->name : cluster->alias;
+    const InstanceKey &promoted = step.step.step.target;
+    if (!m_entries.contains(name)) // the backend may have one that was not read yet
+        return m_read == kNever || (name == cluster->name && isPublished(promoted)) ? QString() : name;
+    const PublishedMaster entry = m_entries.value(name).value;
+    const ServerPtr published = cluster->find(entry.master);
+    const bool isOlder = entry.generation < nextGeneration(0, step.step.started);
+    return isOlder && published && published->key() != promoted && published->instance.readOnly ? name : QString();
 }
 
 void MasterPublisher::change(const QString &name, const InstanceKey &master, Wall decided)
@@ -108,11 +160,13 @@ void MasterPublisher::change(const QString &name, const InstanceKey &master, Wal
     Entry &entry = m_entries[name];
     if (entry.value.master != master)
         logInfo(QStringLiteral("The published master of %1 is %2.").arg(name, master.toString()));
+    const InstanceKey predecessor = entry.value.master;
     const HostAddresses addresses = m_addresses.value(master.host);
     entry = {{name, master, nextGeneration(entry.value.generation, decided), addresses.ipv4, addresses.ipv6},
              m_parts.clock.now(),
              true,
              false};
+    entry.predecessor = predecessor;
 }
 
 void MasterPublisher::tick(bool leads)
@@ -135,7 +189,7 @@ void MasterPublisher::tick(bool leads)
             m_doubts.clear();
             m_newcomers.clear();
             for (Entry &entry : m_entries) {
-                entry.isConfirmed = false;
+                entry.isConfirmed = entry.isRestored = false;
                 entry.withdrawnUntil.reset();
             }
         }
@@ -156,6 +210,15 @@ void MasterPublisher::readAddresses()
     m_addresses.clear();
     for (const HostAddresses &one : *all)
         m_addresses.insert(one.host, one);
+    readNames(*m_parts.fleet());
+}
+
+void MasterPublisher::readNames(const FleetSnapshot &fleet)
+{
+    QHash<QString, QStringList> addresses;
+    for (const HostAddresses &one : std::as_const(m_addresses))
+        addresses.insert(one.host, {one.ipv4, one.ipv6});
+    m_names = ServerNameIndex(fleet, addresses);
 }
 
 void MasterPublisher::adopt(const PublishedMasters &recorded, bool leads)
@@ -167,7 +230,9 @@ void MasterPublisher::adopt(const PublishedMasters &recorded, bool leads)
             continue;
         if (entry.since != kNever && entry.value.master != value.master)
             unseen << value.master << entry.value.master;
+        const InstanceKey predecessor = entry.value.master;
         entry = {value, m_parts.clock.now(), false, true};
+        entry.predecessor = predecessor;
     }
     for (Entry &entry : m_entries) {
         if (leads)
@@ -196,13 +261,20 @@ void MasterPublisher::followFleet(const FleetSnapshot &fleet, Wall decided)
         }
     }
     m_newcomers = found.newcomers;
+    bool lacksNames = false;
     for (Entry &entry : m_entries) {
         const ServerPtr master = fleet.find(entry.value.master);
         const bool writes = claims.isWriter(entry.value.master);
+        if (writes && !entry.isConfirmed)
+            lacksNames = true;
+        if (entry.predecessor.isValid() && isPublished(entry.predecessor)) // it is another cluster's by now
+            entry.predecessor = {};
         entry.isConfirmed = master && (entry.isConfirmed || writes);
         if (writes && entry.withdrawnUntil && master->observation.lastComplete >= *entry.withdrawnUntil)
             entry.withdrawnUntil.reset();
     }
+    if (lacksNames)
+        readNames(fleet);
     noteDoubts(found.doubts);
 }
 
@@ -218,7 +290,8 @@ void MasterPublisher::followName(const WriterClaims &claims, const Cluster &clus
     const Mono now = m_parts.clock.now();
     const Newcomer before = m_newcomers.value(name);
     const Mono since = before.writer == verdict.writer ? before.since : now;
-    if (!entry.value.master.isValid() && now - since < (name == cluster.name ? kNamelessWait : kNewcomerWait))
+    const bool isNew = !entry.value.master.isValid() && (name == cluster.name || !isPublished(verdict.writer));
+    if (isNew && now - since < (name == cluster.name ? kNamelessWait : kNewcomerWait))
         found.newcomers.insert(name, {verdict.writer, since});
     else
         change(name, verdict.writer, decided);
@@ -251,14 +324,28 @@ void MasterPublisher::noteDoubts(const QMap<QString, QString> &doubts)
     m_doubts = doubts;
 }
 
+PublishedMaster MasterPublisher::forProxies(const Entry &entry, const FleetSnapshot &fleet) const
+{
+    PublishedMaster value = entry.value;
+    value.isWithdrawn = entry.withdrawnUntil.has_value();
+    value.onlyRestores = !value.isWithdrawn && !entry.isConfirmed;
+    m_names.addTo(value, fleet);
+    if (entry.predecessor.isValid())
+        value.memberNames += m_names.namesOf(entry.predecessor);
+    return value;
+}
+
 void MasterPublisher::deliver()
 {
+    const FleetPtr fleet = m_parts.fleet();
+    const bool anyWithdraws =
+        std::any_of(m_destinations.cbegin(), m_destinations.cend(), [](const auto &one) { return one->withdraws(); });
     WantedMasters wanted{m_prefix, {}}, withdrawing{m_prefix, {}};
     for (const Entry &entry : std::as_const(m_entries)) {
         if (entry.isConfirmed)
             wanted.entries.insert(entry.value.name, entry.value);
-        if (entry.isConfirmed || entry.withdrawnUntil)
-            withdrawing.entries.insert(entry.value.name, entry.value)->isWithdrawn = entry.withdrawnUntil.has_value();
+        if (anyWithdraws && (entry.isConfirmed || entry.withdrawnUntil || entry.isRestored))
+            withdrawing.entries.insert(entry.value.name, forProxies(entry, *fleet));
     }
     for (const bool withdraws : {true, false}) {
         const WantedMasters &now = withdraws ? withdrawing : wanted;
@@ -320,13 +407,51 @@ PublishingState MasterPublisher::publishing() const
     return state;
 }
 
-std::optional<bool> MasterPublisher::isMaster(const QString &name, const InstanceKey &server) const
+/// Invalid for an unknown name; nothing while it is being resolved.
+std::optional<InstanceKey> MasterPublisher::serverNamed(const InstanceKey &name)
+{
+    if (const InstanceKey known = m_names.serverOf(name); known.isValid())
+        return known;
+    const std::optional<QStringList> addresses = m_lookups.addressesOf(name.host);
+    if (!addresses)
+        return std::nullopt;
+    QSet<InstanceKey> servers;
+    for (const QString &address : *addresses)
+        servers.insert(m_names.serverOf({address, name.port}));
+    servers.remove({});
+    return servers.size() == 1 ? *servers.cbegin() : InstanceKey{};
+}
+
+void MasterPublisher::warnOfAgentCheck(const QString &text)
+{
+    constexpr qsizetype kMostWarnings = 200; // the port has no authentication
+    if (m_agentWarnings.size() >= kMostWarnings || m_agentWarnings.contains(text))
+        return;
+    m_agentWarnings.insert(text);
+    logWarning(QStringLiteral("HAProxy's agent check names %1. Check agent-send.").arg(text.simplified()));
+}
+
+std::optional<bool> MasterPublisher::isMaster(const QString &name, const InstanceKey &server)
 {
     const FleetPtr fleet = m_parts.fleet();
     const std::lock_guard lock(m_mutex);
-    if (!m_entries.contains(name) || (m_parts.clock.now() - m_read > kEntriesTrusted && !mayDeliver()))
+    if (m_read == kNever || (m_parts.clock.now() - m_read > kEntriesTrusted && !mayDeliver()))
         return std::nullopt;
-    return fleet->keyOf(m_entries[name].value.master) == fleet->keyOf(server);
+    if (!m_entries.contains(name)) {
+        if (!m_entries.isEmpty() && !fleet->findCluster(name))
+            warnOfAgentCheck(QStringLiteral("the unknown cluster %1, whose servers stay as they are").arg(name));
+        return std::nullopt;
+    }
+    const InstanceKey master = fleet->keyOf(m_entries[name].value.master);
+    if (server == master || fleet->find(server))
+        return fleet->keyOf(server) == master;
+    const std::optional<InstanceKey> meant = serverNamed(server);
+    if (!meant || (!meant->isValid() && fleet->find(master) && !m_names.wasProbed(master)))
+        return std::nullopt;
+    if (!meant->isValid())
+        warnOfAgentCheck(
+            QStringLiteral("the unknown server %1 of %2, which is reported as down").arg(server.toString(), name));
+    return *meant == master;
 }
 
 } // namespace baton

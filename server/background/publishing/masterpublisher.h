@@ -4,6 +4,8 @@
 
 #include "server/core/events.h"
 #include "server/publishing/destinationsync.h"
+#include "server/publishing/hostlookups.h"
+#include "server/publishing/servernameindex.h"
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/nametable.h"
@@ -26,6 +28,7 @@ public:
         std::function<bool()> leads;
         std::function<void(const QList<InstanceKey> &)> probeSoon;
         std::function<void()> tickSoon;
+        HostLookups::Resolve resolve{}; ///< may block; empty: the system's resolver
     };
     struct Options {
         QList<DestinationSpec> destinations; ///< they stay when it is reconfigured
@@ -45,8 +48,8 @@ public:
 
     PublishingState publishing() const override;
     /// For HAProxy's agent check: whether the name leads to that server. Nothing for a name without an entry, and while this node may have
-    /// missed a change.
-    std::optional<bool> isMaster(const QString &name, const InstanceKey &server) const;
+    /// missed a change or cannot tell yet which server is meant.
+    std::optional<bool> isMaster(const QString &name, const InstanceKey &server);
 
 private:
     struct Entry {
@@ -56,6 +59,16 @@ private:
         bool isRecorded = false;  ///< the backend has it, as far as this node has to see to that
         /// Set while its master is being replaced: proxies get it back when it is seen to take writes after this time.
         std::optional<Mono> withdrawnUntil{};
+        bool isRestored =
+            false; ///< a failover was rolled back: proxies get the master back, even if it is not confirmed
+        InstanceKey predecessor{}; ///< the master before, which proxies may still have
+    };
+    /// A running failover or switchover.
+    struct Replacement {
+        InstanceKey oldMaster;
+        ClusterPtr cluster;        ///< as it was before
+        bool isToWithdraw = false; ///< once the hooks have accepted it
+        QStringList withdrawn{};   ///< the entries that were in service until then
     };
     /// A writer whose cluster has no entry yet.
     struct Newcomer {
@@ -69,8 +82,14 @@ private:
     };
     bool mayDeliver() const;
     void followPromotion(const event::RecoveryStep &step);
-    void withdraw(const Plan &plan);
-    void endWithdrawal(const InstanceKey &master);
+    void begin(const QString &uid, const Plan &plan);
+    void withdraw(const QString &uid);
+    void end(const QString &uid, const InstanceKey &master, bool isRolledBack);
+    QString nameToAdd(const event::RecoveryStep &step) const;
+    bool isPublished(const InstanceKey &master) const;
+    PublishedMaster forProxies(const Entry &entry, const FleetSnapshot &fleet) const;
+    std::optional<InstanceKey> serverNamed(const InstanceKey &name);
+    void warnOfAgentCheck(const QString &text);
     void change(const QString &name, const InstanceKey &master, Wall decided);
     void adopt(const PublishedMasters &recorded, bool leads);
     void followFleet(const FleetSnapshot &fleet, Wall decided);
@@ -80,6 +99,7 @@ private:
     void noteDoubts(const QMap<QString, QString> &doubts);
     void deliver();
     void readAddresses();
+    void readNames(const FleetSnapshot &fleet);
     void record(bool leads);
 
     const Parts m_parts;
@@ -92,6 +112,10 @@ private:
     QMap<QString, Entry> m_entries;
     QHash<QString, Newcomer> m_newcomers;
     QHash<QString, HostAddresses> m_addresses;
+    QHash<QString, Replacement> m_replacements; ///< by uid
+    ServerNameIndex m_names;
+    HostLookups m_lookups{m_parts.resolve};
+    QSet<QString> m_agentWarnings;
     QMap<QString, QString> m_doubts;
     Mono m_read = kNever;                        ///< when the backend's entries were last asked for with success
     WantedMasters m_wanted, m_wantedWithdrawing; ///< the latter for destinations that withdraw

@@ -60,8 +60,10 @@ Result<PublishedMasters> KeyValueTable::masters()
 QList<KeyValue> KeyValueTable::rowsOf(const QString &prefix, const PublishedMaster &entry)
 {
     QList<KeyValue> rows;
-    for (const auto &[key, text] : keysOf(prefix + entry.name, entry))
-        rows << KeyValue{key, text};
+    if (checkHasOwnKeys(entry.name).ok()) {
+        for (const auto &[key, text] : keysOf(prefix + entry.name, entry))
+            rows << KeyValue{key, text};
+    }
     const QJsonObject json{
         {QStringLiteral("name"), entry.name},        {QStringLiteral("host"), entry.master.host},
         {QStringLiteral("port"), entry.master.port}, {QStringLiteral("generation"), entry.generation},

@@ -212,12 +212,19 @@ class FindingWithdrawn(Published):
         self.proxysql = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS)
         return [self.proxysql]
 
-    def test_a_hung_master_leaves_proxysql_before_the_promotion_and_returns_if_it_stays_the_master(self):
+    def test_a_hung_master_leaves_proxysql_only_when_the_hooks_accept_its_failover(self):
         gate, master = pathlib.Path(self.sb.folder) / "gate", self.sb.master
-        self.begin_published(PreFailoverProcesses=[f"until test -e {gate}; do sleep 0.05; done; exit 1"])
+        self.begin_published(PreFailoverProcesses=[f"test -e {gate}"])
+        self.proxysql.sql("CREATE TABLE loaded (n SERIAL, port INT, status TEXT); CREATE TRIGGER noted AFTER INSERT ON runtime_mysql_servers "
+                          "FOR EACH ROW INSERT INTO loaded (port, status) VALUES (NEW.port, NEW.status)")
+
+        def loaded() -> list[tuple]:
+            return [(int(row["port"]), row["status"]) for row in self.proxysql.sql("SELECT * FROM loaded ORDER BY n")]
         self.sb.fault(master.name, "hang")
-        self.wait(lambda: not self.proxysql.rows("runtime_mysql_servers"), LIMIT, "the master stays in the writers' hostgroup")
-        self.assertEqual([servers.source_of(node) for node in self.sb.nodes[1:]], [master.address] * (self.nodes - 1))
-        self.sb.fault(master.name, "resume")
+        self.assertFalse(self.baton.wait_recovered(master.name, LIMIT)["IsSuccessful"])
+        self.await_delivered()
+        self.assertEqual(loaded(), [])
         gate.touch()
-        self.await_published(master)
+        successor = self.successor_of(master)
+        self.await_published(successor)
+        self.assertEqual(loaded(), [(master.port, "OFFLINE_HARD"), (successor.port, "ONLINE")])

@@ -52,6 +52,8 @@ class TstMasterPublisher : public QObject
             for (ServerBuilder *one : {&servers.master(master), &servers.replica(replica)}) {
                 one->server().observation.lastSent = one->server().observation.lastComplete = clock.now();
                 one->server().isCoMaster = bothWrite;
+                one->server().instance.reportHost = one->server().key().host + u".reported"_s;
+                one->server().instance.reportedHost = u"cloned"_s;
             }
             servers.find(replica).server().instance.readOnly = !bothWrite;
             fleet = std::make_shared<const FleetSnapshot>(snapshotOf(servers.cluster()));
@@ -76,10 +78,11 @@ class TstMasterPublisher : public QObject
     struct Node {
         Site &site;
         std::atomic<bool> leads = true;
-        MasterPublisher publisher{{site.clock, site.backend.db(), site.decisions, u"node"_s,
-                                   [this] { return site.fleet; }, [this] { return leads.load(); },
-                                   [](const QList<InstanceKey> &) {}, [] {}},
-                                  {{site.store.destination(), site.proxyDestination()}, u"m/"_s}};
+        MasterPublisher publisher{
+            {site.clock, site.backend.db(), site.decisions, u"node"_s, [this] { return site.fleet; },
+             [this] { return leads.load(); }, [](const QList<InstanceKey> &) {}, [] {},
+             [](const QString &host) { return QStringList(host == u"a.dns" ? 1 : 0, u"10.0.0.7"_s); }},
+            {{site.store.destination(), site.proxyDestination()}, u"m/"_s}};
 
         void tick(int seconds = 1)
         {
@@ -87,6 +90,24 @@ class TstMasterPublisher : public QObject
                 site.clock.pass(1s);
                 publisher.tick(leads);
             }
+        }
+        void startStep(StepKind kind, const QString &uid = {})
+        {
+            StepRecord step;
+            step.recoveryUid = uid;
+            step.step.kind = kind;
+            publisher.publish(event::RecoveryStep{step});
+        }
+        void beginFailover(StepKind upTo = StepKind::StopReceiver)
+        {
+            publisher.publish(event::RecoveryBegun{{}, failoverOfA()});
+            startStep(upTo);
+        }
+        void endFailover(bool isRolledBack)
+        {
+            Recovery ended;
+            ended.oldMaster = keyOf(u"a"_s);
+            publisher.publish(event::RecoveryEnded{ended, isRolledBack});
         }
         void promote(const QString &successor, const QString &old, Wall started)
         {
@@ -136,7 +157,7 @@ private Q_SLOTS:
         Site site;
         Node node{site};
         node.tick(4);
-        node.publisher.publish(event::RecoveryBegun{{}, failoverOfA()});
+        node.beginFailover();
         node.publisher.awaitWithdrawal(keyOf(u"a"_s));
         QVERIFY(site.proxied() == u"no a" || log.with(u"the failover goes on"_s) == 1);
         QTRY_COMPARE(site.proxied(), u"no a"_s);
@@ -154,6 +175,7 @@ private Q_SLOTS:
         Node node{site};
         node.tick(4);
         node.publisher.publish(event::ChangeBegun{u"forced"_s, failoverOfA()});
+        node.startStep(StepKind::StopReceiver, u"forced"_s);
         node.publisher.awaitWithdrawal(keyOf(u"a"_s));
         back.open();
         QCOMPARE(log.with(u"proxy has not taken a:3306 out of service"_s), 1);
@@ -162,7 +184,7 @@ private Q_SLOTS:
     void aMasterThatWasNotReplacedReturnsToProxiesWhenItAnswers_data()
     {
         QTest::addColumn<bool>("endsHere");
-        QTest::newRow("taken back here") << true;
+        QTest::newRow("ended here without a rollback") << true;
         QTest::newRow("taken back by another node") << false;
     }
     void aMasterThatWasNotReplacedReturnsToProxiesWhenItAnswers()
@@ -171,16 +193,96 @@ private Q_SLOTS:
         Site site;
         Node node{site};
         node.tick(4);
-        node.publisher.publish(event::RecoveryBegun{{}, failoverOfA()});
-        Recovery ended;
-        ended.oldMaster = keyOf(u"a"_s);
+        node.beginFailover();
         if (endsHere)
-            node.publisher.publish(event::RecoveryEnded{ended});
+            node.endFailover(false);
         node.tick(endsHere ? 1 : 20);
         QTRY_COMPARE(site.proxied(), u"no a"_s);
         site.see(u"a"_s, u"b"_s);
         node.tick();
         QTRY_COMPARE(site.proxied(), u"a"_s);
+    }
+
+    void aMasterStaysInProxiesWhileHooksMayRefuse()
+    {
+        Site site;
+        Node node{site};
+        node.tick(4);
+        node.beginFailover(StepKind::RunHooks);
+        node.publisher.stop();
+        QCOMPARE(site.proxied(), u"a"_s);
+    }
+
+    void aRollbackLeavesProxiesAsTheyWere()
+    {
+        Site site;
+        Node node{site};
+        node.tick(4);
+        node.beginFailover();
+        QTRY_COMPARE(site.proxied(), u"no a"_s);
+        node.endFailover(true);
+        QTRY_COMPARE(site.proxied(), u"a"_s);
+        for (const bool isRolledBack : {false, true}) { // the first one may have promoted its candidate
+            node.beginFailover();
+            node.endFailover(isRolledBack);
+        }
+        node.publisher.stop();
+        QCOMPARE(site.proxied(), u"no a"_s);
+    }
+
+    void theNextLeaderRestoresAMasterThatItCannotReach()
+    {
+        Site site;
+        Node first{site}, next{site};
+        first.tick(4);
+        first.beginFailover();
+        first.publisher.stop();
+        FleetBuilder servers;
+        servers.master(u"a"_s).fails();
+        site.fleet = std::make_shared<const FleetSnapshot>(snapshotOf(servers.cluster()));
+        next.tick();
+        QCOMPARE(site.proxied(), u"no a"_s);
+        next.endFailover(true);
+        QTRY_COMPARE(site.proxied(), u"a"_s);
+    }
+
+    void aPromotionPublishesAClusterWithoutAnEntry()
+    {
+        Site site;
+        Node node{site};
+        node.tick();
+        node.promote(u"c"_s, u"b"_s, site.clock.wall()); // of an intermediate master
+        QVERIFY(node.publisher.publishing().entries.isEmpty());
+        node.beginFailover();
+        site.see(u"b"_s, u"a"_s);
+        node.promote(u"b"_s, u"a"_s, site.clock.wall());
+        QTRY_COMPARE(site.stored(), u"b:3306"_s);
+    }
+
+    void aPromotionMovesAnEntryThatHasMissedAChange()
+    {
+        Site site;
+        Node node{site};
+        node.tick(5);
+        site.see(u"b"_s, u"a"_s);
+        node.promote(u"c"_s, u"b"_s, site.clock.wall());
+        QTRY_COMPARE(site.stored(), u"c:3306"_s);
+    }
+
+    void theAgentKnowsEveryNameOfAServerAndLogsOthersOnce()
+    {
+        const LogLines log;
+        Site site;
+        Node node{site};
+        QVERIFY(NameTable(site.backend.db()).saveAddresses({{u"a"_s, u"10.0.0.7"_s, {}}}, site.clock.wall()).ok());
+        node.tick(4);
+        for (const QString &host : {u"A"_s, u"a.reported"_s, u"10.0.0.7"_s, u"a.dns"_s})
+            QTRY_COMPARE(node.publisher.isMaster(u"main"_s, {host, 3306}), std::optional(true));
+        for (const QString &host : {u"b.reported"_s, u"cloned"_s, u"typo"_s, u"typo"_s})
+            QTRY_COMPARE(node.publisher.isMaster(u"main"_s, {host, 3306}), std::optional(false));
+        QCOMPARE(log.with(u"unknown server"_s), 2);
+        QCOMPARE(node.publisher.isMaster(u"mian"_s, keyOf(u"a"_s)), std::optional<bool>());
+        QCOMPARE(log.with(u"unknown cluster mian"_s), 1);
     }
 
     void aSwitchByOtherHandsIsFollowed()

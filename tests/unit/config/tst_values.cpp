@@ -85,9 +85,16 @@ void TstValues::badValues_data()
     row("\"EtcdAddress\": \"https://e1:2379,e2\"", "a URL with http or https, found \"e2\"");
     row("\"ProxySQLAdminAddresses\": [\"p1\"]", "needs ProxySQLWriterHostgroups, too");
     row("\"ProxySQLWriterHostgroups\": {\"shop\": \"1 OR 1\"}", "expected a value such as \"10\" for shop");
-    row("\"ProxySQLWriterHostgroups\": {\"a\": \"1\", \"b\": \"1\"}", "a and b both have \"1\"");
+    row("\"ProxySQLAdminAddresses\": [\"p\"], \"ProxySQLWriterHostgroups\": {\"a\": \"1\", \"b\": \"1\"}",
+        "a and b both have \"1\"");
     row("\"HAProxyWriterServers\": {\"shop\": \"a/b; disable\"}", "expected a value such as \"backend/server\"");
     row("\"HAProxyRuntimeSockets\": [\"haproxy.sock\"]", "expected a path that begins with /, or host:port");
+    row("\"HAProxyWriterServers\": {\"shop\": \"a/b\"}", "or shop in HAProxyClusterSockets");
+    row("\"HAProxyClusterSockets\": {\"shop\": \"/a,b\"}", "or host:port, found \"b\"");
+    row("\"ProxySQLClusterAddresses\": {\"shop\": \"p\"}", "needs shop in ProxySQLWriterHostgroups");
+    row("\"ProxySQLPreFailoverAction\": \"drain\"", "weight_zero or none");
+    row("\"ProxySQLAdminAddress\": \"p\", \"ProxySQLWriterHostgroup\": 1, \"ProxySQLReaderHostgroup\": 1",
+        "must differ");
     row("\"HAProxyAgentAddress\": \"a b\"", "expected host:port or :port");
 }
 
@@ -117,6 +124,8 @@ void TstValues::doubtfulValues_data()
     row("\"DefaultRaftPort\": 0", "expected a whole number, 1 to 65535, found 0");
     row("\"RaftNodes\": [\"a\", \"b c\"]", "expected host or host:port, found \"b c\"");
     row("\"ZkAddress\": \"zk1:2181,zk2:x\"", "expected host or host:port, found \"zk2:x\"");
+    row("\"ProxySQLAdminAddress\": \"p\"", "has no effect without ProxySQLWriterHostgroup");
+    row("\"FailRecoveryOnFailedPostFailoverProcesses\": true", "has no effect");
     row("\"GraphiteAddr\": \"graphite\"", "without a GraphitePath nothing is written");
     row("\"GraphiteAddr\": \"http://graphite:2003\", \"GraphitePath\": \"\"",
         "without a GraphitePath nothing is written");

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/settings.h"
+#include "server/config/proxysettings.h"
 #include "server/publishing/destinations.h"
 #include "server/publishing/jsonendpoint.h"
 #include "tests/support/memorykeyvalues.h"
@@ -33,6 +33,22 @@ private Q_SLOTS:
                               u"HAProxy at /run/haproxy.sock"_s}));
         settings.policy.noop = true;
         QVERIFY(destinationsOf(settings).isEmpty());
+    }
+
+    void aClusterWithItsOwnProxiesIsInNoOther()
+    {
+        Settings settings;
+        settings.proxySqlAdminAddresses = {u"shared"_s};
+        settings.proxySqlWriterHostgroups = {{u"shop"_s, u"10"_s}, {u"blog"_s, u"10"_s}, {u"wiki"_s, u"30"_s}};
+        settings.proxySqlClusterAddresses = {{u"shop"_s, u"own"_s}, {u"wiki"_s, u"own:6032, shared"_s}};
+        QCOMPARE(proxySqlTargets(settings),
+                 (ProxyTargets{{u"own:6032"_s, {{u"shop"_s, u"10"_s}, {u"wiki"_s, u"30"_s}}},
+                               {u"shared:6032"_s, {{u"blog"_s, u"10"_s}, {u"wiki"_s, u"30"_s}}}}));
+        settings.haProxyWriterServers = {{u"shop"_s, u"a/b"_s}, {u"blog"_s, u"a/b"_s}};
+        settings.haProxyClusterSockets = {{u"shop"_s, u"/one"_s}, {u"blog"_s, u"/two"_s}};
+        QCOMPARE(haProxyTargets(settings),
+                 (ProxyTargets{{u"/one"_s, {{u"shop"_s, u"a/b"_s}}}, {u"/two"_s, {{u"blog"_s, u"a/b"_s}}}}));
+        QCOMPARE(destinationsOf(settings).size(), 4);
     }
 
     void theSchemeOfAnAddressWins()

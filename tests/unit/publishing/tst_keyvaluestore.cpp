@@ -30,6 +30,21 @@ private Q_SLOTS:
                  (QStringList{u"m/shop=b:3306"_s, u"m/shop/hostname=b"_s, u"m/shop/generation=6"_s}));
     }
 
+    void noAliasReachesTheKeysOfAnother()
+    {
+        MemoryKeyValues store;
+        for (const QString &alias : {u"shop/hostname"_s, u"shop/generation"_s, u"shop/port/x"_s, u"x/../shop"_s,
+                                     u"./shop"_s, u"/shop"_s, u"shop/"_s, u"a//b"_s}) {
+            QVERIFY2(!store.destination().open()->deliver(u"m/"_s, {alias, {u"a"_s, 3306}, 1}).ok(), qPrintable(alias));
+            QVERIFY(!checkFitsAllStores(alias).ok());
+        }
+        QCOMPARE(store.written(), QStringList());
+        for (const QString &alias : {u"a\nb"_s, u"\U0001F600"_s})
+            QVERIFY(!checkFitsAllStores(alias).ok());
+        for (const QString &alias : {u"shop/eu"_s, u"port"_s, u"shop/portal"_s, u"db.eu:3306"_s, u"my 商店"_s})
+            QVERIFY2(checkFitsAllStores(alias).ok(), qPrintable(alias));
+    }
+
     void aNewerMasterIsNeverOverwritten()
     {
         MemoryKeyValues store;

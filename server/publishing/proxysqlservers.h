@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/instancekey.h"
+
+#include <QMap>
+#include <QStringList>
+#include <functional>
+
+/// ProxySQL's tables of servers as values, and the changes that Baton makes to them.
+namespace baton::proxysql {
+
+/// By column. The columns differ between versions.
+using Row = QMap<QString, QString>;
+using Table = QList<Row>;
+
+int hostgroupOf(const Row &row);
+InstanceKey serverOf(const Row &row);
+/// The rows of a hostgroup that get traffic or that Baton has withdrawn; all of its rows if there is no such row.
+Table activeRows(const Table &table, int hostgroup);
+
+/// What `mysql_servers` must hold for a load to change nothing.
+Table asLoaded(const Table &runtime, const Table &memory);
+/// The statements that turn `mysql_servers` from one table into the other. Each can be repeated.
+QStringList statementsBetween(const Table &from, const Table &to);
+
+/// A cluster's master in one ProxySQL.
+struct Writer {
+    InstanceKey master;
+    std::function<bool(const InstanceKey &)> isMaster; ///< by any of its names
+    int hostgroup = 0;
+    int readerHostgroup = 0; ///< that a new master leaves; 0: none
+};
+
+/// Takes the master out of service by a ProxySQLPreFailoverAction. Its status and weight are noted in the row's comment, so that any node
+/// can restore them.
+Table withdrawn(Table table, const Writer &writer, const QString &action);
+Table restored(Table table, const Writer &writer);
+/// Makes the master the only server of the hostgroup. Settings that `table` has no row for come from `fallback`.
+Table withOnlyWriter(const Table &table, const Writer &writer, const Table &fallback);
+
+} // namespace baton::proxysql

@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/publishing/servernameindex.h"
+
+namespace baton {
+
+ServerNameIndex::ServerNameIndex(const FleetSnapshot &fleet, const QHash<QString, QStringList> &addresses)
+{
+    for (const ServerPtr &server : fleet.servers) {
+        const InstanceKey &key = server->key();
+        const QStringList reported{server->instance.reportedHost, server->instance.reportHost};
+        for (const QString &host : reported + addresses.value(key.host)) {
+            if (const InstanceKey name{host.toLower(), key.port}; name.isValid())
+                m_servers.insert(name, m_servers.value(name, key) == key ? key : InstanceKey{});
+        }
+        if (server->observation.contact != Contact::Never)
+            m_probed.insert(key);
+    }
+    for (const InstanceKey &known : fleet.addresses.keys() + fleet.servers.keys())
+        m_servers.insert({known.host.toLower(), known.port}, fleet.keyOf(known));
+    for (auto name = m_servers.cbegin(); name != m_servers.cend(); ++name) {
+        if (name->isValid())
+            m_names[*name].insert(name.key());
+    }
+}
+
+QSet<InstanceKey> ServerNameIndex::namesOf(const InstanceKey &server) const
+{
+    return m_names.value(serverOf(server), {InstanceKey{server.host.toLower(), server.port}});
+}
+
+void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) const
+{
+    entry.memberNames = entry.masterNames = namesOf(entry.master);
+    const ClusterPtr cluster = fleet.clusterOf(fleet.keyOf(entry.master));
+    if (!cluster)
+        return;
+    QList<ServerPtr> members = cluster->servers;
+    for (const QString &name : cluster->formerNames) {
+        // A former master may serve another cluster by now.
+        if (const ClusterPtr former = fleet.clusters.value(name); former && former->successorCluster == cluster->name)
+            members << former->servers;
+    }
+    for (const ServerPtr &server : std::as_const(members))
+        entry.memberNames += namesOf(server->key());
+}
+
+PublishedMaster withNames(PublishedMaster entry, const ClusterPtr &cluster)
+{
+    FleetSnapshot fleet;
+    fleet.clusters.insert(cluster->name, cluster);
+    for (const ServerPtr &server : cluster->servers)
+        fleet.servers.insert(server->key(), server);
+    ServerNameIndex(fleet, {{entry.master.host, {entry.ipv4, entry.ipv6}}}).addTo(entry, fleet);
+    return entry;
+}
+
+} // namespace baton

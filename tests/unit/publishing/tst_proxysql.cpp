@@ -1,0 +1,227 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/core/owndatabase.h"
+#include "server/publishing/proxysql.h"
+#include "tests/support/loglines.h"
+#include "tests/support/testmain.h"
+
+#include <QSqlError>
+#include <QSqlQuery>
+#include <QSqlRecord>
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// On SQLite, as ProxySQL's admin port is. The cluster `shop` has the servers `a` and `b`, and hostgroup 10.
+class TstProxySql : public QObject
+{
+    Q_OBJECT
+
+    struct Proxy {
+        OwnDatabase database{u"QSQLITE"_s};
+        ProxySqlOptions options{{}, {}, {}, {{u"shop"_s, 10}}};
+        int loads = 0;
+        int statementsLeft = -1; ///< until the connection breaks
+
+        /// `rows`: (hostgroup, host), loaded to runtime after `setup`.
+        explicit Proxy(const QString &rows, const QString &setup = u"port = port"_s)
+        {
+            database->setDatabaseName(u":memory:"_s);
+            database->open();
+            for (const QString &layer : {QString(), u"runtime_"_s, u"disk_"_s}) {
+                run(u"CREATE TABLE %1mysql_servers (hostgroup_id INT, hostname, port INT DEFAULT 3306, status DEFAULT 'ONLINE', "
+                    "weight INT DEFAULT 1, use_ssl INT DEFAULT 0, comment DEFAULT '', PRIMARY KEY (hostgroup_id, hostname, port))"_s
+                        .arg(layer));
+                run(u"CREATE TABLE %1mysql_replication_hostgroups (writer_hostgroup INT)"_s.arg(layer));
+            }
+            run(u"INSERT INTO mysql_servers (hostgroup_id, hostname) VALUES "_s + rows);
+            run(u"UPDATE mysql_servers SET "_s + setup);
+            copyTo(u"runtime_"_s);
+        }
+        proxysql::Table run(const QString &statement)
+        {
+            QSqlQuery query(*database);
+            if (!query.exec(statement))
+                qFatal("%s: %s", qPrintable(statement), qPrintable(query.lastError().text()));
+            proxysql::Table table;
+            while (query.next()) {
+                proxysql::Row &row = table.emplaceBack();
+                for (int column = 0; column < query.record().count(); ++column)
+                    row.insert(query.record().fieldName(column), query.value(column).toString());
+            }
+            return table;
+        }
+        proxysql::Table copyTo(const QString &layer)
+        {
+            run(u"DELETE FROM %1mysql_servers"_s.arg(layer));
+            run(u"INSERT INTO %1mysql_servers SELECT * FROM mysql_servers"_s.arg(layer));
+            return run(u"DELETE FROM runtime_mysql_servers WHERE status = 'OFFLINE_HARD'"_s);
+        }
+        std::unique_ptr<Destination> open()
+        {
+            const auto admin = [this](const QString &statement) -> Result<proxysql::Table> {
+                if (statementsLeft == 0)
+                    return Error{ErrorCode::Unreachable, u"lost"_s};
+                --statementsLeft;
+                if (statement == u"SAVE MYSQL SERVERS TO DISK")
+                    return copyTo(u"disk_"_s);
+                if (statement != u"LOAD MYSQL SERVERS TO RUNTIME")
+                    return run(statement);
+                ++loads;
+                return copyTo(u"runtime_"_s);
+            };
+            return openProxySql(options, admin, [](const QString &host) {
+                return QHash<QString, QStringList>{{u"a"_s, {u"10.0.0.1"_s}},
+                                                   {u"a.dns"_s, {u"10.0.0.1"_s}},
+                                                   {u"pool"_s, {u"10.0.0.1"_s, u"10.0.0.2"_s}}}
+                    .value(host);
+            });
+        }
+        /// Each time as another node would. Returns what runs afterwards, or the error.
+        QString deliver(const PublishedMaster &entry, const QString &columns = u"hostgroup_id || hostname"_s)
+        {
+            const Status done = open()->deliver({}, entry);
+            return done.ok() ? rows(u"runtime_"_s, columns) : done.error().message;
+        }
+        QString rows(const QString &layer, const QString &columns = u"hostgroup_id || hostname"_s)
+        {
+            QStringList all;
+            for (const proxysql::Row &row : run(u"SELECT %1 FROM %2mysql_servers ORDER BY 1"_s.arg(columns, layer)))
+                all << row.first();
+            return all.join(u' ');
+        }
+    };
+
+    static PublishedMaster shop(const QString &host, bool isWithdrawn = false)
+    {
+        PublishedMaster entry{u"shop"_s, {host, 3306}};
+        entry.isWithdrawn = isWithdrawn;
+        entry.masterNames = {entry.master, {host + u".reported"_s, 3306}};
+        entry.memberNames = {{u"a"_s, 3306}, {u"b"_s, 3306}};
+        return entry;
+    }
+
+private Q_SLOTS:
+    void aLoadChangesNoOtherClusterWhereverTheConnectionBreaks()
+    {
+        bool wasWhole = false;
+        for (int statements = 0; !wasWhole; ++statements) {
+            Proxy proxy(u"(10, 'a'), (30, 'new'), (31, 'shunned')"_s, uR"(comment = 'it''s \%1')"_s);
+            proxy.run(u"UPDATE mysql_servers SET hostname = 'old' WHERE hostgroup_id = 30"_s);
+            proxy.run(u"UPDATE runtime_mysql_servers SET status = 'SHUNNED' WHERE hostgroup_id = 31"_s);
+            const auto destination = proxy.open();
+            proxy.statementsLeft = statements;
+            wasWhole = destination->deliver({}, shop(u"b"_s)).ok();
+            QVERIFY(proxy.rows(u"runtime_"_s).endsWith(u" 30new 31shunned"));
+            proxy.statementsLeft = -1;
+            QVERIFY(destination->deliver({}, shop(u"b"_s)).ok());
+            QCOMPARE(proxy.rows(u"runtime_"_s), u"10b 30new 31shunned"_s);
+            QCOMPARE(proxy.rows({}), u"10b 30old 31shunned"_s);
+            QCOMPARE(proxy.rows(u"disk_"_s), u"10b 30new 31shunned"_s);
+            QCOMPARE(proxy.rows(u"disk_"_s, u"DISTINCT status || comment"_s), uR"(ONLINEit's \%1)"_s);
+        }
+    }
+
+    void anOldMasterInMemoryAloneIsRemovedWithoutALoad()
+    {
+        Proxy proxy(u"(10, 'b')"_s);
+        proxy.run(u"UPDATE mysql_servers SET hostname = 'a'"_s);
+        QCOMPARE(proxy.deliver(shop(u"b"_s)), u"10b"_s);
+        QCOMPARE(proxy.rows({}), u"10b"_s);
+        QCOMPARE(proxy.loads, 0);
+    }
+
+    void theFirstWriterHasTheSettingsOfItsReaderRow()
+    {
+        Proxy proxy(u"(20, 'a'), (20, 'b.reported')"_s, u"use_ssl = 1, weight = 0 WHERE hostname <> 'a'"_s);
+        QCOMPARE(proxy.deliver(shop(u"b"_s), u"hostgroup_id || hostname || use_ssl || weight"_s),
+                 u"10b.reported11 20a01 20b.reported10"_s);
+        QCOMPARE(Proxy(u"(30, 'x')"_s).deliver(shop(u"b"_s)), u"10b 30x"_s);
+    }
+
+    void aRowThatMeansTheMasterStays()
+    {
+        for (const QString &name : {u"A.Reported"_s, u"10.0.0.1"_s, u"a.dns"_s}) {
+            Proxy proxy(u"(10, '%1')"_s.arg(name));
+            QCOMPARE(proxy.deliver(shop(u"a"_s)), u"10"_s + name);
+            QCOMPARE(proxy.loads, 0);
+            QCOMPARE(proxy.deliver(shop(u"a"_s, true)), QString());
+        }
+        QCOMPARE(Proxy(u"(10, 'pool')"_s).deliver(shop(u"a"_s)), u"10a"_s);
+    }
+
+    void aMonitoredHostgroupIsUpdatedAndReported()
+    {
+        Proxy proxy(u"(10, 'a')"_s);
+        proxy.run(u"INSERT INTO runtime_mysql_replication_hostgroups VALUES (10)"_s);
+        for (const QString &master : {u"a"_s, u"b"_s})
+            QVERIFY(proxy.deliver(shop(master)).startsWith(u"hostgroup 10 is also in mysql_replication_hostgroups"));
+        QCOMPARE(proxy.rows(u"runtime_"_s), u"10b"_s);
+    }
+
+    void aWithdrawalLeavesNoTrace_data()
+    {
+        QTest::addColumn<QString>("meanwhile");
+        QTest::newRow("offline_hard") << QString();
+        QTest::newRow("offline_soft") << u"OFFLINE_SOFT7"_s;
+        QTest::newRow("weight_zero") << u"ONLINE0"_s;
+        QTest::newRow("none") << u"ONLINE7"_s;
+    }
+    void aWithdrawalLeavesNoTrace()
+    {
+        Proxy proxy(u"(10, 'a')"_s, u"weight = 7, comment = 'mine'"_s);
+        proxy.options.withdrawal = QString::fromLatin1(QTest::currentDataTag());
+        for (const QString &master : {u"a"_s, u"b"_s}) {
+            QTEST(proxy.deliver(shop(u"a"_s, true), u"status || weight"_s), "meanwhile");
+            QCOMPARE(proxy.deliver(shop(master), u"hostname || status || weight || comment"_s),
+                     master + u"ONLINE7mine"_s);
+        }
+    }
+
+    void anOperatorsStatusStays()
+    {
+        Proxy proxy(u"(10, 'a')"_s, u"status = 'OFFLINE_SOFT'"_s);
+        QCOMPARE(proxy.deliver(shop(u"a"_s, true)), QString());
+        QCOMPARE(proxy.deliver(shop(u"a"_s), u"status"_s), u"OFFLINE_SOFT"_s);
+        QCOMPARE(proxy.deliver(shop(u"a"_s, true)), QString());
+        proxy.run(u"UPDATE mysql_servers SET status = 'ONLINE'"_s);
+        proxy.copyTo(u"runtime_"_s);
+        QCOMPARE(proxy.deliver(shop(u"a"_s, true), u"status"_s), u"ONLINE"_s);
+        QCOMPARE(proxy.deliver(shop(u"a"_s), u"status || comment"_s), u"ONLINE"_s);
+    }
+
+    void anUnconfirmedMasterIsRestoredButReplacesNoOther()
+    {
+        PublishedMaster unconfirmed = shop(u"a"_s);
+        unconfirmed.onlyRestores = true;
+        Proxy proxy(u"(10, 'a')"_s);
+        QCOMPARE(proxy.deliver(shop(u"a"_s, true)), QString());
+        QCOMPARE(proxy.deliver(unconfirmed), u"10a"_s);
+        QCOMPARE(Proxy(u"(10, 'b')"_s).deliver(unconfirmed), u"10b"_s);
+    }
+
+    void aSingleHostgroupServesOnlyTheClusterThatIsInIt()
+    {
+        const LogLines log;
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s);
+        proxy.options = {{}, {}, {}, {}, 10, 20};
+        PublishedMaster blog{u"blog"_s, {u"x"_s, 3306}};
+        blog.memberNames = {blog.master};
+        const auto destination = proxy.open();
+        for (int round = 0; round < 3; ++round)
+            QVERIFY(destination->deliver({}, blog).ok());
+        QCOMPARE(log.with(u"is not updated until hostgroup 10"_s), 1);
+        QCOMPARE(proxy.deliver(shop(u"a"_s)), u"10a 20a 20b"_s);
+        QCOMPARE(proxy.deliver(shop(u"a"_s, true)), u"20a 20b"_s);
+        QCOMPARE(proxy.deliver(blog), u"20a 20b"_s);
+        QCOMPARE(proxy.deliver(shop(u"b"_s)), u"10b 20a"_s);
+        QCOMPARE(proxy.deliver(shop(u"a"_s)), u"10a 20a"_s);
+        proxy.run(u"INSERT INTO runtime_mysql_servers (hostgroup_id, hostname) VALUES (10, 'x')"_s);
+        QVERIFY(proxy.deliver(blog).contains(u"also has servers that are not in this cluster"));
+        QCOMPARE(proxy.rows(u"runtime_"_s), u"10a 10x 20a"_s);
+    }
+};
+
+BATON_TEST_IN_VIRTUAL_TIME(TstProxySql)
+#include "tst_proxysql.moc"
