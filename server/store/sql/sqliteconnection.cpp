@@ -158,6 +158,25 @@ Status SqliteConnection::open()
     for (const auto *pragma :
          {u"pragma journal_mode = WAL", u"pragma synchronous = NORMAL", u"pragma temp_store = MEMORY"})
         BATON_CHECK(executePatiently(QString::fromUtf16(pragma)));
+    return checkFiles();
+}
+
+/// SQLite goes on writing to a file that was deleted or replaced, and all of that is lost at the next start.
+Status SqliteConnection::checkFiles()
+{
+    if (m_file == kInMemory)
+        return Done{};
+    for (const QString &file : {m_file, m_file + QStringLiteral("-wal")}) {
+        struct stat found {
+        };
+        const quint64 inode = ::stat(QFile::encodeName(file).constData(), &found) == 0 ? found.st_ino : 0;
+        quint64 &known = m_inodes[file];
+        if (known != 0 && known != inode)
+            return Error{
+                ErrorCode::Storage,
+                QStringLiteral("%1 was deleted or replaced while Baton was using it; restart Baton").arg(file)};
+        known = inode;
+    }
     return Done{};
 }
 
@@ -221,6 +240,8 @@ Result<Written> SqliteConnection::write(const QString &sql, const Binds &binds)
 
 Status SqliteConnection::begin(Begin how)
 {
+    if (how != Begin::Read)
+        BATON_CHECK(checkFiles());
     BATON_CHECK(write(how == Begin::Read ? QStringLiteral("begin deferred") : QStringLiteral("begin immediate"), {}));
     return Done{};
 }

@@ -31,9 +31,11 @@ private:
     Result<QSqlQuery> executed(const QString &sql, const Binds &binds);
     void keep(const QString &sql, QSqlQuery query);
     Status executePatiently(const QString &sql);
+    Status checkFiles();
     Error failure(const QString &doing, const QSqlError &error) const;
 
     const QString m_file;
+    QHash<QString, quint64> m_inodes; ///< of the file and its WAL, when they were first seen
     OwnDatabase m_database{QStringLiteral("QSQLITE")};
     /// Prepared and idle. Those unused for longest make room: creating the schema alone takes more statements than are kept.
     QCache<QString, QSqlQuery> m_queries{kMostQueries};
