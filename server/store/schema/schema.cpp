@@ -75,6 +75,15 @@ Status createTopology(Database &database)
     return ensureTables(database, topologyTables());
 }
 
+/// In a cluster, another node's schema change also aborts the statements that use its table.
+bool isCausedByOthers(const Error &error)
+{
+    constexpr int kLockWait = 1205; // Database::alter() has waited long enough
+    constexpr int kInterrupted = 1317;
+    return isMadeAlready(error.native) || error.native == kInterrupted
+        || (isBackendConflict(error.native) && error.native != kLockWait);
+}
+
 Error newerSchema(const Database &database, int found, int known)
 {
     return {ErrorCode::Storage,
@@ -133,7 +142,7 @@ Status migrate(Database &database, const QList<Migration> &list)
             return Done{};
         };
         Status done = database.alone(step);
-        for (int others = 0; others < kMostOthers && !done.ok() && isMadeAlready(done.error().native); ++others)
+        for (int others = 0; others < kMostOthers && !done.ok() && isCausedByOthers(done.error()); ++others)
             done = database.alone(step); // the next attempt finds what others have made
         if (!done.ok())
             return done.error().within(

@@ -11,15 +11,24 @@
 #include "server/store/sql/sqliteconnection.h"
 #include "server/store/sql/sqltext.h"
 
+#include <QRandomGenerator>
+
 namespace baton {
 namespace {
 
 using namespace std::chrono_literals;
 
 constexpr int kMostAttempts = 5;
-constexpr auto kBetweenAttempts = 20ms; ///< and twice that the next time
+constexpr int kPauseMs = 20; ///< on average; twice that after the second attempt, and so on
 constexpr int kMostAlterations = 20;
 constexpr auto kBetweenAlterations = 2s;
+
+/// Of random length, because nodes that pause alike collide again.
+void pauseAfter(int attempt)
+{
+    const int mean = kPauseMs * attempt;
+    std::this_thread::sleep_for(std::chrono::milliseconds(mean / 2 + QRandomGenerator::global()->bounded(mean)));
+}
 
 } // namespace
 
@@ -42,8 +51,10 @@ Result<std::unique_ptr<Database>> Database::connect(const BackendAddress &addres
     auto writer = std::make_unique<MySqlConnection>(address);
     writer->allowCreating(mayCreate);
     BATON_CHECK(writer->open());
+    auto reader = std::make_unique<MySqlConnection>(address);
+    reader->reconnectWith(*writer);
     database->m_writer.connection = std::move(writer);
-    database->m_reader.connection = std::make_unique<MySqlConnection>(address);
+    database->m_reader.connection = std::move(reader);
     return database;
 }
 
@@ -85,7 +96,7 @@ Result<Written> Database::write(const QString &sql, const Binds &binds)
         // A single statement that lost against another one has not taken place.
         if (isMyTransaction() || attempt == kMostAttempts || !m_writer.connection->isConflict(written.error()))
             return noted(written.error());
-        std::this_thread::sleep_for(kBetweenAttempts * attempt);
+        pauseAfter(attempt);
     }
 }
 
@@ -193,7 +204,7 @@ Status Database::within(Begin how, const std::function<Status()> &body)
         const Status status = attempt(how, body);
         if (status.ok() || number == kMostAttempts || !m_writer.connection->isConflict(status.error()))
             return status;
-        std::this_thread::sleep_for(kBetweenAttempts * number);
+        pauseAfter(number);
     }
 }
 

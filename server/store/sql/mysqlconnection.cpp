@@ -129,7 +129,9 @@ bool MySqlConnection::isTooOld() const
 
 Status MySqlConnection::open()
 {
-    if (m_server.isOpen() && (m_inTransaction || (!wasClosedByServer() && !isTooOld())))
+    const quint64 writerConnects = m_writer ? m_writer->m_connects.load() : 0;
+    if (m_server.isOpen()
+        && (m_inTransaction || (!wasClosedByServer() && !isTooOld() && writerConnects == m_writerConnects)))
         return Done{};
     m_server.close();
     if (m_inTransaction)
@@ -148,6 +150,8 @@ Status MySqlConnection::open()
         return status;
     }
     m_failure.reset();
+    m_writerConnects = writerConnects;
+    ++m_connects;
     m_opened = std::chrono::steady_clock::now();
     return Done{};
 }

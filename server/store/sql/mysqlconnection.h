@@ -7,6 +7,7 @@
 #include "server/store/sql/backendaddress.h"
 #include "server/store/sql/connection.h"
 
+#include <atomic>
 #include <chrono>
 
 namespace baton {
@@ -21,6 +22,8 @@ public:
 
     /// Creates the database when `mayCreate` and it is missing.
     void allowCreating(bool mayCreate) { m_mayCreate = mayCreate; }
+    /// Reconnects whenever `writer` has: behind a proxy or a name, that may have led to another server. `writer` outlives this.
+    void reconnectWith(const MySqlConnection &writer) { m_writer = &writer; }
     Status open() override;
     Result<int> read(const QString &sql, const Binds &binds, const RowReader &row) override;
     Result<Written> write(const QString &sql, const Binds &binds) override;
@@ -44,6 +47,9 @@ private:
     bool m_mayCreate = false;
     ServerConnection m_server;
     TlsExplainer m_explainer;
+    std::atomic<quint64> m_connects{0};
+    const MySqlConnection *m_writer = nullptr;
+    quint64 m_writerConnects = 0; ///< when this connection was opened
     bool m_inTransaction = false;
     std::chrono::steady_clock::time_point m_opened;
     std::chrono::steady_clock::time_point m_lastFailure;

@@ -43,7 +43,8 @@ constexpr KnownError kKnown[] = {
     {1213, Kind::Conflict},   {1205, Kind::Conflict}, {1020, Kind::Conflict}, {1264, Kind::Value},
     {1366, Kind::Value},      {1406, Kind::Value},    {1265, Kind::Value},    {1292, Kind::Value},
     {1267, Kind::Value},      {1270, Kind::Value},    {1271, Kind::Value},    {3854, Kind::Value},
-    {3988, Kind::Value},      {1146, Kind::Schema},   {1054, Kind::Schema},
+    {3988, Kind::Value},      {1146, Kind::Schema},   {1054, Kind::Schema},   {3101, Kind::Conflict},
+    {1412, Kind::Conflict},
 };
 
 std::optional<Kind> kindOf(int number)
@@ -76,7 +77,10 @@ QString remedy(Kind kind, const BackendAddress &b)
             .arg(b.database, b.user);
     case Kind::ReadOnly:
         return QStringLiteral("the server is read-only; make it writable, or name the writable one in "
-                              "MySQLOrchestratorHost");
+                              "MySQLOrchestratorHost")
+            + (b.rejectReadOnly
+                   ? QString()
+                   : QStringLiteral("; behind a proxy, set MySQLOrchestratorRejectReadOnly so that Baton reconnects"));
     case Kind::Full: return QStringLiteral("its disk or table space is full; free some space");
     case Kind::Busy: return QStringLiteral("the server takes no more work at the moment");
     case Kind::Conflict: return QStringLiteral("other transactions were in the way too often; it may be tried again");
@@ -97,6 +101,15 @@ QString columnTooShort(int number, const QString &text)
     return number == kTooLong ? text.section(u'\'', 1, 1) : QString();
 }
 
+/// Group Replication reports a transaction that it has rolled back for another member's as 1180, "Got error 149 … during COMMIT".
+/// With other engine errors 1180 does not say whether the commit took place.
+int underlyingError(int number, const QString &text)
+{
+    constexpr int kDuringCommit = 1180;
+    constexpr int kDeadlock = 1213;
+    return number == kDuringCommit && text.contains(u" 149 ") ? kDeadlock : number;
+}
+
 } // namespace
 
 Error backendError(const BackendAddress &backend, const QString &doing, int number, const QString &text)
@@ -105,14 +118,15 @@ Error backendError(const BackendAddress &backend, const QString &doing, int numb
         return {ErrorCode::InvalidArgument,
                 QStringLiteral("the text given as %1 is longer than the backend can store; shorten it").arg(column),
                 number};
-    const std::optional<Kind> kind = kindOf(number);
+    const int native = underlyingError(number, text);
+    const std::optional<Kind> kind = kindOf(native);
     const QString said = QStringLiteral("%1: %2").arg(number).arg(text.trimmed());
     QString message = QStringLiteral("%1: %2 failed").arg(backend.toString(), doing);
     const QString what = kind ? remedy(*kind, backend)
             + tlsHint(number, text, QStringLiteral("MySQLOrchestrator"), backend.tls ? &*backend.tls : nullptr)
                               : QString();
     message += kind ? QStringLiteral(": %1 (%2)").arg(what, said) : QStringLiteral(": ") + said;
-    return {kind == Kind::Value ? ErrorCode::InvalidArgument : ErrorCode::Storage, message, number};
+    return {kind == Kind::Value ? ErrorCode::InvalidArgument : ErrorCode::Storage, message, native};
 }
 
 bool isBackendConflict(int number)

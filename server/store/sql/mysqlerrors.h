@@ -12,7 +12,7 @@ struct BackendAddress;
 /// where a value does not fit its column.
 Error backendError(const BackendAddress &backend, const QString &doing, int number, const QString &text);
 
-/// Another transaction was in the way and this one was taken back: deadlock, lock wait, Galera certification.
+/// Another transaction was in the way and this one was taken back: deadlock, lock wait, certification in Galera or Group Replication.
 bool isBackendConflict(int number);
 /// The connection is of no more use.
 bool isBackendLost(int number);

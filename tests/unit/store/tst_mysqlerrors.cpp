@@ -13,6 +13,16 @@ class TstMySqlErrors : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void aRollbackByGroupReplicationIsAConflict()
+    {
+        const auto isConflict = [](int number, const char *text) {
+            return isBackendConflict(
+                backendError({}, QStringLiteral("commit"), number, QString::fromLatin1(text)).native);
+        };
+        QVERIFY(isConflict(3101, "Plugin instructed the server to rollback the current transaction."));
+        QVERIFY(isConflict(1180, "Got error 149 - 'Lock deadlock; Retry transaction' during COMMIT"));
+        QVERIFY(!isConflict(1180, "Got error 5 - 'Input/output error' during COMMIT"));
+    }
     void tlsInWords_data();
     void tlsInWords();
     void aTextThatIsTooLongIsNamedWithoutSql();
