@@ -59,6 +59,7 @@ int main(int argc, char **argv)
                                       clock,
                                       [](const baton::Settings &settings) { return baton::operationLink(settings); },
                                       {},
-                                      baton::checkSupported});
+                                      baton::checkSupported,
+                                      baton::forceRaftGroup});
     return finished(code, out, err);
 }

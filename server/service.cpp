@@ -7,6 +7,7 @@
 #include "server/core/process.h"
 #include "server/core/randomtoken.h"
 #include "server/core/wakeup.h"
+#include "server/ha/raftforcing.h"
 #include "server/store/schema/schema.h"
 #include "server/store/tables/accesstokentable.h"
 #include "server/wiring/services.h"
@@ -101,6 +102,8 @@ Result<std::optional<RaftOptions>> raftGroup(const Settings &settings, const Ser
     if (!options.discovery)
         return std::optional<RaftOptions>();
     if (!settings.raftEnabled || settings.policy.noop) {
+        if (!settings.policy.noop)
+            BATON_CHECK(checkHasLeftGroup(settings.raftDataDir, database));
         if (const Status left = ReplicatedStore::leaveGroup(database); !left.ok())
             logWarning(left.error().message);
         return std::optional<RaftOptions>();
@@ -152,6 +155,16 @@ void serveUntilStopped(Services &services)
 }
 
 } // namespace
+
+Status forceRaftGroup(const Settings &settings)
+{
+    if (!settings.raftEnabled)
+        return Error{ErrorCode::InvalidArgument,
+                     QStringLiteral("RaftEnabled is not set; name the configuration of a raft node with -config")};
+    BATON_TRY(options, raftOptions(settings, false));
+    BATON_TRY(database, openBackend(settings));
+    return forceNewGroup(options, *database);
+}
 
 int runService(const Settings &settings, const ServiceOptions &options)
 {

@@ -17,4 +17,7 @@ struct ServiceOptions {
 /// Runs until SIGTERM or SIGINT, and returns the exit code. Needs the QCoreApplication.
 int runService(const Settings &settings, const ServiceOptions &options);
 
+/// raft-force-new-group, for the node with these settings: see forceNewGroup().
+Status forceRaftGroup(const Settings &settings);
+
 } // namespace baton

@@ -37,6 +37,16 @@ Result<int> continuous(const AloneContext &context)
     return context.ports.serve(context.settings, context.arguments);
 }
 
+Result<int> raftForceNewGroup(const AloneContext &context)
+{
+    if (!context.ports.forceRaftGroup)
+        return Error{ErrorCode::Internal, u"this program was built without the service"_s};
+    BATON_CHECK(context.ports.forceRaftGroup(context.settings));
+    context.out
+        << u"Start this node: it will lead a new raft group. On each other node, remove baton-raft in RaftDataDir before you start it.\n"_s;
+    return kExitDone;
+}
+
 Result<int> customCommand(const AloneContext &)
 {
     return Error{
@@ -58,6 +68,10 @@ QList<CommandSpec> metaCommands()
          dumpConfig},
         {"redeploy-internal-db", "", kMeta, "", "Bring the backend's schema up to date", Runs::Alone, nullptr,
          "Whatever SkipOrchestratorDatabaseUpdate says. What is up to date is left alone.", Effect::Writes, redeploy},
+        {"raft-force-new-group", "", kMeta, "", "Go on with this raft node after the majority is lost", Runs::Alone,
+         nullptr,
+         "Stop the node first. Everything in its log is kept. Refused while another node has a leader or a longer log.",
+         Effect::Writes, raftForceNewGroup},
         {"custom-command", "", "Agent", "-hostname -pattern", "Refused: this version speaks to no agents", Runs::Alone,
          nullptr, "", Effect::Reads, customCommand},
     };

@@ -43,6 +43,8 @@ struct CliPorts {
     std::function<std::unique_ptr<Session>(const InstanceKey &, const LinkOptions &)> connectForChange{};
     /// Why the service would not start with these settings, beyond what reading them tells.
     std::function<Status(const Settings &)> supports{};
+    /// Carries out raft-force-new-group.
+    std::function<Status(const Settings &)> forceRaftGroup{};
 };
 
 /// The program's front door: reads the words after the program's name, does what they say, returns the exit code. Fatal

@@ -106,7 +106,8 @@ static Status checkCommand(const CommandSpec *spec, const Arguments &arguments, 
 {
     // The token goes into the log when it is used.
     const bool leavesBackendsAlike = arguments.command == u"access-token";
-    if (settings.raftEnabled && !arguments.ignoreRaftSetup && !leavesBackendsAlike) {
+    const bool isForRaft = arguments.command == u"raft-force-new-group";
+    if (settings.raftEnabled && !arguments.ignoreRaftSetup && !leavesBackendsAlike && !isForRaft) {
         return Error{
             ErrorCode::Forbidden,
             u"RaftEnabled is set: commands go to the leader, through orchestrator-client or the HTTP API%1. "

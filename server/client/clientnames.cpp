@@ -35,6 +35,7 @@ const QStringList &backendCommands()
                                    u"internal-suggest-promoted-replacement"_s,
                                    u"last-executed-relay-entry"_s,
                                    u"master-pos-wait"_s,
+                                   u"raft-force-new-group"_s,
                                    u"redeploy-internal-db"_s,
                                    u"rematch"_s,
                                    u"set-heuristic-domain-instance"_s,

@@ -5,6 +5,7 @@ baton_add_library(baton_config
     adjust.cpp
     checkcompany.cpp
     checkvalues.cpp
+    commonsettings.cpp
     credentials.cpp
     effects.cpp
     fillpolicy.cpp

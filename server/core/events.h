@@ -33,7 +33,8 @@ struct AuditLine {
 /// One Baton node as the health endpoints show it.
 struct NodeFacts {
     bool healthy = false;
-    QString why; ///< when not healthy: what is wrong, in words
+    QString why;          ///< when not healthy: what is wrong, in words
+    bool isUnfit = false; ///< not healthy, although its backend works
     QString hostname;
     QString token; ///< 64 hex digits, new with each process
     bool isLeader = false;

@@ -25,14 +25,18 @@ baton_add_library(baton_ha
   SOURCES
     backendlease.cpp
     leadership.cpp
+    nodereport.cpp
     raftapplier.cpp
     raftentries.cpp
     raftfolder.cpp
+    raftforcing.cpp
     raftgreeting.cpp
     raftleadership.cpp
     raftloop.cpp
     raftnetwork.cpp
     raftnode.cpp
+    raftrivals.cpp
     raftroster.cpp
+    raftsegments.cpp
   LINK baton_store)
 target_link_libraries(baton_ha PRIVATE baton_raftengine)

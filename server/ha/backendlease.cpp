@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/ha/backendlease.h"
 
+#include "model/json/jsontext.h"
 #include "server/core/log.h"
 
 namespace baton {
@@ -18,15 +19,48 @@ BackendLease::BackendLease(Database &database, const Clock &clock, Node self, Cl
 
 Status BackendLease::renew()
 {
-    const Status done = takePart();
+    Status done = takePart();
     // Also after a failure: what can still be read is shown, and a lease that was not renewed runs out.
     LeaderState state;
+    state.available = m_nodes.available(sharedNow()).valueOr({});
+    if (done.ok())
+        done = compareWith(state.available);
     state.leadsUntil = m_leadsUntil;
     state.leader = m_nodes.active().valueOr(std::nullopt);
-    state.available = m_nodes.available(sharedNow()).valueOr({});
     m_state.set(std::make_shared<const LeaderState>(std::move(state)));
     noticeChange(m_clock.now());
     return done;
+}
+
+/// Exchanges reports with the other nodes, and passes the lease to one that is fitter. Nodes that never lead store no report.
+Status BackendLease::compareWith(const QList<Node> &available)
+{
+    if (!m_report || !m_claims.discovers || m_claims.pretends || available.size() < 2)
+        return Done{};
+    BATON_TRY(stored, m_nodes.reports());
+    if (const QString own = jsonText(toJson(*m_report)); stored.value(m_self.token) != own)
+        BATON_CHECK(m_nodes.storeReport(m_self.token, own));
+    NodeReports others;
+    QHash<QString, LeaseHolder> holders;
+    for (const Node &node : available) {
+        if (node.token == m_self.token || !stored.contains(node.token))
+            continue;
+        const QString name = QStringLiteral("%1 (%2)").arg(node.host, node.token.left(8)); // nodes may share a host
+        others.insert(name, nodeReportFrom(jsonFrom(stored[node.token])));
+        holders.insert(name, {node.host, node.token});
+    }
+    logNewWarnings(settingsDifferences(*m_report, others));
+    const auto handover = m_handoverRule.check(*m_report, m_elected ? others : NodeReports(), m_clock.now());
+    if (!handover)
+        return Done{};
+    // This node stops before the other may begin, also if the backend's response is lost.
+    LeaderState resigned = state();
+    resigned.leadsUntil = m_leadsUntil = kNever;
+    m_state.set(std::make_shared<const LeaderState>(std::move(resigned)));
+    noticeChange(m_clock.now());
+    BATON_CHECK(m_nodes.passLease({m_self.host, m_self.token}, holders[handover->to], sharedNow()));
+    logHandover(*handover);
+    return Done{};
 }
 
 Status BackendLease::grab()
@@ -75,7 +109,10 @@ Status BackendLease::elect()
     if (m_grabs || (m_claims.ownsBackend && !m_elected))
         BATON_CHECK(grab());
     m_grabs = false;
-    BATON_TRY(elected, m_nodes.attemptElection(m_self.host, m_self.token, sharedNow()));
+    // Followers only read: on a multi-primary backend their attempts would roll back the leader's transactions.
+    BATON_TRY(holder, m_nodes.active());
+    const bool isTaken = holder && holder->token != m_self.token && sharedNow() - holder->lastSeen < NodeTable::kLease;
+    BATON_TRY(elected, isTaken ? Result<bool>(false) : m_nodes.attemptElection(m_self.host, m_self.token, sharedNow()));
     if (elected != m_elected)
         logInfo(elected ? QStringLiteral("This node is the active one.")
                         : QStringLiteral("Another node is the active one."));

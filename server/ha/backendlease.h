@@ -28,6 +28,7 @@ public:
 
     LeaderState state() const override { return *m_state.get(); }
     Status renew() override;
+    void report(const NodeReport &own) override { m_report = own; }
     Status grab() override;
     Status reelect() override;
 
@@ -35,6 +36,7 @@ private:
     Status askTime();
     Status elect();
     Status takePart();
+    Status compareWith(const QList<Node> &available);
     Wall sharedNow() const;
 
     NodeTable m_nodes;
@@ -48,6 +50,8 @@ private:
     Mono m_leadsUntil = kNever;
     bool m_elected = false; ///< by the last answer
     bool m_grabs;
+    std::optional<NodeReport> m_report;
+    HandoverRule m_handoverRule;
 };
 
 } // namespace baton

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/ha/leadership.h"
 
+#include "server/core/log.h"
+
 namespace baton {
 
 void Leadership::onChange(std::function<void(bool leads)> told)
@@ -18,6 +20,15 @@ void Leadership::noticeChange(Mono now)
         return;
     for (const auto &told : m_listeners)
         told(leads);
+}
+
+void Leadership::logNewWarnings(const QStringList &warnings)
+{
+    for (const QString &warning : warnings) {
+        if (!m_warnings.contains(warning))
+            logError(warning + u'.');
+    }
+    m_warnings = warnings;
 }
 
 } // namespace baton

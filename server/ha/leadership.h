@@ -4,6 +4,7 @@
 
 #include "model/result.h"
 #include "model/time.h"
+#include "server/ha/nodereport.h"
 #include "server/store/tables/nodetable.h"
 
 #include <functional>
@@ -21,6 +22,7 @@ struct LeaderState {
     bool isRaft = false;
     QString noQuorum{};            ///< with raft: why there is none; empty while there is one
     Mono nodesHeard = Mono::max(); ///< every raft node has answered since then
+    QString unfit{};               ///< why this node is not healthy even if its backend works; empty otherwise
 
     bool leads(Mono now) const { return now < leadsUntil; }
 };
@@ -35,6 +37,8 @@ public:
     virtual LeaderState state() const = 0;
     /// Renews the lead or tries to get it, and reads which other nodes there are. Every second, on the store's thread; blocks.
     virtual Status renew() = 0;
+    /// Sets what the other nodes learn about this one. By these reports renew() hands over to a fitter node. On the store's thread.
+    virtual void report(const NodeReport &own) = 0;
     /// Takes the lead from the node that has it; state() shows that after the next renew(). Any thread; blocks.
     virtual Status grab() = 0;
     /// Takes the lead from the node that has it, and lets the nodes elect anew. Any thread; blocks.
@@ -46,7 +50,12 @@ public:
     /// Calls the listeners if this node has begun or ceased to lead by `now`: a lead that cannot be renewed ends by time alone. Any thread.
     void noticeChange(Mono now);
 
+protected:
+    /// Logs those that were not in the last call. On the store's thread.
+    void logNewWarnings(const QStringList &warnings);
+
 private:
+    QStringList m_warnings;
     std::mutex m_mutex; ///< held while listeners are told, so that they hear it in order
     std::vector<std::function<void(bool)>> m_listeners;
     bool m_led = false; ///< what they were told last

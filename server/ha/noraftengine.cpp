@@ -14,6 +14,7 @@
 // clang-format off
 RaftEngine *raftEngineNew(RaftEngineHost) { notBuilt(); }
 const char *raftEngineStart(RaftEngine *, const char *, uint64_t, const char *, bool, RaftEngineLimits) { notBuilt(); }
+const char *raftEngineReplay(RaftEngine *, const char *, uint64_t) { notBuilt(); }
 void raftEngineClose(RaftEngine *) { notBuilt(); }
 int raftEngineDescriptor(RaftEngine *) { notBuilt(); }
 int raftEngineTurn(RaftEngine *) { notBuilt(); }
@@ -22,6 +23,7 @@ void raftEngineAccept(RaftEngine *, uint64_t, const char *, int) { notBuilt(); }
 void raftEngineNudge(RaftEngine *, uint64_t, const char *) { notBuilt(); }
 RaftEngineState raftEngineState(RaftEngine *) { notBuilt(); }
 RaftEngineMember raftEngineMember(RaftEngine *, unsigned) { notBuilt(); }
+uint64_t raftEngineAcknowledged(RaftEngine *, uint64_t) { notBuilt(); }
 const char *raftEnginePropose(RaftEngine *, const char *, size_t) { notBuilt(); }
 const char *raftEngineAdd(RaftEngine *, uint64_t, const char *) { notBuilt(); }
 const char *raftEnginePromote(RaftEngine *, uint64_t) { notBuilt(); }

@@ -247,8 +247,7 @@ static const char *whyNotStarted(struct RaftEngine *engine, int status)
     return engine->raft.errmsg[0] ? engine->raft.errmsg : engine->io.errmsg[0] ? engine->io.errmsg : textOf(status);
 }
 
-const char *raftEngineStart(struct RaftEngine *engine, const char *folder, uint64_t id, const char *name, bool founds,
-                            struct RaftEngineLimits limits)
+static const char *prepare(struct RaftEngine *engine, const char *folder, uint64_t id, const char *name)
 {
     int status = uv_loop_init(&engine->loop);
     if (status != 0)
@@ -263,6 +262,15 @@ const char *raftEngineStart(struct RaftEngine *engine, const char *folder, uint6
     if ((status = raft_init(&engine->raft, &engine->io, &engine->machine, id, name)) != 0)
         return whyNotStarted(engine, status);
     engine->hasRaft = true;
+    return NULL;
+}
+
+const char *raftEngineStart(struct RaftEngine *engine, const char *folder, uint64_t id, const char *name, bool founds,
+                            struct RaftEngineLimits limits)
+{
+    const char *error = prepare(engine, folder, id, name);
+    if (error)
+        return error;
     // Nodes that start together must not draw the same election timeouts.
     raft_seed(&engine->raft, (unsigned)(id ^ uv_hrtime()));
     raft_set_election_timeout(&engine->raft, limits.electionMs);
@@ -270,11 +278,41 @@ const char *raftEngineStart(struct RaftEngine *engine, const char *folder, uint6
     raft_set_pre_vote(&engine->raft, true);
     raft_set_snapshot_trailing(&engine->raft, limits.trailingEntries);
     raftEngineWantSnapshot(engine, false);
-    if (founds)
-        status = found(engine, id, name);
+    int status = founds ? found(engine, id, name) : 0;
     if (status == 0)
         status = raft_start(&engine->raft);
     return status == 0 ? NULL : whyNotStarted(engine, status);
+}
+
+const char *raftEngineReplay(struct RaftEngine *engine, const char *folder, uint64_t id)
+{
+    const char *error = prepare(engine, folder, id, "offline");
+    if (error)
+        return error;
+    raft_term term = 0;
+    raft_id vote = 0;
+    struct raft_snapshot *snapshot = NULL;
+    raft_index first = 0;
+    struct raft_entry *entries = NULL;
+    size_t count = 0;
+    const int status = engine->io.load(&engine->io, &term, &vote, &snapshot, &first, &entries, &count);
+    if (status != 0)
+        return whyNotStarted(engine, status);
+    const raft_index covered = snapshot ? snapshot->index : 0;
+    if (snapshot) {
+        restoreSnapshot(&engine->machine, snapshot->bufs);
+        raft_configuration_close(&snapshot->configuration);
+        raft_free(snapshot->bufs);
+        raft_free(snapshot);
+    }
+    for (size_t at = 0; at < count; ++at) {
+        if (entries[at].type == RAFT_COMMAND && first + at > covered)
+            engine->host.committed(engine->host.self, first + at, entries[at].buf.base, entries[at].buf.len);
+        if (at + 1 == count || entries[at + 1].batch != entries[at].batch) // neighbours share their memory
+            raft_free(entries[at].batch);
+    }
+    raft_free(entries);
+    return NULL;
 }
 
 void raftEngineClose(struct RaftEngine *engine)
@@ -316,13 +354,22 @@ struct RaftEngineState raftEngineState(struct RaftEngine *engine)
                                     .isChanging = engine->isChanging || engine->isTransferring,
                                     .term = raft_current_term(raft),
                                     .leader = leader,
-                                    .members = raft->configuration.n};
+                                    .members = raft->configuration.n,
+                                    .lastIndex = raft_last_index(raft),
+                                    .commitIndex = raft_commit_index(raft)};
 }
 
 struct RaftEngineMember raftEngineMember(struct RaftEngine *engine, unsigned number)
 {
     const struct raft_server *server = &engine->raft.configuration.servers[number];
     return (struct RaftEngineMember){server->id, server->address, server->role == RAFT_VOTER};
+}
+
+uint64_t raftEngineAcknowledged(struct RaftEngine *engine, uint64_t member)
+{
+    raft_index index = 0;
+    const bool isKnown = raft_state(&engine->raft) == RAFT_LEADER && raft_match_index(&engine->raft, member, &index) == 0;
+    return isKnown ? index : 0;
 }
 
 // ---- requests ----

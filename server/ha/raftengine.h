@@ -41,6 +41,8 @@ struct RaftEngineState {
     uint64_t term;
     uint64_t leader; ///< 0: none is known
     unsigned members;
+    uint64_t lastIndex;
+    uint64_t commitIndex;
 };
 
 struct RaftEngineMember {
@@ -54,6 +56,8 @@ struct RaftEngine *raftEngineNew(struct RaftEngineHost host);
 /// `founds`: the folder is empty, and this node begins a group of which it is the only member.
 const char *raftEngineStart(struct RaftEngine *engine, const char *folder, uint64_t id, const char *name, bool founds,
                             struct RaftEngineLimits limits);
+/// Instead of raftEngineStart(): gives the host the newest snapshot and every entry after it, whether it is known to be committed or not.
+const char *raftEngineReplay(struct RaftEngine *engine, const char *folder, uint64_t id);
 void raftEngineClose(struct RaftEngine *engine);
 
 /// Becomes readable when a turn is due.
@@ -69,6 +73,8 @@ void raftEngineNudge(struct RaftEngine *engine, uint64_t member, const char *nam
 
 struct RaftEngineState raftEngineState(struct RaftEngine *engine);
 struct RaftEngineMember raftEngineMember(struct RaftEngine *engine, unsigned number);
+/// On the leader: the highest index that the member has acknowledged in this term. Otherwise 0.
+uint64_t raftEngineAcknowledged(struct RaftEngine *engine, uint64_t member);
 
 /// `size` is a multiple of 8. Success means that the entry may be committed.
 const char *raftEnginePropose(struct RaftEngine *engine, const char *bytes, size_t size);

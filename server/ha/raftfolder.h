@@ -16,22 +16,40 @@ class RaftFolder
 public:
     /// Creates it, and locks it until this object ends. Without both identity and log it is emptied, and the node gets a new id.
     static Result<std::unique_ptr<RaftFolder>> open(const QString &dataDir);
+    /// Whether that RaftDataDir holds the identity of a member.
+    static bool existsIn(const QString &dataDir);
 
     const QString &path() const { return m_path; }
     quint64 id() const { return m_id; }
     /// 0 until join().
     quint64 group() const { return m_group; }
-    /// Writes the identity to the disk.
-    Status join(quint64 group);
+    /// The groups that this node's group has replaced by raft-force-new-group. Before join(): this node is to found that group.
+    const QList<quint64> &replaces() const { return m_replaces; }
+    /// The node whose group has replaced this one; empty if none is known.
+    const QString &replacedBy() const { return m_replacedBy; }
+    /// Why the log may not take further entries: the directory is gone, or its disk is nearly full. Empty otherwise.
+    QString trouble() const;
+    /// The error for a log that cannot be loaded, with the remedy.
+    Error unreadable(const QString &why) const;
+
+    // These write the identity to the disk.
+    Status join(quint64 group, const QList<quint64> &replaces);
+    Status markReplacedBy(const QString &node);
+    /// The next open() discards the log, and the node founds a group that replaces `group`.
+    Status prepareToReplace(quint64 group);
 
 private:
     explicit RaftFolder(const QString &dataDir);
     Status readIdentity();
+    Status writeIdentity();
+    Status discardLog();
 
     const QString m_path;
     QFile m_lock;
     quint64 m_id = 0;
     quint64 m_group = 0;
+    QList<quint64> m_replaces;
+    QString m_replacedBy;
 };
 
 } // namespace baton

@@ -10,12 +10,24 @@ using namespace Qt::StringLiterals;
 
 constexpr int kRaftProtocol = 1;
 
+QJsonArray idsToJson(const QList<quint64> &ids)
+{
+    QJsonArray json;
+    for (const quint64 id : ids)
+        json.append(QString::number(id));
+    return json;
+}
+
+QList<quint64> idsFrom(const QJsonArray &json)
+{
+    QList<quint64> ids;
+    for (const QJsonValue &id : json)
+        ids << id.toString().toULongLong();
+    return ids;
+}
+
 QByteArray lineOf(const Greeting &greeting)
 {
-    QJsonArray heard;
-    for (const quint64 id : greeting.heard)
-        heard.append(QString::number(id));
-    // Ids are texts, because JSON's numbers do not hold 64 bits.
     const QJsonObject json{{u"batonRaft"_s, kRaftProtocol},
                            {u"id"_s, QString::number(greeting.id)},
                            {u"group"_s, QString::number(greeting.group)},
@@ -29,10 +41,17 @@ QByteArray lineOf(const Greeting &greeting)
                            {u"started"_s, toMicroseconds(greeting.process.firstSeen)},
                            {u"index"_s, qint64(greeting.weight.index)},
                            {u"rows"_s, greeting.weight.rows},
-                           {u"heard"_s, heard},
+                           {u"heard"_s, idsToJson(greeting.heard)},
                            {u"members"_s, QJsonArray::fromStringList(greeting.members)},
                            {u"time"_s, toMicroseconds(greeting.time)},
                            {u"isWell"_s, greeting.isWell},
+                           {u"report"_s, toJson(greeting.report)},
+                           {u"logIndex"_s, qint64(greeting.logIndex)},
+                           {u"commitIndex"_s, qint64(greeting.commitIndex)},
+                           {u"isLogStalled"_s, greeting.isLogStalled},
+                           {u"hasLeader"_s, greeting.hasLeader},
+                           {u"replaces"_s, idsToJson(greeting.replaces)},
+                           {u"called"_s, greeting.called},
                            {u"closed"_s, toJson(greeting.closedMasters)},
                            {u"streamTo"_s, QString::number(greeting.streamTo)},
                            {u"refusal"_s, greeting.refusal}};
@@ -62,11 +81,17 @@ Result<Greeting> greetingFrom(const QByteArray &line)
                         fromMicroseconds(json[u"started"].toInteger()),
                         greeting.time};
     greeting.weight = {quint64(json[u"index"].toInteger()), json[u"rows"].toInteger()};
-    for (const QJsonValue &id : json[u"heard"].toArray())
-        greeting.heard << id.toString().toULongLong();
+    greeting.heard = idsFrom(json[u"heard"].toArray());
     for (const QJsonValue &name : json[u"members"].toArray())
         greeting.members << name.toString();
     greeting.isWell = json[u"isWell"].toBool();
+    greeting.report = nodeReportFrom(json[u"report"].toObject());
+    greeting.logIndex = quint64(json[u"logIndex"].toInteger());
+    greeting.commitIndex = quint64(json[u"commitIndex"].toInteger());
+    greeting.isLogStalled = json[u"isLogStalled"].toBool();
+    greeting.hasLeader = json[u"hasLeader"].toBool();
+    greeting.replaces = idsFrom(json[u"replaces"].toArray());
+    greeting.called = text(u"called");
     greeting.closedMasters = closedMastersFrom(json[u"closed"].toArray());
     greeting.streamTo = text(u"streamTo").toULongLong();
     greeting.refusal = text(u"refusal");

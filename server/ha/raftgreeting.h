@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/isolation.h"
+#include "server/ha/nodereport.h"
 #include "server/store/raft/replicatedstore.h"
 #include "server/store/tables/nodetable.h"
 
@@ -20,11 +21,22 @@ struct Greeting {
     QList<quint64> heard; ///< the ids of all of its RaftNodes and its own, sorted; empty while one does not answer
     QStringList members;  ///< the names of its group's members
     Wall time;            ///< by its machine's clock
-    bool isWell = true;   ///< its backend follows the log
+    bool isWell = true;   ///< it is healthy
+    NodeReport report;
+    quint64 logIndex = 0; ///< of its newest entry
+    quint64 commitIndex = 0;
+    bool isLogStalled = false;         ///< its leader commits entries that it does not get
+    bool hasLeader = false;            ///< its group has elected one, and is not known to be replaced
+    QList<quint64> replaces;           ///< see RaftFolder::replaces()
+    QString called;                    ///< of the caller: the name under which it knows the other node
     QList<ClosedMaster> closedMasters; ///< see IsolationFence
     quint64 streamTo = 0; ///< of the caller: the connection goes on with raft's messages to the node with this id
     QString refusal;      ///< of the answer: why the connection ends here
 };
+
+/// Ids are texts, because JSON's numbers do not hold 64 bits.
+QJsonArray idsToJson(const QList<quint64> &ids);
+QList<quint64> idsFrom(const QJsonArray &json);
 
 QByteArray lineOf(const Greeting &greeting);
 /// Refused when the line is not from a Baton that speaks this protocol.

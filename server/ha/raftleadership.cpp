@@ -31,6 +31,17 @@ Node startedNow(Node self, const Clock &clock)
     return self;
 }
 
+/// Of the other voters that respond.
+NodeReports reportsIn(const RaftStatus &status)
+{
+    NodeReports reports;
+    for (const Greeting &other : status.answering) {
+        if (other.name != status.name && status.voters.contains(other.name))
+            reports.insert(other.name, other.report)->isHealthy = other.isWell;
+    }
+    return reports;
+}
+
 } // namespace
 
 RaftLeadership::RaftLeadership(RaftOptions options, Database &database, SharedClock &clock, const Clock &machineClock,
@@ -65,6 +76,7 @@ void RaftLeadership::stop()
 
 void RaftLeadership::noticeStatus()
 {
+    m_cannotStore = false;
     m_wellAt = m_clock.now();
     noticeChange(m_clock.now());
     m_wake();
@@ -83,6 +95,7 @@ void RaftLeadership::watchOwnHealth()
         if (!now->isLeader() || !now->noQuorum.isEmpty() || m_clock.now() - m_wellAt.load() < kUnwellAtMost)
             continue;
         m_wellAt = m_clock.now();
+        m_cannotStore = true;
         // Without asking for open plans: they cannot record a step here.
         for (const Greeting &other : now->answering) {
             if (other.name == now->name || !other.isWell || !m_node.transferTo(other.name).ok())
@@ -94,15 +107,49 @@ void RaftLeadership::watchOwnHealth()
     }
 }
 
+void RaftLeadership::handOverIfUnfit(const RaftStatus &status)
+{
+    const NodeReport own = status.answering.value(0).report;
+    const QString obstacle = status.memberWithLostEntries.isEmpty()
+        ? QString()
+        : u"%1 has lost entries of its raft log, and only a new leader sends them again"_s.arg(
+            status.memberWithLostEntries);
+    const bool isLeading = status.isLeader() && status.noQuorum.isEmpty();
+    const NodeReports candidates = isLeading ? reportsIn(status) : NodeReports();
+    const auto handover = m_handoverRule.check(own, candidates, m_clock.now(), obstacle);
+    if (!handover)
+        return;
+    // A node that reaches no server cannot finish its plans, so it does not wait for them.
+    const Status done = own.view.reachable == 0 ? m_node.transferTo(handover->to) : yieldTo(handover->to);
+    if (done.ok())
+        logHandover(*handover);
+}
+
+QString RaftLeadership::whyUnfit(const RaftStatus &status) const
+{
+    if (!status.unfit.isEmpty() || !m_cannotStore)
+        return status.unfit;
+    return u"this node is the raft leader, but has stored nothing for %1; see raft-status of each node, and restart this "
+           "one if the log of another is stuck"_s.arg(toHumanText(kUnwellAtMost));
+}
+
+QStringList RaftLeadership::warnings() const
+{
+    const auto now = status();
+    return now->rivalWarnings + settingsDifferences(now->answering.value(0).report, reportsIn(*now));
+}
+
 LeaderState RaftLeadership::state() const
 {
     const auto now = status();
     const auto lease = m_lease.get();
     LeaderState state;
     state.isRaft = true;
-    state.noQuorum = now->noQuorum;
+    state.unfit = whyUnfit(*now);
+    // Like a node without a quorum, one with a stalled log misses what the others decide.
+    state.noQuorum = now->answering.value(0).isLogStalled ? state.unfit : now->noQuorum;
     state.nodesHeard = now->allHeard;
-    if (now->isLeader() && now->term == lease->term)
+    if (now->isLeader() && now->term == lease->term && now->noQuorum.isEmpty())
         state.leadsUntil = lease->until;
     for (const Greeting &member : now->answering) {
         state.available << member.process;
@@ -145,8 +192,10 @@ Status RaftLeadership::renew()
     const auto now = status();
     followClock(*now);
     tell(*now);
+    logNewWarnings(warnings());
     if (now->isLeader())
         (void)lead(now->term); // shows as a lease that ends
+    handOverIfUnfit(*now);
     noticeChange(m_clock.now());
     const QString backend = trouble();
     return backend.isEmpty() ? Status(Done{}) : Status(Error{ErrorCode::Storage, backend});
@@ -172,6 +221,7 @@ Outcome RaftLeadership::pulse(quint64 term)
         const auto before = m_lease.get();
         m_lease.set(std::make_shared<const Lease>(
             Lease{term, asked + NodeTable::kTrusted, before->term == term ? before->since : m_clock.wall()}));
+        m_cannotStore = false;
         m_wellAt = m_clock.now();
     }
     return outcome;

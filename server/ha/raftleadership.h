@@ -27,6 +27,7 @@ public:
 
     LeaderState state() const override;
     Status renew() override;
+    void report(const NodeReport &own) override { m_node.report(own); }
     Status grab() override;
     Status reelect() override { return yieldTo({}); }
 
@@ -52,6 +53,8 @@ public:
     std::shared_ptr<const RaftStatus> status() const { return m_node.status(); }
     const RaftOptions &options() const { return m_node.options(); }
     QString trouble() const { return m_node.trouble(); }
+    /// What an operator should fix on other nodes: settings that differ, and rival groups.
+    QStringList warnings() const;
     /// RaftStatus::allHeard. If that is before `wanted`, the nodes are greeted now, and `heard` is called on the raft thread if all answer.
     Mono allHeard(Mono wanted, const std::function<void()> &heard);
     void announce(const QList<ClosedMaster> &masters) { m_node.announce(masters); }
@@ -72,6 +75,8 @@ private:
     Status listServers();
     Outcome pulse(quint64 term);
     void watchOwnHealth();
+    void handOverIfUnfit(const RaftStatus &status);
+    QString whyUnfit(const RaftStatus &status) const;
     void followClock(const RaftStatus &status);
     void tell(const RaftStatus &status);
     Status yieldToOne(const std::function<bool(const Greeting &)> &fits, const QString &wanted);
@@ -84,9 +89,11 @@ private:
     const std::function<void()> m_wake;
     Published<std::optional<QSslConfiguration>> m_tls;
     Published<Lease> m_lease{std::make_shared<const Lease>()};
-    std::shared_timed_mutex m_handover; ///< held alone while the lead is handed over, and shared by commits
-    std::atomic<Mono> m_wellAt{kNever}; ///< when this node last could lead, or did not have to
+    std::shared_timed_mutex m_handover;     ///< held alone while the lead is handed over, and shared by commits
+    std::atomic<Mono> m_wellAt{kNever};     ///< when this node last could lead, or did not have to
+    std::atomic<bool> m_cannotStore{false}; ///< it leads, and has stored nothing for too long
     // The store's thread only.
+    HandoverRule m_handoverRule;
     quint64 m_caughtUpTerm = 0;
     std::pair<quint64, quint64> m_listedFor; ///< term and version of the members
     QSet<InstanceKey> m_listed;

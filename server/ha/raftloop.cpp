@@ -12,6 +12,7 @@ namespace {
 using namespace Qt::StringLiterals;
 
 constexpr auto kKeepUpEvery = 100ms;
+constexpr Duration kStalledAfter = 3s;
 constexpr Duration kInvitedFor = 10min;
 /// An entry that cannot be read. It stops the applier with the advice to install a newer Baton: leaving it out would lose a decision.
 const QByteArray kUnreadable = "[\"unreadable\"]"_ba;
@@ -40,6 +41,7 @@ RaftLoop::RaftLoop(Parts parts)
           })
 {
     m_roster.id = m_parts.folder.id();
+    m_roster.replaces = m_parts.folder.replaces();
     m_roster.weight = m_parts.weight;
     m_roster.advertise = m_parts.options.advertise;
     m_roster.named = m_parts.options.nodes;
@@ -94,19 +96,19 @@ Status RaftLoop::startEngine(quint64 group, bool founds)
                                         {election, election / 10, unsigned(m_parts.options.trailingEntries)});
     Status started = Done{};
     if (error)
-        started = Error{ErrorCode::Storage,
-                        u"RaftDataDir: the log in %1 cannot be opened: %2. If the disk has room and the other nodes "
-                        "have a leader, remove that folder, and the node joins anew"_s.arg(m_parts.folder.path(),
-                                                                                           QString::fromUtf8(error))};
+        started = m_parts.folder.unreadable(QString::fromUtf8(error));
     else if (m_parts.folder.group() == 0)
-        started = m_parts.folder.join(group);
+        started = m_parts.folder.join(group, m_roster.replaces);
     if (!started.ok()) {
         raftEngineClose(std::exchange(m_engine, nullptr));
         m_roster.group = 0;
         m_failure = started.error().message + u"; restart Baton when that is mended"_s;
         return started;
     }
-    if (founds)
+    if (founds && m_roster.weight.index > 0 && m_roster.replaces.isEmpty() && m_roster.toGreet().isEmpty())
+        logError(u"This node begins a raft group of its own with the backend of a former group. It stops recovering if "
+                 "that group returns; to replace that group for good, use raft-force-new-group."_s);
+    else if (founds)
         logWarning(u"This node begins a new raft group, with the marks and records of its backend."_s);
     m_due = std::make_unique<QSocketNotifier>(raftEngineDescriptor(m_engine), QSocketNotifier::Read);
     QObject::connect(m_due.get(), &QSocketNotifier::activated, [this] { turn(); });
@@ -121,6 +123,10 @@ void RaftLoop::turn()
     if (due >= 0)
         m_turn.start(due);
     const RaftEngineState before = std::exchange(m_state, raftEngineState(m_engine));
+    if (m_state.commitIndex != before.commitIndex)
+        m_behindSince = kNever;
+    if (m_state.leader != before.leader) // a rival group must hear of it at once
+        m_nextGreetings = kNever;
     QList<RaftMember> members;
     for (unsigned number = 0; number < m_state.members; ++number) {
         const RaftEngineMember one = raftEngineMember(m_engine, number);
@@ -130,7 +136,7 @@ void RaftLoop::turn()
     m_membersVersion += haveChanged ? 1 : 0;
     m_roster.members = members;
     if (haveChanged || before.leader != m_state.leader || before.term != m_state.term
-        || before.isLeader != m_state.isLeader)
+        || before.isLeader != m_state.isLeader || before.isChanging != m_state.isChanging)
         publish();
 }
 
@@ -158,6 +164,8 @@ void RaftLoop::publish()
             status.answering << other;
         }
     }
+    addFitness(status);
+    status.isChanging = m_state.isChanging;
     status.clockOffset = m_clockOffset;
     const QList<Mono> heard = heardTimes();
     status.majorityHeard = heard.at((heard.size() - 1) / 2);
@@ -169,6 +177,57 @@ void RaftLoop::publish()
     m_parts.publish(std::move(status));
     if (m_tellAllHeard && allHeard >= m_awaitedSince)
         std::exchange(m_tellAllHeard, {})();
+}
+
+void RaftLoop::addFitness(RaftStatus &status) const
+{
+    status.unfit = whyUnfit();
+    if (const QString yielding = whyYielding(); !yielding.isEmpty())
+        status.noQuorum = status.unfit = yielding;
+    else
+        status.rivalWarnings = m_rivals.warnings(status.answering.first());
+    for (const Greeting &other : std::as_const(status.answering)) {
+        if (other.isLogStalled && raftEngineAcknowledged(m_engine, other.id) > other.logIndex)
+            status.memberWithLostEntries = other.name;
+    }
+}
+
+QString RaftLoop::whyUnfit() const
+{
+    if (!m_diskTrouble.isEmpty() || !m_isLogStalled)
+        return m_diskTrouble;
+    return u"the raft log of this node is stuck at index %1, behind the leader's. If that lasts, stop this node, remove %2 "
+           "and start it"_s.arg(m_state.commitIndex)
+               .arg(m_parts.folder.path());
+}
+
+QString RaftLoop::whyYielding() const
+{
+    const QString &replacedBy = m_parts.folder.replacedBy();
+    const QString winner = replacedBy.isEmpty() ? m_rivals.winner(greeting()) : replacedBy;
+    if (winner.isEmpty())
+        return {};
+    return u"split brain: %1 is in another raft group, which recovers instead of this one. To join it, stop this node, "
+           "remove %2, and start it with all nodes in RaftNodes"_s.arg(winner, m_parts.folder.path());
+}
+
+void RaftLoop::noteRival(Greeting other, const QString &name)
+{
+    other.name = name;
+    m_rivals.note(greeting(), other);
+    if (!m_engine || !other.replaces.contains(m_roster.group) || !m_parts.folder.replacedBy().isEmpty())
+        return;
+    if (const Status marked = m_parts.folder.markReplacedBy(name); !marked.ok())
+        logError(marked.error().message);
+}
+
+void RaftLoop::checkLogProgress(Mono now)
+{
+    const Greeting leader = m_roster.heard.value(m_roster.nameOf(m_state.leader));
+    const bool isBehind = leader.id == m_state.leader && leader.commitIndex > m_state.commitIndex;
+    if (!isBehind || m_behindSince == kNever)
+        m_behindSince = isBehind ? now : kNever;
+    m_isLogStalled = isBehind && now - m_behindSince >= kStalledAfter;
 }
 
 /// Of this node and of each other voter, the earliest first.
@@ -200,6 +259,7 @@ void RaftLoop::keepUp()
     const bool isSettled = m_state.leader != 0 && (m_state.isLeader || m_urls.contains(m_state.leader));
     if (now >= m_nextGreetings) {
         m_nextGreetings = now + (isSettled && m_roster.hasEnoughVoters() ? 1000ms : 200ms);
+        m_diskTrouble = m_parts.folder.trouble();
         m_roster.invited.removeIf([&](const QString &name) { return now > m_invitedUntil.value(name); });
         const QStringList names = m_roster.toGreet();
         m_roster.heard.removeIf([&](const auto &one) { return !names.contains(one.key()); });
@@ -211,6 +271,7 @@ void RaftLoop::keepUp()
     }
     if (!m_engine && m_failure.isEmpty() && m_roster.founds())
         (void)startEngine(m_roster.id, true); // the error is in m_failure
+    checkLogProgress(now);
     changeMembers();
     if (now >= m_nextSnapshot && takeSnapshot().ok())
         m_nextSnapshot = now + m_parts.options.snapshotEvery;
@@ -226,6 +287,7 @@ void RaftLoop::greet(const QString &name)
     m_network.call(name, greeting(), [this, name, asked](const Result<Greeting> &answer, int) {
         m_calling.remove(name);
         m_roster.note(name, answer);
+        answer.ok() ? noteRival(*answer, name) : m_rivals.noteSilence(greeting(), name);
         const Duration took = m_parts.machineClock.now() - asked;
         if ((!answer.ok() || took >= kUnheardFor / 2) && m_roster.memberNames().contains(name))
             m_missed = m_parts.machineClock.now();
@@ -243,7 +305,7 @@ void RaftLoop::greet(const QString &name)
 void RaftLoop::changeMembers()
 {
     // The founder's tables come first in the log, before any other node could lead.
-    if (!m_state.isLeader || m_state.isChanging || !m_parts.applier.hasGroupTables())
+    if (!m_state.isLeader || m_state.isChanging || !m_parts.applier.hasGroupTables() || !whyYielding().isEmpty())
         return;
     const std::optional<MemberChange> change = m_roster.nextChange();
     if (!change)
@@ -276,7 +338,13 @@ Greeting RaftLoop::greeting() const
     own.heard = m_roster.heardIds();
     own.members = m_roster.memberNames();
     own.time = own.process.lastSeen = m_parts.machineClock.wall();
-    own.isWell = m_parts.applier.trouble().isEmpty();
+    own.isWell = m_parts.applier.trouble().isEmpty() && whyUnfit().isEmpty() && m_report.isHealthy;
+    own.report = m_report;
+    own.logIndex = m_state.lastIndex;
+    own.commitIndex = m_state.commitIndex;
+    own.isLogStalled = m_isLogStalled;
+    own.hasLeader = m_state.leader != 0 && m_roster.hasEnoughVoters() && m_parts.folder.replacedBy().isEmpty();
+    own.replaces = m_roster.replaces;
     own.closedMasters = m_closedMasters;
     return own;
 }
@@ -288,11 +356,15 @@ Greeting RaftLoop::answer(const RaftNetwork::Caller &caller)
     if (const Greeting known = m_roster.heard.value(other.name);
         known.process.token != other.process.token && m_roster.toGreet().contains(other.name))
         greet(other.name);
+    if (caller.isCertified.value_or(true))
+        noteRival(other, other.name);
     if (other.streamTo == 0)
         return greeting();
     QString refusal = m_roster.refusalOf(other);
     if (caller.isCertified && !(*caller.isCertified && m_roster.knows(other.name)))
         refusal = u"it takes raft's messages only with a certificate for the name of a member"_s;
+    if (refusal.isEmpty() && !m_engine)
+        m_roster.replaces = other.replaces;
     if (refusal.isEmpty() && !m_engine && (!m_failure.isEmpty() || !startEngine(other.group, false).ok()))
         refusal = m_failure;
     Greeting own = greeting();

@@ -7,6 +7,7 @@
 #include "server/ha/raftentries.h"
 #include "server/ha/raftfolder.h"
 #include "server/ha/raftnetwork.h"
+#include "server/ha/raftrivals.h"
 #include "server/ha/raftroster.h"
 #include "server/ha/raftstatus.h"
 
@@ -49,6 +50,7 @@ public:
     void greetUnheard(Mono since, std::function<void()> heard);
     /// Names them in the greetings from now on.
     void announce(const QList<ClosedMaster> &masters) { m_closedMasters = masters; }
+    void report(const NodeReport &own) { m_report = own; }
     void renewTls(const QSslConfiguration &tls) { m_network.setTls(tls); }
 
 private:
@@ -61,6 +63,11 @@ private:
     void publish();
     QList<Mono> heardTimes() const;
     void keepUp();
+    void checkLogProgress(Mono now);
+    void noteRival(Greeting other, const QString &name);
+    QString whyYielding() const;
+    QString whyUnfit() const;
+    void addFitness(RaftStatus &status) const;
     void greet(const QString &name);
     void changeMembers();
     Greeting greeting() const;
@@ -74,6 +81,11 @@ private:
 
     const Parts m_parts;
     RaftRoster m_roster;
+    RaftRivals m_rivals;
+    NodeReport m_report;
+    QString m_diskTrouble;
+    Mono m_behindSince = kNever; ///< since when the leader is ahead, and this node has committed nothing
+    bool m_isLogStalled = false;
     RaftEngine *m_engine = nullptr; ///< once the node has a log
     RaftEngineState m_state{};
     QString m_failure; ///< why the log could not be begun

@@ -184,6 +184,7 @@ void RaftNetwork::call(const QString &name, const Greeting &greeting, Answered a
 {
     const InstanceKey address = InstanceKey::parse(name).valueOr({});
     auto call = std::make_shared<Call>(Call{address, greeting, std::move(answered), std::move(closed)});
+    call->greeting.called = name;
     m_lookups.post([this, call = std::move(call), host = address.host]() mutable {
         m_resolved.post([this, call = std::move(call), found = addressesOf(host)] {
             found.ok() ? connectTo(call, *found) : call->answered(found.error(), -1);

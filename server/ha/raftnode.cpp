@@ -167,13 +167,15 @@ Status RaftNode::catchUp(quint64 term)
 Status RaftNode::addMember(const QString &name)
 {
     post([name](RaftLoop &loop) { loop.invite(name); });
-    const bool hasJoined = await([&name](const RaftStatus &now) { return now.voters.contains(name); }, kChangeTime);
+    const bool hasJoined =
+        await([&name](const RaftStatus &now) { return now.voters.contains(name) && !now.isChanging; }, kChangeTime);
     BATON_TRY(why, ask<QString>([name](RaftLoop &loop) { return loop.concludeInvitation(name); }));
     return hasJoined ? Status(Done{}) : Status(Error{ErrorCode::Conflict, u"%1 has not joined: %2"_s.arg(name, why)});
 }
 
 Status RaftNode::removeMember(const QString &name)
 {
+    await([](const RaftStatus &now) { return !now.isChanging; }, kChangeTime); // the leader may be adding a node
     const quint64 term = status()->term;
     BATON_CHECK(ask<Done>([name](RaftLoop &loop) { return loop.remove(name); }));
     return statusOf(commit({}, term)); // follows the change in the log
@@ -204,6 +206,11 @@ void RaftNode::greetUnheard(Mono since, const std::function<void()> &heard)
 void RaftNode::announce(const QList<ClosedMaster> &masters)
 {
     post([masters](RaftLoop &loop) { loop.announce(masters); });
+}
+
+void RaftNode::report(const NodeReport &own)
+{
+    post([own](RaftLoop &loop) { loop.report(own); });
 }
 
 void RaftNode::renewTls(const QSslConfiguration &tls)

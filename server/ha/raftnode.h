@@ -43,6 +43,7 @@ public:
     // These never wait; see RaftLoop.
     void greetUnheard(Mono since, const std::function<void()> &heard);
     void announce(const QList<ClosedMaster> &masters);
+    void report(const NodeReport &own);
     /// For connections to come.
     void renewTls(const QSslConfiguration &tls);
 

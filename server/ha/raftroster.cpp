@@ -97,6 +97,8 @@ QList<quint64> RaftRoster::heardIds() const
 
 bool RaftRoster::founds() const
 {
+    if (!replaces.isEmpty())
+        return group == 0;
     const QList<quint64> all = heardIds();
     const QStringList others = othersOf(*this);
     return group == 0 && !all.isEmpty() && std::all_of(others.cbegin(), others.cend(), [&](const QString &name) {
@@ -153,7 +155,7 @@ bool RaftRoster::hasEnoughVoters() const
 {
     const auto voters =
         std::count_if(members.cbegin(), members.cend(), [](const RaftMember &one) { return one.votes; });
-    return 2 * voters > othersOf(*this).size() + 1;
+    return !replaces.isEmpty() || 2 * voters > othersOf(*this).size() + 1;
 }
 
 QString RaftRoster::whyNoQuorum() const

@@ -26,7 +26,8 @@ struct MemberChange {
 /// What a node knows of the others, and what follows from it. A value: no clock, no connection.
 struct RaftRoster {
     quint64 id = 0;
-    quint64 group = 0; ///< 0 while this node has no log
+    quint64 group = 0;       ///< 0 while this node has no log
+    QList<quint64> replaces; ///< see RaftFolder::replaces(). Such a group does not wait for the named nodes
     StoreWeight weight;
     QString advertise;              ///< RaftAdvertise
     QStringList named;              ///< RaftNodes, without `advertise`; one of them may still lead to this node

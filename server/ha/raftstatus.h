@@ -30,10 +30,14 @@ struct RaftStatus {
     Role role = Role::Follower;
     quint64 term = 0;
     QString name;
-    QString leader;      ///< its name; empty while none is known
-    QString leaderUrl;   ///< empty, too, until it has answered a greeting
-    QString noQuorum;    ///< why the group decides nothing, as far as this node knows; empty while it does
-    QStringList members; ///< sorted
+    QString leader;    ///< its name; empty while none is known
+    QString leaderUrl; ///< empty, too, until it has answered a greeting
+    QString noQuorum;  ///< why the group decides nothing, as far as this node knows; empty while it does
+    QString unfit;     ///< why this node's log cannot be relied on; empty otherwise
+    QStringList rivalWarnings;
+    QString memberWithLostEntries; ///< on the leader: one whose log lacks entries that it has acknowledged
+    bool isChanging = false;       ///< on the leader: a change of the members is not committed yet
+    QStringList members;           ///< sorted
     QStringList voters;
     QList<Greeting> answering; ///< the members that do, with this node, under the names in `members`
     Duration clockOffset{};    ///< see agreedOffset()

@@ -45,7 +45,7 @@ GateState leaderGate(const NodeFacts &node)
     if (!node.noQuorum.isEmpty())
         return {Gate::NotLeader, false, QStringLiteral("no raft quorum: %1").arg(node.noQuorum),
                 QStringLiteral("start the other raft nodes, or mend the network to them")};
-    if (!node.healthy)
+    if (!node.healthy && !node.isUnfit)
         return {Gate::NotLeader, false, QStringLiteral("which node leads is not known while the backend is away"),
                 QStringLiteral("restore the backend database")};
     if (node.activeHostname.isEmpty())
@@ -72,7 +72,8 @@ QList<GateState> gatesOf(const Server &server, const Cluster &cluster, const QLi
         {Gate::InMaintenance, !server.marks.inMaintenance, QStringLiteral("in maintenance"),
          QStringLiteral("end-maintenance")},
         leaderGate(node),
-        {Gate::BackendUnavailable, node.healthy, node.why, QStringLiteral("restore the backend database")},
+        {Gate::BackendUnavailable, node.healthy || node.isUnfit, node.why,
+         QStringLiteral("restore the backend database")},
         {Gate::GloballyDisabled, !node.globallyDisabled, QStringLiteral("recoveries are disabled for all clusters"),
          QStringLiteral("enable-global-recoveries")},
         filterGate(server, cluster, policy),

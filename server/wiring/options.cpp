@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/wiring/options.h"
 
+#include "server/config/commonsettings.h"
 #include "server/config/listenercheck.h"
 #include "server/config/servertlscheck.h"
 #include "server/core/clock.h"
@@ -180,7 +181,8 @@ HttpOptions httpOptions(const Settings &settings)
 
 BackendSyncRules backendSyncRules(const Settings &settings)
 {
-    return {settings.policy, std::chrono::minutes(settings.candidateInstanceExpireMinutes)};
+    return {settings.policy, std::chrono::minutes(settings.candidateInstanceExpireMinutes),
+            commonSettingDigests(settings)};
 }
 
 MaintenanceRules maintenanceRules(const Settings &settings)

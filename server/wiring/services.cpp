@@ -147,7 +147,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                            publisher.tick(leads);
                        notifier.tick(leads, leadership.state().noQuorum);
                        ++metrics.rounds.jobs;
-                   }})
+                   },
+                   [this] { return failoverTrials.refusing(); }})
     , follower(backendSync, watch, events)
     , marking(*database, decisionLog, clock, settings.of(marking, markingPolicy),
               [this](const Decision &decision, const AuditEntry &entry) { follower.decided(decision, entry); })

@@ -45,7 +45,7 @@ private:
 void addNodeMetrics(MetricFamilies &out, const NodeFacts &node)
 {
     out.add("build_info", "The version of this node.", 1, {{"version", node.version}});
-    out.add("node_healthy", "1 while this node has its backend.", node.healthy);
+    out.add("node_healthy", "1 while this node can use its backend and, with raft, its log.", node.healthy);
     out.add("node_leader", "1 on the node that recovers.", node.isLeader);
     out.add("nodes_available", "Nodes that this one has heard lately, itself included.", double(node.available.size()));
     out.add("recoveries_disabled", "1 while automatic recoveries are switched off everywhere.", node.globallyDisabled);

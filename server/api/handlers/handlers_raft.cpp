@@ -24,6 +24,8 @@ QString whyUnhealthy(const RaftLeadership &raft)
     const auto status = raft.status();
     if (!status->noQuorum.isEmpty())
         return u"no raft quorum: "_s + status->noQuorum;
+    if (const QString unfit = raft.state().unfit; !unfit.isEmpty() && raft.trouble().isEmpty())
+        return unfit;
     return status->voters.contains(status->name) ? raft.trouble() : u"this node is catching up, and has no vote yet"_s;
 }
 
@@ -38,6 +40,28 @@ HttpReply raftPeers(const RaftLeadership &raft)
     JsonWriter out;
     writeTexts(out, raft.status()->members);
     return jsonReply(out.take());
+}
+
+/// All members. Of one that does not respond, only the name is known.
+void writeMembers(JsonWriter &out, const RaftStatus &status)
+{
+    out.beginArray();
+    for (const QString &name : status.members) {
+        const auto member = std::find_if(status.answering.cbegin(), status.answering.cend(),
+                                         [&name](const Greeting &one) { return one.name == name; });
+        const bool responds = member != status.answering.cend();
+        out.beginObject();
+        out.text("Name", name);
+        out.flag("Reachable", responds);
+        out.flag("Healthy", responds && member->isWell);
+        if (responds) {
+            out.number("LogIndex", qint64(member->logIndex));
+            out.number("CommitIndex", qint64(member->commitIndex));
+            out.number("ReachableServers", member->report.view.reachable);
+        }
+        out.endObject();
+    }
+    out.endArray();
 }
 
 HttpReply raftStatus(const RaftLeadership &raft)
@@ -56,6 +80,10 @@ HttpReply raftStatus(const RaftLeadership &raft)
     out.name("Peers");
     writeTexts(out, status->members);
     out.text("Why", why);
+    out.name("Members");
+    writeMembers(out, *status);
+    out.name("Warnings");
+    writeTexts(out, raft.warnings());
     out.endObject();
     return jsonReply(out.take());
 }

@@ -152,4 +152,15 @@ Rehearsal FailoverTrials::found() const
     return m_found;
 }
 
+QSet<InstanceKey> FailoverTrials::refusing() const
+{
+    const Rehearsal trials = found();
+    QSet<InstanceKey> keys;
+    for (const auto &[key, trial] : trials.servers.asKeyValueRange()) {
+        if (!trial.refusal.isEmpty())
+            keys << key;
+    }
+    return keys;
+}
+
 } // namespace baton

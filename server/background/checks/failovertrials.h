@@ -30,6 +30,8 @@ public:
     void tryMaster(const Server &master);
     void tryHooks();
     Rehearsal found() const;
+    /// The servers that refused a new connection at their last trial.
+    QSet<InstanceKey> refusing() const;
     /// Waits for trials in progress; those that have not begun are left out.
     void stop()
     {

@@ -123,6 +123,8 @@ void ReadinessKeeper::tick(bool leads)
     const Circumstances circumstances{leads, node.globallyDisabled, standing->size(), m_policy.get(), rehearsal};
     if (std::exchange(m_circumstances, circumstances) != circumstances)
         m_judged.clear();
+    // A node that has handed over because it was refused goes on trying, so that it can get the lead again.
+    const bool triesServers = leads || !m_trials.refusing().isEmpty();
     const Mono began = m_clock.now();
     while (!m_waiting.isEmpty() && m_clock.now() - began < kMoment) {
         const ClusterPtr cluster = fleet->clusters.value(m_waiting.takeFirst());
@@ -130,7 +132,7 @@ void ReadinessKeeper::tick(bool leads)
             continue;
         for (const ClusterPtr &tree : withFedTrees(cluster)) {
             const auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);
-            if (leads && readiness)
+            if (triesServers && readiness)
                 tryOut(tree, *readiness);
             keep(tree->name, readiness);
         }

@@ -81,7 +81,7 @@ void BackendSync::noteSilence()
     standing.backendAvailable = false;
     stand(standing);
     NodeFacts facts = *m_node.get();
-    facts.healthy = false;
+    facts.healthy = facts.isUnfit = false;
     facts.isLeader = facts.isLeader && leads();
     facts.why = QStringLiteral("%1 does not answer").arg(m_parts.self.backend);
     tell(facts);
@@ -110,10 +110,13 @@ void BackendSync::tell(const NodeFacts &facts)
     const bool changed = before.healthy != facts.healthy || before.why != facts.why;
     if (changed || before.isLeader != facts.isLeader || before.globallyDisabled != facts.globallyDisabled
         || before.noQuorum != facts.noQuorum) {
-        if (changed && !facts.healthy)
+        if (changed && facts.isUnfit)
+            logError(QStringLiteral("This node is not healthy: %1.").arg(facts.why));
+        else if (changed && !facts.healthy)
             logError(QStringLiteral("The backend is away: %1; no recovery begins until it is back.").arg(facts.why));
         else if (changed && !before.why.isEmpty())
-            logInfo(QStringLiteral("The backend is back."));
+            logInfo(before.isUnfit ? QStringLiteral("This node is healthy again.")
+                                   : QStringLiteral("The backend is back."));
         m_parts.events.publish(event::NodeHealth{facts});
     }
 }
@@ -136,8 +139,9 @@ Status BackendSync::run()
     const Wall now = m_parts.clock.wall();
     if (leading)
         BATON_CHECK(m_parts.decisions.expire(now, rules()->candidateExpiry));
-    BATON_CHECK(
-        m_parts.recoveries.expireBlocks(rules()->policy.recoveryBlock.period, rules()->policy.detectionBlock, now));
+    if (leading)
+        BATON_CHECK(
+            m_parts.recoveries.expireBlocks(rules()->policy.recoveryBlock.period, rules()->policy.detectionBlock, now));
     BATON_CHECK(followLost(leading));
     m_parts.jobs(leading);
     return resumeLeft();
@@ -277,8 +281,11 @@ void BackendSync::conclude(const Status &status)
     stand(standing);
 
     NodeFacts facts;
-    facts.healthy = standing.backendAvailable;
+    facts.isUnfit = standing.backendAvailable && !nodes.unfit.isEmpty();
+    facts.healthy = standing.backendAvailable && !facts.isUnfit;
     facts.why = status.ok() ? m_parts.store.state().lastError : status.error().message;
+    if (facts.isUnfit)
+        facts.why = nodes.unfit;
     facts.hostname = m_parts.self.host;
     facts.token = m_parts.self.token;
     facts.isLeader = nodes.leads(m_parts.clock.now());
@@ -299,6 +306,8 @@ void BackendSync::conclude(const Status &status)
             facts.available.append({node.host, node.token, node.version, node.backend, node.firstSeen, node.lastSeen});
     }
     tell(facts);
+    m_parts.leadership.report(
+        {facts.healthy, serverViewOf(*m_parts.watch.fleet(), m_parts.refusingServers()), rules()->commonSettings});
 }
 
 } // namespace baton

@@ -24,6 +24,7 @@ namespace baton {
 struct BackendSyncRules {
     Policy policy;
     Duration candidateExpiry = std::chrono::minutes(60);
+    QMap<QString, QString> commonSettings{}; ///< see NodeReport::settings
 };
 
 /// What the tick reads, and what it informs.
@@ -45,6 +46,8 @@ struct BackendSyncParts {
     bool discovers = true; ///< false: this node shows what others stored, see BackendSync::show()
     std::function<void(QList<UnfinishedPlan>)> resume;
     std::function<void(bool leads)> jobs; ///< called at every tick
+    /// See serverViewOf().
+    std::function<QSet<InstanceKey>()> refusingServers = [] { return QSet<InstanceKey>(); };
 };
 
 /// Keeps the service and its backend in step: every second, on the store's thread, it renews the lease of the leader,

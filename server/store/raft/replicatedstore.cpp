@@ -123,6 +123,12 @@ Status ReplicatedStore::saveAside(const QJsonObject &replacement)
     return Done{};
 }
 
+Result<quint64> ReplicatedStore::group()
+{
+    BATON_TRY(position, storedPosition(m_database));
+    return position.group;
+}
+
 Status ReplicatedStore::leaveGroup(Database &database)
 {
     BATON_TRY(position, storedPosition(database));

@@ -40,6 +40,8 @@ public:
     /// Runs a command or an image, unless the store has come that far already: the Outcome is Unknown then.
     Result<Outcome> apply(const LogPosition &position, const QByteArray &entry);
 
+    /// The group whose log the store has followed last; 0 for none.
+    Result<quint64> group();
     /// For a service that runs without raft: the store no longer is what a log says.
     static Status leaveGroup(Database &database);
 

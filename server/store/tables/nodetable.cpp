@@ -7,6 +7,7 @@ namespace baton {
 namespace {
 
 const QString kTable = QStringLiteral("active_node");
+const QString kReportsUnder = QStringLiteral("baton/node/");
 const QStringList kColumns = {QStringLiteral("anchor"), QStringLiteral("hostname"), QStringLiteral("token"),
                               QStringLiteral("last_seen_active"), QStringLiteral("first_seen_active")};
 
@@ -30,7 +31,7 @@ Result<Wall> NodeTable::now(Wall ours)
 
 Status NodeTable::heartbeat(const Node &node, Wall now)
 {
-    return m_database.transaction([&]() -> Status {
+    return m_database.batch([&]() -> Status {
         const QVariant at = sqlTimeNotNull(now);
         const QVariant backend = place(node, m_database.engine());
         BATON_TRY(updated,
@@ -128,6 +129,14 @@ Status NodeTable::grabElection(const QString &host, const QString &token, Wall n
     return Done{};
 }
 
+Status NodeTable::passLease(const LeaseHolder &from, const LeaseHolder &to, Wall now)
+{
+    return m_database.transaction([&]() -> Status {
+        BATON_TRY(isHeld, renew(from));
+        return isHeld ? grabElection(to.host, to.token, now) : Done{};
+    });
+}
+
 Status NodeTable::reelect()
 {
     BATON_CHECK(m_database.write(QStringLiteral("delete from active_node where anchor = 1")));
@@ -148,6 +157,30 @@ Result<std::optional<Node>> NodeTable::active()
                             node->lastSeen = row.time(3);
                         }));
     return node;
+}
+
+Result<QHash<QString, QString>> NodeTable::reports()
+{
+    QHash<QString, QString> byToken;
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select store_key, store_value from raft_store where store_key like ?"), {kReportsUnder + u'%'},
+        [&](const Row &row) { byToken.insert(row.text(0).mid(kReportsUnder.size()), row.text(1)); }));
+    return byToken;
+}
+
+Status NodeTable::storeReport(const QString &token, const QString &report)
+{
+    return m_database.batch([&]() -> Status {
+        BATON_TRY(outdated, reports());
+        BATON_CHECK(m_database.read(QStringLiteral("select token from node_health where token <> ?"), {token},
+                                    [&](const Row &row) { outdated.remove(row.text(0)); }));
+        for (const QString &one : outdated.keys())
+            BATON_CHECK(
+                m_database.write(QStringLiteral("delete from raft_store where store_key = ?"), {kReportsUnder + one}));
+        BATON_CHECK(m_database.write(QStringLiteral("insert into raft_store (store_key, store_value) values (?, ?)"),
+                                     {kReportsUnder + token, report}));
+        return Done{};
+    });
 }
 
 Status NodeTable::purge(Wall before)

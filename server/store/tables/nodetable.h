@@ -4,6 +4,7 @@
 
 #include "server/store/sql/database.h"
 
+#include <QHash>
 #include <QList>
 #include <optional>
 
@@ -50,10 +51,16 @@ public:
     Result<bool> renew(const LeaseHolder &holder);
     /// Takes the lease, also from another holder.
     Status grabElection(const QString &host, const QString &token, Wall now);
+    /// Does nothing unless `from` holds the lease.
+    Status passLease(const LeaseHolder &from, const LeaseHolder &to, Wall now);
     /// Frees the lease, also that of another holder.
     Status reelect();
     /// The holder of the lease, overdue or not; nothing when there is none.
     Result<std::optional<Node>> active();
+    /// What the nodes report of themselves, by token. Kept in `raft_store`, which a shared backend has no other use for.
+    Result<QHash<QString, QString>> reports();
+    /// Also deletes the reports of nodes that are no longer registered.
+    Status storeReport(const QString &token, const QString &report);
     /// Deletes nodes not heard since `before`.
     Status purge(Wall before);
 

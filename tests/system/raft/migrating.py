@@ -12,7 +12,7 @@ import time
 
 from harness import ApiError, Baton, RaftGroup
 from harness.baton import free_port
-from harness.raftgroup import stored
+from harness.raftgroup import stored, wipe
 from sandbox import backends
 
 from .electing import Grouped
@@ -214,6 +214,7 @@ class Unsharing(Kept, Trio):
         last = self.group.lead_by(self.group.nodes[0])  # its backend began empty
         for node in (*self.group.others(last), last):
             node.stop()
+            wipe(node, store=False)
         marks |= self.mark(self.share(databases[0]), "again")
         self.assertEqual(self.marks(databases[0]), marks)
         for node in self.group.nodes:

@@ -142,6 +142,7 @@ class Growing(Trio):
         self.assert_tags("ab")
         for node in self.group.nodes:
             node.stop()
+        wipe(later[1], store=False)
         later[1].start(RaftEnabled=False)
         self.tag(later[1], "c")
         self.assert_tags("abc")

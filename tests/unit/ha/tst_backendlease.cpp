@@ -97,6 +97,48 @@ private Q_SLOTS:
         QCOMPARE(store.value(u"select last_seen_active from node_health"_s), u"2026-03-01 12:00:00"_s);
     }
 
+    void anUnfitLeaderPassesTheLeaseToANodeThatCanLead()
+    {
+        TempStore store;
+        HandClock clock;
+        Member a(store, clock, u"a"_s), b(store, clock, u"b"_s), shadow(store, clock, u"c"_s, {.pretends = true});
+        a.lease.report({});
+        b.lease.report({true, {2}});
+        shadow.lease.report({true, {3}});
+        for (int second = 0; second < 15; ++second) {
+            const bool firstLeads = a.renewed();
+            QVERIFY(firstLeads != b.renewed());
+            VERIFY_OK(shadow.lease.renew());
+            clock.pass(1s);
+        }
+        QCOMPARE(a.told, (QList{true, false}));
+        QCOMPARE(b.told, QList{true});
+    }
+
+    void aFollowerDoesNotCompeteForALeaseThatIsHeld()
+    {
+        TempStore store;
+        const HandClock clock;
+        Member a(store, clock, u"a"_s), b(store, clock, u"b"_s);
+        QVERIFY(a.renewed());
+        VERIFY_OK(store.db().write(
+            u"create trigger held before insert on active_node begin select raise(fail, 'written'); end"_s));
+        VERIFY_OK(b.lease.renew());
+    }
+
+    void aNodeWhoseFileIsDeletedStopsLeading()
+    {
+        for (const QString &suffix : {QString(), u"-wal"_s}) {
+            const TempStore store;
+            HandClock clock;
+            Member a(store, clock, u"a"_s);
+            QVERIFY(a.renewed() && QFile::remove(store.file + suffix));
+            clock.pass(NodeTable::kLease);
+            const Status renewed = a.lease.renew();
+            QVERIFY(!renewed.ok() && renewed.error().message.contains(u"was deleted") && !a.leads());
+        }
+    }
+
     void aNodeIsAvailableWhileItIsHeard()
     {
         TempStore store;

@@ -78,7 +78,7 @@ private Q_SLOTS:
         const quint64 id = first->id();
         const QString metadata = first->path() + u"/metadata1"_s;
         writeFile(metadata, "term and vote");
-        VERIFY_OK(first->join(7));
+        VERIFY_OK(first->join(7, {}));
         QVERIFY2(identity().first == 0, "it is locked");
         first.reset();
         QVERIFY(identity() == std::pair(id, quint64(7)));

@@ -160,6 +160,24 @@ private Q_SLOTS:
             QCOMPARE(node.store.value(u"select count(*) from topology_recovery_steps"_s), u"10"_s);
     }
 
+    void aPeerCanBeRemovedAsSoonAsItIsAdded()
+    {
+        Trio trio;
+        trio.start();
+        QVERIFY(trio.awaitAllVoting());
+        QStringList errors;
+        int rounds = 0;
+        QVERIFY(trio.await([&](GroupNode &leader) {
+            const QString peer = trio.nodes[&leader == &trio.nodes[0] ? 1 : 0].options.advertise;
+            if (!leader.raft->addPeer(peer).ok())
+                return false;
+            if (const auto removed = leader.raft->removePeer(peer); !removed.ok())
+                errors << removed.error().message;
+            return ++rounds == 5;
+        }));
+        QCOMPARE(errors.filter(u"in progress"), QStringList());
+    }
+
     void aClockThatIsWrongByTenMinutesIsOutvoted()
     {
         Trio trio;
