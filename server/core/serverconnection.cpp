@@ -198,7 +198,8 @@ std::optional<ServerFault> ServerConnection::ask(const QString &statements, cons
 bool ServerConnection::send(const QString &statements)
 {
     const QByteArray text = statements.toUtf8();
-    return mysql_send_query(m_mysql, text.constData(), static_cast<unsigned long>(text.size())) == 0;
+    // The connector also reports success when the write failed and it has closed the socket.
+    return mysql_send_query(m_mysql, text.constData(), static_cast<unsigned long>(text.size())) == 0 && socket() >= 0;
 }
 
 /// Qt Sql cannot send a question without reading its answer, so this uses the driver's handle. It reads row by row, where QSqlQuery would

@@ -93,6 +93,18 @@ private Q_SLOTS:
         QVERIFY2(!clock.wasAsked(), "the time is taken before the question is sent");
     }
 
+    /// Otherwise askTogether() would wait for ever, on no socket.
+    void aQueryOverABrokenConnectionDoesNotCountAsSent()
+    {
+        FakeServer server;
+        const ProbeOrder order = orderFor(server);
+        Link &link = *order.channel->link;
+        QVERIFY(link.open().ok());
+        link.breaker()->breakNow();
+        QVERIFY(!link.askAhead(QStringLiteral("SELECT 1")));
+        QVERIFY(!link.isOpen());
+    }
+
     /// The fake server accepts new connections, so only the question hangs.
     void aQuestionThatHangsIsNotAServerThatHangs()
     {
