@@ -4,6 +4,14 @@
 
 namespace baton {
 
+static QString describeLoss(qint64 known, const QString &whyUnknown)
+{
+    if (whyUnknown.isEmpty())
+        return known == 0 ? QStringLiteral("none") : QString::number(known);
+    return known == 0 ? QStringLiteral("unknown (%1)").arg(whyUnknown)
+                      : QStringLiteral("at least %1 (%2)").arg(QString::number(known), whyUnknown);
+}
+
 QString describePlan(const Plan &plan, const QString &command)
 {
     QStringList lines{plan.summary};
@@ -22,6 +30,8 @@ QString describePlan(const Plan &plan, const QString &command)
                          .arg(QString::number(++number), toString(step.kind), step.target.toString(), other, step.why);
         }
     }
+    if (plan.unknownLoss)
+        lines << QStringLiteral("Transactions lost: %1").arg(describeLoss(plan.knownLoss, *plan.unknownLoss));
     for (const QString &warning : plan.warnings)
         lines << QStringLiteral("Note: %1").arg(warning);
     lines << QStringLiteral("To have exactly this done: %1").arg(command);

@@ -115,6 +115,7 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
         return QString();
     }
     plan.knownLoss = own ? own->count : 0;
+    plan.unknownLoss = own ? QString() : QStringLiteral("the two servers cannot be compared by GTID");
     plan.warnings << (own ? QStringLiteral("what only %1 has will be gone, %2 transactions: %3")
                                 .arg(change.name(), QString::number(own->count), own->gtids)
                           : QStringLiteral(

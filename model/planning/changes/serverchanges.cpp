@@ -271,6 +271,7 @@ Status skipQuery(const Change &change)
          QStringLiteral("Its applier stopped there: %1").arg(link.lastSqlError));
     change.writer.plan().warnings
         << QStringLiteral("%1 will lack what it skips, the rest of that transaction too").arg(change.name());
+    change.writer.plan().unknownLoss = QStringLiteral("Baton does not know which rows the skipped transaction changes");
     BATON_CHECK(startReplica(change));
     // The transaction stays skipped, whether replication then runs or not.
     change.writer.plan().stages.last().steps.last().onFailure = OnFailure::Continue;

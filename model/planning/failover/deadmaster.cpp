@@ -368,6 +368,8 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     plan.successor = c.successor->key();
     plan.replicas = accountReplicas(c);
     plan.knownLoss = std::max(c.lost, c.more.transactions);
+    if (!isOnlyFed(c))
+        plan.unknownLoss = whyLossIsUnknown(*c.failed, c.cluster, c.terms.before ? *c.terms.before : c.cluster);
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole)
         writeLookAgain(writer, c);

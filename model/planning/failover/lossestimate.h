@@ -19,4 +19,8 @@ struct LossEstimate {
     static LossEstimate between(const Server &master, const Received &successor);
 };
 
+/// Why `master` may have acknowledged transactions that no reachable replica has; empty when semi-sync rules that out.
+/// `before`: the cluster before the failover stopped any IO thread.
+QString whyLossIsUnknown(const Server &master, const Cluster &now, const Cluster &before);
+
 } // namespace baton

@@ -68,6 +68,8 @@ QString Plan::hash() const
     const auto put = [&](const InstanceKey &key) { words << key.host << QString::number(key.port); };
     put(oldMaster);
     put(successor);
+    if (unknownLoss && !unknownLoss->isEmpty())
+        words << QStringLiteral("unknown-loss");
     for (const Stage &stage : stages) {
         // The point of no return matters to the person who confirms the plan. Whether a stage is a forecast does not.
         words << QStringLiteral("stage") << (stage.pointOfNoReturn ? QStringLiteral("!") : QString());

@@ -173,6 +173,8 @@ struct Plan {
     /// master before it last answered. Later ones are unknown until the old master is back.
     qint64 knownLoss = 0;
     QStringList warnings;
+    /// Why more than `knownLoss` may be lost; empty when that is ruled out. std::nullopt: the plan makes no statement about loss.
+    std::optional<QString> unknownLoss{};
     // These move to the new master's cluster.
     QString clusterAlias{}, clusterDomain{};
     QStringList formerClusterNames{}; ///< the latest first

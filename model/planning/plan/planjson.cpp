@@ -182,6 +182,8 @@ QJsonObject toJson(const Plan &plan)
         {QStringLiteral("hash"), plan.hash()},
     };
     addOrder(json, plan);
+    if (plan.unknownLoss)
+        json.insert(QStringLiteral("unknownLoss"), *plan.unknownLoss);
     if (!plan.clusterAlias.isEmpty())
         json.insert(QStringLiteral("clusterAlias"), plan.clusterAlias);
     if (!plan.clusterDomain.isEmpty())
@@ -207,6 +209,8 @@ Result<Plan> planFromJson(const QJsonObject &json)
     plan.successor = keyFrom(json.value(u"successor"));
     plan.summary = json.value(u"summary").toString();
     plan.knownLoss = json.value(u"knownLoss").toInteger();
+    if (json.value(u"unknownLoss").isString())
+        plan.unknownLoss = json.value(u"unknownLoss").toString();
     readOrder(json, plan);
     for (const QJsonValue item : json.value(u"stages").toArray()) {
         BATON_TRY(stage, stageFrom(item.toObject()));

@@ -423,6 +423,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     plan.oldMaster = master->key();
     plan.successor = successor->key();
     plan.outage = expectedOutage(h);
+    plan.unknownLoss = QString(); // the candidate catches up with a read-only master
     if (plan.order.command == order.command)
         writer.chooseDestination(successor->key());
 

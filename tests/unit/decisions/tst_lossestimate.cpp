@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/lossestimate.h"
 
+#include "model/planning/changes/changetext.h"
 #include "tests/unit/decisions/planscenario.h"
 
 using namespace baton;
@@ -25,6 +26,51 @@ class TstLossEstimate : public QObject
     }
 
 private Q_SLOTS:
+    void noLossIsStatedOnlyWhereItIsProven_data()
+    {
+        QTest::addColumn<Untidy>("change");
+        QTest::addColumn<QString>("stated");
+        const auto master = [](void (*change)(SemiSync &)) {
+            return Untidy([change](FleetBuilder &fleet) {
+                fleet.find(m).with([change](Server &s) { change(s.instance.semiSync); });
+            });
+        };
+        QTest::newRow("lossless") << master([](SemiSync &) {}) << "none";
+        QTest::newRow("asynchronous") << master([](SemiSync &s) { s = {}; }) << "unknown (semi-sync was not active";
+        QTest::newRow("fallen back") << master([](SemiSync &s) { s.masterStatus = false; })
+                                     << "unknown (semi-sync was not active";
+        QTest::newRow("short timeout") << master([](SemiSync &s) { --s.masterTimeoutMs; })
+                                       << "unknown (m:3306 may have fallen back";
+        QTest::newRow("unknown client") << master([](SemiSync &s) { ++s.clients; })
+                                        << "unknown (a semi-sync replica of";
+        QTest::newRow("stopped") << Untidy([](FleetBuilder &fleet) {
+            fleet.find(b).with([](Server &s) { s.instance.replication.ioThread = ThreadState::Stopped; });
+        }) << "unknown (a semi-sync replica of";
+        QTest::newRow("unreachable") << Untidy([](FleetBuilder &fleet) { fleet.find(b).fails(); })
+                                     << "unknown (the last transactions may be only on b:3306";
+    }
+
+    void noLossIsStatedOnlyWhereItIsProven()
+    {
+        QFETCH(Untidy, change);
+        QFETCH(QString, stated);
+        FleetBuilder fleet;
+        scenario::build(fleet);
+        fleet.find(m).with([](Server &s) {
+            SemiSync &semiSync = s.instance.semiSync;
+            semiSync.masterEnabled = semiSync.masterStatus = true;
+            semiSync.masterTimeoutMs = 3'600'000;
+            semiSync.clients = 2;
+        });
+        for (const QString &name : {a, b})
+            fleet.find(name).with([](Server &s) { s.instance.semiSync.replicaEnabled = true; });
+        change(fleet);
+        const Result<Plan> plan = planned(fleet, {}, PlanPhase::Whole);
+        QVERIFY(plan.ok());
+        const QString text = describePlan(planFromJson(toJson(*plan)).value(), {});
+        QVERIFY2(text.contains(u"Transactions lost: "_s + stated), qPrintable(text));
+    }
+
     void theLastMomentsAreCounted()
     {
         FleetBuilder fleet;
@@ -32,6 +78,7 @@ private Q_SLOTS:
         const Result<Plan> plan = planned(fleet);
         QVERIFY(plan.ok());
         QCOMPARE(plan->knownLoss, 3);
+        QVERIFY(describePlan(*plan, {}).contains(u"Transactions lost: at least 3 ("));
         QCOMPARE(plan->warnings,
                  QStringList{QStringLiteral("m:3306 had written at least 3 transactions that a:3306 has "
                                             "not received")});

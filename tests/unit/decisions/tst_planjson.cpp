@@ -121,6 +121,7 @@ private Q_SLOTS:
         row("order", true, [](Plan &p) { p.stages[0].steps.swapItemsAt(0, 1); });
         row("point of no return", true, [](Plan &p) { p.stages[0].pointOfNoReturn = false; });
         row("fate", true, [](Plan &p) { p.replicas[0].fate = ReplicaFate::Reattached; });
+        row("unknown loss", true, [](Plan &p) { p.unknownLoss = QStringLiteral("no semi-sync"); });
         row("loss", true, [](Plan &p) { p.knownLoss = 0; });
     }
     void theHashFollowsTheDecision()

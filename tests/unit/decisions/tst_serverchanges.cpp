@@ -193,6 +193,14 @@ private Q_SLOTS:
         scenario::refuses(planned(make, command, of, value), says);
     }
 
+    void skippingLosesAnUnknownAmount()
+    {
+        const Untidy broken = [](FleetBuilder &fleet) { fleet.find(a).with(stopByError); };
+        const Result<Plan> plan = planned(broken, u"skip-query"_s, a, {});
+        QVERIFY(plan.ok());
+        QVERIFY(plan->unknownLoss.value_or(QString()).contains(u"skipped transaction"));
+    }
+
     void theLastStepSaysWhatWasAskedFor_data()
     {
         QTest::addColumn<Untidy>("make");
