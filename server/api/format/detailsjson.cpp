@@ -64,6 +64,10 @@ void writeDetails(JsonWriter &out, const Instance &instance)
     out.flag("superReadOnly", instance.superReadOnly);
     out.number("ioErrorNumber", instance.replication.lastIoErrno);
     out.number("sqlErrorNumber", instance.replication.lastSqlErrno);
+    if (instance.version.isMariaDb())
+        out.text("gtidCurrentPos", instance.gtidExecuted);
+    if (!instance.replication.retrievedGtid.isEmpty())
+        out.text("gtidReceived", instance.replication.retrievedGtid);
     writeChannels(out, instance);
     writeGroupView(out, instance.group);
     out.endObject();

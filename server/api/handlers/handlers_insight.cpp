@@ -4,6 +4,7 @@
 // What the console shows besides the feed: the audit, the past of a topology, curves, sessions, binary logs and settings.
 #include "server/api/handlers/markhandling.h"
 #include "server/config/settingstext.h"
+#include "server/ha/raftleadership.h"
 
 #include <QDateTime>
 #include <QJsonArray>
@@ -143,6 +144,22 @@ QJsonObject logJson(const BinaryLog &log)
     return {{u"name"_s, log.name}, {u"bytes"_s, log.bytes}};
 }
 
+/// The members of the raft group that do not respond to this node, or report that they are not healthy.
+QJsonArray failedMembers(const RaftStatus &status)
+{
+    QJsonArray failed;
+    for (const QString &name : status.members) {
+        const auto member = std::find_if(status.answering.cbegin(), status.answering.cend(),
+                                         [&name](const Greeting &one) { return one.name == name; });
+        const bool reachable = member != status.answering.cend();
+        if (!reachable || !member->isWell)
+            failed << QJsonObject{{u"name"_s, name},
+                                  {u"reachable"_s, reachable},
+                                  {u"token"_s, reachable ? member->process.token : QString()}};
+    }
+    return failed;
+}
+
 QJsonObject settingJson(const SettingInForce &setting)
 {
     return {{u"key"_s, setting.key},
@@ -157,15 +174,19 @@ QJsonObject settingJson(const SettingInForce &setting)
 
 void bindInsightHandlers(Api &api, const HandlerParts &parts)
 {
-    api.bind(OperationId::Caller, [&api, &node = parts.node](const ApiRequest &request, const Responder &responder) {
-        // The machine's own clock: the one that the nodes share would hide a node whose clock is wrong.
-        const QJsonObject here{{u"token"_s, node.node().token}, {u"timeMs"_s, QDateTime::currentMSecsSinceEpoch()}};
-        api.mayWrite(request, [responder, user = request.user(), here](const Result<bool> &may) {
-            responder.answer(
-                may ? compactReply(QJsonObject{{u"user"_s, user}, {u"mayWrite"_s, *may}, {u"node"_s, here}})
-                    : errorReply(may.error()));
+    api.bind(
+        OperationId::Caller,
+        [&api, &node = parts.node, raft = parts.ports.raft](const ApiRequest &request, const Responder &responder) {
+            // The machine's own clock: the one that the nodes share would hide a node whose clock is wrong.
+            QJsonObject here{{u"token"_s, node.node().token}, {u"timeMs"_s, QDateTime::currentMSecsSinceEpoch()}};
+            if (raft)
+                here.insert(u"failedMembers"_s, failedMembers(*raft->status()));
+            api.mayWrite(request, [responder, user = request.user(), here](const Result<bool> &may) {
+                responder.answer(
+                    may ? compactReply(QJsonObject{{u"user"_s, user}, {u"mayWrite"_s, *may}, {u"node"_s, here}})
+                        : errorReply(may.error()));
+            });
         });
-    });
     if (parts.ports.records) {
         api.bind(OperationId::AuditTrail, later(parts, answerAuditTrail));
         api.bind(OperationId::Timeline, later(parts, answerTimeline));
