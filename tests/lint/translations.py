@@ -16,6 +16,7 @@ PLACE = re.compile(r"%(?:\d|n)")
 
 SERVICE = "translations/service.tsv"
 LITERAL = re.compile(r'QStringLiteral\(\s*((?:"(?:[^"\\]|\\.)*"\s*)+)\)')
+VIEW = re.compile(r'(?<=[\s({])((?:u"(?:[^\n"\\]|\\.)*"\s*)+)')
 # The names of stages appear only in logs; the console shows steps.
 STAGE = re.compile(r"(?:stage\(|only\(change,)\s*$")
 # Arguments of the semi-sync step, not texts.
@@ -23,10 +24,10 @@ SWITCHES = ("master off", "replica on", "replica off")
 WORD = re.compile(r"[A-Za-z]{2}")
 
 
-def sentences(text: str) -> list[str]:
+def sentences(text: str, form: re.Pattern[str] = LITERAL) -> list[str]:
     """The texts in a planner's source, as they stand in the table."""
     found = []
-    for literal in LITERAL.finditer(text):
+    for literal in form.finditer(text):
         said = "".join(ast.literal_eval(part) for part in re.findall(r'"(?:[^"\\]|\\.)*"', literal[1])).strip(" ;,")
         if " " in said and WORD.search(said) and said not in SWITCHES and not STAGE.search(text[max(0, literal.start() - 40):literal.start()]):
             found.append(said)
@@ -34,13 +35,16 @@ def sentences(text: str) -> list[str]:
 
 
 def service_words(sources: list[Source]) -> list[Problem]:
-    """service.tsv has every text of the planners in every language, and no others."""
+    """service.tsv has every text of the planners and of the analysis in every language, and none that the service lacks."""
     planners = [source for source in sources if source.path.startswith(("model/planning/", "model/gtid/transactions.")) and source.suffix == ".cpp"
                 and source.name not in ("planjson.cpp", "changetext.cpp")]
     wanted = {said for source in planners for said in sentences(source.text)}
+    wanted |= {said for source in sources if source.path == "model/analysis/codes.cpp"
+               for said in sentences(source.text) + sentences(source.text, VIEW)}
     table = next((source.lines for source in sources if source.path == SERVICE), ["\t".join(("en", *LANGUAGES))])
     rows = [line.split("\t") for line in table]
-    said = "\n".join("\n".join(sentences(source.text)) for source in sources if source.path.startswith(("model/", "server/")))
+    said = "\n".join("\n".join(sentences(source.text) + sentences(source.text, VIEW))
+                     for source in sources if source.path.startswith(("model/", "server/")))
     found = [Problem(SERVICE, 0, f"lacks '{one}'") for one in sorted(wanted - {row[0] for row in rows})]
     if rows[0] != ["en", *LANGUAGES]:
         found.append(Problem(SERVICE, 1, "does not begin with its languages"))
