@@ -149,7 +149,11 @@ void FeedClient::ended()
 {
     const SessionError::Value cause = causeOfEnd();
     const QString reason = m_socket->closeReason();
-    fail(cause, m_opened && !reason.isEmpty() ? reason : m_socket->errorString());
+    static const QRegularExpression kQtFunction(QStringLiteral("^Q\\w+::\\w+:? *"));
+    const QString error = m_socket->errorString()
+                              .remove(kQtFunction)
+                              .replace(QStringLiteral("Unhandled http status code:"), QStringLiteral("HTTP"));
+    fail(cause, m_opened && !reason.isEmpty() ? reason : error);
 }
 
 static bool isFinal(SessionError::Value error)

@@ -270,6 +270,7 @@ void TstFeedClient::refusals()
     QCOMPARE(int(reader.errors[0]), error);
     QCOMPARE(reader.retries[0] >= 0, triesAgain);
     QVERIFY(!reader.details[0].isEmpty());
+    QVERIFY2(!reader.details[0].contains(u"::"), qPrintable(reader.details[0]));
 }
 
 void TstFeedClient::otherProtocol()
