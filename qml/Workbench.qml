@@ -71,6 +71,12 @@ FocusScope {
                                          : qsTr("This node of the service is not healthy: %1").arg(Session.nodeWhy)
         }
         BBanner {
+            objectName: "failedNodesBanner"
+            Layout.fillWidth: true
+            visible: Session.state === SessionState.Live && Session.failedNodes.length > 0
+            text: qsTr("Raft nodes that are down or not healthy: %1").arg(Session.failedNodes.map(node => node.name).join(", "))
+        }
+        BBanner {
             objectName: "keyringBanner"
             Layout.fillWidth: true
             visible: Session.keyringError !== ""

@@ -110,16 +110,6 @@
         </message>
     </context>
     <context>
-        <name>PlanChecks</name>
-        <message numerus="yes">
-            <source>%n transaction(s) would be lost</source>
-            <translation>
-                <numerusform>%n transaction would be lost</numerusform>
-                <numerusform>%n transactions would be lost</numerusform>
-            </translation>
-        </message>
-    </context>
-    <context>
         <name>PoolsPart</name>
         <message numerus="yes">
             <source>%n server(s)</source>

@@ -699,14 +699,6 @@
             <translation>半同步（作为从库）</translation>
         </message>
         <message>
-            <source>Receiver</source>
-            <translation>接收线程</translation>
-        </message>
-        <message>
-            <source>Applier</source>
-            <translation>应用线程</translation>
-        </message>
-        <message>
             <source>Delay</source>
             <translation>延迟复制</translation>
         </message>
@@ -766,6 +758,26 @@
             <source>allowed</source>
             <translation>允许</translation>
         </message>
+        <message>
+            <source>Group</source>
+            <translation>复制组</translation>
+        </message>
+        <message>
+            <source>IO thread</source>
+            <translation>IO 线程</translation>
+        </message>
+        <message>
+            <source>SQL thread</source>
+            <translation>SQL 线程</translation>
+        </message>
+        <message>
+            <source>Received</source>
+            <translation>已接收</translation>
+        </message>
+        <message>
+            <source>GTID received</source>
+            <translation>已接收 GTID</translation>
+        </message>
     </context>
     <context>
         <name>FindingPart</name>
@@ -800,148 +812,28 @@
             <source>in downtime</source>
             <translation>处于维护窗口</translation>
         </message>
+        <message>
+            <source>read-only</source>
+            <translation>只读</translation>
+        </message>
+        <message>
+            <source>SQL thread stopped</source>
+            <translation>SQL 线程已停止</translation>
+        </message>
+        <message>
+            <source>IO thread stopped</source>
+            <translation>IO 线程已停止</translation>
+        </message>
+        <message>
+            <source>lost in a failover: rejoin, rebuild or forget it</source>
+            <translation>在故障切换中丢失：请重新加入、重建或移除</translation>
+        </message>
     </context>
     <context>
         <name>Findings</name>
         <message>
-            <source>The master does not answer and has no replicas.</source>
-            <translation>主库没有响应，且没有从库。</translation>
-        </message>
-        <message>
-            <source>The master does not answer and none of its replicas replicates.</source>
-            <translation>主库没有响应，所有从库均已停止复制。</translation>
-        </message>
-        <message>
-            <source>Neither the master nor any of its replicas answers.</source>
-            <translation>主库和所有从库均没有响应。</translation>
-        </message>
-        <message>
-            <source>The master does not answer; some of its replicas answer and none of them replicates.</source>
-            <translation>主库没有响应；部分从库有响应，但均已停止复制。</translation>
-        </message>
-        <message>
-            <source>The master does not answer and all replicas lag, though they say that they replicate.</source>
-            <translation>主库没有响应，所有从库都有延迟，尽管它们报告正在复制。</translation>
-        </message>
-        <message>
-            <source>The master does not answer, but some of its replicas say that they replicate.</source>
-            <translation>主库没有响应，但部分从库报告正在复制。</translation>
-        </message>
-        <message>
-            <source>The master answers, but its only replica does not replicate.</source>
-            <translation>主库正常响应，但唯一的从库未在复制。</translation>
-        </message>
-        <message>
-            <source>The master answers, but its only replica does not.</source>
-            <translation>主库正常响应，但唯一的从库没有响应。</translation>
-        </message>
-        <message>
-            <source>The master answers, but none of its replicas replicates.</source>
-            <translation>主库正常响应，但所有从库均未在复制。</translation>
-        </message>
-        <message>
-            <source>The master answers; some of its replicas answer and none of them replicates.</source>
-            <translation>主库正常响应；部分从库有响应，但均未在复制。</translation>
-        </message>
-        <message>
-            <source>The master waits for semi-sync acknowledgements; it may be locked.</source>
-            <translation>主库正在等待半同步确认，可能已被阻塞。</translation>
-        </message>
-        <message>
-            <source>The master is locked: it waits for semi-sync acknowledgements.</source>
-            <translation>主库已被阻塞：正在等待半同步确认。</translation>
-        </message>
-        <message>
-            <source>The master has more semi-sync replicas than it waits for.</source>
-            <translation>主库的半同步从库数量多于所需确认数。</translation>
-        </message>
-        <message>
-            <source>The co-master does not answer and none of its replicas replicates.</source>
-            <translation>互为主库的一方没有响应，其所有从库均已停止复制。</translation>
-        </message>
-        <message>
-            <source>The co-master does not answer; some of its replicas answer and none of them replicates.</source>
-            <translation>互为主库的一方没有响应；部分从库有响应，但均已停止复制。</translation>
-        </message>
-        <message>
-            <source>The co-master does not answer, but some of its replicas say that they replicate.</source>
-            <translation>互为主库的一方没有响应，但部分从库报告正在复制。</translation>
-        </message>
-        <message>
-            <source>The co-master answers, but none of its replicas replicates.</source>
-            <translation>互为主库的一方正常响应，但其所有从库均未在复制。</translation>
-        </message>
-        <message>
             <source>No server in the cluster takes writes.</source>
             <translation>集群中没有可写入的服务器。</translation>
-        </message>
-        <message>
-            <source>Two servers of this cluster take writes, and this is one of them.</source>
-            <translation>集群中有两台服务器可写入，这是其中一台。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer and none of its replicas replicates.</source>
-            <translation>中间主库没有响应，其所有从库均已停止复制。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer and its only replica does not replicate.</source>
-            <translation>中间主库没有响应，其唯一的从库已停止复制。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer and its only replica cannot connect to it.</source>
-            <translation>中间主库没有响应，其唯一的从库无法连接到它。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer; some of its replicas answer and none of them replicates.</source>
-            <translation>中间主库没有响应；部分从库有响应，但均已停止复制。</translation>
-        </message>
-        <message>
-            <source>Neither the intermediate master nor any of its replicas answers.</source>
-            <translation>中间主库及其所有从库均没有响应。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer and all replicas lag, though they say that they replicate.</source>
-            <translation>中间主库没有响应，所有从库都有延迟，尽管它们报告正在复制。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer, but some of its replicas say that they replicate.</source>
-            <translation>中间主库没有响应，但部分从库报告正在复制。</translation>
-        </message>
-        <message>
-            <source>The intermediate master answers, but none of its replicas can connect to it.</source>
-            <translation>中间主库正常响应，但其所有从库都无法连接到它。</translation>
-        </message>
-        <message>
-            <source>The intermediate master answers, but none of its replicas replicates.</source>
-            <translation>中间主库正常响应，但其所有从库均未在复制。</translation>
-        </message>
-        <message>
-            <source>The replica cannot connect to its master.</source>
-            <translation>从库无法连接主库。</translation>
-        </message>
-        <message>
-            <source>This replica takes writes, and so does a master above it: what is written here is only here.</source>
-            <translation>这台从库可写入，其上方的主库也可写入：写入这里的内容只在这里。</translation>
-        </message>
-        <message>
-            <source>The server stands alone beside the cluster whose master it was, and does not replicate.</source>
-            <translation>该服务器独自运行，不在其曾任主库的集群中，也未在复制。</translation>
-        </message>
-        <message>
-            <source>The replica applies nothing: its own commits wait for semi-sync acknowledgements.</source>
-            <translation>从库未应用任何事务：它自身的提交正在等待半同步确认。</translation>
-        </message>
-        <message>
-            <source>The master answers, and writes fail or do not end there.</source>
-            <translation>主库有响应，但写入失败或一直无法完成。</translation>
-        </message>
-        <message>
-            <source>The binlog server cannot connect to its master.</source>
-            <translation>Binlog 服务器无法连接主库。</translation>
-        </message>
-        <message>
-            <source>The group member does not answer and none of its replicas replicates.</source>
-            <translation>组成员没有响应，其所有从库均已停止复制。</translation>
         </message>
         <message>
             <source>Some replicas log statements, others mixed.</source>
@@ -986,6 +878,10 @@
         <message>
             <source>Another cluster has the alias that this master suggests.</source>
             <translation>另一个集群占用了此主库建议的别名。</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
         </message>
     </context>
     <context>
@@ -1146,6 +1042,14 @@
             <source>Read only</source>
             <translation>只读</translation>
         </message>
+        <message>
+            <source>Enable failovers…</source>
+            <translation>启用故障切换…</translation>
+        </message>
+        <message>
+            <source>Disable failovers…</source>
+            <translation>停用故障切换…</translation>
+        </message>
     </context>
     <context>
         <name>Inspector</name>
@@ -1245,6 +1149,25 @@
         <message>
             <source>Legend</source>
             <translation>图例</translation>
+        </message>
+    </context>
+    <context>
+        <name>LossRow</name>
+        <message>
+            <source>Transactions lost: %1</source>
+            <translation>丢失的事务：%1</translation>
+        </message>
+        <message>
+            <source>Transactions lost: at least %1</source>
+            <translation>丢失的事务：至少 %1</translation>
+        </message>
+        <message>
+            <source>No acknowledged transaction is lost</source>
+            <translation>已确认的事务均不丢失</translation>
+        </message>
+        <message>
+            <source>Transactions lost: unknown</source>
+            <translation>丢失的事务：未知</translation>
         </message>
     </context>
     <context>
@@ -1406,6 +1329,14 @@
         <message>
             <source>not known: connect with its address, too</source>
             <translation>未知：连接时请同时填写它的地址</translation>
+        </message>
+        <message>
+            <source>Unreachable. Start it, or remove it with raft-remove-peer.</source>
+            <translation>不可达。请启动它，或用 raft-remove-peer 移除。</translation>
+        </message>
+        <message>
+            <source>not healthy</source>
+            <translation>状态异常</translation>
         </message>
     </context>
     <context>
@@ -1746,16 +1677,6 @@
             <source>Nobody can write for about %1</source>
             <translation>无法写入的时间：约 %1</translation>
         </message>
-        <message numerus="yes">
-            <source>%n transaction(s) would be lost</source>
-            <translation>
-                <numerusform>将丢失 %n 个事务</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>No transaction is lost</source>
-            <translation>不丢失事务</translation>
-        </message>
         <message>
             <source>Method: %1</source>
             <translation>方式：%1</translation>
@@ -1854,10 +1775,6 @@
             <translation>失败</translation>
         </message>
         <message>
-            <source>No answer came. It may have been carried out: look at the drawing.</source>
-            <translation>没有收到回复，可能已经执行：请查看拓扑图。</translation>
-        </message>
-        <message>
             <source>Done. Nobody could write for %1</source>
             <translation>已完成。停写时间为 %1</translation>
         </message>
@@ -1868,6 +1785,22 @@
         <message>
             <source>End session %1…</source>
             <translation>结束会话 %1…</translation>
+        </message>
+        <message>
+            <source>Partly done</source>
+            <translation>部分完成</translation>
+        </message>
+        <message>
+            <source>Failed. The audit shows whether anything was changed.</source>
+            <translation>失败。是否已有变更请查看审计。</translation>
+        </message>
+        <message>
+            <source>Result unknown: the connection was lost. Waiting for the leader's record…</source>
+            <translation>结果未知：连接已断开。正在等待领导节点的记录…</translation>
+        </message>
+        <message>
+            <source>Result unknown: the connection was lost. Check the audit before you try again.</source>
+            <translation>结果未知：连接已断开。重试前请查看审计。</translation>
         </message>
     </context>
     <context>
@@ -2267,14 +2200,6 @@
             <translation>由此从库接替</translation>
         </message>
         <message>
-            <source>Follow its successor</source>
-            <translation>跟随接替者</translation>
-        </message>
-        <message>
-            <source>Copy anew from its successor</source>
-            <translation>从接替者重新复制数据</translation>
-        </message>
-        <message>
             <source>Replace all data of %1 by those of %2</source>
             <translation>用 %2 的数据替换 %1 的所有数据</translation>
         </message>
@@ -2293,6 +2218,18 @@
         <message>
             <source>End a session on %1</source>
             <translation>结束 %1 上的一个会话</translation>
+        </message>
+        <message>
+            <source>Rejoin as replica</source>
+            <translation>作为从库重新加入</translation>
+        </message>
+        <message>
+            <source>Rebuild</source>
+            <translation>重建</translation>
+        </message>
+        <message>
+            <source>result unknown</source>
+            <translation>结果未知</translation>
         </message>
     </context>
     <context>
@@ -2677,8 +2614,8 @@
             <translation>让它跟随 %1…</translation>
         </message>
         <message>
-            <source>Copy it anew…</source>
-            <translation>重新拷贝…</translation>
+            <source>Rebuild…</source>
+            <translation>重建…</translation>
         </message>
     </context>
     <context>
@@ -2767,6 +2704,10 @@
         <message>
             <source>takes writes</source>
             <translation>接受写入</translation>
+        </message>
+        <message>
+            <source>Fix the cause, then start replication. Skipping leaves this replica with other data than its master.</source>
+            <translation>请先排除原因，再启动复制。跳过事务会使此从库与主库数据不一致。</translation>
         </message>
     </context>
     <context>
@@ -2953,6 +2894,10 @@
         <message>
             <source>It replicates, and takes writes too.</source>
             <translation>它在复制，同时也接受写入。</translation>
+        </message>
+        <message>
+            <source>offline_mode is ON: applications cannot connect.</source>
+            <translation>offline_mode 为 ON：应用程序无法连接。</translation>
         </message>
     </context>
     <context>
@@ -3159,6 +3104,14 @@
             <source>server %1</source>
             <translation>服务器 %1</translation>
         </message>
+        <message>
+            <source>Read only</source>
+            <translation>只读</translation>
+        </message>
+        <message>
+            <source>As it was at %1</source>
+            <translation>%1 时的状态</translation>
+        </message>
     </context>
     <context>
         <name>TopologyPage</name>
@@ -3173,10 +3126,6 @@
         <message>
             <source>Topology</source>
             <translation>拓扑</translation>
-        </message>
-        <message>
-            <source>As it was at %1</source>
-            <translation>%1 时的状态</translation>
         </message>
         <message>
             <source>No cluster is open</source>
@@ -3219,6 +3168,14 @@
         <message>
             <source>Fail over to %1 now…</source>
             <translation>立即切换到 %1…</translation>
+        </message>
+        <message>
+            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
+            <translation>正在进行计划内切换。新主库就绪前写入会暂停；请勿将任何服务器设为可写。</translation>
+        </message>
+        <message>
+            <source>the group elects its own primaries</source>
+            <translation>复制组自行选举主节点</translation>
         </message>
     </context>
     <context>
@@ -3651,6 +3608,30 @@
             <source>The desktop's keyring is locked or missing, so the password has to be typed: %1</source>
             <translation>桌面密钥环已锁定或不存在，需要手动输入密码：%1</translation>
         </message>
+        <message>
+            <source>group primary</source>
+            <translation>组主节点</translation>
+        </message>
+        <message>
+            <source>group secondary</source>
+            <translation>组从节点</translation>
+        </message>
+        <message>
+            <source>offline</source>
+            <translation>离线</translation>
+        </message>
+        <message>
+            <source>Not all servers are healthy</source>
+            <translation>部分服务器状态异常</translation>
+        </message>
+        <message>
+            <source>Switchover in progress</source>
+            <translation>正在切换主库</translation>
+        </message>
+        <message>
+            <source>partly done</source>
+            <translation>部分完成</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
@@ -3689,6 +3670,10 @@
         <message>
             <source>Close</source>
             <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Raft nodes that are down or not healthy: %1</source>
+            <translation>已停止或状态异常的 raft 节点：%1</translation>
         </message>
     </context>
 </TS>

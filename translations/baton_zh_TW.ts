@@ -699,14 +699,6 @@
             <translation>半同步（作為副本）</translation>
         </message>
         <message>
-            <source>Receiver</source>
-            <translation>接收執行緒</translation>
-        </message>
-        <message>
-            <source>Applier</source>
-            <translation>套用執行緒</translation>
-        </message>
-        <message>
             <source>Delay</source>
             <translation>延後複寫</translation>
         </message>
@@ -766,6 +758,26 @@
             <source>allowed</source>
             <translation>允許</translation>
         </message>
+        <message>
+            <source>Group</source>
+            <translation>複寫組</translation>
+        </message>
+        <message>
+            <source>IO thread</source>
+            <translation>IO 執行緒</translation>
+        </message>
+        <message>
+            <source>SQL thread</source>
+            <translation>SQL 執行緒</translation>
+        </message>
+        <message>
+            <source>Received</source>
+            <translation>已接收</translation>
+        </message>
+        <message>
+            <source>GTID received</source>
+            <translation>已接收 GTID</translation>
+        </message>
     </context>
     <context>
         <name>FindingPart</name>
@@ -800,148 +812,28 @@
             <source>in downtime</source>
             <translation>處於維護時段</translation>
         </message>
+        <message>
+            <source>read-only</source>
+            <translation>唯讀</translation>
+        </message>
+        <message>
+            <source>SQL thread stopped</source>
+            <translation>SQL 執行緒已停止</translation>
+        </message>
+        <message>
+            <source>IO thread stopped</source>
+            <translation>IO 執行緒已停止</translation>
+        </message>
+        <message>
+            <source>lost in a failover: rejoin, rebuild or forget it</source>
+            <translation>在容錯移轉中遺失：請重新加入、重建或移除</translation>
+        </message>
     </context>
     <context>
         <name>Findings</name>
         <message>
-            <source>The master does not answer and has no replicas.</source>
-            <translation>主節點沒有回應，且沒有副本。</translation>
-        </message>
-        <message>
-            <source>The master does not answer and none of its replicas replicates.</source>
-            <translation>主節點沒有回應，所有副本皆已停止複寫。</translation>
-        </message>
-        <message>
-            <source>Neither the master nor any of its replicas answers.</source>
-            <translation>主節點與所有副本皆沒有回應。</translation>
-        </message>
-        <message>
-            <source>The master does not answer; some of its replicas answer and none of them replicates.</source>
-            <translation>主節點沒有回應；部分副本有回應，但皆已停止複寫。</translation>
-        </message>
-        <message>
-            <source>The master does not answer and all replicas lag, though they say that they replicate.</source>
-            <translation>主節點沒有回應，所有副本都有延遲，儘管它們回報正在複寫。</translation>
-        </message>
-        <message>
-            <source>The master does not answer, but some of its replicas say that they replicate.</source>
-            <translation>主節點沒有回應，但部分副本回報正在複寫。</translation>
-        </message>
-        <message>
-            <source>The master answers, but its only replica does not replicate.</source>
-            <translation>主節點正常回應，但唯一的副本未在複寫。</translation>
-        </message>
-        <message>
-            <source>The master answers, but its only replica does not.</source>
-            <translation>主節點正常回應，但唯一的副本沒有回應。</translation>
-        </message>
-        <message>
-            <source>The master answers, but none of its replicas replicates.</source>
-            <translation>主節點正常回應，但所有副本皆未在複寫。</translation>
-        </message>
-        <message>
-            <source>The master answers; some of its replicas answer and none of them replicates.</source>
-            <translation>主節點正常回應；部分副本有回應，但皆未在複寫。</translation>
-        </message>
-        <message>
-            <source>The master waits for semi-sync acknowledgements; it may be locked.</source>
-            <translation>主節點正在等待半同步確認，可能已被鎖住。</translation>
-        </message>
-        <message>
-            <source>The master is locked: it waits for semi-sync acknowledgements.</source>
-            <translation>主節點已被鎖住：正在等待半同步確認。</translation>
-        </message>
-        <message>
-            <source>The master has more semi-sync replicas than it waits for.</source>
-            <translation>主節點的半同步副本數量多於所需確認數。</translation>
-        </message>
-        <message>
-            <source>The co-master does not answer and none of its replicas replicates.</source>
-            <translation>互為主節點的一方沒有回應，其所有副本皆已停止複寫。</translation>
-        </message>
-        <message>
-            <source>The co-master does not answer; some of its replicas answer and none of them replicates.</source>
-            <translation>互為主節點的一方沒有回應；部分副本有回應，但皆已停止複寫。</translation>
-        </message>
-        <message>
-            <source>The co-master does not answer, but some of its replicas say that they replicate.</source>
-            <translation>互為主節點的一方沒有回應，但部分副本回報正在複寫。</translation>
-        </message>
-        <message>
-            <source>The co-master answers, but none of its replicas replicates.</source>
-            <translation>互為主節點的一方正常回應，但其所有副本皆未在複寫。</translation>
-        </message>
-        <message>
             <source>No server in the cluster takes writes.</source>
             <translation>叢集中沒有可寫入的伺服器。</translation>
-        </message>
-        <message>
-            <source>Two servers of this cluster take writes, and this is one of them.</source>
-            <translation>叢集中有兩部伺服器可寫入，這是其中一部。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer and none of its replicas replicates.</source>
-            <translation>中繼主節點沒有回應，其所有副本皆已停止複寫。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer and its only replica does not replicate.</source>
-            <translation>中繼主節點沒有回應，其唯一的副本已停止複寫。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer and its only replica cannot connect to it.</source>
-            <translation>中繼主節點沒有回應，其唯一的副本無法連線到它。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer; some of its replicas answer and none of them replicates.</source>
-            <translation>中繼主節點沒有回應；部分副本有回應，但皆已停止複寫。</translation>
-        </message>
-        <message>
-            <source>Neither the intermediate master nor any of its replicas answers.</source>
-            <translation>中繼主節點與其所有副本皆沒有回應。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer and all replicas lag, though they say that they replicate.</source>
-            <translation>中繼主節點沒有回應，所有副本都有延遲，儘管它們回報正在複寫。</translation>
-        </message>
-        <message>
-            <source>The intermediate master does not answer, but some of its replicas say that they replicate.</source>
-            <translation>中繼主節點沒有回應，但部分副本回報正在複寫。</translation>
-        </message>
-        <message>
-            <source>The intermediate master answers, but none of its replicas can connect to it.</source>
-            <translation>中繼主節點正常回應，但其所有副本都無法連線到它。</translation>
-        </message>
-        <message>
-            <source>The intermediate master answers, but none of its replicas replicates.</source>
-            <translation>中繼主節點正常回應，但其所有副本皆未在複寫。</translation>
-        </message>
-        <message>
-            <source>The replica cannot connect to its master.</source>
-            <translation>副本無法連線到主節點。</translation>
-        </message>
-        <message>
-            <source>This replica takes writes, and so does a master above it: what is written here is only here.</source>
-            <translation>這個副本可寫入，其上方的主節點也可寫入：寫入這裡的內容只在這裡。</translation>
-        </message>
-        <message>
-            <source>The server stands alone beside the cluster whose master it was, and does not replicate.</source>
-            <translation>該伺服器獨自運作，不在其曾任主節點的叢集中，也未在複寫。</translation>
-        </message>
-        <message>
-            <source>The replica applies nothing: its own commits wait for semi-sync acknowledgements.</source>
-            <translation>副本未套用任何交易：它自身的提交正在等待半同步確認。</translation>
-        </message>
-        <message>
-            <source>The master answers, and writes fail or do not end there.</source>
-            <translation>主節點有回應，但寫入失敗或一直無法完成。</translation>
-        </message>
-        <message>
-            <source>The binlog server cannot connect to its master.</source>
-            <translation>Binlog 伺服器無法連線到主節點。</translation>
-        </message>
-        <message>
-            <source>The group member does not answer and none of its replicas replicates.</source>
-            <translation>群組成員沒有回應，其所有副本皆已停止複寫。</translation>
         </message>
         <message>
             <source>Some replicas log statements, others mixed.</source>
@@ -986,6 +878,10 @@
         <message>
             <source>Another cluster has the alias that this master suggests.</source>
             <translation>另一個叢集佔用了此主節點建議的別名。</translation>
+        </message>
+        <message>
+            <source>%1: %2</source>
+            <translation>%1：%2</translation>
         </message>
     </context>
     <context>
@@ -1146,6 +1042,14 @@
             <source>Read only</source>
             <translation>唯讀</translation>
         </message>
+        <message>
+            <source>Enable failovers…</source>
+            <translation>啟用容錯移轉…</translation>
+        </message>
+        <message>
+            <source>Disable failovers…</source>
+            <translation>停用容錯移轉…</translation>
+        </message>
     </context>
     <context>
         <name>Inspector</name>
@@ -1245,6 +1149,25 @@
         <message>
             <source>Legend</source>
             <translation>圖例</translation>
+        </message>
+    </context>
+    <context>
+        <name>LossRow</name>
+        <message>
+            <source>Transactions lost: %1</source>
+            <translation>遺失的交易：%1</translation>
+        </message>
+        <message>
+            <source>Transactions lost: at least %1</source>
+            <translation>遺失的交易：至少 %1</translation>
+        </message>
+        <message>
+            <source>No acknowledged transaction is lost</source>
+            <translation>已確認的交易均不遺失</translation>
+        </message>
+        <message>
+            <source>Transactions lost: unknown</source>
+            <translation>遺失的交易：未知</translation>
         </message>
     </context>
     <context>
@@ -1406,6 +1329,14 @@
         <message>
             <source>not known: connect with its address, too</source>
             <translation>未知：連線時請一併填寫它的位址</translation>
+        </message>
+        <message>
+            <source>Unreachable. Start it, or remove it with raft-remove-peer.</source>
+            <translation>無法連線。請啟動它，或用 raft-remove-peer 移除。</translation>
+        </message>
+        <message>
+            <source>not healthy</source>
+            <translation>狀態異常</translation>
         </message>
     </context>
     <context>
@@ -1746,16 +1677,6 @@
             <source>Nobody can write for about %1</source>
             <translation>無法寫入的時間：約 %1</translation>
         </message>
-        <message numerus="yes">
-            <source>%n transaction(s) would be lost</source>
-            <translation>
-                <numerusform>將遺失 %n 筆交易</numerusform>
-            </translation>
-        </message>
-        <message>
-            <source>No transaction is lost</source>
-            <translation>不遺失交易</translation>
-        </message>
         <message>
             <source>Method: %1</source>
             <translation>方式：%1</translation>
@@ -1854,10 +1775,6 @@
             <translation>失敗</translation>
         </message>
         <message>
-            <source>No answer came. It may have been carried out: look at the drawing.</source>
-            <translation>沒有收到回覆，可能已經執行：請查看拓撲圖。</translation>
-        </message>
-        <message>
             <source>Done. Nobody could write for %1</source>
             <translation>已完成。停止寫入的時間為 %1</translation>
         </message>
@@ -1868,6 +1785,22 @@
         <message>
             <source>End session %1…</source>
             <translation>結束工作階段 %1…</translation>
+        </message>
+        <message>
+            <source>Partly done</source>
+            <translation>部分完成</translation>
+        </message>
+        <message>
+            <source>Failed. The audit shows whether anything was changed.</source>
+            <translation>失敗。是否已有變更請檢視稽核。</translation>
+        </message>
+        <message>
+            <source>Result unknown: the connection was lost. Waiting for the leader's record…</source>
+            <translation>結果未知：連線已斷開。正在等待領導節點的記錄…</translation>
+        </message>
+        <message>
+            <source>Result unknown: the connection was lost. Check the audit before you try again.</source>
+            <translation>結果未知：連線已斷開。重試前請檢視稽核。</translation>
         </message>
     </context>
     <context>
@@ -2267,14 +2200,6 @@
             <translation>由此副本接替</translation>
         </message>
         <message>
-            <source>Follow its successor</source>
-            <translation>跟隨接替者</translation>
-        </message>
-        <message>
-            <source>Copy anew from its successor</source>
-            <translation>從接替者重新複製資料</translation>
-        </message>
-        <message>
             <source>Replace all data of %1 by those of %2</source>
             <translation>以 %2 的資料取代 %1 的所有資料</translation>
         </message>
@@ -2293,6 +2218,18 @@
         <message>
             <source>End a session on %1</source>
             <translation>結束 %1 上的一個工作階段</translation>
+        </message>
+        <message>
+            <source>Rejoin as replica</source>
+            <translation>作為副本重新加入</translation>
+        </message>
+        <message>
+            <source>Rebuild</source>
+            <translation>重建</translation>
+        </message>
+        <message>
+            <source>result unknown</source>
+            <translation>結果未知</translation>
         </message>
     </context>
     <context>
@@ -2677,8 +2614,8 @@
             <translation>讓它跟隨 %1…</translation>
         </message>
         <message>
-            <source>Copy it anew…</source>
-            <translation>重新複製…</translation>
+            <source>Rebuild…</source>
+            <translation>重建…</translation>
         </message>
     </context>
     <context>
@@ -2767,6 +2704,10 @@
         <message>
             <source>takes writes</source>
             <translation>接受寫入</translation>
+        </message>
+        <message>
+            <source>Fix the cause, then start replication. Skipping leaves this replica with other data than its master.</source>
+            <translation>請先排除原因，再啟動複寫。跳過交易會使此副本與主節點資料不一致。</translation>
         </message>
     </context>
     <context>
@@ -2953,6 +2894,10 @@
         <message>
             <source>It replicates, and takes writes too.</source>
             <translation>它在複寫，同時也接受寫入。</translation>
+        </message>
+        <message>
+            <source>offline_mode is ON: applications cannot connect.</source>
+            <translation>offline_mode 為 ON：應用程式無法連線。</translation>
         </message>
     </context>
     <context>
@@ -3159,6 +3104,14 @@
             <source>server %1</source>
             <translation>伺服器 %1</translation>
         </message>
+        <message>
+            <source>Read only</source>
+            <translation>唯讀</translation>
+        </message>
+        <message>
+            <source>As it was at %1</source>
+            <translation>%1 時的狀態</translation>
+        </message>
     </context>
     <context>
         <name>TopologyPage</name>
@@ -3173,10 +3126,6 @@
         <message>
             <source>Topology</source>
             <translation>拓撲</translation>
-        </message>
-        <message>
-            <source>As it was at %1</source>
-            <translation>%1 時的狀態</translation>
         </message>
         <message>
             <source>No cluster is open</source>
@@ -3219,6 +3168,14 @@
         <message>
             <source>Fail over to %1 now…</source>
             <translation>立即移轉到 %1…</translation>
+        </message>
+        <message>
+            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
+            <translation>正在進行計畫內切換。新主節點就緒前寫入會暫停；請勿將任何伺服器設為可寫。</translation>
+        </message>
+        <message>
+            <source>the group elects its own primaries</source>
+            <translation>複寫組自行選舉主節點</translation>
         </message>
     </context>
     <context>
@@ -3651,6 +3608,30 @@
             <source>The desktop's keyring is locked or missing, so the password has to be typed: %1</source>
             <translation>桌面鑰匙圈已鎖定或不存在，需要手動輸入密碼：%1</translation>
         </message>
+        <message>
+            <source>group primary</source>
+            <translation>組主節點</translation>
+        </message>
+        <message>
+            <source>group secondary</source>
+            <translation>組從節點</translation>
+        </message>
+        <message>
+            <source>offline</source>
+            <translation>離線</translation>
+        </message>
+        <message>
+            <source>Not all servers are healthy</source>
+            <translation>部分伺服器狀態異常</translation>
+        </message>
+        <message>
+            <source>Switchover in progress</source>
+            <translation>正在切換主節點</translation>
+        </message>
+        <message>
+            <source>partly done</source>
+            <translation>部分完成</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
@@ -3689,6 +3670,10 @@
         <message>
             <source>Close</source>
             <translation>關閉</translation>
+        </message>
+        <message>
+            <source>Raft nodes that are down or not healthy: %1</source>
+            <translation>已停止或狀態異常的 raft 節點：%1</translation>
         </message>
     </context>
 </TS>

@@ -15,6 +15,7 @@ void DemoFeed::start()
 {
     m_begin = m_now();
     m_script = std::make_unique<DemoScript>(m_begin, Wall(std::chrono::milliseconds(m_begin)));
+    m_script->setWaitsForUser(true);
     for (const QByteArray &message : m_script->opening())
         m_take(message);
     Q_EMIT live();
@@ -24,6 +25,7 @@ void DemoFeed::start()
 void DemoFeed::standAt(qint64 elapsedMs)
 {
     m_timer.stop();
+    m_script->setWaitsForUser(false);
     playTo(elapsedMs);
 }
 

@@ -11,7 +11,8 @@ namespace baton {
 QJsonObject DemoScript::suspicion()
 {
     return finding(text("UnreachableMaster"),
-                   text("The master does not answer, but some of its replicas say that they replicate."),
+                   text("The master does not answer, but some of its %1 replicas say that they replicate.")
+                       .arg(replicasOf(m_master).size()),
                    text("gathering"), text("evidence-lacking"));
 }
 
@@ -45,9 +46,10 @@ void DemoScript::replicasNotice()
 
 void DemoScript::deathIsProven()
 {
-    m_findings.last() =
-        finding(text("DeadMaster"), text("The master does not answer and none of its replicas replicates."),
-                text("master-dead"), text("open"));
+    m_findings.last() = finding(
+        text("DeadMaster"),
+        text("The master does not answer and none of its %1 replicas replicates.").arg(replicasOf(m_master).size()),
+        text("master-dead"), text("open"));
     m_out << m_messages.change(text("finding-changed"), {{text("finding"), m_findings.last()}});
     // Prefers the replica with promotion rule `prefer`, then one that acknowledges, then the one with the least delay.
     int best = -1;

@@ -53,7 +53,7 @@ DemoScript::DemoScript(qint64 epoch, Wall begin)
          QJsonObject{{text("AnalyzedInstanceKey"), DemoMessages::key(errant.instance.replication.master)},
                      {text("ClusterDetails"), QJsonObject{{text("ClusterName"), errant.clusterName}}},
                      {text("Analysis"), text("NoProblem")},
-                     {text("Description"), text("A replica has transactions that its master does not have.")}}},
+                     {text("Description"), text("No problem found.")}}},
         {text("codes"), text("ErrantGTIDStructureWarning")},
         {text("evidence"), QJsonObject{{text("verdict"), text("master-answers")}}},
     };
@@ -97,7 +97,9 @@ QList<QByteArray> DemoScript::advanceTo(qint64 elapsedMs)
         }
         setTime(next);
         const qsizetype told = m_out.size();
-        if (scene)
+        if (scene && scene->atMs == kDeathMs && m_waitsForUser && !std::exchange(m_isKillRequested, false))
+            m_skipped += kRoundMs - kDeathMs; // the round begins again
+        else if (scene)
             (this->*scene->play)();
         while (!m_acts.isEmpty() && m_acts.firstKey() <= next)
             m_acts.take(m_acts.firstKey())();
@@ -111,8 +113,10 @@ QList<QByteArray> DemoScript::advanceTo(qint64 elapsedMs)
 
 void DemoScript::killMaster()
 {
-    if (inRound() < kDeathMs || inRound() >= kReturnMs)
-        m_skipped += (kDeathMs - 1 - inRound() + kRoundMs) % kRoundMs;
+    if (inRound() >= kDeathMs && inRound() < kReturnMs)
+        return;
+    m_isKillRequested = true;
+    m_skipped += (kDeathMs - 1 - inRound() + kRoundMs) % kRoundMs;
 }
 
 void DemoScript::tellReadiness()

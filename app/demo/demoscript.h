@@ -32,6 +32,8 @@ public:
     QJsonObject dossier(const QString &uid) const;
     /// The answer of a route that reads something else; null for one that the demonstration does not have.
     QJsonValue insight(const QStringList &path, const QString &search) const;
+    /// While this is set, a master dies only by killMaster().
+    void setWaitsForUser(bool waits) { m_waitsForUser = waits; }
     /// Lets the master of the stage die next, unless the last death is still being played.
     void killMaster();
     /// The answers of the service's routes for changes by hand.
@@ -93,6 +95,7 @@ private:
     QList<TopologyChange> m_past;
     qint64 m_elapsed = 0;
     qint64 m_skipped = 0; ///< of the rounds, by killMaster()
+    bool m_waitsForUser = false, m_isKillRequested = false;
     Mono m_now;
     Wall m_wall, m_recoveryBegan;
     int m_round = 0;

@@ -122,7 +122,7 @@ void Overview::paintDots(QPainter &painter)
 /// is bad, a pale ring is well. A server that cannot be reached has a stroke across.
 Overview::Dot Overview::dotOf(const ServerFacts &facts) const
 {
-    const bool top = facts.role == ServerRole::Master || facts.role == ServerRole::CoMaster;
+    const bool top = facts.isTop();
     const bool bad = facts.severity >= Severity::Warning;
     Dot dot;
     dot.shape = top ? Dot::Diamond : facts.role == ServerRole::Intermediate ? Dot::Square : Dot::Circle;

@@ -21,10 +21,9 @@ void Alarms::tellFindings(bool isNews)
     for (const Trouble &trouble : store() ? troublesOf(*store()) : QList<Trouble>()) {
         if (trouble.severity < ui::Severity::Critical)
             continue;
-        const QString name = trouble.id + u' ' + trouble.code;
-        standing << name;
-        if (isNews && !m_standing.contains(name))
-            alarms << QVariantMap{{QStringLiteral("key"), trouble.id},
+        standing << trouble.id;
+        if (isNews && !m_standing.contains(trouble.id))
+            alarms << QVariantMap{{QStringLiteral("key"), trouble.facts.key.toString()},
                                   {QStringLiteral("title"), trouble.facts.title},
                                   {QStringLiteral("clusterAlias"), trouble.clusterAlias},
                                   {QStringLiteral("state"), int(trouble.facts.state)},

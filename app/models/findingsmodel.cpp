@@ -22,6 +22,10 @@ static constexpr Role<Trouble> kFindingRoles[] = {
     {"sentence", [](const T &t) -> QVariant { return t.sentence; }},
     {"state", [](const T &t) -> QVariant { return int(t.facts.state); }},
     {"problems", [](const T &t) -> QVariant { return toVariants(t.facts.problems); }},
+    {"ioStopped", [](const T &t) -> QVariant { return t.facts.ioStopped; }},
+    {"sqlStopped", [](const T &t) -> QVariant { return t.facts.sqlStopped; }},
+    {"readOnly", [](const T &t) -> QVariant { return t.facts.readOnly; }},
+    {"lostInRecovery", [](const T &t) -> QVariant { return t.facts.lostInRecovery; }},
     {"errorText", [](const T &t) -> QVariant { return t.facts.errorText; }},
     {"errorNumber", [](const T &t) -> QVariant { return t.facts.errorNumber; }},
     {"lagSeconds", [](const T &t) { return orNull(t.facts.lagSeconds); }},
@@ -55,24 +59,65 @@ static Trouble troubleOf(const FleetState &state, const ServerFacts &facts, cons
     trouble.clusterAlias = state.aliasOf(cluster);
     trouble.severity = facts.severity;
     trouble.since = facts.failingSince;
-    const auto finding = state.findings.constFind(facts.key);
-    if (finding == state.findings.cend())
-        return trouble;
-    const bool excused = facts.downtimed && !finding->isInexcusable();
-    trouble.severity = excused ? Severity::Notice : std::max(facts.severity, severityOf(*finding));
-    trouble.codes = finding->codes;
-    trouble.code = finding->mainCode();
-    trouble.sentence = finding->sentence;
-    trouble.why = finding->why;
-    trouble.remedy = finding->remedy;
-    trouble.gate = finding->gate;
-    trouble.gateWhy = finding->gateWhy;
-    trouble.gateRemedy = finding->gateRemedy;
-    trouble.gateWhySaid = finding->gateWhySaid;
-    trouble.gateRemedySaid = finding->gateRemedySaid;
-    if (finding->lost)
-        trouble.since = finding->lost;
     return trouble;
+}
+
+static Trouble withFinding(Trouble trouble, const KnownFinding &finding)
+{
+    const bool excused = trouble.facts.downtimed && !finding.isInexcusable();
+    trouble.severity = excused ? Severity::Notice : severityOf(finding);
+    trouble.id += u' ' + finding.mainCode();
+    trouble.codes = finding.codes;
+    trouble.code = finding.mainCode();
+    trouble.sentence = finding.sentence;
+    trouble.why = finding.why;
+    trouble.remedy = finding.remedy;
+    trouble.gate = finding.gate;
+    trouble.gateWhy = finding.gateWhy;
+    trouble.gateRemedy = finding.gateRemedy;
+    trouble.gateWhySaid = finding.gateWhySaid;
+    trouble.gateRemedySaid = finding.gateRemedySaid;
+    if (finding.lost)
+        trouble.since = finding.lost;
+    return trouble;
+}
+
+/// Whether the finding says all that the state of its server would.
+static bool explains(const KnownFinding &finding, const ServerFacts &facts)
+{
+    if (facts.state >= ServerState::Refusing)
+        return !finding.onlyStructure();
+    if (facts.state == ServerState::Connecting)
+        return finding.code.endsWith(u"FailingToConnectToMaster");
+    return facts.state == ServerState::Ok && facts.problems.isEmpty();
+}
+
+/// A row for each code of the server's findings, and one for its state unless a finding explains that.
+static QList<Trouble> troublesOfServer(const FleetState &state, const Trouble &own)
+{
+    const ServerFacts &facts = own.facts;
+    QList<Trouble> troubles;
+    bool isExplained = facts.state == ServerState::Ok && facts.problems.isEmpty() && state.isInSwitchover(facts.key);
+    for (const KnownFinding &finding : state.findingsOf(facts.key)) {
+        if (facts.lostInRecovery && !finding.isInexcusable())
+            continue; // these describe it as the master that it no longer is
+        Trouble trouble = withFinding(own, finding);
+        if (explains(finding, facts) && !std::exchange(isExplained, true))
+            trouble.severity = std::max(trouble.severity, facts.severity);
+        troubles << trouble;
+        if (facts.state >= ServerState::Refusing)
+            continue; // what is known of its structure is out of date
+        for (const QString &code : finding.codes.split(u',', Qt::SkipEmptyParts)) {
+            KnownFinding warning;
+            warning.codes = code.trimmed();
+            const auto isSame = [&warning](const Trouble &one) { return one.code == warning.codes; };
+            if (std::none_of(troubles.cbegin(), troubles.cend(), isSame))
+                troubles << withFinding(own, warning);
+        }
+    }
+    if (!isExplained && (troubles.isEmpty() || facts.severity > Severity::Notice))
+        troubles.prepend(own);
+    return troubles;
 }
 
 QList<Trouble> troublesOf(Store &store, const QString &cluster, Downtimed downtimed)
@@ -84,10 +129,10 @@ QList<Trouble> troublesOf(Store &store, const QString &cluster, Downtimed downti
         for (const ServerFacts &facts : store.digest(name).facts) {
             if (facts.severity > Severity::Notice || state.findings.contains(facts.key)
                 || (facts.downtimed && downtimed == Downtimed::Listed))
-                troubles << troubleOf(state, facts, name);
+                troubles << troublesOfServer(state, troubleOf(state, facts, name));
         }
     }
-    std::sort(troubles.begin(), troubles.end(), [](const Trouble &a, const Trouble &b) {
+    std::stable_sort(troubles.begin(), troubles.end(), [](const Trouble &a, const Trouble &b) {
         // Failing masters come before servers that merely have problems.
         const auto place = [](const Trouble &t) {
             return std::tuple(-int(t.severity), t.gate == Gate::None, t.clusterAlias, t.cluster);
@@ -113,6 +158,14 @@ void FindingsModel::setCluster(const QString &cluster)
         return;
     m_cluster = cluster;
     Q_EMIT clusterChanged();
+    reread();
+}
+
+void FindingsModel::setServer(const QString &key)
+{
+    if (std::exchange(m_server, key) == key)
+        return;
+    Q_EMIT serverChanged();
     reread();
 }
 
@@ -172,6 +225,8 @@ static bool isUnrecovered(const Trouble &trouble)
 QList<Trouble> FindingsModel::shown()
 {
     QList<Trouble> troubles = m_silencedBy ? silenced() : troublesOf(*store(), m_cluster);
+    if (!m_server.isEmpty())
+        troubles.removeIf([this](const Trouble &trouble) { return trouble.facts.key.toString() != m_server; });
     if (m_unrecovered)
         troubles.removeIf([](const Trouble &trouble) { return !isUnrecovered(trouble); });
     return troubles;

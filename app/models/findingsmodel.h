@@ -9,7 +9,7 @@ namespace baton {
 
 /// One problem: a finding, or a problem of a server that no finding names.
 struct Trouble {
-    QString id; ///< the server's key: at most one row for each
+    QString id; ///< the server's key and the code
     ServerFacts facts;
     QString cluster, clusterAlias;
     ui::Severity::Value severity = ui::Severity::Notice;
@@ -33,6 +33,7 @@ class FindingsModel : public StoreModel
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(QString cluster READ cluster WRITE setCluster NOTIFY clusterChanged)
+    Q_PROPERTY(QString server READ server WRITE setServer NOTIFY serverChanged)
     Q_PROPERTY(bool unrecovered READ unrecovered WRITE setUnrecovered NOTIFY unrecoveredChanged)
     Q_PROPERTY(QStringList silencedBy READ silencedBy WRITE setSilencedBy NOTIFY silencedByChanged)
 
@@ -43,6 +44,9 @@ public:
 
     QString cluster() const { return m_cluster; }
     void setCluster(const QString &cluster);
+    /// Lists only the problems of the server with this key; all when empty.
+    QString server() const { return m_server; }
+    void setServer(const QString &key);
     /// Whether only failures are listed from which Baton could recover and does not.
     bool unrecovered() const { return m_unrecovered; }
     void setUnrecovered(bool unrecovered);
@@ -52,6 +56,7 @@ public:
 
 Q_SIGNALS:
     void clusterChanged();
+    void serverChanged();
     void unrecoveredChanged();
     void silencedByChanged();
 
@@ -63,7 +68,7 @@ private:
     QList<Trouble> silenced() const;
     virtual QList<Trouble> shown();
 
-    QString m_cluster;
+    QString m_cluster, m_server;
     bool m_unrecovered = false;
     std::optional<QStringList> m_silencedBy;
     QList<Trouble> m_rows;

@@ -39,6 +39,17 @@ bool isToBeTold(const KnownRecovery &recovery, LocalMs now)
     return tookOver && (recovery.acknowledged ? recovery.planned && age < kSwitchTold : age < kFailoverTold);
 }
 
+/// Whether an operator has acknowledged a later failover of the same cluster.
+bool isSuperseded(const KnownRecovery &recovery, const FleetState &state)
+{
+    return std::any_of(state.recoveries.cbegin(), state.recoveries.cend(), [&](const KnownRecovery &later) {
+        if (!later.acknowledged || later.planned || later.ended <= recovery.ended)
+            return false;
+        const KnownServerPtr master = state.find(later.successorKey);
+        return master && concerns(recovery, state, state.clusterOf(*master));
+    });
+}
+
 } // namespace
 
 bool operator==(const Takeover &a, const Takeover &b)
@@ -56,8 +67,10 @@ std::optional<Takeover> latestTakeover(const FleetState &state, LocalMs now)
     for (const KnownRecovery &recovery : state.recoveries) {
         if (!isToBeTold(recovery, now))
             continue;
-        ++count;
         const Takeover one{recovery, recovery.acknowledged ? QString() : heldBy(recovery, state), 0};
+        if (one.heldKey.isEmpty() && isSuperseded(recovery, state))
+            continue;
+        ++count;
         if (!latest || weight(one) > weight(*latest))
             latest = one;
     }

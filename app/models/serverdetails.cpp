@@ -24,6 +24,8 @@ static void freshen(KnownServer &known, const KnownServer &later)
     instance.binlog = now.binlog;
     instance.gtidExecuted = now.gtidExecuted;
     instance.replication.executed = now.replication.executed;
+    instance.replication.read = now.replication.read;
+    instance.replication.retrievedGtid = now.replication.retrievedGtid;
 }
 
 ServerDetails::ServerDetails()
@@ -135,11 +137,11 @@ void ServerDetails::reread()
 void ServerDetails::readFinding()
 {
     const FleetState &now = fleet();
-    m_finding = now.findings.value(m_known.key());
+    m_finding = now.findingsOf(m_known.key()).value(0);
     if (m_finding.key.host.isEmpty() && m_isKnown) {
         const auto master = InstanceKey::fromString(store()->digest(cluster()).summary.masterKey);
         if (master.ok())
-            m_finding = now.findings.value(*master);
+            m_finding = now.findingsOf(*master).value(0);
     }
     m_witnesses.clear();
     for (KnownWitness witness : std::as_const(m_finding.witnesses)) {
@@ -167,6 +169,8 @@ void ServerDetails::readRecoveries()
                                     {QStringLiteral("successorKey"), recovery.successorKey},
                                     {QStringLiteral("state"), int(recovery.state)},
                                     {QStringLiteral("acknowledged"), recovery.acknowledged},
+                                    {QStringLiteral("errors"), recovery.errors},
+                                    {QStringLiteral("lostReplicas"), recovery.lostReplicas},
                                     {QStringLiteral("planned"), recovery.planned},
                                     {QStringLiteral("startedMs"), orNull(recovery.started)}};
     }

@@ -38,6 +38,7 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(bool lostInRecovery READ lostInRecovery NOTIFY changed)
     Q_PROPERTY(double errantCount READ errantCount NOTIFY changed)
     Q_PROPERTY(bool readOnly READ readOnly NOTIFY changed)
+    Q_PROPERTY(bool superReadOnly READ superReadOnly NOTIFY changed)
     Q_PROPERTY(int semiSyncMaster READ semiSyncMaster NOTIFY changed)
     Q_PROPERTY(int semiSyncReplica READ semiSyncReplica NOTIFY changed)
     Q_PROPERTY(bool gtid READ gtid NOTIFY changed)
@@ -48,6 +49,7 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QVariantList problems READ problems NOTIFY changed)
     Q_PROPERTY(QString promotionRule READ promotionRule NOTIFY changed)
     Q_PROPERTY(QString dataCenter READ dataCenter NOTIFY changed)
+    Q_PROPERTY(QString group READ group NOTIFY changed)
     Q_PROPERTY(QString region READ region NOTIFY changed)
     Q_PROPERTY(QString cluster READ cluster NOTIFY changed)
     Q_PROPERTY(QString clusterAlias READ clusterAlias NOTIFY changed)
@@ -58,12 +60,15 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QString binlogPosition READ binlogPosition NOTIFY changed)
     Q_PROPERTY(QString executedPosition READ executedPosition NOTIFY changed)
     Q_PROPERTY(QString gtidExecuted READ gtidExecuted NOTIFY changed)
+    Q_PROPERTY(QString receivedPosition READ receivedPosition NOTIFY changed)
+    Q_PROPERTY(QString gtidReceived READ gtidReceived NOTIFY changed)
     Q_PROPERTY(QString gtidErrant READ gtidErrant NOTIFY changed)
     Q_PROPERTY(bool hasFilters READ hasFilters NOTIFY changed)
     Q_PROPERTY(QString receiver READ receiver NOTIFY changed)
     Q_PROPERTY(QString applier READ applier NOTIFY changed)
     Q_PROPERTY(QStringList replicas READ replicas NOTIFY changed)
     Q_PROPERTY(QVariantList lagHistory READ lagHistory NOTIFY changed)
+    Q_PROPERTY(QString findingKey READ findingKey NOTIFY changed)
     Q_PROPERTY(QString findingCode READ findingCode NOTIFY changed)
     Q_PROPERTY(QString findingSentence READ findingSentence NOTIFY changed)
     Q_PROPERTY(QString why READ why NOTIFY changed)
@@ -112,6 +117,7 @@ public:
     bool lostInRecovery() const { return m_facts.lostInRecovery; }
     double errantCount() const { return double(m_facts.errantCount); }
     bool readOnly() const { return m_facts.readOnly; }
+    bool superReadOnly() const { return instance().superReadOnly; }
     int semiSyncMaster() const { return int(m_facts.semiSyncMaster); }
     int semiSyncReplica() const { return int(m_facts.semiSyncReplica); }
     bool gtid() const { return m_facts.gtid; }
@@ -122,6 +128,7 @@ public:
     QVariantList problems() const { return toVariants(m_facts.problems); }
     QString promotionRule() const { return m_facts.promotionRule; }
     QString dataCenter() const { return m_facts.dataCenter; }
+    QString group() const { return m_facts.group; }
     QString region() const { return m_facts.region; }
 
     QString cluster() const { return fleet().clusterOf(m_known); }
@@ -133,6 +140,8 @@ public:
     QString binlogPosition() const { return placeText(instance().binlog); }
     QString executedPosition() const { return placeText(instance().replication.executed); }
     QString gtidExecuted() const { return instance().gtidExecuted; }
+    QString receivedPosition() const { return placeText(instance().replication.read); }
+    QString gtidReceived() const { return instance().replication.retrievedGtid; }
     QString gtidErrant() const { return instance().gtidErrant; }
     bool hasFilters() const { return instance().replication.hasFilters; }
     QString receiver() const { return threadWord(instance().replication.ioThread); }
@@ -140,6 +149,7 @@ public:
     QStringList replicas() const { return m_replicas; }
     QVariantList lagHistory() const { return m_lagHistory; }
 
+    QString findingKey() const { return m_finding.key.toString(); }
     QString findingCode() const { return m_finding.mainCode(); }
     QString findingSentence() const { return m_finding.sentence; }
     QString why() const { return m_finding.why; }

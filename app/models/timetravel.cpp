@@ -27,6 +27,8 @@ KnownServer pastServer(const TopologyChange &change, const FleetState &present)
     if (const KnownServerPtr now = present.find(change.key)) {
         instance.alias = now->server.instance.alias;
         instance.dataCenter = now->server.instance.dataCenter;
+        instance.group.name = change.master.isValid() ? QString() : now->server.instance.group.name;
+        instance.group.memberRole = change.readOnly ? u"SECONDARY"_s : u"PRIMARY"_s;
     }
     known.contact = change.state == PastState::Silent ? Contact::Unreachable : Contact::Answered;
     if (!change.master.isValid())
@@ -43,9 +45,14 @@ KnownServer pastServer(const TopologyChange &change, const FleetState &present)
 FleetState pastState(const PastTopology &topology, const QString &cluster, const FleetState &present)
 {
     FleetState state;
+    const auto takesWrites = [](const TopologyChange &one) { return one.state != PastState::Silent && !one.readOnly; };
+    const bool hasMaster = std::any_of(topology.cbegin(), topology.cend(), [&](const TopologyChange &one) {
+        return one.master.isValid() || takesWrites(one);
+    });
     for (const TopologyChange &change : topology) {
         KnownServer known = pastServer(change, present);
         known.server.clusterName = cluster;
+        known.isFormerMaster = hasMaster && !takesWrites(change);
         known.server.isCoMaster = change.master.isValid() && topology.value(change.master).master == change.key;
         state.servers.insert(change.key, std::make_shared<const KnownServer>(std::move(known)));
         state.members[cluster] << change.key;

@@ -151,12 +151,16 @@ void TopologyModel::rebuild()
 bool TopologyModel::rereadParents()
 {
     QList<int> parents;
+    QMap<QString, QList<int>> groups;
     for (const Row &row : std::as_const(m_rows)) {
         const KnownServerPtr known = fleet().find(row.facts.key);
         const bool replicates = known && known->server.instance.isReplica();
         parents << (replicates ? m_index.value(known->server.instance.replication.master, -1) : -1);
+        if (known && parents.last() < 0 && known->server.instance.group.isMember())
+            groups[known->server.instance.group.name] << int(parents.size()) - 1;
     }
-    return std::exchange(m_parents, parents) != m_parents;
+    const bool regrouped = std::exchange(m_groups, groups) != groups;
+    return std::exchange(m_parents, parents) != m_parents || regrouped;
 }
 
 void TopologyModel::update(const QSet<InstanceKey> &servers)
@@ -218,6 +222,11 @@ QList<int> TopologyModel::parentsBy(const QList<int> &order) const
     for (int place = 0; place < order.size(); ++place) {
         const int parent = m_parents[order[place]];
         parents[place] = parent < 0 ? -1 : rank[parent];
+    }
+    // The layout keeps the members of a loop together, so a group is placed as one.
+    for (const QList<int> &members : m_groups) {
+        for (qsizetype i = 0; i < members.size(); ++i)
+            parents[rank[members[i]]] = rank[members[(i + 1) % members.size()]];
     }
     return parents;
 }
@@ -349,6 +358,18 @@ QRectF TopologyModel::placeOf(const QString &key) const
 {
     const int row = indexOf(key);
     return row < 0 ? QRectF() : placeAt(row);
+}
+
+QVariantList TopologyModel::groupFrames() const
+{
+    QVariantList frames;
+    for (const QList<int> &members : m_groups) {
+        QRectF frame;
+        for (const int row : members)
+            frame |= placeAt(row);
+        frames << frame;
+    }
+    return frames;
 }
 
 QString TopologyModel::keyAt(qreal x, qreal y) const

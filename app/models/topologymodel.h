@@ -29,6 +29,7 @@ class TopologyModel : public StoreModel
     Q_PROPERTY(baton::EdgesModel *edges READ edges CONSTANT)
     Q_PROPERTY(QString worstKey READ worstKey NOTIFY worstKeyChanged)
     Q_PROPERTY(bool following READ following NOTIFY clusterChanged)
+    Q_PROPERTY(QVariantList groupFrames READ groupFrames NOTIFY moved)
     Q_PROPERTY(int moves READ moves NOTIFY moved)
 
 public:
@@ -60,6 +61,8 @@ public:
     bool following() const { return m_following; }
     /// Grows with every step of an animation, so that QML bindings read the positions again.
     int moves() const { return m_moves; }
+    /// For each replication group, the rectangle that its members cover.
+    QVariantList groupFrames() const;
     /// No server is moving to another place.
     bool atRest() const { return m_glide.state() != QAbstractAnimation::Running; }
 
@@ -115,11 +118,12 @@ private:
     LayoutMetrics m_metrics;
     QList<Row> m_rows; ///< in order of arrival: rows need no other order, as `places` holds the positions
     QHash<InstanceKey, int> m_index;
-    QList<int> m_parents;        ///< by row
-    QList<InstanceKey> m_placed; ///< the servers to which the places in m_at belong
-    QList<int> m_order;          ///< the rows in sibling order
-    Layout m_layout;             ///< by row; the final places
-    QList<QPointF> m_from, m_at; ///< by row
+    QList<int> m_parents;               ///< by row
+    QMap<QString, QList<int>> m_groups; ///< the rows of the members that have no master in the drawing
+    QList<InstanceKey> m_placed;        ///< the servers to which the places in m_at belong
+    QList<int> m_order;                 ///< the rows in sibling order
+    Layout m_layout;                    ///< by row; the final places
+    QList<QPointF> m_from, m_at;        ///< by row
     bool m_following = false;
     int m_moves = 0;
     QVariantAnimation m_glide;

@@ -4,6 +4,7 @@
 
 #include "app/models/factroles.h"
 #include "app/session/session.h"
+#include "app/state/reading.h"
 
 #include <QQmlEngine>
 #include <QRegularExpression>
@@ -76,11 +77,12 @@ void PlannedChange::forget()
 {
     m_call = {};
     m_undoCall = {};
+    m_recordCall = {};
     m_operation.clear();
     m_refusal = Refusal::None;
     m_message.clear();
     m_plan = m_former = {};
-    m_isSent = m_isUndoable = false;
+    m_isSent = m_isRecorded = m_isUndoable = false;
     m_run = {};
     m_undoWhy.clear();
     m_undoes.clear();
@@ -187,6 +189,8 @@ void PlannedChange::confirm(const QString &typedName)
     m_before.clear();
     for (const KnownOperation &known : fleet().operations)
         m_before << known.uid;
+    for (const KnownRecovery &known : fleet().recoveries)
+        m_before << known.uid;
     m_message.clear();
     m_former = {};
     m_isSent = true;
@@ -222,7 +226,7 @@ void PlannedChange::takeEnd(const ApiAnswer &answer)
 /// Takes over what the feed told about the confirmed change; false when it told nothing.
 bool PlannedChange::followRun()
 {
-    if (!m_isSent)
+    if (!m_isSent || m_isRecorded)
         return false;
     for (const KnownOperation &known : fleet().operations) {
         if (m_run.uid.isEmpty() ? known.askedFor == m_plan.hash && !m_before.contains(known.uid)
@@ -242,7 +246,8 @@ void PlannedChange::refresh(const Changes &changes)
         return;
     const ChangeState::Value before = m_state;
     const bool isSilent = m_refusal == Refusal::NotReached;
-    if (followRun()) {
+    const bool isFollowed = followRun();
+    if (isFollowed) {
         if (m_state == ChangeState::Refused)
             m_state = ChangeState::Failed; // the answer came before the feed's message
         if (m_state == ChangeState::Unsure)
@@ -252,13 +257,50 @@ void PlannedChange::refresh(const Changes &changes)
             m_message.clear();
             m_state = m_run.successful ? ChangeState::Done : ChangeState::Failed;
         }
-    } else if (m_state == ChangeState::Running && isSilent) {
+    } else if (m_state == ChangeState::Running && (isSilent || !m_run.uid.isEmpty())) {
         m_state = ChangeState::Unsure; // a new snapshot, perhaps of another node, does not tell of it
     }
+    // A node that loses the lead ends the change on its feed, neither done nor rolled back, and the next leader goes on.
+    const bool isToldByFeed = m_run.ended ? m_run.successful || m_run.undone : isFollowed;
+    if (m_isSent && !m_isRecorded && !isToldByFeed && (changes.recoveries || changes.operations || changes.everything))
+        askForRecord();
     if (changes.operations || m_state != before)
         Q_EMIT changed();
     if (m_state == ChangeState::Done && (changes.operations || changes.recoveries || m_masters != mastersNow()))
         askForUndo();
+}
+
+/// Only the node that runs a change reports it on its feed, but every node has the record of a switchover or failover that has ended.
+void PlannedChange::askForRecord()
+{
+    const QList<KnownRecovery> &recoveries = fleet().recoveries;
+    const auto record = std::find_if(recoveries.cbegin(), recoveries.cend(), [this](const KnownRecovery &one) {
+        return m_run.uid.isEmpty() ? one.failedKey == m_plan.oldMaster && !m_before.contains(one.uid)
+                                   : one.uid == m_run.uid;
+    });
+    const ApiClient *api = apiFor(*this);
+    if (!api || record == recoveries.cend() || record->state == RecoveryState::Running)
+        return;
+    m_recordCall = api->ask(ApiMethod::Get, {QStringLiteral("v2"), QStringLiteral("recovery"), record->uid},
+                            [this](const ApiAnswer &answer) { takeRecord(answer.details.toObject()); });
+}
+
+void PlannedChange::takeRecord(const QJsonObject &dossier)
+{
+    const KnownRecovery record = FeedReader{store()->now(), fleet().clockAhead}.dossier(dossier);
+    const KnownPlan plan = readPlan(dossier[u"plan"]);
+    if (record.state == RecoveryState::Running || (record.uid != m_run.uid && plan.command != m_plan.command))
+        return;
+    m_call = {};
+    m_plan = plan;
+    m_run.uid = record.uid;
+    m_run.steps = record.steps;
+    m_run.errors = record.errors;
+    m_isRecorded = m_run.ended = true;
+    m_run.successful = record.state == RecoveryState::Succeeded;
+    m_refusal = Refusal::None;
+    m_message.clear();
+    enter(m_run.successful ? ChangeState::Done : ChangeState::Failed);
 }
 
 QStringList PlannedChange::mastersNow() const
@@ -295,38 +337,56 @@ QVariantList PlannedChange::otherMethods() const
     return list;
 }
 
-StepProgress::Value PlannedChange::progressOf(const PlannedStep &step, qint64 &tookMs) const
+/// A step with what the service has reported of it. The result of the whole change proves nothing about one step.
+QVariantMap PlannedChange::rowOf(const PlannedStep &step) const
 {
-    for (const KnownStep &begun : m_run.steps) {
-        // A plan that is made again may number its steps anew.
-        if (begun.id != step.id || begun.kind != step.kind || begun.target != step.target)
-            continue;
-        tookMs = begun.started && begun.ended ? *begun.ended - *begun.started : -1;
-        const auto progress = valueOf(begun.state, StepProgress::Planned);
-        return m_state == ChangeState::Done && progress == StepProgress::Started ? StepProgress::Done : progress;
-    }
-    return m_state == ChangeState::Done ? StepProgress::Done : StepProgress::Planned;
+    const auto found =
+        std::find_if(m_run.steps.cbegin(), m_run.steps.cend(), [&step](const KnownStep &one) { return one.is(step); });
+    const KnownStep reported = found == m_run.steps.cend() ? KnownStep() : *found;
+    // Past the point of no return a step runs even if it cannot be recorded.
+    const bool allAreReported = m_isRecorded ? !m_run.successful : m_run.successful || m_run.undone;
+    auto progress = valueOf(reported.state, allAreReported ? StepProgress::Skipped : StepProgress::Planned);
+    const bool isOver =
+        m_state == ChangeState::Done || m_state == ChangeState::Failed || m_state == ChangeState::Unsure;
+    if (isOver && (progress == StepProgress::Planned || progress == StepProgress::Started))
+        progress = StepProgress::Unknown;
+    const MaybeMs took = reported.started && reported.ended ? MaybeMs(*reported.ended - *reported.started) : MaybeMs();
+    QVariantMap row = stepMap(step);
+    row.insert({{QStringLiteral("why"), step.why},
+                {QStringLiteral("budgetMs"), step.budgetMs},
+                {QStringLiteral("tookMs"), orNull(took)},
+                {QStringLiteral("progress"), int(progress)},
+                {QStringLiteral("outcome"), reported.outcome},
+                {QStringLiteral("forecast"), false},
+                {QStringLiteral("noReturn"), false},
+                {QStringLiteral("isNew"), !m_former.stages.isEmpty() && !holds(m_former.steps(), step)}});
+    return row;
 }
 
 QVariantList PlannedChange::steps() const
 {
     QVariantList list;
-    const QList<PlannedStep> former = m_former.steps();
+    // A plan that was made again at a checkpoint lacks the steps before it.
+    const QList<PlannedStep> planned = m_plan.steps();
+    for (const KnownStep &earlier : m_run.steps) {
+        if (std::none_of(planned.cbegin(), planned.cend(),
+                         [&earlier](const PlannedStep &one) { return earlier.is(one); }))
+            list << rowOf({earlier.id, earlier.kind, earlier.target, earlier.other, earlier.why, 0});
+    }
+    // A step that only waits is reported when it ends. It runs as soon as the stages before it have ended.
+    bool isDue = m_state == ChangeState::Running && !m_run.uid.isEmpty() && !m_run.ended;
     for (const PlannedStage &stage : m_plan.stages) {
         bool isFirst = true;
+        const bool runs = isDue;
         for (const PlannedStep &step : stage.steps) {
-            qint64 tookMs = -1;
-            const StepProgress::Value progress = progressOf(step, tookMs);
-            QVariantMap map = stepMap(step);
-            map.insert({{QStringLiteral("why"), step.why},
-                        {QStringLiteral("budgetMs"), step.budgetMs},
-                        {QStringLiteral("tookMs"), tookMs < 0 ? QVariant::fromValue(nullptr) : QVariant(tookMs)},
-                        {QStringLiteral("progress"), int(progress)},
-                        {QStringLiteral("forecast"), stage.forecast},
-                        {QStringLiteral("noReturn"), stage.pointOfNoReturn && isFirst},
-                        {QStringLiteral("isNew"), !former.isEmpty() && !holds(former, step)}});
-            list << map;
-            isFirst = false;
+            QVariantMap row = rowOf(step);
+            const int progress = row.value(QStringLiteral("progress")).toInt();
+            if (runs && progress == StepProgress::Planned)
+                row.insert(QStringLiteral("progress"), int(StepProgress::Started));
+            isDue = isDue && progress == StepProgress::Done;
+            row.insert(QStringLiteral("forecast"), stage.forecast);
+            row.insert(QStringLiteral("noReturn"), std::exchange(isFirst, false) && stage.pointOfNoReturn);
+            list << row;
         }
     }
     return list;
@@ -355,7 +415,7 @@ QVariant PlannedChange::measuredOutageMs() const
     for (const KnownStep &step : m_run.steps) {
         if (step.kind == u"set-read-only" || step.kind == u"end-writing")
             stopped = step.started;
-        if (step.kind == u"set-writeable" && stopped && step.ended)
+        if (step.kind == u"set-writeable" && step.state == u"done" && stopped && step.ended)
             return *step.ended - *stopped;
     }
     return QVariant::fromValue(nullptr);

@@ -33,6 +33,8 @@ class PlannedChange : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QVariantList candidates READ candidates NOTIFY changed)
     Q_PROPERTY(bool replacesMaster READ replacesMaster NOTIFY changed)
     Q_PROPERTY(double knownLoss READ knownLoss NOTIFY changed)
+    Q_PROPERTY(QVariant unknownLoss READ unknownLoss NOTIFY changed)
+    Q_PROPERTY(bool sent READ isSent NOTIFY changed)
     Q_PROPERTY(QStringList warnings READ warnings NOTIFY changed)
     Q_PROPERTY(QString command READ command NOTIFY changed)
     Q_PROPERTY(QString nameToType READ nameToType NOTIFY changed)
@@ -68,6 +70,8 @@ public:
     QVariantList candidates() const;
     bool replacesMaster() const;
     double knownLoss() const { return double(m_plan.knownLoss); }
+    QVariant unknownLoss() const { return m_plan.unknownLoss ? QVariant(*m_plan.unknownLoss) : QVariant(); }
+    bool isSent() const { return m_isSent; }
     QStringList warnings() const { return m_plan.warnings; }
     QString command() const;
     QString nameToType() const;
@@ -121,19 +125,22 @@ private:
     void takePlan(const ApiAnswer &answer);
     void takeEnd(const ApiAnswer &answer);
     bool followRun();
-    ui::StepProgress::Value progressOf(const PlannedStep &step, qint64 &tookMs) const;
+    void askForRecord();
+    void takeRecord(const QJsonObject &dossier);
+    QVariantMap rowOf(const PlannedStep &step) const;
     void askForUndo();
     QStringList mastersNow() const;
 
-    ApiCall m_call, m_undoCall;
+    ApiCall m_call, m_undoCall, m_recordCall;
     QStringList m_operation; ///< path parts of the API
     ui::ChangeState::Value m_state = ui::ChangeState::Idle;
     ui::Refusal::Value m_refusal = ui::Refusal::None;
     QString m_message;
     KnownPlan m_plan, m_former;
-    QStringList m_before;  ///< operations known at confirmation: none of them is this change
-    bool m_isSent = false; ///< it was confirmed
-    KnownOperation m_run;  ///< as last told by the feed; its uid is empty until then
+    QStringList m_before;      ///< operations and recoveries known at confirmation: none of them is this change
+    bool m_isSent = false;     ///< it was confirmed
+    KnownOperation m_run;      ///< as last told by the feed; its uid is empty until then
+    bool m_isRecorded = false; ///< m_run is from the record, which the feed does not overrule
     bool m_isUndoable = false;
     QString m_undoWhy, m_undoes;
     QStringList m_confirmed; ///< the hash of each plan that was sent to be carried out

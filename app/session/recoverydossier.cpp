@@ -14,12 +14,17 @@ namespace {
 
 QVariantList stepsOf(const QJsonArray &steps)
 {
+    const auto startOf = [](const QJsonValue &step) {
+        return QDateTime::fromString(step[u"startedAt"].toString(), Qt::ISODateWithMs);
+    };
     QVariantList list;
     QDateTime first;
-    for (const QJsonValue step : steps) {
-        const QDateTime began = QDateTime::fromString(step[u"startedAt"].toString(), Qt::ISODateWithMs);
-        if (!first.isValid())
+    for (const QJsonValue step : steps) { // parallel steps are not recorded in the order of their starts
+        if (const QDateTime began = startOf(step); began.isValid() && (!first.isValid() || began < first))
             first = began;
+    }
+    for (const QJsonValue step : steps) {
+        const QDateTime began = startOf(step);
         list << QVariantMap{{QStringLiteral("kind"), step[u"kind"].toString()},
                             {QStringLiteral("targetKey"), keyText(step[u"target"])},
                             {QStringLiteral("otherKey"), keyText(step[u"other"])},

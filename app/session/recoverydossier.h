@@ -22,6 +22,7 @@ class RecoveryDossier : public Downloads
     Q_PROPERTY(int refusal READ refusal NOTIFY changed)
     Q_PROPERTY(QString message READ message NOTIFY changed)
     Q_PROPERTY(QVariantList steps READ steps NOTIFY changed)
+    Q_PROPERTY(QVariantMap plan READ plan NOTIFY changed)
     Q_PROPERTY(QStringList log READ log NOTIFY changed)
 
 public:
@@ -31,6 +32,8 @@ public:
     QString message() const { return m_message; }
     /// `{kind, targetKey, otherKey, state, outcome, afterMs, tookMs}`, in the order in which they began.
     QVariantList steps() const { return m_steps; }
+    /// The last revision of its plan, as the API has it; empty without one.
+    QVariantMap plan() const { return m_told[u"plan"].toObject().toVariantMap(); }
     /// What was logged meanwhile: witnesses, hooks with their output, refusals.
     QStringList log() const { return m_log; }
 

@@ -74,7 +74,16 @@ ServiceWords ServiceWords::forLanguage(const QString &code)
 
 QString ServiceWords::translated(const QString &english) const
 {
-    return sentence(english).value_or(english);
+    if (const auto whole = sentence(english))
+        return *whole;
+    // Of several sentences, an unknown one stays in English: leaving it out would change the meaning.
+    static const QRegularExpression boundary(QStringLiteral("(?<=\\.) (?=[A-Z])"));
+    QStringList sentences = english.split(boundary);
+    if (sentences.size() < 2)
+        return english;
+    for (QString &one : sentences)
+        one = sentence(one).value_or(one);
+    return sentences.join(u' ');
 }
 
 std::optional<QString> ServiceWords::sentence(const QString &english) const

@@ -75,7 +75,7 @@ Session::Session(Store &store, QSettings &settings)
     m_nextNode.setSingleShot(true);
     connect(&m_nextNode, &QTimer::timeout, this, &Session::useNode);
     connect(&m_keyring, &Keyring::failed, this, &Session::setKeyringError);
-    m_askRights.setInterval(10s); // a reload of the service's settings may change them
+    m_askRights.setInterval(3s); // a reload may change them; the response names failed nodes, too
     connect(&m_askRights, &QTimer::timeout, this, &Session::askRights);
     m_seekLeader.setInterval(2s);
     connect(&m_seekLeader, &QTimer::timeout, this, [this] {
@@ -102,6 +102,7 @@ void Session::letGo()
     m_heard.reset();
     m_isDemo = m_teaches = false;
     setMayWrite(true);
+    setFailedNodes({});
 }
 
 void Session::begin(const QString &address, const QString &user, bool demo)
@@ -232,8 +233,17 @@ void Session::askRights()
 {
     // An earlier version does not tell, and refuses what it has to.
     m_callerCall =
-        m_api->ask(ApiMethod::Get, {QStringLiteral("v2"), QStringLiteral("caller")},
-                   [this](const ApiAnswer &answer) { setMayWrite(answer.details[u"mayWrite"].toBool(m_mayWrite)); });
+        m_api->ask(ApiMethod::Get, {QStringLiteral("v2"), QStringLiteral("caller")}, [this](const ApiAnswer &answer) {
+            setMayWrite(answer.details[u"mayWrite"].toBool(m_mayWrite));
+            if (answer.outcome == ApiOutcome::Done)
+                setFailedNodes(answer.details[u"node"][u"failedMembers"].toArray().toVariantList());
+        });
+}
+
+void Session::setFailedNodes(const QVariantList &nodes)
+{
+    if (std::exchange(m_failedNodes, nodes) != nodes)
+        Q_EMIT failedNodesChanged();
 }
 
 void Session::setMayWrite(bool may)

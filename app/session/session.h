@@ -33,6 +33,7 @@ class Session final : public QObject, public StoreListener
     Q_PROPERTY(QVariantList saved READ saved NOTIFY savedChanged)
     Q_PROPERTY(QString keyringError READ keyringError NOTIFY keyringErrorChanged)
     Q_PROPERTY(bool mayWrite READ mayWrite NOTIFY mayWriteChanged)
+    Q_PROPERTY(QVariantList failedNodes READ failedNodes NOTIFY failedNodesChanged)
     Q_PROPERTY(QString nodeName READ nodeName NOTIFY nodeChanged)
     Q_PROPERTY(QString leaderName READ leaderName NOTIFY nodeChanged)
     Q_PROPERTY(QString version READ version NOTIFY nodeChanged)
@@ -86,6 +87,7 @@ public:
     QVariantList saved() const;
     QString keyringError() const { return m_keyringError; }
     bool mayWrite() const { return m_mayWrite; }
+    QVariantList failedNodes() const { return m_failedNodes; }
     QString nodeName() const { return node().hostname; }
     QString leaderName() const { return node().leader; }
     QString version() const { return node().version; }
@@ -119,6 +121,7 @@ Q_SIGNALS:
     void savedChanged();
     void keyringErrorChanged();
     void mayWriteChanged();
+    void failedNodesChanged();
     void nodeChanged();
     void ticked();
     void countsChanged();
@@ -141,6 +144,7 @@ private:
     void askRights();
     void setKeyringError(const QString &why);
     void setMayWrite(bool may);
+    void setFailedNodes(const QVariantList &nodes);
     void tick();
     Feed::Taker taker();
 
@@ -155,6 +159,7 @@ private:
     QTimer m_nextNode, m_seekLeader, m_askRights;
     std::optional<ApiClient> m_api;
     ApiCall m_callerCall;
+    QVariantList m_failedNodes;
     std::unique_ptr<Feed> m_feed;
     ui::SessionState::Value m_state = ui::SessionState::Disconnected;
     ui::SessionError::Value m_error = ui::SessionError::None;

@@ -25,7 +25,7 @@ void count(ClusterSummary &summary, const ServerFacts &facts)
     summary.downtimedCount += facts.downtimed;
     summary.problemCount += facts.severity > Severity::Notice;
     summary.severity = std::max(summary.severity, facts.severity);
-    if (facts.downtimed)
+    if (facts.downtimed && !facts.lostInRecovery)
         return;
     summary.unreachableCount += facts.state >= ServerState::Refusing;
     summary.notReplicatingCount += facts.state == ServerState::NotReplicating || facts.state == ServerState::Connecting;
@@ -59,6 +59,11 @@ void takeFinding(ClusterSummary &summary, const KnownFinding &finding, Severity:
     summary.gateWhySaid = finding.gateWhySaid;
 }
 
+bool isSilentlyUnhealthy(const ServerFacts &facts)
+{
+    return facts.state != ServerState::Ok && facts.severity <= Severity::Notice;
+}
+
 /// The worst obstacle of a cluster that is not ready.
 Obstacle::Value obstacleAmong(const QVariantList &blockers)
 {
@@ -79,26 +84,29 @@ Obstacle::Value obstacleOf(const FleetState &state, const ClusterSummary &summar
 {
     const auto hasReplicas = [](const ServerFacts &facts) { return facts.replicaCount > 0; };
     const auto takesWrites = [](const ServerFacts &facts) {
-        const bool isRoot = facts.role == ServerRole::Master || facts.role == ServerRole::CoMaster;
-        return isRoot && !facts.readOnly && facts.state != ServerState::Unreachable;
+        return facts.isTop() && !facts.readOnly && facts.state < ServerState::Hanging
+            && facts.state != ServerState::Offline;
     };
     // A master that replicates from a server elsewhere may be read-only on purpose: all writes can come from there.
     const auto isFed = [](const ServerFacts &facts) {
         return facts.role == ServerRole::Master && !facts.master.isEmpty();
     };
-    const auto isInGroup = [&](const ServerFacts &facts) {
-        const KnownServerPtr known = state.find(facts.key);
-        return known && known->server.instance.group.isMember();
+    const auto isInGroup = [](const ServerFacts &facts) { return !facts.group.isEmpty(); };
+    const auto isSwitching = [&state](const ServerFacts &facts) {
+        return facts.isTop() && state.isInSwitchover(facts.key);
     };
-    if (std::none_of(members.begin(), members.end(), hasReplicas))
-        return Obstacle::None;
+    const bool isGroup = std::any_of(members.begin(), members.end(), isInGroup);
+    if (std::any_of(members.begin(), members.end(), isSwitching))
+        return Obstacle::Switchover;
+    if (!isGroup && std::none_of(members.begin(), members.end(), hasReplicas))
+        return members.size() > 1 ? Obstacle::NoSuccessor : Obstacle::None;
     if (std::none_of(members.begin(), members.end(), takesWrites)
         && std::none_of(members.begin(), members.end(), isFed))
         return Obstacle::NoWriter;
     if (summary.readiness)
         return summary.readiness->ready ? Obstacle::None : obstacleAmong(summary.readiness->blockers);
     // A replication group elects its own master.
-    return std::any_of(members.begin(), members.end(), isInGroup) ? Obstacle::None : Obstacle::NotTold;
+    return isGroup ? Obstacle::None : Obstacle::NotTold;
 }
 
 } // namespace
@@ -131,12 +139,12 @@ ClusterSummary summaryOf(const FleetState &state, const QString &cluster,
     Severity::Value worst = Severity::Ok;
     for (const ServerFacts &facts : members) {
         count(summary, facts);
-        const bool root = facts.role == ServerRole::Master || facts.role == ServerRole::CoMaster;
-        if (root && (!master || isBetterMaster(facts, *master)))
+        if (facts.isTop() && (!master || isBetterMaster(facts, *master)))
             master = &facts;
-        const auto finding = state.findings.constFind(facts.key);
-        if (finding != state.findings.cend() && (!facts.downtimed || finding->isInexcusable())) // downtime silences
-            takeFinding(summary, *finding, worst);
+        for (const KnownFinding &finding : state.findingsOf(facts.key)) {
+            if (!facts.downtimed || finding.isInexcusable()) // downtime silences
+                takeFinding(summary, finding, worst);
+        }
     }
     if (master) {
         summary.masterKey = master->key.toString();
@@ -146,6 +154,10 @@ ClusterSummary summaryOf(const FleetState &state, const QString &cluster,
         return r.state == RecoveryState::Running && r.cluster == cluster;
     });
     summary.obstacle = obstacleOf(state, summary, members);
+    if (summary.obstacle == Obstacle::Switchover)
+        summary.readiness.reset(); // its remedies are for a cluster at rest
+    if (std::any_of(members.begin(), members.end(), isSilentlyUnhealthy))
+        summary.obstacle = std::max(summary.obstacle, Obstacle::Degraded);
     return summary;
 }
 

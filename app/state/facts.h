@@ -16,6 +16,7 @@ struct ServerFacts {
     ui::Severity::Value severity = ui::Severity::Ok;
     std::optional<qint64> lagSeconds; ///< without the configured delay
     int delaySeconds = 0;
+    bool ioStopped = false, sqlStopped = false;
     int errorNumber = 0;
     QString errorText;
     MaybeMs lastSeen, failingSince, downtimeEnd;
@@ -32,6 +33,14 @@ struct ServerFacts {
     int replicaCount = 0;
     QList<ui::Problem::Value> problems;
     QString promotionRule, dataCenter, region;
+    QString group; ///< the name of its replication group or Galera cluster
+
+    /// Whether its role is to take writes.
+    bool isTop() const
+    {
+        return role == ui::ServerRole::Master || role == ui::ServerRole::CoMaster
+            || role == ui::ServerRole::GroupPrimary;
+    }
 
     friend bool operator==(const ServerFacts &, const ServerFacts &) = default;
 };

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/state/fleetstate.h"
 
+#include "app/state/facts.h"
+
 namespace baton {
 
 QByteArray ui::camelCase(const QString &word)
@@ -17,6 +19,36 @@ QByteArray ui::camelCase(const QString &word)
         upper = false;
     }
     return camel;
+}
+
+constexpr QStringView kNoWriterCode = u"NoWriteableMasterStructureWarning";
+
+QString KnownFinding::mainCode() const
+{
+    if (!onlyStructure())
+        return code;
+    return codes.contains(kNoWriterCode) ? kNoWriterCode.toString() : codes.section(u',', 0, 0);
+}
+
+bool FleetState::isInSwitchover(const InstanceKey &key) const
+{
+    return std::any_of(operations.cbegin(), operations.cend(), [&key](const KnownOperation &operation) {
+        if (operation.ended || !operation.plan.isSwitch)
+            return false;
+        const QList<PlannedStep> steps = operation.plan.steps();
+        return std::any_of(steps.cbegin(), steps.cend(),
+                           [name = key.toString()](const PlannedStep &step) { return step.target == name; });
+    });
+}
+
+QList<KnownFinding> FleetState::findingsOf(const InstanceKey &key) const
+{
+    QList<KnownFinding> list = findings.values(key);
+    list.removeIf([&](const KnownFinding &one) { return one.mainCode() == kNoWriterCode && isInSwitchover(key); });
+    std::sort(list.begin(), list.end(), [](const KnownFinding &a, const KnownFinding &b) {
+        return std::pair(severityOf(b), a.code) < std::pair(severityOf(a), b.code);
+    });
+    return list;
 }
 
 QString FleetState::sequenceText() const

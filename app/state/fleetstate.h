@@ -31,6 +31,7 @@ struct KnownServer {
     QString contactText; ///< what went wrong when talking to it
     qint64 latencyUs = 0;
     MaybeMs downtimeEnd;
+    bool isFormerMaster = false; ///< only set for the past, which has no downtimes to tell that
     QList<ui::Problem::Value> problems;
     QList<double> lagHistory; ///< of the latest answers, seconds, -1 for unknown; at most kLagSamples
 
@@ -78,8 +79,8 @@ struct KnownFinding {
     /// The four texts as the service codes them for translators: lists of `{code, args}`, empty where it does not.
     QVariantList whySaid, remedySaid, gateWhySaid, gateRemedySaid;
 
-    /// The analysis code, else the first structure code.
-    QString mainCode() const { return onlyStructure() ? codes.section(u',', 0, 0) : code; }
+    /// The code that `sentence` is about: the analysis code, else a structure code.
+    QString mainCode() const;
     bool onlyStructure() const { return code.isEmpty() || code == u"NoProblem"; }
     /// No downtime excuses two servers that take writes.
     bool isInexcusable() const { return code == u"TwoWriteableMasters"; }
@@ -89,6 +90,14 @@ struct KnownStep {
     int id = 0;
     QString kind, target, why, state;
     MaybeMs started, ended;
+    QString other{}, outcome{};
+
+    /// A plan that is made again numbers its steps again, so the number alone names none.
+    template<typename AnyStep>
+    bool is(const AnyStep &step) const
+    {
+        return id == step.id && kind == step.kind && target == step.target;
+    }
 };
 
 struct KnownRecovery {
@@ -136,10 +145,10 @@ struct FleetState {
     LocalMs clockAhead = 0; ///< this machine's clock minus the service's, to within the travel time of a message
     QHash<InstanceKey, KnownServerPtr> servers;
     QHash<QString, QSet<InstanceKey>> members; ///< by cluster; never an empty set
-    QHash<InstanceKey, QString> folded;        ///< lost servers shown with the cluster they were lost from
+    QHash<InstanceKey, QString> folded;        ///< servers that are shown with another cluster than the service names
     QHash<QString, KnownCluster> clusters;
     QHash<QString, KnownReadiness> readiness; ///< by cluster; older services tell none
-    QHash<InstanceKey, KnownFinding> findings;
+    QMultiHash<InstanceKey, KnownFinding> findings;
     QList<KnownRecovery> recoveries;  ///< newest first
     QList<KnownOperation> operations; ///< seen since the last snapshot, newest first; at most kMostOperations
     KnownNode node;
@@ -153,6 +162,10 @@ struct FleetState {
     QString clusterOf(const KnownServer &known) const;
     /// The alias, else the name.
     QString aliasOf(const QString &cluster) const;
+    /// Whether a running switchover changes this server.
+    bool isInSwitchover(const InstanceKey &key) const;
+    /// Worst first. Without "no server takes writes" during a switchover, whose remedy would make a second master.
+    QList<KnownFinding> findingsOf(const InstanceKey &key) const;
 };
 
 /// The differences between two states: what models have to read again.

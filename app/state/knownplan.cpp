@@ -77,6 +77,9 @@ KnownPlan readPlan(const QJsonValue &json)
     if (json[u"outageMicroseconds"].isDouble())
         plan.outageMs = asMs(json[u"outageMicroseconds"]);
     plan.candidates = readCandidates(json);
+    plan.oldMaster = plannedKey(json[u"failed"]);
+    if (json[u"unknownLoss"].isString())
+        plan.unknownLoss = json[u"unknownLoss"].toString();
     plan.knownLoss = json[u"knownLoss"].toInteger();
     for (const QJsonValue &warning : json[u"warnings"].toArray())
         plan.warnings << warning.toString();

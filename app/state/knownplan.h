@@ -47,12 +47,14 @@ struct KnownPlan {
     QString command;                   ///< the `baton -c` command line that does the same; empty where there is none
     QString verb, serverKey, otherKey; ///< what was asked for; empty for a recovery
     bool isSwitch = false;             ///< a successor takes over from a master that lives
+    QString oldMaster;                 ///< the one that is replaced; empty for none
     QString method;
     QList<OtherMethod> otherMethods;
     std::optional<qint64>
         outageMs; ///< how long writes are refused; -1: until an operator ends it; empty when writes go on
     QList<PlannedCandidate> candidates; ///< of a master's replacement, best first
     qint64 knownLoss = 0;               ///< transactions
+    std::optional<QString> unknownLoss; ///< see Plan
     QStringList warnings;
     bool moves = false; ///< a server gets another master, which can be undone
     QList<PlannedStage> stages;

@@ -55,6 +55,7 @@ constexpr ProblemWord kProblems[] = {
     {u"replication_lag", Problem::ReplicationLag},
     {u"errant_gtid", Problem::ErrantGtid},
     {u"group_replication_member_not_online", Problem::GroupMemberNotOnline},
+    {u"offline_mode", Problem::OfflineMode},
 };
 
 QList<Problem::Value> problemsOf(const QJsonArray &words)
@@ -111,6 +112,9 @@ KnownServerPtr FeedReader::server(const QJsonObject &json) const
     const QJsonObject details = json[u"details"].toObject();
     known.server.instance.replication.lastIoErrno = details[u"ioErrorNumber"].toInt();
     known.server.instance.replication.lastSqlErrno = details[u"sqlErrorNumber"].toInt();
+    known.server.instance.superReadOnly = details[u"superReadOnly"].toBool();
+    known.server.instance.gtidExecuted = details[u"gtidCurrentPos"].toString(known.server.instance.gtidExecuted);
+    known.server.instance.replication.retrievedGtid = details[u"gtidReceived"].toString();
     known.problems = problemsOf(instance[u"Problems"].toArray());
     if (known.server.marks.downtime)
         known.downtimeEnd = time(instance[u"DowntimeEndTimestamp"].toString());
@@ -199,6 +203,11 @@ KnownFinding FeedReader::finding(const QJsonObject &json) const
     finding.actionable = analysis[u"IsActionableRecovery"].toBool();
     finding.downtimed = analysis[u"IsDowntimed"].toBool();
     readEvidence(finding, json[u"evidence"].toObject(), now);
+    if (finding.onlyStructure()) { // nothing has failed, so no recovery is blocked
+        finding.gate = ui::Gate::None;
+        finding.gateWhy.clear();
+        finding.gateWhySaid.clear();
+    }
     return finding;
 }
 
@@ -248,7 +257,9 @@ KnownStep FeedReader::step(const QJsonObject &json) const
             json[u"why"].toString(),
             json[u"state"].toString(),
             time(json[u"startedAt"].toString()),
-            time(json[u"endedAt"].toString())};
+            time(json[u"endedAt"].toString()),
+            keyText(json[u"other"]),
+            json[u"outcome"].toString()};
 }
 
 KnownRecovery FeedReader::dossier(const QJsonObject &json) const

@@ -45,10 +45,13 @@ ServerState::Value replicationState(const KnownServer &known)
 ServerRole::Value roleOf(const FleetState &state, const KnownServer &known, int replicas)
 {
     const Server &server = known.server;
+    if (server.instance.group.isMember())
+        return server.instance.group.memberRole == u"PRIMARY" ? ServerRole::GroupPrimary : ServerRole::GroupSecondary;
     if (server.isCoMaster)
         return ServerRole::CoMaster;
     if (!server.instance.isReplica())
-        return isLostInRecovery(server.marks) && replicas == 0 ? ServerRole::Orphan : ServerRole::Master;
+        return (known.isFormerMaster || isLostInRecovery(server.marks)) && replicas == 0 ? ServerRole::Orphan
+                                                                                         : ServerRole::Master;
     const KnownServerPtr master = state.find(server.instance.replication.master);
     if (!master || state.clusterOf(*master) != state.clusterOf(known))
         return ServerRole::Orphan;
@@ -61,6 +64,7 @@ Severity::Value stateSeverity(ServerState::Value state)
     case ServerState::Ok: return Severity::Ok;
     case ServerState::Unknown: return Severity::Notice;
     case ServerState::Lagging:
+    case ServerState::Offline:
     case ServerState::Connecting: return Severity::Warning;
     case ServerState::NotReplicating:
     case ServerState::Refusing:
@@ -78,6 +82,9 @@ Severity::Value severityOf(const ServerFacts &facts)
         || facts.problems.contains(Problem::NotRecentlyChecked);
     if (odd)
         severity = std::max(severity, Severity::Warning);
+    // Baton sets this downtime itself: no operator has accepted that the server is missing.
+    if (facts.lostInRecovery && (facts.state != ServerState::Ok || facts.role == ServerRole::Orphan))
+        return Severity::Warning;
     return facts.downtimed ? std::min(severity, Severity::Notice) : severity;
 }
 
@@ -135,9 +142,12 @@ void readServer(ServerFacts &facts, const Instance &instance)
     facts.binlogFormat = instance.logBin ? instance.binlogFormat : QString();
     facts.dataCenter = instance.dataCenter;
     facts.region = instance.region;
+    facts.group = instance.group.isMember() ? instance.group.name : QString();
     if (!instance.isReplica())
         return;
     facts.master = instance.replication.master.toString();
+    facts.ioStopped = instance.replication.ioThread == ThreadState::Stopped;
+    facts.sqlStopped = instance.replication.sqlThread == ThreadState::Stopped;
     facts.lagSeconds = lagBeyondDelay(instance);
     facts.delaySeconds = int(instance.replication.sqlDelay);
 }
@@ -202,6 +212,8 @@ ServerFacts factsOf(const FleetState &state, const KnownServer &known, int repli
     readMarks(facts, known);
     if (facts.state != ServerState::Ok && facts.state != ServerState::Lagging)
         facts.lagSeconds.reset(); // the last known lag would look current
+    if (known.problems.contains(Problem::OfflineMode))
+        facts.state = std::max(facts.state, ServerState::Offline);
     facts.severity = severityOf(facts);
     return facts;
 }

@@ -41,6 +41,8 @@ bool isRecoveredAs(ServerRole::Value role, const KnownCluster &cluster)
     switch (role) {
     case ServerRole::Master: return cluster.recoversMaster && isActionable(AnalysisCode::DeadMaster);
     case ServerRole::CoMaster: return cluster.recoversMaster && isActionable(AnalysisCode::DeadCoMaster);
+    case ServerRole::GroupPrimary:
+    case ServerRole::GroupSecondary:
     case ServerRole::Intermediate:
         return cluster.recoversIntermediate && isActionable(AnalysisCode::DeadIntermediateMaster);
     case ServerRole::Replica:
@@ -61,16 +63,18 @@ bool isAboutReplicas(const QString &name)
 /// Notes what the downtime does to one server: one that is put into it (`own`), or one whose replicas all are.
 void note(Silence &silence, const FleetState &state, const KnownServer &known, int replicas, bool own)
 {
-    const auto finding = state.findings.constFind(known.key());
-    if (finding != state.findings.cend() && !finding->isInexcusable() && (own || isAboutReplicas(finding->code)))
-        silence.findings << known.key();
+    for (const KnownFinding &finding : state.findingsOf(known.key())) {
+        if (!finding.isInexcusable() && (own || isAboutReplicas(finding.code)))
+            silence.findings << known.key();
+    }
     const bool holdsAlready = !own && known.server.marks.downtime;
     if (replicas == 0 || holdsAlready)
         return;
     const ServerFacts facts = factsOf(state, known, replicas);
     if (!isRecoveredAs(facts.role, state.clusters.value(state.clusterOf(known))))
         return;
-    const Held::Value moving = facts.role == ServerRole::Intermediate ? Held::Moving : Held::Failover;
+    const Held::Value moving =
+        facts.role == ServerRole::Intermediate || !facts.group.isEmpty() ? Held::Moving : Held::Failover;
     silence.recoveries << HeldRecovery{known.key(), facts.title, own ? moving : Held::Proof};
 }
 

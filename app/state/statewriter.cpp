@@ -55,18 +55,44 @@ static bool isLostFrom(const KnownRecovery &recovery, const KnownServer &server)
     return server.key().toString() == recovery.failedKey && server.failingSince && silent;
 }
 
+/// The service may name a cluster after each primary of a multi-primary group. They are all shown with the first of these.
+static QHash<InstanceKey, QString> foldedGroups(const FleetState &state)
+{
+    QHash<QString, QString> homes;
+    for (const KnownServerPtr &member : state.servers) {
+        const Group &group = member->server.instance.group;
+        for (const InstanceKey &key : group.members) {
+            const KnownServerPtr peer = state.find(key);
+            if (!peer || peer->server.instance.group.name != group.name)
+                continue;
+            const auto [first, second] = std::minmax(member->server.clusterName, peer->server.clusterName);
+            if (first < homes.value(second, second))
+                homes.insert(second, first);
+        }
+    }
+    QHash<InstanceKey, QString> folded;
+    if (homes.isEmpty())
+        return folded;
+    for (const KnownServerPtr &server : state.servers) {
+        for (QString home = homes.value(server->server.clusterName); !home.isEmpty(); home = homes.value(home))
+            folded.insert(server->key(), home);
+    }
+    return folded;
+}
+
 /// Servers that a recovery lost or replaced are shown with the cluster of their successor for as long as they are lost:
 /// alone in a cluster of their own they would be overlooked. While a recovery runs, this holds for all servers that
 /// have yet to move to the new master.
 void StateWriter::fold()
 {
-    QHash<InstanceKey, QString> folded;
+    QHash<InstanceKey, QString> folded = foldedGroups(m_state);
     for (const KnownRecovery &recovery : std::as_const(m_state.recoveries)) {
         const KnownServerPtr successor =
             m_state.find(recovery.successorKey.isEmpty() ? recovery.plannedSuccessor : recovery.successorKey);
         if (!successor)
             continue;
-        const QString home = successor->server.clusterName;
+        // Newest first: a successor that was replaced in turn has its place already.
+        const QString home = folded.value(successor->key(), successor->server.clusterName);
         const auto foldIn = [&](const KnownServer &server) {
             if (server.server.clusterName != home && !folded.contains(server.key()))
                 folded.insert(server.key(), home);
@@ -107,12 +133,24 @@ void StateWriter::remove(const InstanceKey &key)
 
 void StateWriter::put(const KnownFinding &finding)
 {
-    KnownFinding &slot = m_state.findings[finding.key];
-    m_changes.clusters << slot.cluster << finding.cluster;
-    slot = finding;
+    closeFindings(finding.key, finding.code);
+    m_state.findings.insert(finding.key, finding);
+    m_changes.clusters << finding.cluster;
+}
+
+/// An empty `code` closes all findings of the server.
+void StateWriter::closeFindings(const InstanceKey &key, const QString &code)
+{
+    const QList<KnownFinding> before = m_state.findings.values(key);
+    m_state.findings.remove(key);
+    for (const KnownFinding &finding : before) {
+        m_changes.clusters << finding.cluster;
+        if (!code.isEmpty() && finding.code != code)
+            m_state.findings.insert(key, finding);
+    }
     m_changes.findings = true;
-    m_changes.servers << finding.key;
-    if (const KnownServerPtr server = m_state.find(finding.key))
+    m_changes.servers << key;
+    if (const KnownServerPtr server = m_state.find(key))
         m_changes.clusters << m_state.clusterOf(*server);
 }
 
@@ -201,27 +239,40 @@ bool StateWriter::takeCluster(const QString &kind, const QJsonObject &message)
     return true;
 }
 
+/// The code of the finding that `changed` replaces: the same code, else the server's main finding. Empty for whichever it has.
+static QString replacedCode(const QList<KnownFinding> &open, const KnownFinding &changed)
+{
+    QString code;
+    for (const KnownFinding &finding : open) {
+        if (finding.code == changed.code)
+            return finding.code;
+        if (finding.code != u"WriteableReplica")
+            code = finding.code;
+    }
+    return code;
+}
+
 bool StateWriter::takeFinding(const QString &kind, const QJsonObject &message)
 {
-    if (kind != u"finding-closed") {
-        const KnownFinding finding = m_reader.finding(message[u"finding"].toObject());
-        if (!finding.key.host.isEmpty())
-            put(finding);
-        return !finding.key.host.isEmpty();
+    if (kind == u"finding-closed") {
+        const InstanceKey key = keyFromJson(message[u"key"]);
+        closeFindings(key, message[u"code"].toString());
+        m_changes.clusters << message[u"cluster"].toString();
+        return !key.host.isEmpty();
     }
-    const InstanceKey key = keyFromJson(message[u"key"]);
-    m_changes.findings = true;
-    m_changes.servers << key;
-    m_changes.clusters << m_state.findings.take(key).cluster << message[u"cluster"].toString();
-    if (const KnownServerPtr server = m_state.find(key))
-        m_changes.clusters << m_state.clusterOf(*server);
-    return !key.host.isEmpty();
+    const KnownFinding finding = m_reader.finding(message[u"finding"].toObject());
+    if (finding.key.host.isEmpty())
+        return false;
+    if (kind == u"finding-changed")
+        closeFindings(finding.key, replacedCode(m_state.findings.values(finding.key), finding));
+    put(finding);
+    return true;
 }
 
 static void putStep(QList<KnownStep> &steps, const KnownStep &step)
 {
     for (KnownStep &slot : steps) {
-        if (slot.id == step.id) {
+        if (slot.is(step)) {
             slot = step;
             return;
         }
@@ -262,8 +313,13 @@ bool StateWriter::takeOperation(const QString &kind, const QJsonObject &message)
         m_state.operations.resize(std::min(m_state.operations.size(), kMostOperations));
     }
     KnownOperation &known = *operation(uid);
-    if (message[u"plan"].isObject())
+    // The end repeats the plan that was confirmed, not the one that a checkpoint has made of it.
+    if (message[u"plan"].isObject() && (kind != u"plan-ended" || known.plan.stages.isEmpty()))
         known.plan = readPlan(message[u"plan"]);
+    for (const PlannedStep &step : known.plan.steps()) {
+        if (const KnownServerPtr server = m_state.find(step.target))
+            m_changes.clusters << m_state.clusterOf(*server);
+    }
     if (kind == u"plan-begun")
         known.askedFor = known.plan.hash;
     if (kind != u"plan-ended")

@@ -22,6 +22,7 @@ private:
     void remove(const InstanceKey &key);
     void leave(const QString &cluster, const InstanceKey &key);
     void put(const KnownFinding &finding);
+    void closeFindings(const InstanceKey &key, const QString &code);
     KnownRecovery *recovery(const QString &uid);
     KnownRecovery &begun(const QString &uid);
     bool takeServer(const QString &kind, const QJsonObject &message);

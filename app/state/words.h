@@ -20,7 +20,7 @@ Q_ENUM_NS(Value)
 namespace ServerRole {
 Q_NAMESPACE
 QML_NAMED_ELEMENT(ServerRole)
-enum Value { Master, CoMaster, Intermediate, Replica, Orphan };
+enum Value { Master, CoMaster, Intermediate, Replica, Orphan, GroupPrimary, GroupSecondary };
 Q_ENUM_NS(Value)
 } // namespace ServerRole
 
@@ -28,7 +28,7 @@ Q_ENUM_NS(Value)
 namespace ServerState {
 Q_NAMESPACE
 QML_NAMED_ELEMENT(ServerState)
-enum Value { Ok, Unknown, Lagging, Connecting, NotReplicating, Refusing, Hanging, Unreachable };
+enum Value { Ok, Unknown, Lagging, Offline, Connecting, NotReplicating, Refusing, Hanging, Unreachable };
 Q_ENUM_NS(Value)
 } // namespace ServerState
 
@@ -42,7 +42,15 @@ Q_ENUM_NS(Value)
 namespace Problem {
 Q_NAMESPACE
 QML_NAMED_ELEMENT(Problem)
-enum Value { LastCheckInvalid, NotRecentlyChecked, NotReplicating, ReplicationLag, ErrantGtid, GroupMemberNotOnline };
+enum Value {
+    LastCheckInvalid,
+    NotRecentlyChecked,
+    NotReplicating,
+    ReplicationLag,
+    ErrantGtid,
+    GroupMemberNotOnline,
+    OfflineMode
+};
 Q_ENUM_NS(Value)
 } // namespace Problem
 
@@ -111,7 +119,9 @@ Q_NAMESPACE
 QML_NAMED_ELEMENT(Obstacle)
 enum Value {
     None,
+    Degraded,       ///< a server is not healthy and is no listed problem: it is in downtime, or was never reached
     NotTold,        ///< the service has not said which replica would take over
+    Switchover,     ///< one is running
     NoSuccessor,    ///< no replica would take over
     HeldByRecovery, ///< until the last recovery is acknowledged
     SwitchedOff,    ///< recoveries are, for all clusters
@@ -161,7 +171,7 @@ Q_ENUM_NS(Value)
 namespace StepProgress {
 Q_NAMESPACE
 QML_NAMED_ELEMENT(StepProgress)
-enum Value { Planned, Started, Done, Failed, Undone, Skipped };
+enum Value { Planned, Started, Done, Failed, Undone, Skipped, Unknown };
 Q_ENUM_NS(Value)
 } // namespace StepProgress
 

@@ -30,7 +30,7 @@ Rectangle {
         Icon { name: banner.iconName; color: banner.ink; Layout.alignment: Qt.AlignVCenter }
         BText {
             Layout.fillWidth: true
-            text: banner.text
+            text: Format.unbroken(banner.text)
             color: banner.ink
             wrapMode: Text.Wrap
         }
@@ -47,7 +47,7 @@ Rectangle {
         BText {
             objectName: "bannerNote"
             Layout.maximumWidth: banner.width / 2
-            text: banner.note
+            text: Format.unbroken(banner.note)
             wrapMode: Text.Wrap
             visible: text !== ""
         }

@@ -43,7 +43,7 @@ Rectangle {
         BText {
             Layout.columnSpan: 3
             Layout.fillWidth: true
-            text: note.text
+            text: Format.unbroken(note.text)
             wrapMode: Text.Wrap
             color: Theme.color.text
         }

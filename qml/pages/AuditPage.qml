@@ -74,7 +74,7 @@ FocusScope {
                     }
                     Column {
                         Layout.fillWidth: true
-                        BText { width: parent.width; text: Phrases.said(line.row.text); wrapMode: Text.WrapAtWordBoundaryOrAnywhere }
+                        BText { width: parent.width; text: Format.unbroken(Phrases.said(line.row.text)); wrapMode: Text.WrapAtWordBoundaryOrAnywhere }
                         BText {
                             width: parent.width
                             text: [line.row.what, line.row.title, page.outcomeOf(line.row)].filter(part => part !== "").join(" · ")

@@ -93,7 +93,7 @@ Column {
             delegate: BText {
                 required property var modelData
                 width: readiness.width
-                text: Phrases.blocker(modelData)
+                text: Format.unbroken(Phrases.blocker(modelData))
                 wrapMode: Text.Wrap
             }
         }

@@ -105,7 +105,8 @@ FocusScope {
             Layout.fillWidth: true
             focus: true
             iconName: "server"
-            text: Session.address
+            text: Session.address || "127.0.0.1:3000"
+            onActiveFocusChanged: if (activeFocus && Session.address === "") selectAll() // typing replaces the suggestion
             placeholderText: qsTr("Address, as in baton.example.com:3000")
             wrong: Session.error === SessionError.BadAddress || Session.error === SessionError.HostUnknown
             enabled: !page.connecting

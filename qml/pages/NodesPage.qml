@@ -26,6 +26,27 @@ FocusScope {
             Layout.fillWidth: true
             spacing: Theme.pad
             Repeater {
+                model: Session.failedNodes.filter(node => !node.reachable)
+                delegate: Rectangle {
+                    id: absent
+                    required property var modelData
+                    objectName: "node:" + modelData.name
+                    width: 290
+                    height: absence.implicitHeight + 2 * Theme.pad
+                    radius: Theme.radius
+                    color: Theme.color.criticalGround
+                    border.color: Theme.color.critical
+                    MarkRow {
+                        id: absence
+                        anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.pad }
+                        iconName: "unreachable"
+                        ink: Theme.color.critical
+                        text: absent.modelData.name
+                        note: qsTr("Unreachable. Start it, or remove it with raft-remove-peer.")
+                    }
+                }
+            }
+            Repeater {
                 model: nodes
                 delegate: Rectangle {
                     id: card
@@ -41,6 +62,12 @@ FocusScope {
                         anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.pad }
                         spacing: Theme.unit
                         BText { width: parent.width; text: card.row.name; cuts: true; elide: Text.ElideMiddle; font.weight: Font.DemiBold }
+                        MarkRow {
+                            width: parent.width
+                            iconName: "problem"
+                            ink: Theme.color.critical
+                            text: card.row.isConnected && !Session.nodeHealthy || Session.failedNodes.some(node => node.token === card.row.id) ? qsTr("not healthy") : ""
+                        }
                         FactRow { width: parent.width; name: qsTr("Role"); value: page.roleOf(card.row) }
                         FactRow { width: parent.width; name: qsTr("Version"); value: card.row.version }
                         FactRow { width: parent.width; name: qsTr("Started"); value: Format.ago(card.row.upSinceMs) }
@@ -95,13 +122,13 @@ FocusScope {
                     BText { width: parent.width; text: line.row.key + ": " + line.row.value; code: true; wrapMode: Text.WrapAtWordBoundaryOrAnywhere }
                     Remark {
                         width: parent.width
-                        text: [line.row.help, line.row.isDefault ? qsTr("the default") : "", line.row.needsRestart ? qsTr("read at the start only") : ""]
+                        text: [Phrases.said(line.row.help), line.row.isDefault ? qsTr("the default") : "", line.row.needsRestart ? qsTr("read at the start only") : ""]
                             .filter(part => part !== "").join(" · ")
                         font.pixelSize: Theme.small
                     }
                     Remark {
                         width: parent.width
-                        text: line.row.whyUnused === "" ? "" : qsTr("It does not count: %1").arg(line.row.whyUnused)
+                        text: line.row.whyUnused === "" ? "" : qsTr("It does not count: %1").arg(Phrases.said(line.row.whyUnused))
                         font.pixelSize: Theme.small
                         color: Theme.color.warning
                     }

@@ -83,6 +83,8 @@ FocusScope {
                         state: row.state
                         startedMs: row.startedMs
                         tookMs: row.tookMs
+                        errors: row.errors
+                        lostReplicas: row.lostReplicas
                     }
                     FocusRing { shown: row.chosen && list.activeFocus; margin: 0 }
                     HoverHandler { id: pointer }
@@ -112,7 +114,7 @@ FocusScope {
                 BText {
                     objectName: "recoveryTitle"
                     width: parent.width
-                    text: page.title()
+                    text: Format.unbroken(page.title())
                     font.pixelSize: Theme.title
                     font.weight: Font.DemiBold
                     wrapMode: Text.Wrap
@@ -124,10 +126,16 @@ FocusScope {
                         delegate: BText {
                             required property int index
                             width: parts.width
-                            text: page.facts()[index] ?? ""
+                            text: Format.unbroken(page.facts()[index] ?? "")
                             wrapMode: Text.Wrap
                         }
                     }
+                }
+                LossRow {
+                    width: parent.width
+                    visible: text !== "" && page.current?.state === RecoveryState.Succeeded
+                    known: dossier.plan.knownLoss ?? 0
+                    whyUnknown: dossier.plan.unknownLoss === "" && page.current?.errors.length > 0 ? undefined : dossier.plan.unknownLoss
                 }
                 Flow {
                     width: parent.width
@@ -154,9 +162,10 @@ FocusScope {
                             required property var modelData
                             objectName: "step:" + modelData.kind
                             width: parts.width
-                            iconName: modelData.state === "done" ? "ok" : modelData.state === "started" ? "recovery" : "notReplicating"
+                            iconName: Plans.progressIcon(Plans.progressOf(modelData.state))
+                            ink: modelData.state === "failed" ? Theme.color.critical : Theme.color.text
                             text: Plans.step(modelData.kind, modelData.targetKey, modelData.otherKey)
-                            note: [qsTr("after %1").arg(Format.milliseconds(modelData.afterMs)), Format.milliseconds(modelData.tookMs), Phrases.said(modelData.outcome)]
+                            note: [qsTr("after %1").arg(Format.milliseconds(modelData.afterMs)), Format.milliseconds(modelData.tookMs), page.resultOf(modelData)]
                                 .filter(part => part !== "").join(" · ")
                         }
                     }
@@ -170,7 +179,7 @@ FocusScope {
                         delegate: BText {
                             required property string modelData
                             width: parts.width
-                            text: Phrases.brief(modelData)
+                            text: Format.unbroken(Phrases.logged(modelData))
                             font.pixelSize: Theme.small
                             wrapMode: Text.WrapAtWordBoundaryOrAnywhere
                         }
@@ -197,7 +206,7 @@ FocusScope {
         if (current === null)
             return []
         return [
-            [current.clusterAlias, Words.occasion(current), Words.recovery(current.state)].join(" · "),
+            [current.clusterAlias, Words.occasion(current), Words.result(current)].join(" · "),
             current.startedMs === null ? "" : qsTr("Began at %1").arg(Format.dateTime(current.startedMs)),
             current.tookMs === null ? "" : qsTr("Took %1").arg(Format.milliseconds(current.tookMs)),
             current.lostReplicas.length === 0 ? "" : qsTr("Left behind: %1").arg(current.lostReplicas.join(", ")),
@@ -205,9 +214,12 @@ FocusScope {
             current.acknowledgedBy === "" ? "" : qsTr("Acknowledged by %1").arg(current.acknowledgedBy)
         ].filter(fact => fact !== "")
     }
+    function resultOf(step) {
+        return [step.state === "done" ? "" : Plans.progress(Plans.progressOf(step.state)), Phrases.said(step.outcome)].filter(part => part !== "").join(": ")
+    }
     function table() {
         return [[qsTr("After"), qsTr("Step"), qsTr("Outcome"), qsTr("Duration")]].concat(dossier.steps.map(step =>
-            [Format.milliseconds(step.afterMs), Plans.step(step.kind, step.targetKey, step.otherKey), Phrases.said(step.outcome), Format.milliseconds(step.tookMs)]))
+            [Format.milliseconds(step.afterMs), Plans.step(step.kind, step.targetKey, step.otherKey), resultOf(step), Format.milliseconds(step.tookMs)]))
     }
     function fileName(ending) {
         return "baton-" + current.failedKey.replace(/[^A-Za-z0-9.-]/g, "-") + "-" + Format.stamp(current.startedMs ?? 0) + "." + ending

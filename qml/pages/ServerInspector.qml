@@ -59,7 +59,7 @@ Column {
     BText {
         objectName: "stateSentence"
         width: parent.width
-        text: StateSentence.of(server)
+        text: Format.unbroken(StateSentence.of(server))
         visible: text !== ""
         wrapMode: Text.Wrap
         color: view.bad ? Words.severityInk(server.severity, Theme.color) : Theme.color.text
@@ -71,7 +71,14 @@ Column {
         showsCode: code !== ""
         text: server.errorText
     }
-    ActRow { width: parent.width; server: server; verbs: ["skip-query"]; visible: server.errorText !== "" && server.applier === "stopped" }
+    Column {
+        objectName: "sqlRemedies"
+        width: parent.width
+        spacing: Theme.gap
+        visible: server.errorText !== "" && server.applier === "stopped" && server.state === ServerState.NotReplicating
+        Remark { width: parent.width; text: qsTr("Fix the cause, then start replication. Skipping leaves this replica with other data than its master.") }
+        ActRow { width: parent.width; server: server; verbs: ["start-replica", "skip-query"] }
+    }
     ServerMarksList { width: parent.width; server: server }
     LagPart { width: parent.width; server: server }
     FindingPart { width: parent.width; server: server }

@@ -131,6 +131,20 @@ FocusScope {
                         color: Theme.color.accent
                         FocusRing { shown: slider.activeFocus; margin: 3 }
                     }
+                    Repeater {
+                        model: slider.width > 420 ? [0, 0.5, 1] : [0, 1]
+                        delegate: BText {
+                            required property real modelData
+                            readonly property real timeMs: view.firstMs + modelData * (view.lastMs - view.firstMs)
+                            objectName: "travelLabel"
+                            x: modelData * (slider.width - width)
+                            y: slider.height - Theme.gap
+                            text: view.lastMs - view.firstMs < 3600000 ? Format.clock(timeMs) : Format.moment(timeMs)
+                            digits: true
+                            font.pixelSize: Theme.small
+                            color: Theme.color.muted
+                        }
+                    }
                     MouseArea {
                         anchors.fill: parent
                         onPressed: mouse => slide(mouse.x)

@@ -71,6 +71,7 @@ FocusScope {
         onContentWidthChanged: Qt.callLater(canvas.follow)
         onContentHeightChanged: Qt.callLater(canvas.follow)
     }
+    Rectangle { anchors.fill: parent; color: Theme.color.window } // the background of a saved PNG
     Overview {
         objectName: "overview"
         anchors.fill: parent
@@ -97,6 +98,21 @@ FocusScope {
         scale: canvas.contentScale
         transformOrigin: Item.TopLeft
 
+        Repeater {
+            model: fleet.groupFrames.length
+            delegate: Rectangle {
+                required property int index
+                readonly property rect members: fleet.groupFrames[index] ?? Qt.rect(0, 0, 0, 0)
+                objectName: "groupFrame"
+                x: members.x - radius
+                y: members.y - radius
+                width: members.width + 2 * radius
+                height: members.height + 2 * radius
+                radius: Theme.radius
+                color: Qt.alpha(canvas.tokens.crown, 0.1)
+                border { color: canvas.tokens.crown; width: canvas.stroke }
+            }
+        }
         Repeater {
             model: ShownServers {
                 topology: fleet
@@ -148,17 +164,22 @@ FocusScope {
         }
     }
     DragHandler {
+        id: drag
         property vector2d done
         property bool carries: false ///< a server is dragged, not the drawing
+        property bool isRefused: false ///< a user who may only read drags a server
         target: null
         onActiveChanged: {
             done = Qt.vector2d(0, 0)
+            isRefused = active && !Session.mayWrite && canvas.source === null && canvas.keyAt(centroid.pressPosition) !== ""
             if (active)
                 carries = mover.lift(canvas.keyAt(centroid.pressPosition), (centroid.modifiers & Qt.AltModifier) !== 0)
             else if (carries)
                 mover.drop()
         }
         onTranslationChanged: {
+            if (isRefused)
+                return
             if (carries)
                 return mover.carryTo(centroid.position)
             const way = activeTranslation.minus(done)
@@ -169,6 +190,22 @@ FocusScope {
     WheelHandler {
         acceptedDevices: PointerDevice.Mouse | PointerDevice.TouchPad
         onWheel: event => canvas.zoomAt(point.position, Math.pow(1.0016, event.angleDelta.y))
+    }
+    MoveGhost {
+        objectName: "dragRefusal"
+        x: Math.max(Theme.gap, Math.min(canvas.width - width - Theme.gap, drag.centroid.position.x + Theme.pad))
+        y: Math.max(Theme.gap, Math.min(canvas.height - height - Theme.gap, drag.centroid.position.y + Theme.pad))
+        visible: drag.isRefused
+        title: qsTr("Read only")
+        text: Words.readOnly()
+        refused: true
+    }
+    BChip {
+        objectName: "staleNote"
+        anchors { left: parent.left; bottom: parent.bottom; margins: Theme.pad }
+        visible: canvas.stale || canvas.source !== null && canvas.shownMs > 0
+        severity: "warning"
+        text: qsTr("As it was at %1").arg(Format.dateTime(canvas.shownMs))
     }
     MoveLayer {
         id: mover

@@ -33,7 +33,7 @@ FocusScope {
             Layout.rightMargin: Theme.gap
             Layout.preferredHeight: Theme.strip
             spacing: Theme.gap
-            ClusterSwitch { Layout.maximumWidth: 260 }
+            ClusterSwitch { Layout.maximumWidth: 260; text: page.facts?.alias ?? Navigation.cluster }
             BText {
                 Layout.fillWidth: true
                 text: Navigation.travels ? "" : page.summary()
@@ -50,16 +50,24 @@ FocusScope {
                 tip: qsTr("Time travel")
                 onClicked: Navigation.travels = !Navigation.travels
             }
-            ViewButton { id: view; picture: Navigation.travels ? past : present; canvas: past.item?.canvas ?? drawing }
+            ViewButton { id: view; canvas: past.item?.canvas ?? drawing }
         }
         Rectangle { Layout.fillWidth: true; implicitHeight: 1; color: Theme.color.line }
+        BBanner {
+            objectName: "switchoverBanner"
+            Layout.fillWidth: true
+            visible: page.facts?.obstacle === Obstacle.Switchover && !Navigation.travels
+            severity: ""
+            iconName: "recovery"
+            text: qsTr("A switchover is running. Writes pause until the new master is ready; do not make a server writable.")
+        }
         BBanner {
             objectName: "clusterFinding"
             Layout.fillWidth: true
             visible: page.facts !== null && page.facts.sentence !== "" && !Navigation.travels
             severity: page.facts === null || Findings.onlyStructure(page.facts.code) ? "warning" : Words.severityName(page.facts.severity)
-            text: page.facts === null ? "" : Findings.sentence(page.facts.code, page.facts.sentence)
-            note: page.facts === null ? "" : Words.gate(page.facts.gate)
+            text: page.facts === null ? "" : Findings.named(page.facts.findingKey, page.facts.code, page.facts.sentence)
+            note: page.facts === null || page.facts.gate === Gate.NotActionable ? "" : Words.gate(page.facts.gate)
             noteIcon: page.facts !== null && (page.facts.gate === Gate.Open || page.facts.gate === Gate.RecoveryInProgress) ? "recovery" : "gate"
             BButton {
                 readonly property string successor: page.facts?.readiness?.successorTitle ?? ""
@@ -82,7 +90,6 @@ FocusScope {
             onLoaded: forceActiveFocus()
         }
         Rectangle {
-            id: present
             Layout.fillWidth: true
             Layout.fillHeight: true
             visible: !Navigation.travels
@@ -99,22 +106,6 @@ FocusScope {
                 Keys.forwardTo: picking
             }
             ServerPicking { id: picking; anchors.fill: parent; canvas: drawing; commands: page.commands }
-            Rectangle {
-                objectName: "staleNote"
-                anchors { left: parent.left; bottom: parent.bottom; margins: Theme.pad }
-                visible: page.stale
-                width: staleText.implicitWidth + 2 * Theme.pad
-                height: Theme.row
-                radius: Theme.radius
-                color: Theme.color.warningGround
-                border.color: Theme.color.warning
-                BText {
-                    id: staleText
-                    anchors.centerIn: parent
-                    text: qsTr("As it was at %1").arg(Format.clock(Session.staleSinceMs))
-                    color: Theme.color.warning
-                }
-            }
             Legend { anchors { right: parent.right; bottom: parent.bottom; margins: Theme.gap } }
         }
     }
@@ -136,6 +127,8 @@ FocusScope {
         if (facts === null)
             return ""
         const parts = [qsTr("%n server(s)", "", facts.serverCount)]
+        if (drawing.topology.groupFrames.length > 0)
+            return parts.concat(qsTr("the group elects its own primaries")).join("  ·  ")
         if (facts.masterTitle !== "")
             parts.push(qsTr("master %1").arg(facts.masterTitle))
         if (facts.worstLagSeconds !== null)

@@ -11,7 +11,7 @@ QtObject {
         switch (verb) {
         case "gtid-errant-inject-empty":
         case "gtid-errant-reset-master": return server.flavor !== "MariaDB"
-        case "force-master-failover": return server.parentKey === ""
+        case "force-master-failover": return server.parentKey === "" && server.group === ""
         case "force-master-takeover": return server.parentKey !== ""
         case "rejoin":
         case "rebuild": return server.lostInRecovery

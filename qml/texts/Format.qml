@@ -55,6 +55,12 @@ QtObject {
     }
     /// For the names of files.
     function stamp(time) { return Qt.formatDateTime(new Date(time), "yyyyMMdd-HHmmss") }
+    /// Keeps `host:port` and GTIDs on one line, by word joiners. For display only.
+    function unbroken(text) {
+        return text.replace(/[\w.-]+(:[\d-]+)+|\b\d+-\d+-\d+\b/g, name => name.replace(/[-.:]/g, "$&\u2060"))
+    }
+    /// A GTID set with a line for each source. A UUID fills the inspector's width, so its intervals stand below it.
+    function gtids(set) { return set.replace(/,\s*/g, ",\n").replace(/([0-9a-f]{12}):/gi, "$1:\n  ") }
     function bytes(count) {
         const power = Math.max(0, Math.min(4, Math.floor(Math.log2(count) / 10)))
         return (power === 0 ? count : (count / Math.pow(1024, power)).toFixed(1)) + " " + ["B", "KiB", "MiB", "GiB", "TiB"][power]

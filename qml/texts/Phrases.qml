@@ -11,9 +11,14 @@ QtObject {
     function said(english) { return brief(Languages.current === "en" ? english : Languages.said(english)) }
     /// With the 84 characters of a recovery's uid cut down to a few.
     function brief(words) { return words.replace(/\b\d{15,}:([0-9a-f]{6})[0-9a-f]{58}\b/g, "$1…") }
-    function of(said, english) {
-        const parts = said.map(phrase => text(phrase.code, phrase.args))
-        return brief(parts.length === 0 || parts.includes(undefined) ? english : parts.join(Languages.current.startsWith("zh") ? "" : " "))
+    /// A line of a recovery's log. That of a step has the form `kind server: result (duration)`.
+    function logged(line) {
+        const step = /^([a-z-]+ \S+): (.*) (\([^()]*\))$/.exec(line)
+        return step === null ? said(line) : step[1] + ": " + said(step[2]) + " " + step[3]
+    }
+    function of(phrases, english) {
+        const parts = phrases.map(phrase => text(phrase.code, phrase.args))
+        return brief(parts.length === 0 || parts.includes(undefined) ? said(english) : parts.join(Languages.current.startsWith("zh") ? "" : " "))
     }
     /// The obstacle to a cluster's next failover, and its remedy.
     function blocker(told) {

@@ -56,8 +56,8 @@ QtObject {
         case "enable-gtid": return qsTr("Use GTID")
         case "disable-gtid": return qsTr("Use coordinates")
         case "reset-replica": return qsTr("Forget the master")
-        case "rejoin": return qsTr("Follow its successor")
-        case "rebuild": return qsTr("Copy anew from its successor")
+        case "rejoin": return qsTr("Rejoin as replica")
+        case "rebuild": return qsTr("Rebuild")
         case "delay-replication": return qsTr("Delay")
         case "set-read-only": return qsTr("Read-only")
         case "set-writeable": return qsTr("Allow writes")
@@ -146,6 +146,8 @@ QtObject {
         default: return [kind, target, other].filter(word => word !== "").join(" ")
         }
     }
+    /// The StepProgress of a step's `state` in the API.
+    function progressOf(word) { return StepProgress[word.charAt(0).toUpperCase() + word.slice(1)] ?? StepProgress.Unknown }
     function progressIcon(value) {
         switch (value) {
         case StepProgress.Started: return "recovery"
@@ -153,6 +155,7 @@ QtObject {
         case StepProgress.Failed: return "notReplicating"
         case StepProgress.Undone: return "undo"
         case StepProgress.Skipped: return "minus"
+        case StepProgress.Unknown: return "unknown"
         default: return ""
         }
     }
@@ -163,6 +166,7 @@ QtObject {
         case StepProgress.Failed: return qsTr("failed")
         case StepProgress.Undone: return qsTr("taken back")
         case StepProgress.Skipped: return qsTr("skipped")
+        case StepProgress.Unknown: return qsTr("result unknown")
         default: return ""
         }
     }

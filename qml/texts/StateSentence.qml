@@ -16,6 +16,7 @@ QtObject {
         case ServerState.Connecting: return qsTr("It cannot reach its master %1 and goes on trying.").arg(server.parentKey)
         case ServerState.NotReplicating: return server.errorNumber > 0 ? qsTr("Replication stopped with an error.")
                                                                        : qsTr("Replication is stopped.")
+        case ServerState.Offline: return qsTr("offline_mode is ON: applications cannot connect.")
         case ServerState.Lagging: return qsTr("It is %1 behind its master.").arg(Format.lag(server.lagSeconds))
         default: return well(server)
         }
@@ -24,7 +25,7 @@ QtObject {
         return server.lastSeenMs === null ? never : since.arg(Format.ago(server.lastSeenMs))
     }
     function well(server) {
-        if (server.role === ServerRole.Master || server.role === ServerRole.CoMaster)
+        if (Words.isTopRole(server.role))
             return server.readOnly ? qsTr("It answers, but takes no writes.") : qsTr("It answers and takes writes.")
         if (!server.readOnly && server.parentKey !== "")
             return qsTr("It replicates, and takes writes too.")

@@ -16,16 +16,20 @@ QtObject {
         default: return qsTr("Nodes")
         }
     }
+    /// Who signs a downtime or an acknowledgement: the signed-in user, else the name that was used last.
+    function owner() { return Session.user !== "" && !Session.isDemo ? Session.user : Preferences.owner }
     function readOnly() { return qsTr("Your user may only read, or the service is read-only.") }
     /// The reason of a recovery: its analysis code, unless an operator asked for it.
     function occasion(recovery) { return recovery.planned ? qsTr("Planned switch") : recovery.code }
-    function isTopRole(value) { return value === ServerRole.Master || value === ServerRole.CoMaster }
+    function isTopRole(value) { return value === ServerRole.Master || value === ServerRole.CoMaster || value === ServerRole.GroupPrimary }
     function role(value) {
         switch (value) {
         case ServerRole.Master: return qsTr("master")
         case ServerRole.CoMaster: return qsTr("co-master")
         case ServerRole.Intermediate: return qsTr("intermediate master")
         case ServerRole.Orphan: return qsTr("orphan")
+        case ServerRole.GroupPrimary: return qsTr("group primary")
+        case ServerRole.GroupSecondary: return qsTr("group secondary")
         default: return qsTr("replica")
         }
     }
@@ -33,6 +37,7 @@ QtObject {
         switch (value) {
         case ServerState.Ok: return qsTr("OK")
         case ServerState.Lagging: return qsTr("lagging")
+        case ServerState.Offline: return qsTr("offline")
         case ServerState.Connecting: return qsTr("connecting")
         case ServerState.NotReplicating: return qsTr("not replicating")
         case ServerState.Unreachable: return qsTr("unreachable")
@@ -86,6 +91,7 @@ QtObject {
         case ServerState.NotReplicating: return "notReplicating"
         case ServerState.Unreachable: return "unreachable"
         case ServerState.Hanging: return "hanging"
+        case ServerState.Offline:
         case ServerState.Refusing: return "refusing"
         default: return "unknown"
         }
@@ -106,6 +112,8 @@ QtObject {
     /// Why a cluster would not survive the loss of its master; empty when it would.
     function obstacle(value) {
         switch (value) {
+        case Obstacle.Degraded: return qsTr("Not all servers are healthy")
+        case Obstacle.Switchover: return qsTr("Switchover in progress")
         case Obstacle.NotTold: return qsTr("Successor not known")
         case Obstacle.NoSuccessor: return qsTr("No replica would take over")
         case Obstacle.HeldByRecovery: return qsTr("The next failover is held up")
@@ -117,7 +125,7 @@ QtObject {
     /// Why something may be wrong though no server has a problem; empty when all is well.
     function doubt() {
         return Session.state !== SessionState.Live ? qsTr("No news from Baton")
-             : Session.nodeHealthy ? obstacle(Session.obstacle) : qsTr("Baton itself is not well")
+             : Session.nodeHealthy && Session.failedNodes.length === 0 ? obstacle(Session.obstacle) : qsTr("Baton itself is not well")
     }
     function problem(value) {
         switch (value) {
@@ -126,6 +134,7 @@ QtObject {
         case Problem.NotReplicating: return qsTr("not replicating")
         case Problem.ReplicationLag: return qsTr("replication lag")
         case Problem.ErrantGtid: return qsTr("errant transactions")
+        case Problem.OfflineMode: return qsTr("offline")
         default: return qsTr("group member is not online")
         }
     }
@@ -171,6 +180,8 @@ QtObject {
         default: return "unknown"
         }
     }
+    function isPartial(told) { return told.state === RecoveryState.Succeeded && told.errors.length + told.lostReplicas.length > 0 }
+    function result(told) { return isPartial(told) ? qsTr("partly done") : recovery(told.state) }
     function recovery(value) {
         switch (value) {
         case RecoveryState.Running: return qsTr("running")

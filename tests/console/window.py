@@ -7,6 +7,7 @@ import pathlib
 import tempfile
 
 from harness.wrongclock import mistime
+from sandbox import admin
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from system import servers
 from system.raft.electing import Grouped
@@ -17,11 +18,11 @@ from .screen import Console, Screen
 
 # The numbers of the enums in app/state/words.h.
 MASTER, REPLICA = 0, 3
-OK, UNREACHABLE = 0, 7
+OK, UNREACHABLE = 0, 8
 # The budget is 100 ms, for an idle machine with a graphics card. Tests may have neither.
 SOON = 3.0
 DISCONNECTED, CONNECTING, LIVE, STALE, FAILED = range(5)
-PLAN_READY, PLAN_DONE = 2, 5
+PLAN_READY, PLAN_DONE, PLAN_FAILED = 2, 5, 7
 
 
 class OnScreen(Scenario):
@@ -103,8 +104,8 @@ class Window(OnScreen):
         self.assertEqual(console.seen["cluster"], successor.address)
         after = console.shot("after")
         console.wait(lambda seen: " took over from " in seen["takeover"], 10, "the banner")
-        self.acknowledge(1)
-        console.wait(lambda seen: not seen["takeover"] and seen["verdict"] == "All is well", 20, "somebody would take over from the new master")
+        self.acknowledge()
+        console.wait(lambda seen: not seen["takeover"] and seen["verdict"] == "1 problem", 20, "only the dead master is left as a problem")
         self.assertEqual(len({before, during, after}), 3, "the pictures are alike")
         self.assertTrue(all(len(picture) > 10_000 for picture in (before, during, after)), "a picture is empty")
 
@@ -112,14 +113,10 @@ class Window(OnScreen):
         """The new master that the banner names."""
         return seen["takeover"].partition(" took over from ")[0]
 
-    def acknowledge(self, count: int) -> None:
-        """Acknowledges by the banner, one takeover after the other, until `count` are acknowledged and none is left."""
-        for done in range(1, count + 1):
-            successor = self.told_successor(self.console.seen)
-            self.console.tell("press acknowledgeTakeover")
-            self.wait(lambda: [each["Acknowledged"] for each in self.baton.recoveries()].count(True) == done, 10, "the recovery is acknowledged")
-            self.console.wait(lambda seen: self.told_successor(seen) != successor, 10, "the banner goes on to the next one")
-        self.assertEqual(len(self.baton.recoveries()), count)
+    def acknowledge(self) -> None:
+        """Acknowledges the takeover that the banner shows."""
+        self.console.tell("press acknowledgeTakeover")
+        self.wait(lambda: any(each["Acknowledged"] for each in self.baton.recoveries()), 10, "the recovery is acknowledged")
 
     def test_a_master_that_dies_right_after_it_took_over_is_replaced_by_a_button(self):
         console = self.open()
@@ -136,10 +133,17 @@ class Window(OnScreen):
         console.tell(f"type clusterName {console.seen['plan']['nameToType']}")
         console.tell("press confirmPlan")
         console.wait(lambda seen: seen["plan"].get("state") == PLAN_DONE, 60, "the failover has ended")
+        self.appears("loss")
+        self.assertEqual(console.seen["watched"]["loss"], "Transactions lost: unknown")
+        console.tell("watch stepTime:")
+        console.wait(lambda seen: seen["watched"]["stepTime:fence"].startswith("failed")
+                     and seen["watched"]["stepTime:set-writeable"].startswith("done"), 10, "the result of each step")
+        console.shot("forced")
         self.settled()
         console.wait(lambda seen: self.told_successor(seen) != held, 10, "the banner tells of the new master")
-        self.acknowledge(2)
+        self.acknowledge()
         console.wait(lambda seen: not seen["takeover"], 10, "there is nothing more to tell")
+        console.wait(lambda seen: len(seen["servers"]) == self.nodes and seen["verdict"] == "2 problems", 20, "both dead masters")
 
     def await_rest(self) -> None:
         """Waits until no server glides: two pictures in a row find them at the same places."""
@@ -419,8 +423,31 @@ class AtAFollower(OnScreen, Grouped):
         console.wait(lambda seen: seen["session"] == LIVE and seen["atLeader"] and seen["clusters"], 60, "it has found the next leader")
         console.tell("page nodes")
         console.tell("watch node:")
-        console.wait(lambda seen: len(seen["watched"]) == len(nodes) - 1, 30, "the nodes that are left are listed")
+        console.wait(lambda seen: len(seen["watched"]) == len(nodes) and seen["verdict"] == "Baton itself is not well",
+                     30, "the dead node is listed, too")
         console.shot("nodes")
+
+    def test_the_next_leader_reports_the_result_of_a_switchover(self):
+        first, candidate = self.baton, self.sb.node("n2")
+        console = self.show("--connect", ",".join(node.settings["ListenAddress"] for node in self.group.nodes))
+        console.wait(lambda seen: seen["atLeader"] and seen["verdict"] == "All is well", 30, "it has found the leader")
+        console.tell(f"open {self.sb.master.address}")
+        console.wait(lambda seen: len(seen["servers"]) == self.nodes, 30, "the drawing")
+        console.tell(f"drag {candidate.address} {self.sb.master.address}")
+        console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
+        with admin.connect(candidate.socket) as blocker:  # keeps the candidate from catching up
+            blocker.cursor().execute("FLUSH TABLES WITH READ LOCK")
+            self.sb.master.sql("CREATE DATABASE backlog")
+            console.tell(f"type clusterName {console.seen['plan']['nameToType']}")
+            console.tell("press confirmPlan")
+            self.appears("switchoverBanner")
+            console.tell("watch stepTime:")
+            console.wait(lambda seen: seen["watched"]["stepTime:await-received"].startswith("running"), 20, "it waits for the candidate")
+            console.shot("running")
+            first.kill9()
+        self.baton = self.group.others(first)[0]
+        console.wait(lambda seen: seen["plan"].get("state") == PLAN_FAILED, 90, "the switchover was rolled back")
+        console.shot("rolled-back")
 
     def test_the_nodes_page_names_a_wrong_clock_and_since_when_the_leader_leads(self):
         wrong = self.group.others(self.baton)[0]

@@ -63,6 +63,7 @@ void Bench::playServed()
 {
     m_service.answer = R"({"Code":"OK","Message":""})";
     m_service.others.clear();
+    m_service.silent = false;
     m_console.session.connectTo(m_service.address(), {}, {});
     const LocalMs begin = m_console.store.now();
     m_served = std::make_unique<DemoScript>(begin, Wall(std::chrono::milliseconds(begin)));

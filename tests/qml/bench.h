@@ -41,6 +41,8 @@ public:
     Q_INVOKABLE void playServed();
     /// The service's answer to requests whose path contains `part`, from now on; without it the service says yes.
     Q_INVOKABLE void answerTo(const QString &part, const QString &answer);
+    /// The service responds to nothing until the next playServed().
+    Q_INVOKABLE void holdAnswers() { m_service.silent = true; }
     /// The paths of the changes that the console asked for.
     Q_INVOKABLE QStringList asked() const;
     /// Goes on to a later moment of the demo fleet that plays.

@@ -31,6 +31,9 @@ Item {
                 verify(find("tryDemo") !== null)
                 verify(find("connectError") === null)
             }
+            function test_aFirstStartOffersTheLocalService() {
+                compare(find("address").text, "127.0.0.1:3000")
+            }
             function test_wantsAnAddress() {
                 find("address").text = " "
                 verify(!find("connect").enabled)

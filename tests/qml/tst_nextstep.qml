@@ -11,26 +11,11 @@ Item {
     height: 10
     Main {
         id: win
-        BatonCase {
+        ServedCase {
             name: "NextStep"
             window: win
 
-            readonly property string master: "db-03.shop.example:3306"
-            readonly property string replica: "db-07.shop.example:3306"
 
-            function cleanup() {
-                Navigation.dialog = ""
-                Languages.current = "en"
-                find("workbench")?.change.close()
-                Session.disconnectNow()
-            }
-            function serve(key) {
-                Theme.move = Theme.quick = 0
-                Bench.playServed()
-                waitForValue(Session, "state", SessionState.Live)
-                Navigation.openServer(key)
-                waitUntil(() => find("canvas").topology.count > 0 && find("canvas").settled)
-            }
             function asks(path) { waitUntil(() => Bench.asked().includes(path), path + " is among " + Bench.asked()) }
             function stopping(hash) {
                 const server = { host: "db-07.shop.example", port: 3306 }
@@ -41,7 +26,6 @@ Item {
                 Bench.tell("plan-begun", { uid: uid, by: by, plan: plan })
                 Bench.tell("plan-ended", { uid: uid, by: by, plan: plan, successful: true })
             }
-            function answer(code, message, details) { return JSON.stringify({ Code: code, Message: message, Details: details }) }
 
             function test_aDeadMasterThatIsHeldHasItsButton() {
                 serve(master)
@@ -178,7 +162,7 @@ Item {
             }
             function test_sentencesAreForPeople() {
                 compare(Findings.sentence("ErrantGTIDStructureWarning", "No problem found."), "A replica has errant transactions.")
-                compare(Findings.sentence("IncompleteReplicaStructureWarning", "No problem found. These lack some."), "These lack some.")
+                compare(Findings.sentence("IncompleteReplicaStructureWarning", "No problem found. These lack some."), "A replica lacks transactions, and will not get them. These lack some.")
                 compare(Phrases.of([], "Recovery 1767261600000000000:" + "ab".repeat(32) + " blocks it."), "Recovery ababab… blocks it.")
             }
         }

@@ -201,7 +201,6 @@ Item {
             function test_theDemoLetsItsUserKillAMaster() {
                 Session.tryDemo()
                 shown("demoGuide")
-                // The script kills it by itself after a while, and brings it back.
                 waitUntil(() => find("killMaster") !== null)
                 find("killMaster").clicked()
                 compare(Navigation.page, "topology")

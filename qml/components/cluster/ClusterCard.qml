@@ -100,7 +100,7 @@ Rectangle {
             }
             BText {
                 Layout.fillWidth: true
-                text: card.row.told
+                text: Format.unbroken(card.row.told)
                 wrapMode: Text.Wrap
             }
         }

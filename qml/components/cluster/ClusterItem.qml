@@ -16,6 +16,7 @@ Item {
     required property string masterTitle
     required property int severity
     required property string code
+    required property string findingKey
     required property string sentence
     required property int gate
     required property string gateWhy
@@ -34,7 +35,7 @@ Item {
     property bool focused: false
     property bool inView: true
     readonly property bool bad: severity >= Severity.Warning || recovering
-    readonly property string told: Findings.sentence(code, sentence)
+    readonly property string told: Findings.named(findingKey, code, sentence)
     readonly property color ink: Words.severityInk(severity, Theme.color)
     property real usualHeight: 120 ///< of a card that was not drawn yet
 

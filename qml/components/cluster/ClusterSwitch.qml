@@ -15,7 +15,6 @@ BButton {
     iconName: "chevron"
     iconAfter: true
     cuts: true
-    text: Session.aliasOf(Navigation.cluster)
     font.pixelSize: Theme.title
     tip: qsTr("Draw another cluster")
     onClicked: panel.opened ? panel.close() : panel.open()

@@ -17,10 +17,12 @@ MarkRow {
     required property int state
     required property var startedMs
     required property var tookMs
+    required property var errors
+    required property var lostReplicas
 
-    iconName: state === RecoveryState.Succeeded ? "ok" : state === RecoveryState.Running ? "recovery" : "notReplicating"
+    iconName: Words.isPartial(line) ? "lagging" : state === RecoveryState.Succeeded ? "ok" : state === RecoveryState.Running ? "recovery" : "notReplicating"
     text: successorKey === "" ? failedKey : qsTr("%1 took over from %2").arg(successorKey).arg(failedKey)
-    note: [Words.occasion(line), Words.recovery(state), Format.ago(startedMs), tookMs === null ? "" : Format.milliseconds(tookMs)]
+    note: [Words.occasion(line), Words.result(line), Format.ago(startedMs), tookMs === null ? "" : Format.milliseconds(tookMs)]
         .filter(word => word !== "").join(" · ")
 
     AcknowledgeLink { uid: line.uid; failedKey: line.failedKey; visible: !line.acknowledged && line.state !== RecoveryState.Running }

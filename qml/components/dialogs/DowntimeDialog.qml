@@ -18,7 +18,7 @@ ServerDialog {
     onBegun: {
         // A downtime that is changed keeps its reason, if all the servers have the same.
         const reasons = new Set(downtiming.present.filter(one => !one.lostInRecovery).map(one => one.reason))
-        owner.text = Preferences.owner
+        owner.text = Words.owner()
         reason.text = reasons.size === 1 && downtiming.present.length === downtiming.keys.length ? Array.from(reasons)[0] : ""
         span.reset()
         if (Navigation.untilTomorrow) {

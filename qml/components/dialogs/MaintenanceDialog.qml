@@ -15,7 +15,7 @@ ServerDialog {
     first: reason
     asker: MarkRequests { id: marks }
     onBegun: {
-        owner.text = Preferences.owner
+        owner.text = Words.owner()
         reason.text = ""
     }
 

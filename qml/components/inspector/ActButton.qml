@@ -14,6 +14,9 @@ BButton {
     objectName: "act:" + verb
     text: Plans.act(verb)
     visible: Acts.fits(verb, server)
-    whyNot: Acts.whyNot(verb, server)
+    whyNot: Acts.whyNot(verb, server) || Phrases.said(trial.whyNot)
     onClicked: if (whyNot === "") Navigation.act(server.key, verb, "")
+
+    // Whether there is a way to copy a server depends on the service's settings.
+    PlanTrial { id: trial; verb: "rebuild"; key: button.verb === verb && button.visible && button.server.state < ServerState.Refusing ? button.server.key : "" }
 }

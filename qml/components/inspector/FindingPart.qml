@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+pragma ComponentBehavior: Bound
 import QtQuick
 import Baton
 import Baton.Ui
@@ -16,7 +17,7 @@ InspectorPart {
     BText {
         objectName: "findingSentence"
         width: parent.width
-        text: Findings.sentence(part.server.findingCode, part.server.findingSentence)
+        text: Format.unbroken(Findings.named(part.server.findingKey, part.server.findingCode, part.server.findingSentence))
         wrapMode: Text.Wrap
         visible: text !== ""
     }
@@ -51,6 +52,19 @@ InspectorPart {
         visible: text !== ""
         color: Theme.color.muted
         wrapMode: Text.Wrap
+    }
+    Repeater {
+        model: FindingsModel { cluster: part.server.cluster; server: part.server.key }
+        delegate: MarkRow {
+            required property string key
+            required property string code
+            required property string sentence
+            objectName: "otherFinding:" + code
+            width: parent.width
+            iconName: "note"
+            text: key === part.server.key && code !== part.server.findingCode ? Findings.sentence(code, sentence) : ""
+            note: code
+        }
     }
     FactRow { width: parent.width; name: qsTr("Lost"); value: Format.ago(part.server.lostMs) }
     FactRow { width: parent.width; name: qsTr("Proven"); value: Format.ago(part.server.standingMs) }

@@ -21,14 +21,29 @@ Rectangle {
     property bool current: false
     property var more: [] ///< further texts for its second line
     required property int errorNumber
-    readonly property string words: sentence !== "" ? Findings.sentence(code, sentence)
-        : state > ServerState.Lagging ? (errorNumber > 0 ? qsTr("%1 (%2)").arg(Words.state(state)).arg(errorNumber) : Words.state(state))
-        : problems.includes(Problem.ReplicationLag) ? qsTr("%1 behind").arg(Format.lag(lagSeconds))
-        : problems.length > 0 ? problems.map(value => Words.problem(value)).join(", ")
-        : severity === Severity.Notice && state === ServerState.Ok ? qsTr("in downtime") : Words.state(state)
+    required property bool ioStopped
+    required property bool sqlStopped
+    required property bool readOnly
+    required property bool lostInRecovery
+    readonly property string words: code !== "" ? Findings.sentence(code, sentence)
+        : [stateText()].concat(otherProblems()).filter(part => part !== "").join(", ")
+          || (severity <= Severity.Notice ? qsTr("in downtime") : readOnly ? qsTr("read-only") : Words.state(state))
 
     signal gone
 
+    function stateText() {
+        if (state === ServerState.Lagging)
+            return qsTr("%1 behind").arg(Format.lag(lagSeconds))
+        const text = state !== ServerState.NotReplicating || ioStopped === sqlStopped ? Words.stateAside(state)
+                   : sqlStopped ? qsTr("SQL thread stopped") : qsTr("IO thread stopped")
+        return state > ServerState.Offline && errorNumber > 0 ? qsTr("%1 (%2)").arg(text).arg(errorNumber) : text
+    }
+    /// Those that the state does not imply.
+    function otherProblems() {
+        const implied = state === ServerState.Ok ? [] : [Problem.LastCheckInvalid, Problem.NotReplicating, state === ServerState.Offline ? Problem.OfflineMode : Problem.ReplicationLag]
+        return problems.filter(value => state < ServerState.Refusing && !implied.includes(value)).map(value => Words.problem(value))
+            .concat(lostInRecovery ? [qsTr("lost in a failover: rejoin, rebuild or forget it")] : [])
+    }
     function go() {
         Navigation.openServer(key)
         gone()
@@ -55,7 +70,7 @@ Rectangle {
     Column {
         id: content
         anchors { left: picture.right; right: parent.right; top: parent.top; margins: Theme.gap }
-        BText { width: parent.width; text: row.words; wrapMode: Text.Wrap }
+        BText { width: parent.width; text: Format.unbroken(row.words); wrapMode: Text.Wrap }
         BText {
             width: parent.width
             text: [row.title, row.clusterAlias, Format.ago(row.sinceMs), row.code].concat(row.more).filter(part => part !== "").join(" · ")

@@ -29,7 +29,7 @@ Rectangle {
         anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.pad; leftMargin: Theme.pad + 16 + Theme.gap }
         spacing: Theme.unit
         BText { width: parent.width; text: Words.gate(note.gate); font.weight: Font.DemiBold; wrapMode: Text.Wrap }
-        BText { width: parent.width; text: note.why; visible: text !== ""; wrapMode: Text.Wrap }
-        BText { width: parent.width; text: note.remedy; visible: text !== ""; color: Theme.color.muted; wrapMode: Text.Wrap }
+        BText { width: parent.width; text: Format.unbroken(note.why); visible: text !== ""; wrapMode: Text.Wrap }
+        BText { width: parent.width; text: Format.unbroken(note.remedy); visible: text !== ""; color: Theme.color.muted; wrapMode: Text.Wrap }
     }
 }

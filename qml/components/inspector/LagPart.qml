@@ -11,7 +11,7 @@ InspectorPart {
     required property ServerDetails server
 
     title: qsTr("Lag")
-    visible: server.lagSeconds !== null || server.lagHistory.some(value => value >= 0)
+    visible: server.parentKey !== "" && (server.lagSeconds !== null || server.lagHistory.some(value => value >= 0))
     BText {
         objectName: "lagNow"
         width: parent.width

@@ -10,12 +10,13 @@ Item {
     property string name
     property string value
     property string key
+    readonly property bool isBelow: link.implicitWidth > width - nameText.width - Theme.gap
 
     visible: value !== ""
-    implicitHeight: visible ? Math.max(nameText.implicitHeight, link.implicitHeight) : 0
+    implicitHeight: visible ? Math.max(nameText.implicitHeight, link.y + link.implicitHeight) : 0
     BText {
         id: nameText
-        width: Math.floor(parent.width * 0.38)
+        width: Math.floor(parent.width * 0.43)
         text: fact.name
         color: Theme.color.muted
         wrapMode: Text.Wrap
@@ -23,9 +24,10 @@ Item {
     LinkText {
         id: link
         objectName: "masterLink"
-        x: nameText.width + Theme.gap
+        x: fact.isBelow ? 0 : nameText.width + Theme.gap
+        y: fact.isBelow ? nameText.implicitHeight : 0
         width: Math.min(implicitWidth, parent.width - x)
-        text: fact.value.replace(":", "\u200b:") // a line may end before the port
+        text: fact.value
         onClicked: Navigation.openServer(fact.key)
     }
 }

@@ -25,10 +25,10 @@ Item {
         id: words
         x: 14 + Theme.gap
         width: parent.width - x
-        BText { width: parent.width; text: row.text; color: row.ink; wrapMode: Text.Wrap }
+        BText { width: parent.width; text: Format.unbroken(row.text); color: row.ink; wrapMode: Text.Wrap }
         BText {
             width: parent.width
-            text: row.note
+            text: Format.unbroken(row.note)
             visible: text !== ""
             font.pixelSize: Theme.small
             color: Theme.color.muted

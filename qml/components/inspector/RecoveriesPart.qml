@@ -18,10 +18,10 @@ InspectorPart {
         delegate: MarkRow {
             required property var modelData
             width: parent.width
-            iconName: modelData.state === RecoveryState.Succeeded ? "ok" : modelData.state === RecoveryState.Running ? "recovery" : "notReplicating"
+            iconName: Words.isPartial(modelData) ? "lagging" : modelData.state === RecoveryState.Succeeded ? "ok" : modelData.state === RecoveryState.Running ? "recovery" : "notReplicating"
             text: modelData.successorKey === "" ? modelData.failedKey
                 : qsTr("%1 took over from %2").arg(modelData.successorKey).arg(modelData.failedKey)
-            note: [Words.occasion(modelData), Words.recovery(modelData.state), Format.ago(modelData.startedMs)].join(" · ")
+            note: [Words.occasion(modelData), Words.result(modelData), Format.ago(modelData.startedMs)].join(" · ")
             AcknowledgeLink {
                 uid: modelData.uid
                 failedKey: modelData.failedKey

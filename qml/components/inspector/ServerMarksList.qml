@@ -32,7 +32,7 @@ InspectorPart {
         iconName: "errant"
         ink: Theme.color.warning
         text: part.server.errantCount > 0 ? qsTr("%n errant transaction(s)", "", part.server.errantCount) : ""
-        note: part.server.gtidErrant
+        note: Format.gtids(part.server.gtidErrant)
         ActRow { width: parent.width; topPadding: Theme.unit; server: part.server; verbs: ["gtid-errant-inject-empty", "gtid-errant-reset-master"] }
     }
 }

@@ -39,7 +39,7 @@ Item {
     BText {
         id: words
         anchors { left: head.left; right: parent.right; top: head.bottom }
-        text: [Words.testimony(row.testimony), row.said].filter(part => part !== "").join(" · ")
+        text: [Words.testimony(row.testimony), Phrases.said(row.said)].filter(part => part !== "").join(" · ")
         color: Theme.color.muted
         font.pixelSize: Theme.small
         wrapMode: Text.Wrap

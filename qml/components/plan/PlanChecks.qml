@@ -19,12 +19,7 @@ InspectorPart {
             : checks.change.outageMs < 0 ? qsTr("Nobody can write until it is allowed again")
                                               : qsTr("Nobody can write for about %1").arg(Format.milliseconds(checks.change.outageMs))
     }
-    MarkRow {
-        objectName: "loss"
-        width: parent.width
-        iconName: checks.change.knownLoss > 0 ? "problem" : "ok"
-        text: checks.change.knownLoss > 0 ? qsTr("%n transaction(s) would be lost", "", checks.change.knownLoss) : qsTr("No transaction is lost")
-    }
+    LossRow { width: parent.width; known: checks.change.knownLoss; whyUnknown: checks.change.unknownLoss }
     Repeater {
         model: checks.change.warnings
         delegate: MarkRow {

@@ -30,7 +30,7 @@ Rectangle {
             Layout.fillWidth: true
             visible: nameField.visible
             text: (footer.change.destroys ? qsTr("This deletes data for good. Type the server's name to go on: %1")
-                                          : qsTr("Writes stop. Type the cluster's name to go on: %1")).arg(footer.change.nameToType)
+                                          : qsTr("Writes stop. Type the cluster's name to go on: %1")).arg(Format.unbroken(footer.change.nameToType))
             wrapMode: Text.Wrap
         }
         BField {

@@ -10,28 +10,38 @@ Column {
 
     required property PlannedChange change
     readonly property int state: change.state
+    readonly property bool isPartial: state === ChangeState.Done && change.errors.length > 0
+    /// Only the leader's feed would have reported that the change began.
+    readonly property bool mayHaveBegun: change.sent && change.refusal === Refusal.Said && !(Session.isLeader && Session.state === SessionState.Live)
 
     spacing: Theme.gap
     visible: state !== ChangeState.Ready && state !== ChangeState.Changed
     MarkRow {
         objectName: "planOutcome"
         width: parent.width
-        iconName: outcome.state === ChangeState.Done ? "ok" : outcome.state === ChangeState.Refused ? "gate"
+        iconName: outcome.isPartial ? "lagging" : outcome.state === ChangeState.Done ? "ok" : outcome.state === ChangeState.Refused ? "gate"
                 : outcome.state === ChangeState.Failed ? "notReplicating" : outcome.state === ChangeState.Unsure ? "unknown" : "recovery"
-        ink: outcome.state === ChangeState.Done ? Theme.color.good
+        ink: outcome.isPartial ? Theme.color.warning : outcome.state === ChangeState.Done ? Theme.color.good
            : outcome.state === ChangeState.Failed || outcome.state === ChangeState.Unsure ? Theme.color.critical : Theme.color.text
         text: {
             switch (outcome.state) {
             case ChangeState.Planning: return qsTr("The service is working out what it takes…")
             case ChangeState.Running: return qsTr("It is being carried out")
-            case ChangeState.Done: return outcome.change.measuredOutageMs === null ? qsTr("Done")
+            case ChangeState.Done: return outcome.isPartial ? qsTr("Partly done") : outcome.change.measuredOutageMs === null ? qsTr("Done")
                 : qsTr("Done. Nobody could write for %1").arg(Format.milliseconds(outcome.change.measuredOutageMs))
-            case ChangeState.Refused: return qsTr("Refused. Everything is as it was.")
+            case ChangeState.Refused: return outcome.mayHaveBegun ? qsTr("Failed. The audit shows whether anything was changed.") : qsTr("Refused. Everything is as it was.")
             case ChangeState.Failed: return outcome.change.undone ? qsTr("Failed. Everything was taken back.") : qsTr("Failed")
-            case ChangeState.Unsure: return qsTr("No answer came. It may have been carried out: look at the drawing.")
+            case ChangeState.Unsure: return outcome.change.replacesMaster ? qsTr("Result unknown: the connection was lost. Waiting for the leader's record…")
+                : qsTr("Result unknown: the connection was lost. Check the audit before you try again.")
             default: return ""
             }
         }
+    }
+    LossRow {
+        width: parent.width
+        visible: outcome.state === ChangeState.Done && text !== ""
+        known: outcome.change.knownLoss
+        whyUnknown: outcome.isPartial && outcome.change.unknownLoss === "" ? undefined : outcome.change.unknownLoss
     }
     ErrorNote {
         objectName: "planError"

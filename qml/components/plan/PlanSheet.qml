@@ -19,6 +19,12 @@ FocusScope {
 
     signal closed
 
+    function revealRunningStep() {
+        const step = stepRows.itemAt(change.steps.findIndex(one => one.progress === StepProgress.Started))
+        if (step !== null)
+            scroller.contentY = Math.max(0, Math.min(scroller.contentHeight - scroller.height, step.mapToItem(body, 0, 0).y - scroller.height / 2))
+    }
+
     objectName: "planSheet"
     visible: change.open
     Accessible.role: Accessible.Pane
@@ -27,7 +33,12 @@ FocusScope {
         event.accepted = change.state !== ChangeState.Running
         change.close()
     }
-    onChangeStateChanged: if (changeState !== ChangeState.Running) scroller.contentY = 0 // the result stands at the top
+    onChangeStateChanged: {
+        if (changeState !== ChangeState.Running)
+            scroller.contentY = 0 // the result stands at the top
+        if (changeState === ChangeState.Planning)
+            scroller.forceActiveFocus()
+    }
     onOutdatedChanged: if (outdated && activeFocus && change.nameToType === "") scroller.forceActiveFocus()
     onVisibleChanged: {
         if (visible)
@@ -67,7 +78,7 @@ FocusScope {
             BText {
                 objectName: "planSentence"
                 width: parent.width
-                text: Plans.sentence(sheet.change)
+                text: Format.unbroken(Plans.sentence(sheet.change))
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.title
                 font.weight: Font.DemiBold
@@ -92,8 +103,12 @@ FocusScope {
                 title: qsTr("Steps")
                 visible: sheet.planned
                 Repeater {
+                    id: stepRows
                     model: sheet.change.steps
-                    delegate: PlanStep { width: parent.width }
+                    delegate: PlanStep {
+                        width: parent.width
+                        onYChanged: Qt.callLater(sheet.revealRunningStep)
+                    }
                 }
             }
             InspectorPart {
@@ -107,7 +122,7 @@ FocusScope {
                         id: command
                         objectName: "planCommand"
                         anchors { left: parent.left; right: copy.left; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
-                        text: sheet.change.command
+                        text: Format.unbroken(sheet.change.command)
                         code: true
                         font.pixelSize: Theme.small
                         wrapMode: Text.WrapAtWordBoundaryOrAnywhere

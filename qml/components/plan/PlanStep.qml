@@ -68,26 +68,26 @@ Column {
             BText {
                 id: title
                 width: parent.width
-                text: Plans.step(step.modelData.kind, step.modelData.target, step.modelData.other)
+                text: Format.unbroken(Plans.step(step.modelData.kind, step.modelData.target, step.modelData.other))
                 wrapMode: Text.Wrap
                 font.weight: step.modelData.isNew || step.progress === StepProgress.Started ? Font.DemiBold : Font.Normal
             }
             BText {
                 objectName: "stepReason"
                 width: parent.width
-                text: Phrases.said(step.modelData.why)
+                text: Format.unbroken(Phrases.said(step.progress === StepProgress.Failed ? step.modelData.outcome : step.modelData.why))
                 visible: text !== ""
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.small
                 color: Theme.color.muted
             }
             BText {
-                objectName: "stepTime"
+                objectName: "stepTime:" + step.modelData.kind
                 width: parent.width
                 text: [step.modelData.isNew ? qsTr("new") : "",
                        step.progress === StepProgress.Planned ? "" : Plans.progress(step.progress),
                        step.modelData.tookMs !== null ? Format.milliseconds(step.modelData.tookMs)
-                       : step.modelData.budgetMs > 0 ? qsTr("%1 at most").arg(Format.milliseconds(step.modelData.budgetMs)) : ""]
+                       : step.modelData.budgetMs > 0 && step.progress <= StepProgress.Started ? qsTr("%1 at most").arg(Format.milliseconds(step.modelData.budgetMs)) : ""]
                       .filter(part => part !== "").join(" · ")
                 visible: text !== ""
                 wrapMode: Text.Wrap

@@ -32,13 +32,12 @@ Rectangle {
             Layout.fillWidth: true
             Layout.preferredWidth: 320
             Layout.maximumWidth: 480
-            Layout.minimumWidth: 200
+            Layout.minimumWidth: 160
             commands: strip.commands
             onDone: strip.searched()
         }
         RowLayout {
             Layout.fillWidth: true
-            Layout.preferredWidth: 200
             spacing: 0
             Item { Layout.fillWidth: true }
             BChip { objectName: "readOnlyChip"; visible: !Session.mayWrite; iconName: "readOnly"; text: qsTr("Read only"); tip: Words.readOnly() }
@@ -47,6 +46,7 @@ Rectangle {
                 objectName: "recoverySwitch"
                 quiet: true
                 iconName: Session.recoveriesDisabled ? "gate" : "recovery"
+                text: Session.recoveriesDisabled ? qsTr("Enable failovers…") : qsTr("Disable failovers…")
                 tip: Session.recoveriesDisabled ? qsTr("Automatic recoveries are off") : qsTr("Automatic recoveries are on")
                 onClicked: Navigation.dialog = "recoverySwitch"
             }

@@ -21,7 +21,7 @@ Row {
     spacing: Theme.unit
     Icon { name: marks.errantCount > 0 ? "errant" : ""; size: marks.size; weight: 1.8; color: marks.tokens.warning; visible: name !== "" }
     Icon {
-        name: marks.readOnly && (marks.role === ServerRole.Master || marks.role === ServerRole.CoMaster) ? "readOnly" : ""
+        name: marks.readOnly && Words.isTopRole(marks.role) ? "readOnly" : ""
         size: marks.size
         color: marks.tokens.warning
         visible: name !== ""

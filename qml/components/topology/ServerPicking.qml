@@ -3,6 +3,7 @@
 pragma ComponentBehavior: Bound
 import QtQuick
 import QtQml.Models
+import Baton
 import Baton.Ui
 
 /// Several servers of the drawing at once, and the menu of what can be done with them. Lies over the canvas, which forwards its keys.
@@ -11,6 +12,8 @@ Item {
 
     required property TopologyCanvas canvas
     required property Commands commands
+    /// A plan asks for a name, or is about to: letters are text then, wherever the focus is.
+    readonly property bool expectsTyping: canvas.change.state === ChangeState.Planning || canvas.change.confirmable && canvas.change.nameToType !== ""
 
     TapHandler {
         acceptedModifiers: Qt.ControlModifier
@@ -39,7 +42,7 @@ Item {
         delegate: Shortcut {
             required property var modelData
             sequence: modelData.key
-            enabled: picking.visible && picking.commands.isPossible(modelData)
+            enabled: picking.visible && !picking.expectsTyping && picking.commands.isPossible(modelData)
             onActivated: picking.commands.run(modelData.name)
         }
     }

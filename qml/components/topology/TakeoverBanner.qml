@@ -44,7 +44,7 @@ BBanner {
         onClicked: {
             pause.restart()
             request.keys = [latest.failedKey]
-            request.acknowledge(latest.uid, "seen by " + Preferences.owner)
+            request.acknowledge(latest.uid, "seen by " + Words.owner())
         }
     }
     BButton {

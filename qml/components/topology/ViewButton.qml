@@ -8,8 +8,7 @@ import Baton.Ui
 BButton {
     id: button
 
-    required property Item picture ///< what is saved as PNG
-    required property TopologyCanvas canvas ///< the one in it
+    required property TopologyCanvas canvas
     readonly property DrawingFiles files: DrawingFiles {}
 
     objectName: "viewButton"
@@ -25,7 +24,7 @@ BButton {
         BMenuItem {
             objectName: "view:png"
             text: qsTr("Save the drawing as PNG")
-            onTriggered: button.picture.grabToImage(grabbed => button.files.savePng(button.fileName("png"), grabbed.image))
+            onTriggered: button.canvas.grabToImage(grabbed => button.files.savePng(button.fileName("png"), grabbed.image))
         }
         BMenuItem { objectName: "view:svg"; text: qsTr("Save the whole cluster as SVG"); onTriggered: button.saveSheet("svg") }
         BMenuItem { objectName: "view:pdf"; text: qsTr("Save it as PDF, to print"); onTriggered: button.saveSheet("pdf") }

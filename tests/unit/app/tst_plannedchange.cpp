@@ -233,7 +233,9 @@ void TstPlannedChange::runsStepByStepAndCanBeTakenBack()
     m_service->answer = answerJson("OK", "moved", planJson("y", words("b")));
     m_service->speakUp();
     QTRY_COMPARE(change.state(), int(ChangeState::Done));
-    QCOMPARE(progress(change, 1), int(StepProgress::Done));
+    QCOMPARE(progress(change, 1), int(StepProgress::Unknown));
+    step(2, "point-to", "done");
+    QTRY_COMPARE(progress(change, 1), int(StepProgress::Done));
     QTRY_VERIFY(change.undoable());
     QVERIFY(m_service->request.contains("POST /api/undo/c/3306?plan=1 "));
     say("409 Conflict", answerJson("ERROR", "c was moved since"));

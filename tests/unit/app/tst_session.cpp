@@ -40,6 +40,7 @@ private Q_SLOTS:
     void remembersTheAddressOnly();
     void demoIsReadWithoutComplaint();
     void demoTellsAFailover();
+    void theDemoKillsOnlyOnRequest();
     void languageThatFits_data();
     void languageThatFits();
     void languageIsRemembered();
@@ -188,10 +189,19 @@ void TstSession::demoTellsAFailover()
     QCOMPARE(drawing.count(), servers); // the dead one is still drawn, below
     const int dead = drawing.indexOf(words("db-03.shop.example:3306"));
     QVERIFY(drawing.value(dead, "lostInRecovery").toBool());
-    QCOMPARE(drawing.value(dead, "severity").toInt(), int(Severity::Notice));
+    QCOMPARE(drawing.value(dead, "severity").toInt(), int(Severity::Warning));
     play(script.advanceTo(DemoScript::kRoundMs - 1000));
     QCOMPARE(drawing.value(dead, "role").toInt(), int(ServerRole::Replica));
     QCOMPARE(drawing.value(dead, "parentKey").toString(), words("db-07.shop.example:3306"));
+}
+
+void TstSession::theDemoKillsOnlyOnRequest()
+{
+    DemoScript script(kNow, Wall(std::chrono::milliseconds(kNow)));
+    script.setWaitsForUser(true);
+    QCOMPARE(script.advanceTo(2 * DemoScript::kRoundMs).join().count("recovery-begun"), 0);
+    script.killMaster();
+    QCOMPARE(script.advanceTo(5 * DemoScript::kRoundMs).join().count("recovery-begun"), 1);
 }
 
 void TstSession::languageThatFits_data()

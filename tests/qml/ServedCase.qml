@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+import QtQuick
+import Baton
+import Baton.Ui
+
+/// A test case on the demo fleet, with a service whose responses and feed the test writes.
+BatonCase {
+    readonly property string master: "db-03.shop.example:3306"
+    readonly property string replica: "db-07.shop.example:3306"
+
+    function cleanup() {
+        Navigation.dialog = ""
+        Languages.current = "en"
+        find("workbench")?.change.close()
+        Session.disconnectNow()
+    }
+    function serve(key) {
+        Theme.move = Theme.quick = 0
+        Bench.playServed()
+        waitForValue(Session, "state", SessionState.Live)
+        Navigation.openServer(key)
+        waitUntil(() => find("canvas").topology.count > 0 && find("canvas").settled)
+    }
+    function answer(code, message, details) { return JSON.stringify({ Code: code, Message: message, Details: details }) }
+    function keyOf(name) { return { Hostname: name.split(":")[0], Port: 3306 } }
+    /// All text in the item of this name, without word joiners.
+    function textOf(name) {
+        const texts = []
+        if (find(name) !== null)
+            collect(find(name), item => item instanceof Text, texts)
+        return texts.map(item => item.text).join("\n").replace(/\u2060/g, "")
+    }
+    function shows(name, text) { waitUntil(() => textOf(name).includes(text), text + " is in: " + textOf(name)) }
+    function tellFinding(kind, name, code, sentence, codes) {
+        Bench.tell(kind, { finding: { analysis: { AnalyzedInstanceKey: keyOf(name), Analysis: code, Description: sentence }, codes: codes ?? code,
+                                      evidence: { gate: { gate: "not-actionable", why: "There is no recovery for " + code } } } })
+    }
+}

@@ -1,0 +1,183 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+import QtQuick
+import Baton
+import Baton.Ui
+
+/// What the console says about servers, clusters and nodes is complete, in every language.
+Item {
+    width: 10
+    height: 10
+
+    Main {
+        id: win
+
+        ServedCase {
+            name: "Verdicts"
+            window: win
+
+            readonly property var lost: ({ downtime: { owner: "orchestrator", reason: "lost-in-recovery" } })
+
+            function begin() {
+                Theme.move = Theme.quick = 0
+                Bench.playNothing()
+                Bench.tell("node-health", { node: { healthy: true } })
+                waitForValue(Session, "state", SessionState.Live)
+            }
+            function tellServer(name, root, instance, more) {
+                const link = name === root ? {} : { MasterKey: keyOf(root), UsingOracleGTID: true, ReadOnly: true, ReplicationSQLThreadState: 1, ReplicationIOThreadState: 1 }
+                Bench.tell("instance-changed", { server: Object.assign({
+                    instance: Object.assign({ Key: keyOf(name), ClusterName: root + ":3306" }, link, instance), observation: { contact: "answered" } }, more) })
+            }
+            function tellFailover(from, to, agoMs, acknowledged) {
+                tellServer(from, from, {}, { observation: { contact: "unreachable" }, marks: lost })
+                Bench.tell("recovery-changed", { recovery: {
+                    UID: from, IsSuccessful: true, Acknowledged: acknowledged, SuccessorKey: keyOf(to), AnalysisEntry: { AnalyzedInstanceKey: keyOf(from) },
+                    RecoveryEndTimestamp: new Date(Session.nowMs - agoMs).toISOString() } })
+            }
+            function failOverTwice() {
+                begin()
+                tellServer("c", "c")
+                tellFailover("a", "b", 9000, false)
+                tellFailover("b", "c", 3000, false)
+            }
+
+            function test_replacedMastersStayInTheirClusterAsProblems() {
+                failOverTwice()
+                compare(Session.clusterOf("a:3306"), "c:3306")
+                shows("problemsButton", "2 problems")
+            }
+            function test_acknowledgingBringsNoOlderBanner() {
+                failOverTwice()
+                shows("takeoverBanner", "c took over from b")
+                tellFailover("b", "c", 3000, true)
+                waitUntil(() => find("takeoverBanner") === null)
+            }
+            function test_aDeadServerInDowntimeIsNotWell() {
+                begin()
+                tellServer("a", "a", {}, { observation: { contact: "unreachable" }, marks: { downtime: { owner: "ann", reason: "disk" } } })
+                shows("problemsButton", "Not all servers are healthy")
+            }
+            function test_aDeadRaftNodeIsNamed() {
+                serve(master)
+                Bench.answerTo("/v2/caller", JSON.stringify({ node: { failedMembers: [{ name: "b3:10008", reachable: false }] } }))
+                Navigation.page = "nodes"
+                shows("node:b3:10008", "Unreachable")
+                compare(Words.doubt(), "Baton itself is not well")
+            }
+            function test_theTitleFollowsTheAlias() {
+                serve(master)
+                Bench.tell("cluster-changed", { cluster: { ClusterName: master, ClusterAlias: "orders" } })
+                shows("clusterSwitch", "orders")
+            }
+            function test_everyProblemOfAServerIsListed() {
+                begin()
+                tellServer("a", "a")
+                tellServer("b", "a", { ReplicationSQLThreadState: 0, LastSQLError: "out of order" }, { details: { sqlErrorNumber: 1950 } })
+                tellFinding("finding-opened", "b", "WriteableReplica", "Writable.")
+                tellFinding("finding-opened", "b", "LockedSemiSyncReplica", "Locked.")
+                tellFinding("finding-changed", "b", "AllIntermediateMasterReplicasNotReplicating", "Idle.",
+                            "AllIntermediateMasterReplicasNotReplicating, ErrantGTIDStructureWarning")
+                Navigation.openServer("b:3306")
+                for (const text of ["b: Idle.", "Writable.", "Start\nSkip"])
+                    shows("serverInspector", text)
+                Navigation.page = "problems"
+                for (const text of ["SQL thread stopped (1950)", "Writable.", "Idle.", "errant"])
+                    shows("allProblems", text)
+                compare(find("allProblems").count, 4)
+                Bench.tell("finding-closed", { key: keyOf("b"), code: "WriteableReplica" })
+                waitForValue(find("allProblems"), "count", 3)
+                Bench.tell("finding-closed", { key: keyOf("b") })
+                waitForValue(find("allProblems"), "count", 1)
+            }
+            function test_anOfflineServerIsShownAsSuch() {
+                begin()
+                tellServer("a", "a", { Problems: ["offline_mode"] })
+                Navigation.openServer("a:3306")
+                shows("server:a:3306", "offline")
+                shows("problemsButton", "1 problem")
+            }
+            function test_aGroupIsDrawnAsOne_data() {
+                return [{ tag: "multi-primary", role: "PRIMARY" }, { tag: "single-primary", role: "SECONDARY" }]
+            }
+            function test_aGroupIsDrawnAsOne(row) {
+                begin()
+                const names = ["a", "b", "c"]
+                const cluster = row.role === "PRIMARY" ? {} : { ClusterName: "a:3306" }
+                for (const name of names) {
+                    const role = name === "a" ? "PRIMARY" : row.role
+                    tellServer(name, name, Object.assign({ ReplicationGroupName: "g", ReplicationGroupMemberState: "ONLINE", ReplicationGroupMemberRole: role,
+                        ReadOnly: role !== "PRIMARY", ReplicationGroupMembers: names.filter(other => other !== name).map(keyOf) }, cluster))
+                }
+                tellServer("r", "c", cluster)
+                Navigation.openServer("c:3306")
+                shows("server:c:3306", "group " + row.role.toLowerCase())
+                const frame = stable("groupFrame")
+                const isFramed = name => frame.contains(stable("server:" + name + ":3306").mapToItem(frame, 0, 0))
+                compare(["a", "b", "c", "r"].filter(isFramed), names)
+                shows("problemsButton", "All is well")
+            }
+            function test_chineseSaysWhatEnglishSays() {
+                Languages.current = "zh_CN"
+                compare(Findings.sentence("ErrantGTIDStructureWarning", "No server takes writes: a:1 is read-only; set-writeable -i a:1 ends that."),
+                        "没有可写的服务器：a:1 为只读；可用 set-writeable -i a:1 解除。")
+                compare(Findings.sentence("TwoWriteableMasters", "Two servers of this cluster take writes: this one and its co-master b:1. News."),
+                        "此集群有两台服务器可写：此服务器以及与它互为主库的 b:1。 News.")
+                compare(Phrases.logged("drain a:1: everything received is applied (3 ms)"), "drain a:1: 已接收的事务已全部应用 (3 ms)")
+                compare(Phrases.said("Probe interval"), "探测间隔")
+            }
+            function test_theInspectorHasPositionsAndNoLagOfAMaster() {
+                begin()
+                tellServer("b", "a", { ReadBinlogCoordinates: { LogFile: "bin.7", LogPos: 120 }, ReplicationLagSeconds: { Int64: 0, Valid: true } },
+                           { details: { superReadOnly: true, gtidCurrentPos: "0-1-8", gtidReceived: "0-1-9" } })
+                Navigation.openServer("b:3306")
+                for (const text of ["super_read_only\nON", "Received\nbin.7:120", "GTID received\n0-1-9", "GTID executed\n0-1-8"])
+                    shows("serverInspector", text)
+                tellServer("b", "b")
+                waitUntil(() => find("lagNow") === null)
+            }
+            function test_aRebuildThatWouldBeRefusedIsNotOffered() {
+                serve(master)
+                Bench.playOn(20000)
+                Bench.answerTo("/rejoin/", answer("ERROR", "It has 3 more."))
+                Bench.answerTo("/rebuild/", answer("ERROR", "No hook copies it."))
+                tellServer("db-03.shop.example", "db-03.shop.example", { ReadOnly: true }, { marks: lost })
+                Navigation.openServer(master)
+                shows("returnedBanner", "No hook copies it.")
+                compare(find("copyAnew"), null)
+                waitForValue(find("beside:rebuild"), "whyNot", "No hook copies it.")
+            }
+            function test_thePastHasOneMasterAndTimeLabels() {
+                serve(master)
+                const past = (server, state) => ({ at: "2026-01-01T00:00:00.000Z", server: server, master: "", state: state, readOnly: false })
+                Bench.answerTo("/v2/timeline/", JSON.stringify([past("a:1", "silent"), past("b:1", "silent"), past("c:1", "ok")]))
+                Navigation.travel()
+                const drawn = find("pastCanvas").topology
+                waitForValue(drawn, "count", 3)
+                compare(Array.from(drawn.keys()).filter(key => drawn.get(key).role === ServerRole.Master), ["c:1"])
+                shows("travelLabel", "Jan")
+            }
+            function test_aReadersDragSaysWhyNothingMoves() {
+                serve(replica)
+                Bench.answerTo("/v2/caller", '{"mayWrite":false}')
+                waitForValue(Session, "mayWrite", false)
+                const card = stable("server:" + replica)
+                mousePress(card, 5, 5)
+                for (const x of [25, 45, 65])
+                    mouseMove(card, x, 5)
+                const text = textOf("dragRefusal")
+                mouseRelease(card, 65, 5)
+                verify(text.includes(Words.readOnly()), text)
+            }
+            function test_theSignedInUserOwnsADowntime() {
+                serve(master)
+                Session.connectTo(Session.address, "ann", "secret")
+                begin()
+                tellServer("a", "a")
+                Navigation.openServer("a:3306")
+                Navigation.dialog = "downtime"
+                waitUntil(() => find("downtimeOwner")?.text === "ann")
+            }
+        }
+    }
+}
