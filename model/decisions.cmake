@@ -31,6 +31,7 @@ set(BATON_MODEL_DECISIONS
   planning/failover/donors.cpp
   planning/plan/plantexts.cpp
   planning/failover/replicafates.cpp
+  planning/singlemaster.cpp
   planning/topologywalk.cpp
   planning/failover/logservers.cpp
   planning/mixedlinks.cpp

@@ -65,15 +65,17 @@ struct Policy {
     qint64 mostLostTransactions = -1;                ///< MaxLostTransactions (Baton's own); -1: any number
     qint64 failPromotionOnLagMinutes = 0;            ///< FailMasterPromotionOnLagMinutes
     Duration failureConfirmation = Duration::zero(); ///< FailureConfirmationMilliseconds (Baton's own)
-    RecoveryBlock recoveryBlock = kShippedBlock;     ///< RecoveryPeriodBlockSeconds
-    Duration detectionBlock = 3600s;                 ///< FailureDetectionPeriodBlockMinutes
-    Duration drainTimeout = 10s;                     ///< InstanceBulkOperationsWaitTimeoutSeconds
-    std::optional<PseudoGtidRules> pseudoGtid{};     ///< PseudoGTIDPattern and its kin; nothing when not configured
-    QStringList skipBinlogEvents{};                  ///< SkipBinlogEventsContaining
-    int logChunk = 10'000;                           ///< BinlogEventsChunkSize
-    qint64 mostOperations = 5;                       ///< MaxConcurrentReplicaOperations
-    QString credentialsQuery{};                      ///< ReplicationCredentialsQuery
-    bool noop = false;                               ///< shadow mode: decide and record, change nothing
+    Duration silentMasterWait = 8s;                  ///< SilentMasterWaitMilliseconds (Baton's own)
+    Duration silentLosslessMasterWait = Duration::zero(); ///< SilentLosslessMasterWaitMilliseconds (Baton's own)
+    RecoveryBlock recoveryBlock = kShippedBlock;          ///< RecoveryPeriodBlockSeconds
+    Duration detectionBlock = 3600s;                      ///< FailureDetectionPeriodBlockMinutes
+    Duration drainTimeout = 10s;                          ///< InstanceBulkOperationsWaitTimeoutSeconds
+    std::optional<PseudoGtidRules> pseudoGtid{}; ///< PseudoGTIDPattern and its kin; nothing when not configured
+    QStringList skipBinlogEvents{};              ///< SkipBinlogEventsContaining
+    int logChunk = 10'000;                       ///< BinlogEventsChunkSize
+    qint64 mostOperations = 5;                   ///< MaxConcurrentReplicaOperations
+    QString credentialsQuery{};                  ///< ReplicationCredentialsQuery
+    bool noop = false;                           ///< shadow mode: decide and record, change nothing
 
     QList<QRegularExpression> recoveryIgnoreHosts;  ///< RecoveryIgnoreHostnameFilters, made for host and port
     QStringList recoveryIgnoreFilters;              ///< the same as configured

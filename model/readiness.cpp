@@ -7,6 +7,7 @@
 #include "model/planning/failover/deadmaster.h"
 #include "model/readonlyrights.h"
 #include "model/replicawarnings.h"
+#include "model/topology/losslessness.h"
 
 #include <algorithm>
 
@@ -60,7 +61,7 @@ Finding deathOf(const Cluster &cluster, const Server &master, const Policy &poli
 {
     Finding finding;
     finding.facts = countFacts(cluster, master, policy);
-    finding.facts.lastCheckValid = false;
+    finding.facts.lastCheckValid = finding.facts.isSilent = false;
     finding.code = master.isCoMaster ? AnalysisCode::DeadCoMaster : AnalysisCode::DeadMaster;
     finding.actionable = true;
     finding.skippableDueToDowntime = finding.facts.isDowntimed;
@@ -97,10 +98,31 @@ Duration longestUntilPromotion(const Plan &plan, const Policy &policy)
     return whole;
 }
 
-bool hasAcknowledged(const SemiSync &semiSync)
+QStringList warningsOfMaster(const Server &master, const ServerTrial &trial)
 {
-    return semiSync.masterEnabled && semiSync.masterStatus
-        && semiSync.clients >= std::max(1, semiSync.waitForReplicaCount);
+    QStringList warnings;
+    for (const QString &account : trial.ignoringReadOnly)
+        warnings << warnOfAccount(account, master.instance);
+    if (trial.startsWritable)
+        warnings
+            << QStringLiteral(
+                   "%1 starts writable, so it could take a write when it returns after a failover: configure read_only=ON there")
+                   .arg(master.key().toString());
+    return warnings;
+}
+
+QStringList warningsOfVersions(const QList<ServerPtr> &replicas, const Server &successor)
+{
+    QStringList warnings;
+    for (const ServerPtr &replica : replicas) {
+        if (!replica->instance.isBinlogServer()
+            && ServerVersion::compareMajor(successor.instance.version, replica->instance.version) < 0)
+            warnings
+                << QStringLiteral(
+                       "%1 runs a newer version: if it alone has the last transactions and %2 cannot apply them, it is promoted and the older servers are lost")
+                       .arg(replica->key().toString(), successor.key().toString());
+    }
+    return warnings;
 }
 
 GateVerdict nobodyCan(const QString &why, const QString &remedy = {})
@@ -173,7 +195,9 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     readiness.clusterName = cluster.name;
     readiness.clusterAlias = cluster.alias;
     readiness.master = master->key();
-    readiness.mayLose = !hasAcknowledged(master->instance.semiSync);
+    readiness.whyMayLose = whyWritesMayBeLost(cluster, *master);
+    readiness.mayLose = !readiness.whyMayLose.isEmpty();
+    readiness.silentWait = readiness.mayLose ? policy.silentMasterWait : policy.silentLosslessMasterWait;
     readiness.nobodyWrites = countFacts(cluster, *master, policy).nobodyWrites;
     readiness.blockers = obstaclesTo(deathOf(cluster, *master, policy, now), context, policy, now)
         + obstaclesBesideGates(cluster, *master, rehearsal, attempts);
@@ -186,9 +210,8 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
         readiness.blockers << nobodyCan(plan.error().message);
         return readiness;
     }
-    readiness.warnings = refusals;
-    for (const QString &account : rehearsal.servers.value(master->key()).ignoringReadOnly)
-        readiness.warnings << warnOfAccount(account, master->instance);
+    readiness.warnings = refusals + warningsOfMaster(*master, rehearsal.servers.value(master->key()))
+        + warningsOfVersions(cluster.replicasOf(master->key()), *cluster.find(plan->successor));
     readiness.warnings << replicaWarnings(cluster, master->key(), policy, rehearsal);
     readiness.successor = plan->successor;
     judgeSuccessor(plan->successor, rehearsal.servers.value(plan->successor), readiness);
@@ -201,7 +224,7 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
         readiness.warnings << QStringLiteral(
             "a raft node does not answer, so the failover waits for it (FenceMasterOnIsolation)");
     readiness.expected = kNoticed + (isNodeAway ? longestWait : policy.failureConfirmation) + behind;
-    readiness.worst = kHangNoticed + longestWait + longestUntilPromotion(*plan, policy);
+    readiness.worst = kHangNoticed + std::max(longestWait, readiness.silentWait) + longestUntilPromotion(*plan, policy);
     return readiness;
 }
 
@@ -210,7 +233,7 @@ bool isMasterProtected(const Cluster &cluster, bool globallyDisabled, const Poli
     const ServerPtr master = cluster.master();
     GateContext context;
     context.globallyDisabled = globallyDisabled;
-    return master && !master->instance.group.isMember()
+    return master && !master->instance.belongsToGroup()
         && admit(deathOf(cluster, *master, policy, now), context, policy, now).open();
 }
 
@@ -242,8 +265,10 @@ QString toText(const Readiness &readiness)
             + now;
     }
     QStringList beside = readiness.warnings;
-    if (readiness.mayLose)
-        beside.prepend(QStringLiteral("the last writes may be lost (no semi-sync)"));
+    if (readiness.silentWait > Duration::zero())
+        beside.prepend(QStringLiteral("an unresponsive master gets %1").arg(toHumanText(readiness.silentWait)));
+    beside.prepend(readiness.mayLose ? QStringLiteral("the last writes may be lost (%1)").arg(readiness.whyMayLose)
+                                     : QStringLiteral("semi-sync is lossless"));
     beside.prepend(QStringLiteral("%1: %2 would take over from %3 in about %4, at worst %5")
                        .arg(cluster, readiness.successor.toString(), master, toHumanText(readiness.expected),
                             toHumanText(readiness.worst)));
@@ -261,8 +286,9 @@ bool saysTheSame(const Readiness &a, const Readiness &b)
         };
         return one.gate == other.gate && codes(one) == codes(other) && (!one.whySaid.isEmpty() || one.why == other.why);
     };
-    return a.master == b.master && a.successor == b.successor && a.mayLose == b.mayLose
-        && a.nobodyWrites == b.nobodyWrites && a.clusterAlias == b.clusterAlias && a.warnings == b.warnings
+    return a.master == b.master && a.successor == b.successor && a.mayLose == b.mayLose && a.whyMayLose == b.whyMayLose
+        && a.silentWait == b.silentWait && a.nobodyWrites == b.nobodyWrites && a.clusterAlias == b.clusterAlias
+        && a.warnings == b.warnings
         && std::equal(a.blockers.cbegin(), a.blockers.cend(), b.blockers.cbegin(), b.blockers.cend(), isSame);
 }
 

@@ -21,6 +21,7 @@ struct ServerTrial {
     QStringList ignoringReadOnly{};
     QString reordering{};        ///< on a replica without GTID: the setting that lets its workers commit out of order
     bool usesSourceList = false; ///< SOURCE_CONNECTION_AUTO_FAILOVER
+    bool startsWritable = false; ///< on a master: its configuration is known to have read_only=0
     bool isGood() const { return *this == ServerTrial(); }
     friend bool operator==(const ServerTrial &, const ServerTrial &) = default;
 };
@@ -41,9 +42,11 @@ struct Readiness {
     /// The same when the master hangs and every step until the promotion uses its whole budget.
     Duration worst = Duration::zero();
     bool nobodyWrites = false; ///< the master is read-only now
-    bool mayLose = false;      ///< its commits do not wait for acknowledgements: only the master may have the last ones
-    QList<GateVerdict> blockers; ///< everything that would keep Baton from the failover
-    QStringList warnings;        ///< what else would go wrong
+    bool mayLose = false;      ///< a failover can lose acknowledged writes
+    QString whyMayLose;
+    Duration silentWait = Duration::zero(); ///< how long the master may be unresponsive before it is replaced
+    QList<GateVerdict> blockers;            ///< everything that would keep Baton from the failover
+    QStringList warnings;                   ///< what else would go wrong
 
     bool ready() const { return blockers.isEmpty(); }
 };

@@ -12,7 +12,10 @@ set(BATON_MODEL_VALUES
   topology/fleetquestions.cpp
   text/grouptext.cpp
   gtid/gtidset.cpp
+  topology/groups.cpp
   topology/identity.cpp
+  topology/lineage.cpp
+  topology/losslessness.cpp
   topology/instance.cpp
   topology/instancekey.cpp
   gtid/mariadbgtid.cpp

@@ -84,6 +84,10 @@
     <context>
         <name>AuditPage</name>
         <message>
+            <source>partly done</source>
+            <translation>部分完成</translation>
+        </message>
+        <message>
             <source>Server, user or command</source>
             <translation>服务器、用户或命令</translation>
         </message>
@@ -1501,6 +1505,22 @@
         <message>
             <source>rejoin -i %1 lets it follow its successor; if it is to stay alone, forget it (forget -i %1), or a downtime silences this.</source>
             <translation>rejoin -i %1 可使其跟随继任的主库；如果要让它保持独立，请将其移除（forget -i %1），或用维护窗口使此提示静默。</translation>
+        </message>
+        <message>
+            <source>%1 may only be stalled; Baton waits %2 more (%3).</source>
+            <translation>%1 可能只是暂时卡顿；Baton 再等待 %2（%3）。</translation>
+        </message>
+        <message>
+            <source>%1 belongs to a group, which chooses its writable servers itself.</source>
+            <translation>%1 属于一个组，可写服务器由该组自行决定。</translation>
+        </message>
+        <message>
+            <source>Make one of them read-only (set-read-only); if they are separate on purpose, give each cluster its own alias.</source>
+            <translation>请将其中一台设为只读（set-read-only）；如果是有意拆分，请为每个集群设置各自的别名。</translation>
+        </message>
+        <message>
+            <source>rejoin -i %1 moves it to the new master.</source>
+            <translation>rejoin -i %1 可将其移到新主库之下。</translation>
         </message>
         <message>
             <source>set-writeable -i %1 lets it take writes.</source>

@@ -84,6 +84,10 @@
     <context>
         <name>AuditPage</name>
         <message>
+            <source>partly done</source>
+            <translation>部分完成</translation>
+        </message>
+        <message>
             <source>Server, user or command</source>
             <translation>伺服器、使用者或命令</translation>
         </message>
@@ -1501,6 +1505,22 @@
         <message>
             <source>rejoin -i %1 lets it follow its successor; if it is to stay alone, forget it (forget -i %1), or a downtime silences this.</source>
             <translation>rejoin -i %1 可使其跟隨繼任的主節點；如果要讓它保持獨立，請將其移除（forget -i %1），或用維護時段使此提示靜默。</translation>
+        </message>
+        <message>
+            <source>%1 may only be stalled; Baton waits %2 more (%3).</source>
+            <translation>%1 可能只是暫時停頓；Baton 再等待 %2（%3）。</translation>
+        </message>
+        <message>
+            <source>%1 belongs to a group, which chooses its writable servers itself.</source>
+            <translation>%1 屬於一個群組，可寫伺服器由該群組自行決定。</translation>
+        </message>
+        <message>
+            <source>Make one of them read-only (set-read-only); if they are separate on purpose, give each cluster its own alias.</source>
+            <translation>請將其中一台設為唯讀（set-read-only）；如果是有意拆分，請為每個叢集設定各自的別名。</translation>
+        </message>
+        <message>
+            <source>rejoin -i %1 moves it to the new master.</source>
+            <translation>rejoin -i %1 可將其移到新主節點之下。</translation>
         </message>
         <message>
             <source>set-writeable -i %1 lets it take writes.</source>

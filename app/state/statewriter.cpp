@@ -55,7 +55,7 @@ static bool isLostFrom(const KnownRecovery &recovery, const KnownServer &server)
     return server.key().toString() == recovery.failedKey && server.failingSince && silent;
 }
 
-/// The service may name a cluster after each primary of a multi-primary group. They are all shown with the first of these.
+/// An older service names a cluster after each primary of a multi-primary group. They are all shown with the first of these.
 static QHash<InstanceKey, QString> foldedGroups(const FleetState &state)
 {
     QHash<QString, QString> homes;
@@ -131,23 +131,25 @@ void StateWriter::remove(const InstanceKey &key)
     m_changes.servers << key;
 }
 
-void StateWriter::put(const KnownFinding &finding)
+/// Replaces all findings of the server. False if the finding names none.
+bool StateWriter::putFindings(const QJsonObject &json)
 {
-    closeFindings(finding.key, finding.code);
+    const KnownFinding finding = m_reader.finding(json);
+    if (finding.key.host.isEmpty())
+        return false;
+    closeFindings(finding.key);
+    for (const QJsonValue other : json[u"also"].toArray())
+        m_state.findings.insert(finding.key, m_reader.finding(other.toObject()));
     m_state.findings.insert(finding.key, finding);
     m_changes.clusters << finding.cluster;
+    return true;
 }
 
-/// An empty `code` closes all findings of the server.
-void StateWriter::closeFindings(const InstanceKey &key, const QString &code)
+void StateWriter::closeFindings(const InstanceKey &key)
 {
-    const QList<KnownFinding> before = m_state.findings.values(key);
-    m_state.findings.remove(key);
-    for (const KnownFinding &finding : before) {
+    for (const KnownFinding &finding : m_state.findings.values(key))
         m_changes.clusters << finding.cluster;
-        if (!code.isEmpty() && finding.code != code)
-            m_state.findings.insert(key, finding);
-    }
+    m_state.findings.remove(key);
     m_changes.findings = true;
     m_changes.servers << key;
     if (const KnownServerPtr server = m_state.find(key))
@@ -191,7 +193,7 @@ Changes StateWriter::takeSnapshot(const QJsonObject &message)
     for (const QJsonValue item : message[u"readiness"].toArray())
         m_state.readiness.insert(item[u"cluster"].toString(), m_reader.readiness(item.toObject()));
     for (const QJsonValue item : message[u"findings"].toArray())
-        put(m_reader.finding(item.toObject()));
+        putFindings(item.toObject());
     for (const QJsonValue item : message[u"recoveries"].toArray())
         m_state.recoveries << m_reader.dossier(item.toObject());
     m_state.node = m_reader.node(message[u"node"].toObject());
@@ -239,34 +241,15 @@ bool StateWriter::takeCluster(const QString &kind, const QJsonObject &message)
     return true;
 }
 
-/// The code of the finding that `changed` replaces: the same code, else the server's main finding. Empty for whichever it has.
-static QString replacedCode(const QList<KnownFinding> &open, const KnownFinding &changed)
-{
-    QString code;
-    for (const KnownFinding &finding : open) {
-        if (finding.code == changed.code)
-            return finding.code;
-        if (finding.code != u"WriteableReplica")
-            code = finding.code;
-    }
-    return code;
-}
-
 bool StateWriter::takeFinding(const QString &kind, const QJsonObject &message)
 {
     if (kind == u"finding-closed") {
         const InstanceKey key = keyFromJson(message[u"key"]);
-        closeFindings(key, message[u"code"].toString());
+        closeFindings(key);
         m_changes.clusters << message[u"cluster"].toString();
         return !key.host.isEmpty();
     }
-    const KnownFinding finding = m_reader.finding(message[u"finding"].toObject());
-    if (finding.key.host.isEmpty())
-        return false;
-    if (kind == u"finding-changed")
-        closeFindings(finding.key, replacedCode(m_state.findings.values(finding.key), finding));
-    put(finding);
-    return true;
+    return putFindings(message[u"finding"].toObject());
 }
 
 static void putStep(QList<KnownStep> &steps, const KnownStep &step)

@@ -21,8 +21,8 @@ private:
     void fold();
     void remove(const InstanceKey &key);
     void leave(const QString &cluster, const InstanceKey &key);
-    void put(const KnownFinding &finding);
-    void closeFindings(const InstanceKey &key, const QString &code);
+    bool putFindings(const QJsonObject &json);
+    void closeFindings(const InstanceKey &key);
     KnownRecovery *recovery(const QString &uid);
     KnownRecovery &begun(const QString &uid);
     bool takeServer(const QString &kind, const QJsonObject &message);

@@ -15,6 +15,18 @@ namespace baton {
 
 namespace {
 
+/// Sets what follows from code, row and facts.
+void classify(Finding &finding)
+{
+    finding.actionable = isActionable(finding.code);
+    finding.replicasDowntimed = finding.facts.allReplicasDowntimed && speaksOfReplicas(finding.code);
+    finding.onlyTold = isOnlyTold(finding.row);
+    // A replaced master is in downtime because of its recovery. That must not silence the finding that it takes writes.
+    const bool excused = finding.code != AnalysisCode::TwoWriteableMasters || finding.onlyTold;
+    finding.skippableDueToDowntime = excused && (finding.facts.isDowntimed || finding.replicasDowntimed);
+    finding.skippableDueToMaintenance = finding.facts.inMaintenance;
+}
+
 Finding judge(const Cluster &cluster, const Server &server, Facts facts, const AnalysisContext &context, Mono now)
 {
     Finding finding;
@@ -26,6 +38,7 @@ Finding judge(const Cluster &cluster, const Server &server, Facts facts, const A
     const bool contacted = server.observation.contact != Contact::Never;
     if (contacted) {
         finding.code = decide(facts, context.policy, &finding.row);
+        finding.otherRows = otherMatches(facts, context.policy);
         // These warnings are about clusters, and a separated server is no longer part of one.
         if (finding.code != AnalysisCode::SeparatedServer)
             finding.structure = decideStructure(facts);
@@ -35,13 +48,7 @@ Finding judge(const Cluster &cluster, const Server &server, Facts facts, const A
     finding.facts = std::move(facts);
     finding.description =
         contacted ? describe(finding.code, finding.facts) : QStringLiteral("The server has not been contacted yet.");
-    finding.actionable = isActionable(finding.code);
-    finding.replicasDowntimed = finding.facts.allReplicasDowntimed && speaksOfReplicas(finding.code);
-    finding.onlyTold = isOnlyTold(finding.row);
-    // A replaced master is in downtime because of its recovery. That must not silence the finding that it takes writes.
-    const bool excused = finding.code != AnalysisCode::TwoWriteableMasters || finding.onlyTold;
-    finding.skippableDueToDowntime = excused && (finding.facts.isDowntimed || finding.replicasDowntimed);
-    finding.skippableDueToMaintenance = finding.facts.inMaintenance;
+    classify(finding);
     return finding;
 }
 
@@ -131,6 +138,48 @@ QList<Finding> analyze(const Cluster &cluster, const AnalysisContext &context, M
     }
     std::stable_sort(findings.begin(), findings.end(), isListedBefore);
     return findings;
+}
+
+QList<Finding> additionalFindings(const Finding &finding)
+{
+    QList<Finding> findings;
+    for (const RowMatch &match : finding.otherRows) {
+        if (match.code == finding.code)
+            continue;
+        Finding other;
+        other.facts = finding.facts;
+        other.code = match.code;
+        other.row = match.row;
+        other.description = describe(other.code, other.facts);
+        other.evidence.witnesses = finding.evidence.witnesses;
+        classify(other);
+        other.actionable = false;
+        findings << other;
+    }
+    return findings;
+}
+
+AnalysisCode replicationAnalysisCode(const Finding &finding)
+{
+    const bool isOnlyWritable = finding.code == AnalysisCode::WriteableReplica && finding.facts.writtenSince.isEmpty();
+    return isOnlyWritable ? AnalysisCode::NoProblem : finding.code;
+}
+
+QList<Finding> asReplicationAnalysis(const QList<Finding> &findings)
+{
+    QList<Finding> listed;
+    for (const Finding &finding : findings) {
+        for (Finding one : QList{finding} + additionalFindings(finding)) {
+            if (const AnalysisCode code = replicationAnalysisCode(one); code != one.code) {
+                one.code = code;
+                one.description = describe(code, one.facts);
+            }
+            if (one.code != AnalysisCode::NoProblem || !one.structure.isEmpty())
+                listed << one;
+        }
+    }
+    std::stable_sort(listed.begin(), listed.end(), isListedBefore);
+    return listed;
 }
 
 } // namespace baton

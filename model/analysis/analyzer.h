@@ -38,4 +38,13 @@ bool isListedBefore(const Finding &a, const Finding &b);
 /// says Dead, not Unreachable.
 QList<Finding> analyze(const Cluster &cluster, const AnalysisContext &context, Mono now);
 
+/// The other problems of the same server, each as a finding of its own.
+QList<Finding> additionalFindings(const Finding &finding);
+
+/// The code in orchestrator's interfaces, where a replica with read_only=0 is no problem.
+AnalysisCode replicationAnalysisCode(const Finding &finding);
+
+/// What `replication-analysis` lists, in its order.
+QList<Finding> asReplicationAnalysis(const QList<Finding> &findings);
+
 } // namespace baton

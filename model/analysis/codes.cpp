@@ -119,6 +119,8 @@ constexpr std::array kCodes{
             u"This replica takes writes, and so does %8 above it: what is written here is only here."},
     CodeRow{Code::SeparatedServer, u"SeparatedServer", Follows::Told, Filters::Masters, About::Server,
             u"The server stands alone: it was the master of what is cluster %9 now, and does not replicate."},
+    CodeRow{Code::ReplicaOfReplacedMaster, u"ReplicaOfReplacedMaster", Follows::Told, Filters::Masters, About::Server,
+            u"The replica gets no new writes: its source was replaced in a recovery."},
 };
 
 constexpr bool isInOrder()
@@ -213,6 +215,8 @@ bool speaksOfReplicas(AnalysisCode code)
 /// Why the server should not take writes, or which co-master takes them too.
 static QString describeWriter(const Facts &facts)
 {
+    if (facts.otherMaster.isValid())
+        return QStringLiteral("and %1 (split brain)").arg(facts.otherMaster.toString());
     if (facts.hasHandedOver)
         return QStringLiteral("is no longer the master, and is not read-only");
     return facts.isReplaced || !facts.otherWriter.isValid()
@@ -231,6 +235,9 @@ QString describe(AnalysisCode code, const Facts &facts)
                    "such transactions are %1, and no other server has them. Save what is needed of them, then copy "
                    "this one anew: detach-replica -i %2, then rebuild -i %2.")
             .arg(facts.writtenSince, facts.key.toString());
+    if (code == AnalysisCode::DeadReplicationGroupMemberWithReplicas && facts.lastCheckValid)
+        return QStringLiteral("The server has left group %1, so its %2 replicas get no new writes.")
+            .arg(facts.groupName, QString::number(facts.countReplicas));
     // Not QString::arg(), because a sentence may lack some of the placeholders.
     return rowOf(code)
         .sentence.toString()

@@ -5,7 +5,10 @@
 #include "model/analysis/analyzer.h"
 #include "model/analysis/receivererror.h"
 #include "model/gtid/transactions.h"
+#include "model/topology/fedmasters.h"
 #include "model/topology/fleetquestions.h"
+#include "model/topology/lineage.h"
+#include "model/topology/losslessness.h"
 #include "model/topology/multisource.h"
 
 #include <algorithm>
@@ -20,9 +23,8 @@ namespace {
 bool isMaster(const Cluster &cluster, const Server &server)
 {
     const Instance &instance = server.instance;
-    const bool isFedMaster = !instance.readOnly && feederOf(cluster, server).isValid();
-    return (!instance.replication.master.isValid() || isFedMaster)
-        && (instance.group.name.isEmpty() || instance.group.memberRole == u"PRIMARY");
+    return (!instance.replication.master.isValid() || isExternallyFedMaster(cluster, server))
+        && (!instance.belongsToGroup() || instance.group.memberRole == u"PRIMARY");
 }
 
 bool isReplicating(const Instance &instance)
@@ -77,11 +79,40 @@ bool isClosedByRestart(const Server &server, bool hasReplicas)
     return server.observation.closing.byRestart && hasReplicas && !isReplaced(server) && !isFenced(server.marks);
 }
 
+InstanceKey otherMasterOf(const Cluster &cluster, const Server &server)
+{
+    for (const OtherMaster &other : cluster.otherMasters) {
+        if (!other.isNamedApart && server.depth == 0 && isWritableMaster(server))
+            return other.key;
+    }
+    return {};
+}
+
+bool hasReplacedSource(const Cluster &cluster, const Server &server)
+{
+    const ServerPtr source = server.depth == 1 ? cluster.find(server.instance.replication.master) : nullptr;
+    return source && source->observation.valid() && isReplaced(*source);
+}
+
+void takeGroupFacts(const Instance &instance, Facts &facts)
+{
+    const Group &group = instance.group;
+    facts.topologyKind = instance.topologyKind();
+    facts.isGroupMember = group.isMember();
+    facts.isCutOffFromGroup = instance.belongsToGroup() && !instance.isReplica()
+        && ((!group.isMember() && instance.readOnly) || group.memberState == u"ERROR");
+    facts.groupName = group.id();
+    facts.groupMemberState = group.memberState;
+    facts.groupMemberRole = group.memberRole;
+    facts.groupPrimary = group.primary;
+}
+
 /// Whether it answers and takes writes although another server takes writes for the same data.
 bool isSecondWriter(const Cluster &cluster, const Server &server)
 {
     return server.observation.valid() && !server.instance.readOnly
-        && (isReplaced(server) || hasHandedOver(cluster, server) || writerAbove(cluster, server).isValid());
+        && (isReplaced(server) || hasHandedOver(cluster, server) || writerAbove(cluster, server).isValid()
+            || otherMasterOf(cluster, server).isValid());
 }
 
 /// What was written on a read-only former master since its handover. Only an account that ignores read_only can do that.
@@ -112,7 +143,7 @@ QString aliasHolder(const Cluster &cluster, const Server &server)
 /// of its cluster is meant to take writes.
 bool nobodyWrites(const Cluster &cluster, const Server &server)
 {
-    return (isMaster(cluster, server) || server.isCoMaster) && !isReplaced(server) && !server.instance.group.isMember()
+    return (isMaster(cluster, server) || server.isCoMaster) && !isReplaced(server) && !server.instance.belongsToGroup()
         && std::all_of(cluster.servers.cbegin(), cluster.servers.cend(),
                        [](const ServerPtr &one) { return one->instance.readOnly || one->instance.isBinlogServer(); });
 }
@@ -136,11 +167,7 @@ void takeOwnFacts(const Cluster &cluster, const Server &server, const ClusterFac
     facts.physicalEnvironment = instance.physicalEnvironment;
     facts.binlog = instance.binlog;
     facts.isMaster = isMaster(cluster, server);
-    facts.isGroupMember = instance.group.isMember();
-    facts.groupName = instance.group.name;
-    facts.groupMemberState = instance.group.memberState;
-    facts.groupMemberRole = instance.group.memberRole;
-    facts.groupPrimary = instance.group.primary;
+    takeGroupFacts(instance, facts);
     for (const Replication &link : instance.otherChannels)
         facts.otherMasters << describeChannel(link);
     facts.isCoMaster = server.isCoMaster;
@@ -266,7 +293,7 @@ bool isReducedAway(const Cluster &cluster, const Server &server, const ClusterFa
 {
     if (!policy.reduceAnalysis || known.replicasOf.contains(server.key()) || isSecondWriter(cluster, server)
         || !writtenSince(cluster, server).isEmpty() || !successorCluster(cluster, server).isEmpty()
-        || !aliasHolder(cluster, server).isEmpty())
+        || !aliasHolder(cluster, server).isEmpty() || hasReplacedSource(cluster, server))
         return false;
     return !(wasEverSeen(server) && !server.observation.valid()) && !isFailingToConnect(server.instance)
         && !isLockedReplica(server.instance, policy);
@@ -276,6 +303,10 @@ Facts countFacts(const Cluster &cluster, const Server &server, const ClusterFact
 {
     Facts facts;
     takeOwnFacts(cluster, server, known, facts);
+    facts.otherMaster = otherMasterOf(cluster, server);
+    facts.hasReplacedSource = hasReplacedSource(cluster, server);
+    facts.isSilent = server.observation.isSilent();
+    facts.isLossless = facts.isSilent && whyWritesMayBeLost(cluster, server).isEmpty();
     facts.applierIsBehind = isApplierBehind(server.instance, policy);
     const QList<ServerPtr> replicas = known.replicasOf.value(server.key());
     facts.wasRestarted = isClosedByRestart(server, !replicas.isEmpty());

@@ -46,13 +46,14 @@ enum class AnalysisCode {
     BinlogServerFailingToConnectToMaster,
     DeadReplicationGroupMemberWithReplicas,
     NoWriteableMasterStructureWarning,
-    TwoWriteableMasters,   ///< Baton's own code, as all that follow
-    LockedSemiSyncReplica, ///< the applier hangs, since its commits wait for acknowledgements
-    UnwritableMaster,      ///< it answers, but writes there fail or hang
-    WriteableReplica,      ///< it takes writes, and so does a master above it
-    SeparatedServer,       ///< it does not replicate, and its former cluster has another master
+    TwoWriteableMasters,     ///< Baton's own code, as all that follow
+    LockedSemiSyncReplica,   ///< the applier hangs, since its commits wait for acknowledgements
+    UnwritableMaster,        ///< it answers, but writes there fail or hang
+    WriteableReplica,        ///< it takes writes, and so does a master above it
+    SeparatedServer,         ///< it does not replicate, and its former cluster has another master
+    ReplicaOfReplacedMaster, ///< it replicates from a master that a recovery has replaced
 };
-constexpr AnalysisCode kLastAnalysisCode = AnalysisCode::SeparatedServer;
+constexpr AnalysisCode kLastAnalysisCode = AnalysisCode::ReplicaOfReplacedMaster;
 QString toString(AnalysisCode code);
 
 enum class StructureCode {
@@ -84,6 +85,9 @@ struct Facts {
     Coordinates binlog;
     bool isMaster = false;
     bool isGroupMember = false;
+    TopologyKind topologyKind = TopologyKind::Asynchronous;
+    bool isCutOffFromGroup =
+        false; ///< it is configured for a group, and gets no transactions from there or from a source
     bool isCoMaster = false;
     bool isClusterMaster = false;
     bool isBinlogServer = false;
@@ -99,6 +103,10 @@ struct Facts {
     InstanceKey otherWriter;   ///< a master above it, or its co-master, that takes writes; invalid for none
     QString successorCluster;  ///< for a former master that stands alone: the cluster its successor leads; else empty
     QString aliasHolder;       ///< for a master: another cluster that has the alias which it suggests; else empty
+    InstanceKey otherMaster;   ///< for a writable master: another one in what was the same cluster
+    bool hasReplacedSource = false; ///< its source is reachable, and was replaced in a recovery
+    bool isSilent = false;          ///< see Observation::isSilent()
+    bool isLossless = false;        ///< for a silent server: see whyWritesMayBeLost()
     bool lastCheckValid = false;
     bool lastCheckPartialSuccess = false;
     bool everSeen = false;
@@ -143,12 +151,19 @@ struct Facts {
     InstanceKey groupPrimary;
 };
 
+struct RowMatch {
+    int row = 0;
+    AnalysisCode code = AnalysisCode::NoProblem;
+    bool operator==(const RowMatch &) const = default;
+};
+
 /// One entry of the analysis: what is wrong with one server, by which rule, and on what evidence.
 struct Finding {
     Facts facts;
     AnalysisCode code = AnalysisCode::NoProblem;
-    int row = 0;         ///< the row of the decision table that fired, 0 for none
-    QString description; ///< one sentence for a person
+    int row = 0;               ///< the row of the decision table that fired, 0 for none
+    QList<RowMatch> otherRows; ///< further rows that apply; they are only reported, see additionalFindings()
+    QString description;       ///< one sentence for a person
     QList<StructureCode> structure;
     bool skippableDueToDowntime = false;
     bool skippableDueToMaintenance = false;

@@ -44,6 +44,8 @@ GateVerdict closed(Gate gate, const Phrases &why, const Phrases &remedy = {}, Du
 GateVerdict noRecovery(const Question &q)
 {
     const QString key = q.finding.key().toString();
+    if (q.finding.code == AnalysisCode::TwoWriteableMasters && q.finding.facts.otherMaster.isValid())
+        return closed(Gate::NotActionable, say("not-chosen", {key}), say("choose-master"));
     if (q.finding.onlyTold || q.finding.code == AnalysisCode::WriteableReplica)
         return closed(Gate::NotActionable, say("may-be-meant", {key}),
                       say(q.finding.facts.countReplicas > 0 ? "close-master" : "close-it", {key}));
@@ -59,6 +61,8 @@ GateVerdict noRecovery(const Question &q)
     const Phrases none = say("no-recovery", {toString(q.finding.code), key});
     if (q.finding.code == AnalysisCode::LockedSemiSyncReplica)
         return closed(Gate::NotActionable, none, say("stop-waiting"));
+    if (q.finding.code == AnalysisCode::ReplicaOfReplacedMaster)
+        return closed(Gate::NotActionable, none, say("rejoin-replica", {key}));
     if (q.finding.code == AnalysisCode::SeparatedServer)
         return closed(Gate::NotActionable, none, say("take-back", {key}));
     return closed(Gate::NotActionable, none);
@@ -167,6 +171,12 @@ GateVerdict evidenceGate(const Question &q)
         return {Gate::EvidenceLacking, evidence.why,     evidence.remedy,
                 Duration::zero(),      evidence.whySaid, evidence.remedySaid};
     }
+    if (const Duration left = silenceLeft(q.finding, q.policy, q.now); left > Duration::zero()) {
+        const QString setting = q.finding.facts.isLossless ? QStringLiteral("SilentLosslessMasterWaitMilliseconds")
+                                                           : QStringLiteral("SilentMasterWaitMilliseconds");
+        return closed(Gate::Confirming, say("may-be-stalled", {q.finding.key().toString(), toHumanText(left), setting}),
+                      {}, left);
+    }
     const Mono ready = evidence.standingSince + q.policy.failureConfirmation;
     if (q.now >= ready)
         return fenceGate(q);
@@ -182,6 +192,8 @@ GateVerdict unwritableGate(const Question &q)
 {
     const WriteTrouble &trouble = q.finding.facts.writeTrouble;
     const QString key = q.finding.key().toString();
+    if (q.finding.facts.topologyKind != TopologyKind::Asynchronous)
+        return closed(Gate::NotActionable, say("group-decides", {key}));
     if (trouble.hindrance == WriteHindrance::Lock)
         return closed(Gate::NotActionable, say("locked", {key}), say("end-lock", {key}));
     if (trouble.hindrance == WriteHindrance::Acknowledgement)
@@ -250,6 +262,15 @@ GateVerdict blockedBy(const QString &uid, const QString &clusterName, Duration l
 {
     return closed(Gate::AntiFlapping, say("recovered-lately", {uid, clusterName, toHumanText(left)}),
                   say("acknowledge"), left);
+}
+
+Duration silenceLeft(const Finding &finding, const Policy &policy, Mono now)
+{
+    if (!finding.facts.isSilent || finding.evidence.verdict != EvidenceVerdict::MasterDead
+        || filtersFor(finding.code) != ClusterFilters::Masters)
+        return Duration::zero();
+    const Duration wait = finding.facts.isLossless ? policy.silentLosslessMasterWait : policy.silentMasterWait;
+    return std::max(finding.evidence.lostAt + wait - now, Duration::zero());
 }
 
 bool awaitsFence(const Finding &finding, const Policy &policy, Mono now)

@@ -58,6 +58,9 @@ struct GateContext {
 /// The verdict for a cluster that is still in the block period of its last recovery.
 GateVerdict blockedBy(const QString &uid, const QString &clusterName, Duration left);
 
+/// How much longer a master that looks dead may be silent before it is replaced. Zero when it refuses connections.
+Duration silenceLeft(const Finding &finding, const Policy &policy, Mono now);
+
 /// FenceMasterOnIsolation: whether the recovery waits, unless all raft nodes have answered since the evidence stands.
 bool awaitsFence(const Finding &finding, const Policy &policy, Mono now);
 

@@ -30,6 +30,8 @@ constexpr std::array kRows{
     Row{u"not-named", u"%1 does not name cluster %2 (alias %3)"},
     Row{u"nobody-asked", u"no replica has been asked yet whether %1 is down"},
     Row{u"not-standing", u"the master has been found dead for %1; FailureConfirmationMilliseconds asks for %2"},
+    Row{u"may-be-stalled", u"%1 may only be stalled; Baton waits %2 more (%3)"},
+    Row{u"group-decides", u"%1 belongs to a group, which chooses its writable servers itself"},
     Row{u"site-closes",
         u"a raft node does not answer, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only"},
     Row{u"no-witness-left", u"no replica could tell whether %1 is down: they are in downtime, stopped or away"},
@@ -63,6 +65,9 @@ constexpr std::array kRows{
         u"set-read-only -i %1 ends that; a downtime silences this, but then Baton does not recover when %1 dies"},
     Row{u"take-back",
         u"rejoin -i %1 lets it follow its successor; if it is to stay alone, forget it (forget -i %1), or a downtime silences this"},
+    Row{u"choose-master",
+        u"make one of them read-only (set-read-only); if they are separate on purpose, give each cluster its own alias"},
+    Row{u"rejoin-replica", u"rejoin -i %1 moves it to the new master"},
     Row{u"allow-writes", u"set-writeable -i %1 lets it take writes"},
     // What the evidence says.
     Row{u"answers", u"%1 answers"},

@@ -115,8 +115,16 @@ constexpr Condition kCannotWrite{u"stuck", u"writes fail or do not end there",
                                  [](const Facts &f, const Policy &) { return bool(f.writeTrouble); }};
 constexpr Condition kSeparated{u"separated", u"it was the master of a cluster, and stands alone beside it",
                                [](const Facts &f, const Policy &) { return !f.successorCluster.isEmpty(); }};
-constexpr Condition kGroupMember{u"group", u"it is a member of a replication group",
-                                 [](const Facts &f, const Policy &) { return f.isGroupMember; }};
+constexpr Condition kGroupMember{
+    u"group", u"it belongs to a replication group or Galera cluster",
+    [](const Facts &f, const Policy &) { return f.isGroupMember || f.topologyKind != TopologyKind::Asynchronous; }};
+constexpr Condition kCutOffFromGroup{u"left", u"it has left its group",
+                                     [](const Facts &f, const Policy &) { return f.isCutOffFromGroup; }};
+constexpr Condition kOtherMaster{u"other master",
+                                 u"it is a writable master, and so is another server of what was one cluster",
+                                 [](const Facts &f, const Policy &) { return f.otherMaster.isValid(); }};
+constexpr Condition kReplacedSource{u"replaced source", u"its source is reachable and was replaced in a recovery",
+                                    [](const Facts &f, const Policy &) { return f.hasReplacedSource; }};
 
 // The semi-sync rows require that the master answers, since its figures are outdated otherwise (upstream has no such condition).
 using Code = AnalysisCode;
@@ -172,9 +180,10 @@ constexpr Rule kRules[] = {
     {30, Code::FirstTierReplicaFailingToConnectToMaster, {&kFirstTier, &kFailsToConnect}},
 };
 
-/// The only row for members of a replication group.
+/// The only rows that lead to a recovery for servers of a group.
 constexpr Rule kGroupRules[] = {
     {31, Code::DeadReplicationGroupMemberWithReplicas, {&kGroupMember, &kNoAnswer, &kHasReplicas, &kNoneReplicates}},
+    {42, Code::DeadReplicationGroupMemberWithReplicas, {&kCutOffFromGroup, &kAnswers, &kHasReplicas}},
 };
 
 /// Checked first: two masters that take writes diverge further with every write, and a master that cannot write may leave probes
@@ -185,14 +194,15 @@ constexpr Rule kFirstRules[] = {
     {34, Code::UnwritableMaster, {&kMaster, &kCannotWrite}},
     {35, Code::UnwritableMaster, {&kCoMaster, &kCannotWrite}},
 };
-/// Checked after the rows that Baton recovers from and before those that it only reports, since the servers diverge further with every
-/// write. Only these rows may have `onlyTold`.
+/// Reported beside orchestrator's rows, never in their place. Only these rows may have `onlyTold`.
 constexpr Rule kWriterRules[] = {
     {37, Code::TwoWriteableMasters, {&kCoMaster, &kAnswers, &kTakesWrites, &kOtherWriter}, true},
+    {41, Code::TwoWriteableMasters, {&kOtherMaster}, true},
     {38, Code::WriteableReplica, {&kNoMaster, &kAnswers, &kTakesWrites, &kOtherWriter}},
     {39, Code::WriteableReplica, {&kAnswers, &kWrittenSince}},
 };
 constexpr Rule kLastRules[] = {
+    {43, Code::ReplicaOfReplacedMaster, {&kReplacedSource, &kAnswers}},
     {40, Code::SeparatedServer, {&kSeparated, &kAnswers}},
     {33,
      Code::LockedSemiSyncReplica,
@@ -213,6 +223,33 @@ const Rule *firstMatch(const Rule (&rules)[size], const Facts &facts, const Poli
     return rule == std::end(rules) ? nullptr : rule;
 }
 
+/// Orchestrator has one row for members of a replication group. It takes Galera nodes and offline members for ordinary servers: what
+/// it reports of them stays, but nothing that leads to a promotion.
+const Rule *orchestratorRule(const Facts &facts, const Policy &policy)
+{
+    const Rule *ordinary = firstMatch(kRules, facts, policy);
+    const bool isOfflineAndDead = !facts.isGroupMember && !facts.isMaster && !facts.isCoMaster && !facts.lastCheckValid;
+    if (!kGroupMember.holds(facts, policy) || isOfflineAndDead)
+        return ordinary;
+    if (const Rule *rule = firstMatch(kGroupRules, facts, policy))
+        return rule;
+    const bool looksOrdinary = !facts.isGroupMember || facts.topologyKind == TopologyKind::Galera;
+    return looksOrdinary && ordinary && !isActionable(ordinary->code) ? ordinary : nullptr;
+}
+
+/// At most one row of each table. The first one decides what Baton does.
+QList<const Rule *> matchingRules(const Facts &facts, const Policy &policy)
+{
+    const Rule *first = firstMatch(kFirstRules, facts, policy);
+    const Rule *writer =
+        first && first->code == Code::TwoWriteableMasters ? nullptr : firstMatch(kWriterRules, facts, policy);
+    const Rule *usual = first && !facts.lastCheckValid ? nullptr : orchestratorRule(facts, policy);
+    const Rule *last = first || usual ? nullptr : firstMatch(kLastRules, facts, policy);
+    QList<const Rule *> rules{first, usual, writer, last};
+    rules.removeAll(nullptr);
+    return rules;
+}
+
 RuleRow rowOf(const Rule &rule)
 {
     RuleRow row{rule.number, toString(rule.code), {}};
@@ -225,18 +262,18 @@ RuleRow rowOf(const Rule &rule)
 
 AnalysisCode decide(const Facts &facts, const Policy &policy, int *row)
 {
-    const auto first = [&](const auto &rules) { return firstMatch(rules, facts, policy); };
-    const Rule *rule = first(kFirstRules);
-    if (!rule) {
-        rule = facts.isGroupMember ? first(kGroupRules) : first(kRules);
-        const Rule *writer = rule && isActionable(rule->code) ? nullptr : first(kWriterRules);
-        rule = writer ? writer : rule;
-    }
-    if (!rule)
-        rule = first(kLastRules);
+    const Rule *rule = matchingRules(facts, policy).value(0);
     if (row)
         *row = rule ? rule->number : 0;
     return rule ? rule->code : AnalysisCode::NoProblem;
+}
+
+QList<RowMatch> otherMatches(const Facts &facts, const Policy &policy)
+{
+    QList<RowMatch> matches;
+    for (const Rule *rule : matchingRules(facts, policy).mid(1))
+        matches << RowMatch{rule->number, rule->code};
+    return matches;
 }
 
 bool isOnlyTold(int row)

@@ -33,4 +33,7 @@ bool isOnlyTold(int row);
 /// The conditions of a row in words; empty for 0.
 QStringList conditionsOf(int row);
 
+/// The rows that apply besides the one of decide().
+QList<RowMatch> otherMatches(const Facts &facts, const Policy &policy);
+
 } // namespace baton

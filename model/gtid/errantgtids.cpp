@@ -65,6 +65,11 @@ QString errantOfMySql(const Server &before, const Server &after, const Server &m
     const Mono then = before.observation.lastComplete;
     if (then != kNever && master.observation.lastComplete >= then + 1s)
         settled = settled.united(GtidSet::parse(before.instance.gtidExecuted).valueOr({}));
+    // With a short poll interval, the previous probe is never that old.
+    for (const LogMark &mark : {before.observation.written, before.observation.writtenBefore}) {
+        if (!others.isEmpty() && mark.at != kNever && master.observation.lastComplete >= mark.at + 1s)
+            settled = settled.united(GtidSet::parse(mark.gtids).valueOr({}));
+    }
     others = others.intersected(settled);
     return own.united(masters).united(others).toString();
 }
@@ -75,7 +80,9 @@ QString errantOfMariaDb(const Server &before, const Server &after, const Server 
         return areCoMasters(after, master) ? QString() : before.instance.gtidErrant;
     const auto wrote = MariaDbBinlogState::parse(after.instance.gtidBinlogState);
     QMap<std::pair<quint32, quint32>, quint64> own = wrote.valueOr({}).last();
-    own.removeIf([&after](const auto &last) { return last.key().second != after.instance.serverId; });
+    const auto found = MariaDbBinlogState::parse(before.instance.gtidErrant).valueOr({}).last();
+    own.removeIf(
+        [&](const auto &last) { return last.key().second != after.instance.serverId && !found.contains(last.key()); });
     if (own.isEmpty()) // most replicas write nothing themselves
         return {};
     const auto known = MariaDbBinlogState::parse(master.instance.gtidBinlogState);
@@ -99,6 +106,18 @@ QString errantGtids(const Server &before, const Server &after, const Server &mas
     if (after.instance.version.isMariaDb())
         return errantOfMariaDb(before, after, master);
     return errantOfMySql(before, after, master);
+}
+
+QString errantAfterMove(const Server &before, const Server &after, const Server &formerMaster, const Server &master)
+{
+    // Compared as if it had been there already, with what was errant on either server.
+    Server assumed = before;
+    assumed.instance.gtidErrant = (before.instance.gtidErrant + u',' + formerMaster.instance.gtidErrant)
+                                      .split(u',', Qt::SkipEmptyParts)
+                                      .join(u',');
+    assumed.instance.replication.master = master.key();
+    assumed.observation.lastComplete = master.observation.lastComplete;
+    return errantGtids(assumed, after, master);
 }
 
 } // namespace baton

@@ -18,4 +18,7 @@ namespace baton {
 /// entries with the replica's own server id in gtid_binlog_state count, as `domain-server-sequence` of the newest.
 QString errantGtids(const Server &before, const Server &after, const Server &master);
 
+/// The same at the first probe below another master: errant transactions that it got from the former one are now its own problem.
+QString errantAfterMove(const Server &before, const Server &after, const Server &formerMaster, const Server &master);
+
 } // namespace baton

@@ -7,10 +7,14 @@ namespace baton {
 QString describeGroup(const Instance &instance)
 {
     const Group &group = instance.group;
+    if (!group.offlineFrom.isEmpty())
+        return QStringLiteral("%1 is configured for group %2 and is OFFLINE")
+            .arg(instance.key.toString(), group.offlineFrom);
     if (group.name.isEmpty())
         return {};
     const auto known = [](const QString &word) { return word.isEmpty() ? QStringLiteral("unknown") : word; };
-    QString text = QStringLiteral("%1 is a member of group %2: state %3, role %4")
+    QString text = (group.isGalera ? QStringLiteral("%1 is a node of Galera cluster %2: state %3, role %4")
+                                   : QStringLiteral("%1 is a member of group %2: state %3, role %4"))
                        .arg(instance.key.toString(), group.name, known(group.memberState), known(group.memberRole));
     if (!group.singlePrimary)
         text += QStringLiteral("; every member may take writes");

@@ -21,7 +21,8 @@ struct Line {
 bool isGroupSecondary(const Server &server)
 {
     const Group &group = server.instance.group;
-    return group.isMember() && group.primary.isValid() && group.primary != server.key();
+    return (group.isMember() && group.primary.isValid() && group.primary != server.key())
+        || (server.instance.belongsToGroup() && server.depth > 0 && !server.instance.isReplica());
 }
 
 /// Lays the servers of one cluster out as lines of a tree.
@@ -57,8 +58,12 @@ public:
 
 private:
     /// A server that names itself as its master is a root like one without a master.
-    static InstanceKey parentOf(const Server &server)
+    InstanceKey parentOf(const Server &server) const
     {
+        for (const ServerPtr &head : isGroupSecondary(server) ? m_cluster.servers : QList<ServerPtr>()) {
+            if (head->depth == server.depth - 1 && head->instance.group.id() == server.instance.group.id())
+                return head->key();
+        }
         const InstanceKey parent =
             isGroupSecondary(server) ? server.instance.group.primary : server.instance.replication.master;
         return parent == server.key() ? InstanceKey{} : parent;

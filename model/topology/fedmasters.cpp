@@ -10,13 +10,12 @@ namespace baton {
 
 namespace {
 
-/// On MariaDB gtidErrant holds only what the server wrote itself.
-bool hasOwnWrites(const Instance &instance)
+/// Whether the server wrote one of these transactions itself.
+bool hasOwnWrites(const Instance &instance, const QString &gtids)
 {
-    return !instance.gtidErrant.isEmpty()
-        && (instance.version.isMariaDb()
-            || (!instance.serverUuid.isEmpty()
-                && instance.gtidErrant.contains(instance.serverUuid, Qt::CaseInsensitive)));
+    if (instance.version.isMariaDb())
+        return gtids.contains(QStringLiteral("-%1-").arg(instance.serverId));
+    return !instance.serverUuid.isEmpty() && gtids.contains(instance.serverUuid, Qt::CaseInsensitive);
 }
 
 /// One write by mistake, on a replica that was never made read-only, does not make it a master.
@@ -41,9 +40,10 @@ void addBelow(const Cluster &cluster, const InstanceKey &master, QList<ServerPtr
 bool isFedMaster(const Cluster &cluster, const Server &server)
 {
     const Instance &instance = server.instance;
-    return !instance.readOnly && hasOwnWrites(instance) && goesOnWriting(server.observation) && server.depth > 0
-        && !server.isCoMaster && !instance.group.isMember() && !isLostInRecovery(server.marks)
-        && !hasHandedOver(cluster, server) && !cluster.replicasOf(server.key()).isEmpty();
+    return !instance.readOnly && !instance.gtidErrant.isEmpty() && hasOwnWrites(instance, instance.gtidErrant)
+        && goesOnWriting(server.observation) && server.depth > 0 && !server.isCoMaster && !instance.belongsToGroup()
+        && !isLostInRecovery(server.marks) && !hasHandedOver(cluster, server)
+        && !cluster.replicasOf(server.key()).isEmpty();
 }
 
 Cluster treeLedBy(const InstanceKey &server, const Cluster &cluster)
@@ -77,6 +77,16 @@ QList<ClusterPtr> withFedTrees(const ClusterPtr &cluster)
             trees << std::make_shared<const Cluster>(treeLedBy(server->key(), *cluster));
     }
     return trees;
+}
+
+bool isExternallyFedMaster(const Cluster &cluster, const Server &server)
+{
+    const Instance &instance = server.instance;
+    if (instance.readOnly || !feederOf(cluster, server).isValid())
+        return false;
+    const QString &history = instance.version.isMariaDb() ? instance.gtidBinlogState : instance.gtidExecuted;
+    return history.isEmpty() || hasOwnWrites(instance, history + u',' + instance.gtidErrant)
+        || !cluster.formerNames.isEmpty();
 }
 
 } // namespace baton

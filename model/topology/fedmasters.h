@@ -18,4 +18,8 @@ Cluster treeLedBy(const InstanceKey &server, const Cluster &cluster);
 /// The cluster, then the tree of each fed master in it.
 QList<ClusterPtr> withFedTrees(const ClusterPtr &cluster);
 
+/// Whether the root of a tree is a master although it replicates from a server outside. It is not if its GTIDs show that nothing was
+/// ever written there: then read_only was only forgotten. A server that Baton promoted need not have written yet.
+bool isExternallyFedMaster(const Cluster &cluster, const Server &server);
+
 } // namespace baton

@@ -26,6 +26,14 @@ struct Server {
 };
 using ServerPtr = std::shared_ptr<const Server>;
 
+/// The writable master of another tree that was once part of the same cluster.
+struct OtherMaster {
+    InstanceKey key;
+    Wall since;                ///< see Origin::left
+    bool isNamedApart = false; ///< both trees have aliases, so they are taken to be separate on purpose
+    bool operator==(const OtherMaster &) const = default;
+};
+
 /// One replication tree.
 struct Cluster {
     QString name;  ///< the root's `host:port`
@@ -34,12 +42,14 @@ struct Cluster {
     QStringList formerNames; ///< before its master was replaced, the latest first
     /// The same for each tree within the cluster that has a master of its own (isFedMaster()), by that master's name.
     QHash<QString, QStringList> formerNamesWithin;
-    QStringList outerNames; ///< of a tree made by treeLedBy(): the names of the whole cluster, which filters match too
+    QStringList
+        outerNames; ///< filters match these too: the members of a group, or the whole cluster around treeLedBy()
     /// For a former master that stands alone: the cluster that its successor leads. Empty for every other cluster.
     QString successorCluster;
     /// For a cluster without an alias: another cluster that has the one which this one's master suggests. Empty otherwise.
     QString aliasHolder;
-    QList<ServerPtr> servers; ///< ordered by key
+    QList<OtherMaster> otherMasters; ///< ordered by key
+    QList<ServerPtr> servers;        ///< ordered by key
 
     /// Null when the key is not a member.
     ServerPtr find(const InstanceKey &key) const;

@@ -18,6 +18,13 @@ bool Instance::isMaster() const
     return !isReplica() && (!group.isMember() || group.memberRole == u"PRIMARY");
 }
 
+TopologyKind Instance::topologyKind() const
+{
+    if (group.id().isEmpty())
+        return TopologyKind::Asynchronous;
+    return group.isGalera ? TopologyKind::Galera : TopologyKind::GroupReplication;
+}
+
 bool Instance::replicaRunning() const
 {
     return isReplica() && replication.ioThread == ThreadState::Running && replication.sqlThread == ThreadState::Running;

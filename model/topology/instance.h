@@ -66,6 +66,8 @@ struct SemiSync {
     quint64 masterTimeoutMs = 0;
     int waitForReplicaCount = 0;
     int clients = 0;
+    /// Commits wait before they are visible (AFTER_SYNC), and also while no replica is connected.
+    bool waitsAfterSync = false;
     bool sourceWords = false; ///< its variables are named `…_source_…` and `…_replica_…` (MySQL 8.0.26+ plugins)
     /// A master whose commits wait for more acknowledgements than it has replicas to give them.
     bool lacksReplicas() const
@@ -84,15 +86,25 @@ struct GroupMember {
     bool operator==(const GroupMember &) const = default;
 };
 
+/// Who chooses the writable server: Baton for asynchronous replication, otherwise the group.
+enum class TopologyKind { Asynchronous, GroupReplication, Galera };
+
 struct Group {
-    QString name;
+    QString name; ///< empty while it is outside its group; for Galera the cluster's state UUID
     bool singlePrimary = true;
     QString memberState;
     QString memberRole;
     QList<InstanceKey> members;
     InstanceKey primary;
     QList<GroupMember> view; ///< every member that this one sees, itself included, ordered by key; not stored
+    QString offlineFrom{};   ///< the group that it is configured for and has left, or not yet joined
+    bool isGalera = false;
+    bool hasOwnGtids = false; ///< Galera without wsrep_gtid_mode: its GTIDs mean something else on the other nodes
+
     bool isMember() const { return !name.isEmpty() && memberState != u"OFFLINE"; }
+    bool isOnline() const { return memberState == u"ONLINE"; }
+    /// The same for all servers that are configured for one group.
+    const QString &id() const { return name.isEmpty() ? offlineFrom : name; }
     bool operator==(const Group &) const = default;
 };
 
@@ -112,6 +124,7 @@ struct Instance {
     QString versionComment;
     bool readOnly = false;
     bool superReadOnly = false;
+    bool offlineMode = false; ///< MySQL's offline_mode: only administrators can connect
     QString binlogFormat;
     QString binlogRowImage;
     bool logBin = false;
@@ -151,6 +164,9 @@ struct Instance {
     /// A replica: has a master (even a detached one), and a log file or GTID to read on from.
     bool isReplica() const;
     bool isMaster() const;
+    TopologyKind topologyKind() const;
+    /// Whether its group decides if it is writable. Baton then neither promotes it nor changes its read_only unasked.
+    bool belongsToGroup() const { return topologyKind() != TopologyKind::Asynchronous; }
     bool isMultiSource() const { return !otherChannels.isEmpty(); }
     bool isBinlogServer() const { return version.flavor() == Flavor::MaxScale; }
     bool replicaRunning() const;

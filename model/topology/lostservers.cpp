@@ -33,12 +33,22 @@ static bool followsWhoWrites(const FleetSnapshot &fleet, const Server &server, c
         && (!successor || mastersAbove(fleet, server.key()).contains(successor->key()));
 }
 
+/// Whether the server and its source were both probed after the recovery marked it. Stored times have whole seconds.
+static bool isProbedSinceLost(const FleetSnapshot &fleet, const Server &server)
+{
+    const ServerPtr master = fleet.find(server.instance.replication.master);
+    const Wall marked = server.marks.downtime->begin + 2s;
+    return master && master->observation.valid()
+        && std::min(master->observation.lastSeenWall, server.observation.lastSeenWall) > marked;
+}
+
 QList<InstanceKey> foundAgain(const FleetSnapshot &fleet, const Policy &policy, Mono now, Wall wallNow)
 {
     QList<InstanceKey> found;
     const QHash<QString, int> roots = rootsPerAlias(fleet);
     for (const ServerPtr &server : fleet.servers) {
-        if (!isLostInRecovery(server->marks) || wallNow - server->marks.downtime->begin < kLostAtLeast
+        if (!isLostInRecovery(server->marks)
+            || (wallNow - server->marks.downtime->begin < kLostAtLeast && !isProbedSinceLost(fleet, *server))
             || !freshnessOf(server->observation, policy, now, wallNow).valid)
             continue;
         const ServerPtr successor = successorOf(fleet, server->key());

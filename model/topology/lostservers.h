@@ -7,10 +7,10 @@
 
 namespace baton {
 
-/// Baton does not end the downtime that a recovery began before it is this old.
+/// Baton does not end the downtime that a recovery began before it is this old, unless newer probes show that the server replicates.
 constexpr Duration kLostAtLeast = 60s;
 
-/// Servers that a recovery marked as lost and that work again: downtimed for a minute at least, their newest check is valid, and either
+/// Servers that a recovery marked as lost and that work again: their newest check is valid, and either
 /// they replicate from a server that is not lost itself, or they are a root and the only one that suggests its cluster alias. A master
 /// that was replaced works again only when it replicates, directly or not, from the server that took its place.
 QList<InstanceKey> foundAgain(const FleetSnapshot &fleet, const Policy &policy, Mono now, Wall wallNow);

@@ -33,6 +33,13 @@ struct Closing {
     bool byRestart = false; ///< it was restarted, and its configuration makes it read-only
 };
 
+/// The cluster in which a server was a replica before it became a master.
+struct Origin {
+    QString clusterName; ///< empty when it was never seen as a replica, or is one
+    Wall left;           ///< when it was first seen without a source
+    bool operator==(const Origin &) const = default;
+};
+
 /// What this Baton itself knows about talking to one server, by its own boot clock. All times are of this process.
 struct Observation {
     Contact contact = Contact::Never;
@@ -42,9 +49,10 @@ struct Observation {
     Mono failingSince = kNever; ///< first failure since lastAnswered; kNever while it answers
     /// Hanging: since when Baton has tried to open a new connection without success; kNever before that and after an answer.
     Mono triedAnew = kNever;
-    bool waits = false;   ///< Alive: it answers over new connections, but a query of the probe waits for a lock
-    bool partial = false; ///< the newest answer broke off after its essential part
-    int errorNumber = 0;  ///< client or server error of the newest failure
+    bool waits = false;    ///< Alive: it answers over new connections, but a query of the probe waits for a lock
+    bool partial = false;  ///< the newest answer broke off after its essential part
+    bool timedOut = false; ///< the newest failure came after a wait, unlike a refused connection
+    int errorNumber = 0;   ///< client or server error of the newest failure
     /// The newest failure in words for a person, with the remedy: `discover`, `explain` and instance details show it.
     QString errorText;
     /// Further troubles of a server that answers, such as a configured query that fails or is slow, or a useless host name.
@@ -69,6 +77,7 @@ struct Observation {
 
     /// Set for a master that is read-only.
     Closing closing;
+    Origin origin;
 
     /// When its errant transactions were last seen to change.
     Mono wroteOwn = kNever;
@@ -94,6 +103,11 @@ struct Observation {
     LogMark written, writtenBefore;
 
     bool valid() const { return contact == Contact::Answered; }
+    /// No response of any kind: the server may only be stalled.
+    bool isSilent() const
+    {
+        return failingSince != kNever && (timedOut || (contact == Contact::Hanging && errorNumber == 0));
+    }
     bool receiverWasTested() const { return receiverTested != kNever || noTestUntil != kNever; }
 };
 

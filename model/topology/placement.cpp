@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/fleet.h"
+#include "model/topology/groups.h"
 
 #include <algorithm>
 
@@ -8,13 +9,13 @@ namespace baton {
 
 namespace {
 
-/// The server directly above in the tree: for a group's secondary the primary, for every other server its master.
-const InstanceKey &parentOf(const Server &server)
+/// The server directly above in the tree: the head of its group, or else its source.
+InstanceKey parentOf(const Server &server, const QHash<QString, InstanceKey> &heads)
 {
-    const Group &group = server.instance.group;
-    if (group.isMember() && group.primary.isValid() && group.primary != server.key())
-        return group.primary;
-    return server.instance.replication.master;
+    const Instance &instance = server.instance;
+    const bool isInGroup = instance.group.isMember() || (instance.belongsToGroup() && !instance.isReplica());
+    const InstanceKey head = isInGroup ? heads.value(instance.group.id()) : InstanceKey{};
+    return head.isValid() && head != server.key() ? head : instance.replication.master;
 }
 
 /// Upstream's ancestry: UUIDs from the root down to this server, then the group's name; unknown ones leave no gap.
@@ -42,8 +43,9 @@ public:
             numbers.insert(server->key(), int(m_servers.size()));
             m_servers << server.get();
         }
+        const QHash<QString, InstanceKey> heads = groupHeads(servers);
         for (const Server *server : std::as_const(m_servers))
-            m_parents << numbers.value(parentOf(*server), kNone);
+            m_parents << numbers.value(parentOf(*server, heads), kNone);
         m_states.fill(State::New, m_servers.size());
         m_placements.resize(m_servers.size());
     }

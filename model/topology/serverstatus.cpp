@@ -49,6 +49,8 @@ QStringList problemsOf(const Instance &instance, const Policy &policy, const Fre
         problems << QStringLiteral("replication_lag");
     if (!instance.gtidErrant.isEmpty())
         problems << QStringLiteral("errant_gtid");
+    if (instance.offlineMode)
+        problems << QStringLiteral("offline_mode");
     if (!instance.group.name.isEmpty() && instance.group.memberState != u"ONLINE")
         problems << QStringLiteral("group_replication_member_not_online");
     return problems;

@@ -97,6 +97,7 @@ FocusScope {
         case "open": return qsTr("running")
         case "done": return qsTr("done")
         case "failed": return qsTr("failed")
+        case "partly done": return qsTr("partly done")
         case "undone": return qsTr("taken back")
         case "shadow": return qsTr("only recorded")
         default: return act.outcome

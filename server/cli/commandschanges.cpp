@@ -220,7 +220,7 @@ Status change(const CommandContext &context)
     for (const QString &warning : end.plan.warnings)
         logWarning(warning);
     for (const QString &error : end.errors)
-        logError(error);
+        logError(QStringLiteral("partly done: %1").arg(error));
     printerOf(context.command)(context, end);
     return Done{};
 }

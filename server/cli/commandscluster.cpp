@@ -154,7 +154,7 @@ Status replicationAnalysis(const CommandContext &context)
         for (const FindingView &view : inNotedWords(views, *cluster, noted, analysis.policy))
             findings << view.finding;
     }
-    std::stable_sort(findings.begin(), findings.end(), isListedBefore);
+    findings = asReplicationAnalysis(findings);
     // Servers in downtime or maintenance are not listed here; the API and explain show them.
     findings.removeIf(
         [](const Finding &finding) { return finding.skippableDueToDowntime || finding.skippableDueToMaintenance; });

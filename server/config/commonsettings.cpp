@@ -26,6 +26,8 @@ constexpr std::array kCommonKeys{
     u"FailMasterPromotionIfSQLThreadNotUpToDate",
     u"FailMasterPromotionOnLagMinutes",
     u"FailureConfirmationMilliseconds",
+    u"SilentMasterWaitMilliseconds",
+    u"SilentLosslessMasterWaitMilliseconds",
     u"FenceMasterOnIsolation",
     u"HostnameResolveMethod",
     u"KVClusterMasterPrefix",

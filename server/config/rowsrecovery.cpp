@@ -116,6 +116,10 @@ const QList<SettingRow> &recoverySettingRows()
         // Baton's own
         {u"FailureConfirmationMilliseconds", &Settings::failureConfirmationMilliseconds,
          u"Hold an automatic recovery until the evidence of a death has stood this long", SettingUse::Live, 0},
+        {u"SilentMasterWaitMilliseconds", &Settings::silentMasterWaitMilliseconds,
+         u"How long a master may be unresponsive before a failover that can lose writes", SettingUse::Live, 0},
+        {u"SilentLosslessMasterWaitMilliseconds", &Settings::silentLosslessMasterWaitMilliseconds,
+         u"How long a master with lossless semi-sync may be unresponsive before a failover", SettingUse::Live, 0},
         {u"MaxLostTransactions", &Settings::maxLostTransactions,
          u"A failover that would lose more, as far as is known, is left to people; -1 any number", SettingUse::Live,
          -1},

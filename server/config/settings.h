@@ -257,6 +257,8 @@ struct Settings {
 
     // Baton's own
     qint64 failureConfirmationMilliseconds = 0;
+    qint64 silentMasterWaitMilliseconds = 8000;
+    qint64 silentLosslessMasterWaitMilliseconds = 0;
     bool everyAddressIsAServer = false;
     QStringList hookHiddenVariables;
     QString etcdAddress;

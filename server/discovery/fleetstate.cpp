@@ -3,15 +3,16 @@
 #include "server/discovery/fleetstate.h"
 
 #include "model/topology/identity.h"
+#include "model/topology/lineage.h"
 
 namespace baton {
 
 static bool sameShape(const Server &a, const Server &b)
 {
-    return a.instance.replication.master == b.instance.replication.master
-        && a.instance.group.primary == b.instance.group.primary && a.instance.group.name == b.instance.group.name
-        && a.instance.group.isMember() == b.instance.group.isMember() && a.instance.serverUuid == b.instance.serverUuid
-        && a.instance.isReplica() == b.instance.isReplica()
+    return a.instance.replication.master == b.instance.replication.master && a.instance.group == b.instance.group
+        && isWritableMaster(a) == isWritableMaster(b)
+        && (!a.instance.belongsToGroup() || a.observation.valid() == b.observation.valid())
+        && a.instance.serverUuid == b.instance.serverUuid && a.instance.isReplica() == b.instance.isReplica()
         && a.instance.suggestedClusterAlias == b.instance.suggestedClusterAlias;
 }
 
@@ -32,6 +33,7 @@ void FleetState::put(Server server, bool news)
         server.depth = before->depth;
         server.isCoMaster = before->isCoMaster;
         server.ancestryUuid = before->ancestryUuid;
+        server.observation.origin = originAfter(*before, server);
     }
     m_allDirty = m_allDirty || !before || !sameShape(*before, server);
     identify(before.get(), server);
@@ -92,6 +94,7 @@ void FleetState::setMarks(FleetMarks marks)
             continue;
         Server server = *held;
         server.marks = std::move(own);
+        m_allDirty = m_allDirty || isWritableMaster(*held) != isWritableMaster(server);
         m_changed.insert(server.key());
         m_news.insert(server.key());
         held = std::make_shared<const Server>(std::move(server));
@@ -134,32 +137,64 @@ void FleetState::placeEverybody(Commit &commit)
         }
         members[place.clusterName].append(*it);
     }
-    QHash<QString, QString> successors;
-    for (auto it = m_marks.formerNames.cbegin(); it != m_marks.formerNames.cend(); ++it) {
-        for (const QString &name : members.contains(it.key()) ? it.value() : QStringList())
-            successors.insert(name, it.key());
-    }
-    const QHash<QString, QString> holders = aliasHolders(members);
     const QHash<QString, ClusterPtr> former = std::exchange(m_clusters, {});
-    for (auto it = members.cbegin(); it != members.cend(); ++it) {
-        const ClusterPtr before = former.value(it.key());
-        const QString successor = it->size() == 1 ? successors.value(it.key()) : QString();
-        const QString holder = successors.contains(it.key()) ? QString() : aliasHolder(it.key(), it.value(), holders);
-        const ClusterPtr made = makeCluster(it.key(), it.value(), successor, holder);
+    for (Cluster &cluster : makeClusters(members)) {
+        const ClusterPtr made = std::make_shared<const Cluster>(std::move(cluster));
+        const ClusterPtr before = former.value(made->name);
         // Only clusters that differ count as changed, so that a new shape of one tree does not cause hundreds to be analysed again.
         const bool same = before && before->servers == made->servers && before->alias == made->alias
             && before->domain == made->domain && before->formerNames == made->formerNames
             && before->formerNamesWithin == made->formerNamesWithin
-            && before->successorCluster == made->successorCluster && before->aliasHolder == made->aliasHolder;
-        m_clusters.insert(it.key(), same ? before : made);
+            && before->successorCluster == made->successorCluster && before->aliasHolder == made->aliasHolder
+            && before->otherMasters == made->otherMasters;
+        m_clusters.insert(made->name, same ? before : made);
         if (!same)
-            commit.changedClusters.insert(it.key());
+            commit.changedClusters.insert(made->name);
     }
     for (auto it = former.cbegin(); it != former.cend(); ++it) {
         if (!m_clusters.contains(it.key()))
             commit.changedClusters.insert(it.key());
     }
     commit.news = commit.changedClusters;
+}
+
+QList<Cluster> FleetState::makeClusters(const QHash<QString, QList<ServerPtr>> &members) const
+{
+    QHash<QString, QString> successors;
+    for (auto it = m_marks.formerNames.cbegin(); it != m_marks.formerNames.cend(); ++it) {
+        for (const QString &name : members.contains(it.key()) ? it.value() : QStringList())
+            successors.insert(name, it.key());
+    }
+    const QHash<QString, QString> holders = aliasHolders(members);
+    QList<Cluster> clusters;
+    for (auto it = members.cbegin(); it != members.cend(); ++it) {
+        const QString successor = it->size() == 1 ? successors.value(it.key()) : QString();
+        const QString holder = successors.contains(it.key()) ? QString() : aliasHolder(it.key(), it.value(), holders);
+        clusters << makeCluster(it.key(), it.value(), successor, holder);
+    }
+    findOtherMasters(clusters);
+    return clusters;
+}
+
+/// An alias is stored under the master's name. During a switchover, record and topology change at different moments, and an election
+/// in a group changes no record. So a cluster without an alias has that of the member which was, or is becoming, its master.
+QString FleetState::aliasOf(const QString &name, const QList<ServerPtr> &servers) const
+{
+    const auto root =
+        std::find_if(servers.cbegin(), servers.cend(), [](const ServerPtr &one) { return one->depth == 0; });
+    if (const QString own = m_marks.clusterAlias.value(name, name); own != name || root == servers.cend())
+        return own;
+    for (const ServerPtr &server : servers) {
+        const QString key = server->key().toString();
+        const QString alias = m_marks.clusterAlias.value(key, key);
+        const bool isSameGroup =
+            server->instance.belongsToGroup() && server->instance.group.id() == (*root)->instance.group.id();
+        if (alias != key
+            && (isSameGroup || m_marks.formerNames.value(key).contains(name)
+                || (*root)->observation.origin.clusterName == key))
+            return alias;
+    }
+    return name;
 }
 
 /// Alias → cluster. One whose master does not answer is left out: its successor suggests the alias a moment before it has it.
@@ -210,25 +245,27 @@ void FleetState::replaceChanged(Commit &commit)
     }
 }
 
-ClusterPtr FleetState::makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor,
-                                   const QString &holder) const
+Cluster FleetState::makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor,
+                                const QString &holder) const
 {
     std::sort(servers.begin(), servers.end(),
               [](const ServerPtr &a, const ServerPtr &b) { return a->key() < b->key(); });
     Cluster cluster;
     cluster.name = name;
-    cluster.alias = m_marks.clusterAlias.value(name, name);
+    cluster.alias = aliasOf(name, servers);
     cluster.domain = m_marks.clusterDomain.value(name);
     cluster.formerNames = m_marks.formerNames.value(name);
     for (const ServerPtr &server : std::as_const(servers)) {
         const QString key = server->key().toString();
         if (const QStringList former = m_marks.formerNames.value(key); key != name && !former.isEmpty())
             cluster.formerNamesWithin.insert(key, former);
+        if (server->instance.belongsToGroup() && !server->instance.isReplica())
+            cluster.outerNames << key;
     }
     cluster.successorCluster = successor;
     cluster.aliasHolder = holder;
     cluster.servers = std::move(servers);
-    return std::make_shared<const Cluster>(std::move(cluster));
+    return cluster;
 }
 
 } // namespace baton

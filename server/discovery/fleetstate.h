@@ -49,8 +49,10 @@ public:
 private:
     void placeEverybody(Commit &commit);
     void replaceChanged(Commit &commit);
-    ClusterPtr makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor,
-                           const QString &holder) const;
+    QList<Cluster> makeClusters(const QHash<QString, QList<ServerPtr>> &members) const;
+    QString aliasOf(const QString &name, const QList<ServerPtr> &servers) const;
+    Cluster makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor,
+                        const QString &holder) const;
     QHash<QString, QString> aliasHolders(const QHash<QString, QList<ServerPtr>> &members) const;
     QString aliasHolder(const QString &name, const QList<ServerPtr> &servers,
                         const QHash<QString, QString> &holders) const;

@@ -158,6 +158,7 @@ void noteFailure(const Error &error, bool waits, const AttemptTimes &times, Obse
         contact = Contact::Hanging;
     seen.contact = contact;
     seen.waits = waits;
+    seen.timedOut = times.done - times.sent >= 500ms;
     seen.partial = false;
     seen.errorNumber = error.native;
     seen.errorText = error.message;

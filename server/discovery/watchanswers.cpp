@@ -133,10 +133,15 @@ bool Watch::learnt(const ProbeDone &done, const std::optional<Observation> &unju
     return false;
 }
 
-static void findErrant(const Server &before, const ServerPtr &master, Server &after)
+static void findErrant(const Server &before, const ServerPtr &formerMaster, const ServerPtr &master, Server &after)
 {
     if (after.observation.partial)
         return;
+    if (master && formerMaster && formerMaster != master && formerMaster->observation.valid()
+        && !formerMaster->instance.gtidErrant.isEmpty() && !after.instance.isMultiSource()) {
+        after.instance.gtidErrant = errantAfterMove(before, after, *formerMaster, *master);
+        return;
+    }
     after.instance.gtidErrant = master ? errantGtids(before, after, *master) : QString();
     const bool isCompared = before.observation.lastComplete != kNever && !after.instance.gtidErrant.isEmpty();
     if (isCompared && after.instance.gtidErrant != before.instance.gtidErrant)
@@ -153,12 +158,13 @@ QList<InstanceKey> Watch::refine(const Server &before, Server &after)
     const InstanceKey key = after.key();
     dropLeftOver(before, !m_servers.replicasOf(key).isEmpty(), m_servers.find(after.instance.replication.master),
                  m_clock.wall(), after);
-    if (after.instance.group.isMember() && !after.instance.group.primary.isValid())
+    if (after.instance.group.isMember() && after.instance.group.singlePrimary
+        && !after.instance.group.primary.isValid())
         after.instance.group.primary = electedPrimary(m_servers.state(), after);
     const ServerPtr master = m_servers.find(after.instance.replication.master);
     applyMetadata(m_options.metadata, m_queryResults.value(key), master, before.clusterName,
                   m_servers.marks().aliasOverride.value(before.clusterName), after);
-    findErrant(before, master, after);
+    findErrant(before, m_servers.find(before.instance.replication.master), master, after);
     QList<InstanceKey> next = neighbours(after.instance, m_options.filters);
     next.removeIf([&named](const InstanceKey &one) { return named.unsettled.contains(one); });
     return next;

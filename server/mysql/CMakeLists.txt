@@ -7,6 +7,7 @@ baton_add_library(baton_mysql
     dialectrows.cpp
     errantlogs.cpp
     grants.cpp
+    galerareader.cpp
     groupreader.cpp
     heldrights.cpp
     link.cpp

@@ -45,14 +45,17 @@ const SemiSyncWords &semiSyncWords(bool source)
     // MySQL manual, "Configuring Semisynchronous Replication": which plugin is installed decides, not the version. MariaDB
     // has it built in, by the older names, and waits for one replica.
     static constexpr SemiSyncWords kSource{
-        "rpl_semi_sync_source_enabled", "rpl_semi_sync_replica_enabled",
-        "rpl_semi_sync_source_timeout", "rpl_semi_sync_source_wait_for_replica_count",
-        "rpl_semi_sync_source_status",  "rpl_semi_sync_source_clients",
-        "rpl_semi_sync_replica_status"};
-    static constexpr SemiSyncWords kMaster{"rpl_semi_sync_master_enabled", "rpl_semi_sync_slave_enabled",
-                                           "rpl_semi_sync_master_timeout", "rpl_semi_sync_master_wait_for_slave_count",
-                                           "rpl_semi_sync_master_status",  "rpl_semi_sync_master_clients",
-                                           "rpl_semi_sync_slave_status"};
+        "rpl_semi_sync_source_enabled",        "rpl_semi_sync_replica_enabled",
+        "rpl_semi_sync_source_timeout",        "rpl_semi_sync_source_wait_for_replica_count",
+        "rpl_semi_sync_source_status",         "rpl_semi_sync_source_clients",
+        "rpl_semi_sync_replica_status",        "rpl_semi_sync_source_wait_point",
+        "rpl_semi_sync_source_wait_no_replica"};
+    static constexpr SemiSyncWords kMaster{
+        "rpl_semi_sync_master_enabled",      "rpl_semi_sync_slave_enabled",
+        "rpl_semi_sync_master_timeout",      "rpl_semi_sync_master_wait_for_slave_count",
+        "rpl_semi_sync_master_status",       "rpl_semi_sync_master_clients",
+        "rpl_semi_sync_slave_status",        "rpl_semi_sync_master_wait_point",
+        "rpl_semi_sync_master_wait_no_slave"};
     return source ? kSource : kMaster;
 }
 

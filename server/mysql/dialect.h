@@ -90,6 +90,7 @@ struct Dialect {
 struct SemiSyncWords {
     const char *masterEnabled, *replicaEnabled, *masterTimeout, *waitForCount;
     const char *masterStatus, *masterClients, *replicaStatus;
+    const char *waitPoint, *waitsWithoutReplicas;
 };
 
 /// The names that the source/replica plugins have, or those of the master/slave plugins (and of MariaDB).

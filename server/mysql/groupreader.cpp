@@ -61,9 +61,10 @@ QString groupMembersQuestion(const Dialect &dialect)
 QString variablesQuestion(const Dialect &dialect)
 {
     if (groupMembersQuestion(dialect).isEmpty())
-        return QStringLiteral("SHOW GLOBAL VARIABLES LIKE 'rpl_semi_sync_%'");
+        return QStringLiteral(
+            "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name = 'wsrep_gtid_mode'");
     return QStringLiteral("SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN ('%1', "
-                          "'%2')")
+                          "'%2', 'offline_mode')")
         .arg(QLatin1StringView(kGroupName), QLatin1StringView(kSinglePrimary));
 }
 
@@ -76,11 +77,14 @@ QString variablesByName(const ResultSet &variables)
     };
     for (const bool source : {true, false}) {
         const SemiSyncWords &words = semiSyncWords(source);
-        for (const char *name : {words.masterEnabled, words.replicaEnabled, words.masterTimeout, words.waitForCount})
+        for (const char *name : {words.masterEnabled, words.replicaEnabled, words.masterTimeout, words.waitForCount,
+                                 words.waitPoint, words.waitsWithoutReplicas})
             add(name);
     }
     add(kGroupName);
     add(kSinglePrimary);
+    add("offline_mode");
+    add("wsrep_gtid_mode");
     return QStringLiteral("SELECT ") + (found.isEmpty() ? QStringLiteral("NULL") : found.join(QStringLiteral(", ")));
 }
 
@@ -91,8 +95,14 @@ bool hasGroupPlugin(const ResultSet &variables)
 
 void readGroupWithoutMembers(const ResultSet &variables, Instance &to)
 {
+    if (to.group.isGalera) {
+        const auto mode = variables.named("wsrep_gtid_mode");
+        to.group.hasOwnGtids = mode && !isOn(*mode);
+        return;
+    }
+
     const QString name = QString::fromUtf8(variables.named(kGroupName).value_or(QByteArrayView()));
-    if (name != to.group.name) {
+    if (name != to.group.name || name.isEmpty()) {
         to.group = {};
         to.group.name = name;
     }
@@ -104,13 +114,15 @@ void readGroup(const ResultSet &variables, const ResultSet &members, Instance &t
 {
     readGroupWithoutMembers(variables, to);
     Group &group = to.group;
-    if (group.name.isEmpty() || members.isEmpty())
+    if (group.name.isEmpty() || group.isGalera || members.isEmpty())
         return;
     const QList<GroupMember> view = readView(members, to);
     const auto own =
         std::find_if(view.cbegin(), view.cend(), [&](const GroupMember &one) { return one.key == to.key; });
     if (own == view.cend() || own->state == u"OFFLINE") {
+        const QString name = group.name;
         group = {};
+        group.offlineFrom = name;
         return;
     }
     group.view = view;

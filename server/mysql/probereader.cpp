@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/identity.h"
 #include "server/mysql/dialect.h"
+#include "server/mysql/galerareader.h"
 #include "server/mysql/groupreader.h"
 #include "server/mysql/probescript.h"
 #include "server/mysql/replicationreader.h"
@@ -61,6 +62,7 @@ void readStatus(const ResultSet &set, Instance &to)
         const auto position = set.named("Binlog_snapshot_position");
         to.binlog = {QString::fromUtf8(*file), position.value_or(QByteArrayView()).toLongLong()};
     }
+    readGalera(set, to);
     to.semiSync.masterStatus = isOn(value(&SemiSyncWords::masterStatus));
     to.semiSync.clients = value(&SemiSyncWords::masterClients).toInt();
     to.semiSync.replicaStatus = isOn(value(&SemiSyncWords::replicaStatus));
@@ -80,6 +82,8 @@ void readSemiSync(const ResultSet &set, Instance &to)
     to.semiSync.masterEnabled = isOn(master);
     to.semiSync.replicaEnabled = isOn(replica);
     to.semiSync.masterTimeoutMs = value(&SemiSyncWords::masterTimeout).toULongLong();
+    to.semiSync.waitsAfterSync =
+        value(&SemiSyncWords::waitPoint) == "AFTER_SYNC" && isOn(value(&SemiSyncWords::waitsWithoutReplicas));
     // MariaDB waits for one replica and has no variable for it.
     const QByteArrayView count = value(&SemiSyncWords::waitForCount);
     to.semiSync.waitForReplicaCount = count.isEmpty() ? (to.semiSync.available ? 1 : 0) : count.toInt();
@@ -145,6 +149,7 @@ Instance readAnswers(const ProbeScript &script, const QList<ResultSet> &sets, co
         case Section::BinlogStatus: read.binlog = {set.text(u"File"), set.number(u"Position")}; break;
         case Section::SemiSync:
             readSemiSync(set, read);
+            read.offlineMode = isOn(set.named("offline_mode").value_or(QByteArrayView()));
             variables = &set;
             break;
         case Section::GroupMembers: readGroup(variables ? *variables : ResultSet(), set, read); break;

@@ -36,6 +36,7 @@ constexpr auto kVital =
 constexpr auto kStatus =
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('Uptime', 'Slave_received_heartbeats', 'Binlog_snapshot_file',"
     " 'Binlog_snapshot_position',"
+    " 'wsrep_cluster_state_uuid', 'wsrep_cluster_status', 'wsrep_local_state', 'wsrep_incoming_addresses',"
     " 'Rpl_semi_sync_master_status', 'Rpl_semi_sync_master_clients', 'Rpl_semi_sync_slave_status',"
     " 'Rpl_semi_sync_source_status', 'Rpl_semi_sync_source_clients', 'Rpl_semi_sync_replica_status')";
 
@@ -135,7 +136,7 @@ bool isWanted(Section section, const ProbeMemory &memory)
     switch (section) {
     case Section::Vital:
     case Section::ReplicaStatus: return true;
-    case Section::GroupMembers: return memory.groups;
+    case Section::GroupMembers: return memory.groups && extent != Extent::Links;
     case Section::Heartbeats: return extent == Extent::Whole || extent == Extent::Witness;
     case Section::Dumpers: return extent == Extent::Whole;
     case Section::Replicas: return extent == Extent::Whole && memory.questions.replicaHosts;

@@ -36,7 +36,7 @@ enum class Extent {
     Whole,
     Witness, ///< not which replicas read the server's log, which takes longest
     Brief,   ///< nor heartbeats
-    Links,   ///< only the server itself, its replication and its group: half the work of a whole answer
+    Links,   ///< only the server itself and its replication: half the work of a whole answer
 };
 
 /// What is remembered between probes of one server.

@@ -13,7 +13,8 @@ bool PlanRunner::isPromotion(const QList<Ended> &ended)
 /// Asks the successor itself: only the answer to the promotion may have been lost, and clients may write there already.
 bool PlanRunner::acceptsWritesAllTheSame(const QList<Ended> &ended)
 {
-    if (!isPromotion(ended))
+    // A step without a record has sent nothing; its target may simply be a replica with read_only=0.
+    if (!isPromotion(ended) || ended.first().record.prior.isEmpty())
         return false;
     const InstanceKey &successor = m_result.plan.successor;
     const Result<bool> writeable = m_jobs.with<bool>(successor, 1s, [](ServerJob &job) -> Result<bool> {

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Making a plan anew while it runs: at its checkpoints, and when a server cannot do its part.
+#include "model/planning/singlemaster.h"
 #include "server/plans/planrunner.h"
 
 namespace baton {
@@ -45,6 +46,9 @@ StepOutcome PlanRunner::planAgain()
     if (!again.ok()) {
         outcome = {again.error(), again.error().message};
     } else {
+        Plan revision = *again;
+        revision.peers = peersOfRevision(m_result.plan, revision);
+        again = std::move(revision);
         outcome.text = comparedWithForecast(*again, m_result.plan);
         const Status saved = m_records.plans.replacePlan(m_uid, *again, m_records.clock.wall());
         if (isTakenOver(saved) || !saved.ok())
@@ -78,7 +82,8 @@ bool PlanRunner::chooseAnother(const QList<Ended> &ended)
             return false;
         // Of a step's two servers the silent one is at fault, else the donor, unless the error is a Conflict: then the applier of the target
         // has stopped. A donor that is ruled out wrongly is no successor any more, and what only it has received would be lost.
-        const bool others = step.other.isValid() && one.status.error().code != ErrorCode::Conflict;
+        const bool others =
+            step.other.isValid() && step.text != kFromNewerVersion && one.status.error().code != ErrorCode::Conflict;
         const InstanceKey atFault = one.silent.isValid() ? one.silent : others ? step.other : step.target;
         m_lessons.unable.insert(atFault, one.record.outcome);
     }

@@ -33,6 +33,18 @@ void PlanRunner::noticeRefusal()
         isTakenOver(Error{ErrorCode::Forbidden, QStringLiteral("no majority has confirmed this raft leader in time")});
 }
 
+/// A failed plan whose end cannot be recorded stays open. The node that takes it over runs its hooks, so this one must not.
+void PlanRunner::confirmOwnership()
+{
+    if (m_handedOver)
+        return;
+    if (const Status ours = m_records.plans.stillOurs(m_uid); !ours.ok()) {
+        m_handedOver = true;
+        logWarning(QStringLiteral("\"%1\" has failed (%2); the leader concludes it when the backend is available: %3")
+                       .arg(m_result.plan.summary, m_result.errors.join(u"; "), ours.error().message));
+    }
+}
+
 /// Whether another process has taken the plan over. From then on nothing more is done here.
 bool PlanRunner::isTakenOver(const Status &recorded)
 {

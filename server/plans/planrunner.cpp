@@ -107,6 +107,8 @@ Execution PlanRunner::concluded(bool successful)
 {
     m_jobs.permitBy({});
     noticeRefusal();
+    if (!successful && m_result.plan.successor.isValid())
+        confirmOwnership();
     m_result.handedOver = m_handedOver;
     m_result.successful = successful && !m_handedOver;
     m_result.outage = outageOf(m_done);
@@ -366,7 +368,8 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
             [this, step](const Coordinates &from, Duration left) { return m_delegate.fetchFromLogs(step, from, left); },
             promotionPointIn(m_former + m_done, m_result.plan.successor),
             [this](const QString &host) { return m_records.plans.virtualNameOf(host); },
-            !m_result.plan.isChange() || m_result.plan.isSwitch()};
+            !m_result.plan.isChange() || m_result.plan.isSwitch(),
+            m_result.plan.peers};
         StepOutcome outcome = runStep(m_jobs, step, options);
         const std::lock_guard lock(beginning->mutex);
         beginning->record = nullptr;
@@ -381,7 +384,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
     return keepRecord(step);
 }
 
-/// Records that a step is about to start. Before the point of no return a step does not start if it cannot be
+/// Records that a step is about to start. Up to the point of no return a step does not start if it cannot be
 /// recorded; after it, finishing matters more. If another process has taken the plan over, the step never starts.
 Status PlanRunner::begin(StepRecord &record)
 {
@@ -394,6 +397,13 @@ Status PlanRunner::begin(StepRecord &record)
     m_records.events.publish(event::RecoveryStep{record});
     if (recorded.ok() || !m_result.pastNoReturn)
         return recorded;
+    // Without this record the next leader would roll back a promotion that has happened.
+    if (record.stage == m_passedAt && isServerStep(record.step.kind) && record.step.onFailure == OnFailure::Abort) {
+        record.prior = {};
+        return Error{
+            ErrorCode::Refused,
+            QStringLiteral("not begun, because the backend cannot record it: %1").arg(recorded.error().message)};
+    }
     logError(QStringLiteral("Going on past the point of no return without a record: %1").arg(recorded.error().message));
     return Done{};
 }
@@ -529,19 +539,22 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         complete = false;
         return;
     }
-    const StepOutcome outcome = undoStep(m_jobs, record.step, record.prior);
+    const StepOutcome outcome = undoStep(m_jobs, record.step, record.prior, m_result.plan.peers);
     if (was == StepState::Started)
         resumeOthers(record);
     note(QStringLiteral("Undo %1 %2: %3").arg(toString(record.step.kind), record.step.target.toString(), outcome.text));
     if (!outcome.status.ok()) {
         complete = false;
         const QString server = record.step.target.toString();
+        // WriteGate names the remedy itself.
+        const bool isBlocked = outcome.status.error().code == ErrorCode::Refused && outcome.status.error().native == 0;
         const bool isClosed = record.step.kind == StepKind::SetReadOnly || record.step.kind == StepKind::EndWriting;
         m_result.errors.append(
             QStringLiteral("could not take back %1 of %2: %3").arg(toString(record.step.kind), server, outcome.text)
-            + (isClosed ? QStringLiteral(". It is read-only until somebody lets it take writes: set-writeable -i %1")
-                              .arg(server)
-                        : QString()));
+            + (isClosed && !isBlocked
+                   ? QStringLiteral(". It is read-only until somebody lets it take writes: set-writeable -i %1")
+                         .arg(server)
+                   : QString()));
         return;
     }
     if (didForGood(record))

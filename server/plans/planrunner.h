@@ -114,6 +114,7 @@ private:
     };
     void permitStatements();
     void noticeRefusal();
+    void confirmOwnership();
     static bool didNothing(const Ended &one);
     bool walk(int firstStage);
     Next pass(int index);

@@ -16,6 +16,8 @@ DemotedMasters::DemotedMasters(const Clock &clock, DemotedMasterWork &work, Post
 
 void DemotedMasters::replaced(const ServerPtr &master, bool is)
 {
+    if (master->instance.group.isMember())
+        return;
     const InstanceKey &key = master->key();
     {
         const std::lock_guard lock(m_mutex);
@@ -57,8 +59,8 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
     // their marks, because its own memory may be long out of date.
     if (!isOurs)
         m_replaced.remove(key);
-    const bool demoted =
-        isOurs && (handedOver || m_replaced.contains(key) || isLostInRecovery(server.marks) || isFenced(server.marks));
+    const bool demoted = isOurs && !server.instance.group.isMember()
+        && (handedOver || m_replaced.contains(key) || isLostInRecovery(server.marks) || isFenced(server.marks));
     const auto harmless = m_harmless.constFind(key);
     if (!demoted) {
         // The mark of its recovery may be read later than the answer that showed it to be harmless, so that is remembered for a while.

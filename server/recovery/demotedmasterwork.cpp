@@ -3,6 +3,7 @@
 // Makes demoted masters read-only, and counts the transactions that only they have.
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
+#include "model/planning/singlemaster.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/mysql/dialect.h"
@@ -11,7 +12,9 @@
 #include "server/steps/clientsessions.h"
 #include "server/steps/disabledevents.h"
 #include "server/steps/endwriting.h"
+#include "server/steps/startupreadonly.h"
 #include "server/steps/waitingsteps.h"
+#include "server/steps/writegate.h"
 
 namespace baton {
 
@@ -164,12 +167,15 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
         others.append(successor);
     const std::unique_ptr<Session> link = m_parts.connect(key, settings()->link);
     const std::optional<Divergence> own = divergenceFrom(others, ended.instance);
+    ServerJob job(key, m_parts.connect(key, settings()->link));
+    job.instance = ended.instance;
+    const QString persisted = recovery ? persistReadOnly(job) : QString();
     const bool wasPair = recovery
         && (recovery->code == AnalysisCode::DeadCoMaster
             || recovery->code == AnalysisCode::DeadCoMasterAndSomeReplicas);
     const QString message = beginningOfReturn(key)
         + QStringLiteral("%1; %2%3")
-              .arg(ended.text, divergenceText(*link, ended.instance, own),
+              .arg(ended.text + persisted, divergenceText(*link, ended.instance, own),
                    wasPair ? stopMixing(*link, ended.instance, own) : QString());
     audit(QStringLiteral("fence-demoted-master"), message);
     if (recovery)
@@ -205,21 +211,28 @@ void Recoverer::reopen(const InstanceKey &key) const
 {
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
     constexpr Duration kBudget = 5s;
-    const auto done = jobs.with<Done>(key, kBudget, [](ServerJob &job) -> Result<Done> {
-        BATON_CHECK(job.look());
-        BATON_CHECK(job.link.execute(ReplicationWords(job.instance.version).setWriteable()));
-        if (const Status events = resumeEvents(job); !events.ok())
-            logWarning(QStringLiteral("A scheduled event of %1 stays off: %2")
-                           .arg(job.instance.key.toString(), events.error().message));
-        return Done{};
-    });
+    const ClusterPtr cluster = clusterOf(key);
+    QList<Peer> peers = cluster ? peersBelow(*cluster, key) : QList<Peer>();
+    for (const OtherMaster &other : cluster ? cluster->otherMasters : QList<OtherMaster>()) {
+        if (!other.isNamedApart)
+            peers << Peer{other.key};
+    }
+    const auto done =
+        jobs.with<Done>(key, kBudget, [gate = WriteGate(jobs, key, peers)](ServerJob &job) -> Result<Done> {
+            BATON_CHECK(job.look());
+            BATON_CHECK(gate.makeWritable(job));
+            if (const Status events = resumeEvents(job); !events.ok())
+                logWarning(QStringLiteral("A scheduled event of %1 stays off: %2")
+                               .arg(job.instance.key.toString(), events.error().message));
+            return Done{};
+        });
     if (done.ok())
         logWarning(QStringLiteral("%1 takes writes again: no other server has taken over from it").arg(key.toString()));
     else
-        logError(QStringLiteral(
-                     "%1 stays read-only though no other server has taken over from it: %2; SET GLOBAL read_only = OFF "
-                     "there if it is to go on")
-                     .arg(key.toString(), done.error().message));
+        logError(
+            QStringLiteral(
+                "%1 stays read-only after its failover was rolled back: %2. If it is the master: set-writeable -i %1")
+                .arg(key.toString(), done.error().message));
 }
 
 /// The newest recovery that replaced or promoted it.

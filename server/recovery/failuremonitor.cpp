@@ -192,7 +192,8 @@ void FailureMonitor::act(const FindingView &view, const ClusterPtr &cluster, Kno
     if (view.gate.gate == Gate::EvidenceLacking)
         testReceivers(finding.evidence, cluster, key);
     // The failure of a server in downtime is not recorded; that of one in maintenance is.
-    const bool stands = now - known.since.value(key, now) >= kRecordAfter;
+    const bool stands = now - known.since.value(key, now) >= kRecordAfter
+        && silenceLeft(finding, *m_policy.get(), now) == Duration::zero();
     if (!stands || known.recorded.contains(key) || finding.skippableDueToDowntime)
         return;
     known.recorded.insert(key, finding.code);

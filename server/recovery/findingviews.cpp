@@ -10,7 +10,8 @@ namespace baton {
 
 bool looksTheSame(const FindingView &a, const FindingView &b)
 {
-    if (a.finding.code != b.finding.code || a.finding.structure != b.finding.structure || a.gate.gate != b.gate.gate
+    if (a.finding.code != b.finding.code || a.finding.structure != b.finding.structure
+        || a.finding.otherRows != b.finding.otherRows || a.gate.gate != b.gate.gate
         || a.finding.evidence.verdict != b.finding.evidence.verdict
         || a.finding.evidence.witnesses.size() != b.finding.evidence.witnesses.size())
         return false;
@@ -41,6 +42,22 @@ QList<FindingView> inListOrder(const QHash<QString, QList<FindingView>> &byClust
         all.append(byCluster.value(name));
     std::stable_sort(all.begin(), all.end(),
                      [](const FindingView &a, const FindingView &b) { return isListedBefore(a.finding, b.finding); });
+    return all;
+}
+
+QList<FindingView> additionalViews(const FindingView &view)
+{
+    QList<FindingView> views;
+    for (const Finding &finding : additionalFindings(view.finding))
+        views << FindingView{finding, admit(finding, {}, {}, kNever)};
+    return views;
+}
+
+QList<FindingView> withAdditionalViews(const QList<FindingView> &views)
+{
+    QList<FindingView> all;
+    for (const FindingView &view : views)
+        all << view << additionalViews(view);
     return all;
 }
 

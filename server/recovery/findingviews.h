@@ -15,4 +15,10 @@ const FindingView *findView(const QList<FindingView> &views, const InstanceKey &
 /// The findings of all clusters in the order in which they are listed; those of equal rank by the name of their cluster.
 QList<FindingView> inListOrder(const QHash<QString, QList<FindingView>> &byCluster);
 
+/// The other problems of the same server. None of them leads to a recovery.
+QList<FindingView> additionalViews(const FindingView &view);
+
+/// Each view, followed by its additional ones.
+QList<FindingView> withAdditionalViews(const QList<FindingView> &views);
+
 } // namespace baton

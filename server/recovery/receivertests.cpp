@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/topology/losslessness.h"
 #include "server/core/log.h"
 #include "server/mysql/remedies.h"
 #include "server/recovery/recoverer.h"
+#include "server/steps/waitingsteps.h"
 
 namespace baton {
 
@@ -56,6 +58,31 @@ Status stopRecorded(ServerJobs &jobs, PlanLog &plans, const Policy &policy, Step
     return stopped;
 }
 
+/// MySQL takes 2 s to stop an IO thread that is connecting to a hung master, and no time once that attempt has timed out. The thread reads
+/// its timeout when it starts. Errors are ignored: the ordinary start follows.
+void startWithShortTimeout(ServerJobs &jobs, const InstanceKey &replica)
+{
+    (void)jobs.with<Done>(replica, 5s, [](ServerJob &job) -> Status {
+        BATON_CHECK(job.look(Extent::Links));
+        const QString restore = QStringLiteral("SET GLOBAL slave_net_timeout = @baton_timeout");
+        BATON_CHECK(job.link.execute(QStringLiteral("SET @baton_timeout = @@GLOBAL.slave_net_timeout")));
+        // One request, so that the server restores the value even if Baton dies.
+        const Status started =
+            job.link.execute(QStringLiteral("SET GLOBAL slave_net_timeout = 1; %1; DO SLEEP(0.02); %2")
+                                 .arg(wordsFor(job.instance).startReceiver(), restore));
+        return started.ok() ? started : job.link.execute(restore);
+    });
+}
+
+/// Whether a failover follows at once if this replica cannot connect to its hung MySQL master.
+bool isUrgent(const Cluster &cluster, const Server &replica, const Policy &policy)
+{
+    const ServerPtr master = cluster.find(replica.instance.replication.master);
+    return master && master->observation.isSilent() && !replica.instance.version.isMariaDb()
+        && whyWritesMayBeLost(cluster, *master).isEmpty()
+        && std::max(policy.failureConfirmation, policy.silentLosslessMasterWait) == Duration::zero();
+}
+
 void recordTest(const RecoveryParts &parts, const Plan &plan, StepRecord record, const Status &restarted,
                 bool staysStopped)
 {
@@ -105,6 +132,8 @@ void Recoverer::testReceiver(const Cluster &cluster, const InstanceKey &replica)
     // Nothing was changed if the step never began, or if Baton lacks the right.
     const bool isStopped =
         record.state == StepState::Started && (restarted.ok() || !isMissingPrivilege(restarted.error().native));
+    if (isStopped && record.prior.value(u"receiver").toBool() && isUrgent(cluster, *known, settings()->policy))
+        startWithShortTimeout(*jobs, replica);
     if (isStopped)
         restarted = undoStep(*jobs, record.step, record.prior).status;
     noteReceiverTest(replica, restarted, known->instance.replication.ioThread == ThreadState::Running);

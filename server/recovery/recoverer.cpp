@@ -7,6 +7,7 @@
 #include "model/planning/channels.h"
 #include "model/planning/failover/logservers.h"
 #include "model/planning/failover/planners.h"
+#include "model/planning/singlemaster.h"
 #include "model/topology/fedmasters.h"
 #include "server/core/log.h"
 #include "server/recovery/failover.h"
@@ -33,9 +34,9 @@ QList<ServerPtr> concernedBy(const Cluster &cluster, const Finding &finding)
     };
     if (failed && finding.facts.lastCheckValid)
         servers << failed;
-    if (failed && failed->instance.group.isMember()) {
-        for (const InstanceKey &member : failed->instance.group.members)
-            add(cluster.find(member));
+    for (const ServerPtr &member : failed && failed->instance.belongsToGroup() ? cluster.servers : QList<ServerPtr>()) {
+        if (member->instance.group.id() == failed->instance.group.id())
+            add(member);
     }
     const InstanceKey above = failed ? failed->instance.replication.master : InstanceKey{};
     if (const ServerPtr master = cluster.find(above)) {
@@ -150,6 +151,9 @@ Result<qint64> Recoverer::registerDetection(const FindingView &view, const Clust
                    .arg(toString(finding.code), finding.key().toString(), finding.description));
     if (settings()->policy.noop || !hooks.hasHooks(QStringLiteral("OnFailureDetectionProcesses")))
         return id;
+    // The backend may have kept this node waiting for longer than its lease.
+    if (m_parts.recoveries.isLedByOtherThan(m_parts.nodeToken).valueOr(false))
+        return Error{ErrorCode::Conflict, QStringLiteral("another node is the leader now, and runs the hooks")};
     const HookFacts facts{finding, newRecovery(finding, cluster), {}, m_parts.nodeHost};
     BATON_CHECK(hooks.run(QStringLiteral("OnFailureDetectionProcesses"), facts, true,
                           [](const QString &message) { logInfo(message); }));
@@ -477,6 +481,15 @@ static QString achievementOf(const Recovery &recovery, const Execution &executio
         : QStringLiteral("%1 took over from %2").arg(recovery.successor.toString(), recovery.oldMaster.toString());
 }
 
+/// After a rollback: false if somebody else has promoted a replica, so that applications must not be sent back to the old master.
+static bool isStillMaster(const Recovery &recovery, const RecoveryParts &parts)
+{
+    parts.watch.awaitSeen(recovery.replicas, parts.clock.now());
+    const ClusterPtr cluster = parts.watch.fleet()->clusterOf(recovery.oldMaster);
+    const ServerPtr master = cluster ? cluster->find(recovery.oldMaster) : nullptr;
+    return !master || checkNotReplaced(*cluster, *master).ok();
+}
+
 /// Makes the final records: what came of the recovery, and which servers are lost. A recovery
 /// that changed nothing does not hold up the next one.
 void Recoverer::settle(Recovery recovery, const Execution &execution, const Finding &finding, const HookRunner &hooks)
@@ -496,7 +509,7 @@ void Recoverer::settle(Recovery recovery, const Execution &execution, const Find
                         false, [this, &recovery](const QString &message) { note(recovery.uid, message); });
     QList<InstanceKey> everybody = recovery.participating;
     everybody.append(recovery.oldMaster);
-    m_parts.events.publish(event::RecoveryEnded{recovery, execution.undone});
+    m_parts.events.publish(event::RecoveryEnded{recovery, execution.undone && isStillMaster(recovery, m_parts)});
     // The watch must have seen these servers anew: their former state would look like another failure.
     m_parts.watch.awaitSeen(everybody, m_parts.clock.now());
 }
@@ -524,6 +537,8 @@ void Recoverer::storeEnd(const Recovery &recovery, const Execution &execution) c
     entry.message = !execution.successful ? recovery.errors.join(u"; ")
         : promoted                        ? QStringLiteral("promoted %1").arg(recovery.successor.toString())
                                           : execution.plan.summary;
+    if (execution.successful && !recovery.errors.isEmpty())
+        entry.message += QStringLiteral("; partly done: %1").arg(recovery.errors.join(u"; "));
     if (const Status noted = m_parts.audit.add(entry); !noted.ok())
         logError(QStringLiteral("Cannot add recovery %1 to the audit: %2").arg(recovery.uid, noted.error().message));
 }

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/singlemaster.h"
 #include "server/core/log.h"
 #include "server/recovery/recoverer.h"
 #include "server/steps/handover.h"
+#include "server/steps/writegate.h"
 
 #include <algorithm>
 
@@ -54,6 +56,45 @@ bool isPastReturn(const UnfinishedPlan &left)
         const int stage = stageOf(left.plan, record);
         return stage >= 0 && left.plan.stages.at(stage).pointOfNoReturn;
     });
+}
+
+bool promotesSuccessor(const Plan &plan)
+{
+    const auto promotes = [&plan](const Step &step) {
+        return step.kind == StepKind::SetWriteable && step.target == plan.successor;
+    };
+    return std::any_of(plan.stages.cbegin(), plan.stages.cend(), [&](const Stage &stage) {
+        return std::any_of(stage.steps.cbegin(), stage.steps.cend(), promotes);
+    });
+}
+
+/// Whether to finish a plan or to roll it back, and whom to ask on the way. The record alone does not tell: the former process may have
+/// rolled back without recording it, and a backend may have lost its last writes. A raft log has not (`isRecordComplete`).
+bool decideToFinish(ServerJobs &jobs, UnfinishedPlan &left, bool isRecordComplete)
+{
+    Plan &plan = left.plan;
+    const bool isRecorded = isPastReturn(left);
+    if (!promotesSuccessor(plan) || plan.successor == plan.oldMaster)
+        return isRecorded;
+    const Peer candidate{plan.successor, plan.peers.contains(Peer{plan.successor, true}),
+                         isRecorded || !isRecordComplete};
+    const bool isDone = std::any_of(left.steps.cbegin(), left.steps.cend(), [](const StepRecord &one) {
+        return one.step.kind == StepKind::SetWriteable && one.state == StepState::Done;
+    });
+    if (isDone)
+        return true;
+    plan.peers.removeIf([&plan](const Peer &peer) { return peer.key == plan.successor || peer.key == plan.oldMaster; });
+    plan.peers << candidate << Peer{plan.oldMaster, false, plan.isSwitch()};
+    const Result<Instance> now = askPeer(jobs, candidate);
+    if (!now.ok())
+        return isRecorded;
+    const bool isPromoted = actsAsMaster(candidate, *now);
+    const bool mayFinish = isRecorded || (isPromoted && !now->replication.master.isValid());
+    const bool finishes =
+        mayFinish && ((isRecorded && isPromoted) || WriteGate(jobs, plan.successor, plan.peers).verdict().ok());
+    if (finishes)
+        plan.peers.clear(); // they have just been asked, or the promotion has happened
+    return finishes;
 }
 
 /// Whether a server that was copied anew was found whole, so that it only remains to attach it.
@@ -114,16 +155,16 @@ bool Recoverer::resume(const UnfinishedPlan &found)
     const std::optional<UnfinishedPlan> claimed = claimUnfinished(m_parts.plans, found.uid);
     if (!claimed)
         return false;
-    const UnfinishedPlan &left = *claimed;
+    UnfinishedPlan left = *claimed;
     if (const std::optional<PlanState> state = endWithoutSteps(left)) {
         (void)m_parts.plans.closePlan(left.uid, *state, m_parts.clock.wall());
         return false;
     }
-    const bool passed = isPastReturn(left);
+    ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
+    const bool passed = decideToFinish(jobs, left, m_parts.plans.isReplicated());
     logWarning(QStringLiteral("A former process left \"%1\" unfinished; %2")
                    .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("taking it back")));
     const Finding finding = findingOf(left.recovery, left.plan.oldMaster);
-    ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
     if (left.plan.isSwitch())
         releaseOldMaster(jobs, left.plan.oldMaster, passed);
     Recovery recovery = left.recovery;

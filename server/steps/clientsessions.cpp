@@ -249,6 +249,20 @@ Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &v
     return result;
 }
 
+Status endUnacknowledgedCommits(Session &session, const ServerVersion &version)
+{
+    BATON_TRY(sessions, sessionsOf(session));
+    const auto clients = clientsAmong(sessions);
+    if (std::none_of(clients.cbegin(), clients.cend(), awaitsAcknowledgement))
+        return Done{};
+    BATON_TRY(result, endClientSessions(session, version, Unacknowledged::Ended));
+    if (result.remaining.isEmpty())
+        return Done{};
+    return Error{
+        ErrorCode::Conflict,
+        QStringLiteral("commits wait for semi-sync; KILL these first: %1").arg(nameSessions(result.remaining))};
+}
+
 Result<QStringList> endWaitingWriters(Session &session)
 {
     BATON_TRY(sessions, sessionsOf(session));

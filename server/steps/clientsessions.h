@@ -45,6 +45,9 @@ enum class Unacknowledged { SparedUntilClosed, Ended };
 /// named, where the server tells that (MySQL 8.0 and later). Their statements are never named.
 Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &version, Unacknowledged commits);
 
+/// Ends all client sessions if one of them waits for a semi-sync acknowledgement; an error if any remains.
+Status endUnacknowledgedCommits(Session &session, const ServerVersion &version);
+
 /// Ends client sessions that wait for a lock, and returns their names. While Baton has locked all
 /// tables of a read-only server, these are the sessions that ignore read_only and try to write.
 Result<QStringList> endWaitingWriters(Session &session);

@@ -2,8 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/roles.h"
 
+#include "server/steps/clientsessions.h"
 #include "server/steps/disabledevents.h"
 #include "server/steps/handover.h"
+#include "server/steps/startupreadonly.h"
+#include "server/steps/tending.h"
 #include "server/steps/waitingsteps.h"
 
 namespace baton {
@@ -40,12 +43,10 @@ StepOutcome makeReadOnly(ServerJob &job, const Policy &policy)
                  QStringLiteral("made read-only"));
 }
 
-StepOutcome setWriteable(ServerJob &job)
+StepOutcome setWriteable(ServerJob &job, const WriteGate &gate)
 {
-    const StepOutcome opened = job.instance.readOnly
-        ? ended(job.link.execute(ReplicationWords(job.instance.version).setWriteable()),
-                QStringLiteral("accepts writes"))
-        : StepOutcome{Done{}, QStringLiteral("it was writeable already")};
+    const StepOutcome opened = job.instance.readOnly ? ended(gate.makeWritable(job), QStringLiteral("accepts writes"))
+                                                     : StepOutcome{Done{}, QStringLiteral("it was writeable already")};
     return job.instance.isReplica() ? opened : withItsEvents(job, opened);
 }
 
@@ -87,6 +88,7 @@ StepOutcome attachWithoutEvents(ServerJob &job, const Entrance &to, Threads star
     const bool mayWrite = job.instance.readOnly && !job.instance.superReadOnly;
     const Status events = mayWrite ? endEvents(job) : Status(Done{});
     StepOutcome attached = attach(job, to, starts, clock, deadline);
+    attached.text += persistReadOnly(job);
     if (attached.status.ok() && !events.ok())
         attached.text += QStringLiteral("; a scheduled event is still on: %1").arg(events.error().message);
     return attached;
@@ -101,15 +103,22 @@ StepOutcome endAllWriting(ServerJob &job, bool handsOver, const ServerJobs::Line
     return closed;
 }
 
-StepOutcome reopen(ServerJob &job, const QJsonObject &prior)
+StepOutcome reopen(ServerJob &job, const QJsonObject &prior, const WriteGate &gate)
 {
     if (const Status freed = freeWriters(job); !freed.ok())
         return failed(freed.error());
     if (prior.value(QStringLiteral("readOnly")).toBool())
         return {Done{}, QStringLiteral("it was read-only before")};
-    return withItsEvents(job,
-                         ended(job.link.execute(ReplicationWords(job.instance.version).setWriteable()),
-                               QStringLiteral("writeable again")));
+    return withItsEvents(job, ended(gate.makeWritable(job), QStringLiteral("writeable again")));
+}
+
+StepOutcome changeSemiSyncRole(ServerJob &job, const QString &what, bool isDemoted)
+{
+    if (isDemoted && job.instance.semiSync.masterEnabled) {
+        if (const Status cleared = endUnacknowledgedCommits(job.link, job.instance.version); !cleared.ok())
+            return failed(cleared.error());
+    }
+    return changeSemiSync(job, what);
 }
 
 } // namespace baton

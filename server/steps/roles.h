@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/steps/attaching.h"
+#include "server/steps/writegate.h"
 
 namespace baton {
 
@@ -10,7 +11,7 @@ namespace baton {
 
 StepOutcome makeReadOnly(ServerJob &job, const Policy &policy);
 /// On a successor that is still a replica, resetReplication() switches the events on: unlike the writes, they can wait for that.
-StepOutcome setWriteable(ServerJob &job);
+StepOutcome setWriteable(ServerJob &job, const WriteGate &gate);
 /// Lets its commits wait for `count` acknowledgements.
 StepOutcome enableSemiSync(ServerJob &job, int count);
 StepOutcome takeBackSemiSync(ServerJob &job, const QJsonObject &prior);
@@ -22,6 +23,9 @@ StepOutcome attachWithoutEvents(ServerJob &job, const Entrance &to, Threads star
 /// `handsOver`: another server takes the writes. This is the forced way: if the tables cannot be locked, only the text says so.
 StepOutcome endAllWriting(ServerJob &job, bool handsOver, const ServerJobs::Line &another, const Policy &policy);
 /// Makes the server writeable again, if it was, and switches its scheduled events on.
-StepOutcome reopen(ServerJob &job, const QJsonObject &prior);
+StepOutcome reopen(ServerJob &job, const QJsonObject &prior, const WriteGate &gate);
+
+/// On a former master, clients whose commits still wait are disconnected first: switching semi-sync off would acknowledge those.
+StepOutcome changeSemiSyncRole(ServerJob &job, const QString &what, bool isDemoted);
 
 } // namespace baton

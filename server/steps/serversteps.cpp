@@ -144,6 +144,7 @@ struct Task {
     ServerJobs::Line another;  ///< for one more connection
     ProgressDeadline progress; ///< for Drain and Fetch
     MasterAddress address;     ///< of `step.other`
+    WriteGate gate{};
 };
 
 /// For a link that was not changed: the step may have stopped its threads, and come no further.
@@ -183,6 +184,7 @@ struct Undoing {
     const QJsonObject &prior;
     const Clock &clock;
     Deadline deadline;
+    const WriteGate &gate;
 };
 
 StepOutcome takeBackMove(ServerJob &job, const Undoing &undoing)
@@ -223,7 +225,7 @@ StepOutcome takeBackThreads(ServerJob &job, const Undoing &undoing)
 
 StepOutcome takeBackReadOnly(ServerJob &job, const Undoing &undoing)
 {
-    return reopen(job, undoing.prior);
+    return reopen(job, undoing.prior, undoing.gate);
 }
 
 StepOutcome takeBackLink(ServerJob &job, const Undoing &undoing)
@@ -308,7 +310,8 @@ constexpr std::array kServerSteps{
             stays},
     StepRow{StepKind::SetDelay, [](ServerJob &job, const Task &t) { return setDelay(job, t.step.text.toLongLong()); },
             takeBackLink},
-    StepRow{StepKind::ChangeSemiSync, [](ServerJob &job, const Task &t) { return changeSemiSync(job, t.step.text); },
+    StepRow{StepKind::ChangeSemiSync,
+            [](ServerJob &job, const Task &t) { return changeSemiSyncRole(job, t.step.text, t.step.other.isValid()); },
             takeBackSemiSyncPart},
     StepRow{StepKind::EndStatement,
             [](ServerJob &job, const Task &t) { return endStatement(job, t.step.text.toLongLong()); }, stays},
@@ -329,7 +332,7 @@ constexpr std::array kServerSteps{
     StepRow{StepKind::EnableSemiSync,
             [](ServerJob &job, const Task &t) { return enableSemiSync(job, t.step.text.toInt()); },
             [](ServerJob &job, const Undoing &u) { return takeBackSemiSync(job, u.prior); }},
-    StepRow{StepKind::SetWriteable, [](ServerJob &job, const Task &) { return setWriteable(job); }, stays},
+    StepRow{StepKind::SetWriteable, [](ServerJob &job, const Task &t) { return setWriteable(job, t.gate); }, stays},
     StepRow{StepKind::Match, pointToOther, takeBackMove},
     StepRow{StepKind::PointTo, pointToOther, takeBackMove},
     StepRow{StepKind::Clone, [](ServerJob &job, const Task &t) { return readyAsCopy(job, t.step.other); },
@@ -521,6 +524,13 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
               jobs.lineTo(step.target),
               deadlineOf(step, options.policy, clock.now()),
               *address};
+    std::optional<PromotionLock> lock;
+    if (step.kind == StepKind::SetWriteable) {
+        lock.emplace(jobs, options.peers);
+        task.gate = WriteGate(jobs, step.target, options.peers);
+        if (!task.gate.verdict().ok())
+            return failed(task.gate.verdict().error());
+    }
     if (step.kind == StepKind::Fetch) {
         const Result<QString> applied = appliedBy(jobs, step.other, step.budget);
         if (!applied.ok())
@@ -556,15 +566,16 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     return step.kind == StepKind::Clone && outcome.status.ok() ? cloneFrom(jobs, step, options, deadline) : outcome;
 }
 
-StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior)
+StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior, const QList<Peer> &peers)
 {
     const StepRow *row = rowOf(step.kind);
     if (!row || !row->undo) // then the server need not even answer
         return {Done{}, QStringLiteral("nothing to undo")};
     const Clock &clock = jobs.clock();
+    const WriteGate gate = row->undo == takeBackReadOnly ? WriteGate(jobs, step.target, peers) : WriteGate();
     const Deadline deadline{clock.now() + kUndoBudget};
-    return within(jobs, step.target, kUndoBudget + 100ms, [step, prior, &clock, deadline](ServerJob &job) {
-        return takeBack(job, Undoing{step, prior, clock, deadline});
+    return within(jobs, step.target, kUndoBudget + 100ms, [step, prior, &clock, deadline, gate](ServerJob &job) {
+        return takeBack(job, Undoing{step, prior, clock, deadline, gate});
     });
 }
 

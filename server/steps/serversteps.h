@@ -42,6 +42,7 @@ struct StepOptions {
     /// Reads the virtual name of a host. Called on the caller's thread; empty: there are none.
     std::function<Result<QString>(const QString &host)> virtualNameOf{};
     bool mayUseRealName = false; ///< if the virtual name is unusable: better than to lose the replica
+    QList<Peer> peers{};         ///< asked before SetWriteable
 };
 
 /// Carries out one step on its target server (every StepKind but RunHooks, Checkpoint and those on Baton's own records)
@@ -53,7 +54,8 @@ struct StepOptions {
 StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &options);
 
 /// Restores what `prior` says was there before the step; an error for a kind that cannot be taken back. Blocks; any thread.
-StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior);
+/// `peers` are asked before the server becomes writable again.
+StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior, const QList<Peer> &peers = {});
 
 /// Whether a step had to stop links to other masters for a moment, by the state found before it: MariaDB's links share one GTID position.
 bool stopsOtherLinks(const QJsonObject &prior);

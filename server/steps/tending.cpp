@@ -259,6 +259,10 @@ StepOutcome startReplication(ServerJob &job, bool watches, const Clock &clock, D
 {
     if (!job.instance.threadsExist())
         return {Done{}, QStringLiteral("it does not replicate")};
+    // START does nothing to an IO thread that waits for its next attempt.
+    if (job.instance.replication.ioThread == ThreadState::Other
+        && job.instance.replication.sqlThread == ThreadState::Running && hasAppliedAll(job.instance))
+        (void)job.link.execute(wordsFor(job.instance).stopReceiver());
     const StepOutcome started = pointTo(job, {job.instance.replication.master}, clock, deadline);
     constexpr Duration kSoon = 500ms;
     const Deadline soon{clock.now() + kSoon};

@@ -22,6 +22,7 @@ baton_add_library(baton_store
     decisions/decisionlog.cpp
     decisions/decisions.cpp
     tables/instancecolumns.cpp
+    tables/instanceextras.cpp
     tables/instancetable.cpp
     tables/keyvaluetable.cpp
     tables/maintenancetable.cpp

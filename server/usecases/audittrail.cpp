@@ -79,7 +79,8 @@ Result<bool> PlannedActs::visit(const std::function<bool(const AuditedAct &)> &t
         AuditedAct *act = m_cache.object({one.uid, one.revision});
         if (!act)
             continue;
-        act->outcome = toString(one.state);
+        act->outcome =
+            one.state == PlanState::Done && one.hasFailedMove ? QStringLiteral("partly done") : toString(one.state);
         if (!take(*act))
             return false;
     }

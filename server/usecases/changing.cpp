@@ -9,6 +9,7 @@
 #include "model/planning/topologywalk.h"
 #include "model/readonlyrights.h"
 #include "server/core/log.h"
+#include "server/steps/attaching.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/freshlook.h"
 
@@ -89,6 +90,41 @@ QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool i
         return texts;
     });
     return warnings.valueOr({});
+}
+
+/// For each server that the plan attaches and for which no replication account can be found: why, and the remedy.
+QStringList missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnapshot &fleet, const Policy &policy)
+{
+    QStringList texts;
+    for (const Stage &stage : plan.stages) {
+        for (const Step &step : stage.steps) {
+            const ServerPtr target = step.kind == StepKind::Attach ? fleet.find(step.target) : nullptr;
+            if (!target || target->instance.replication.hasCredentials)
+                continue;
+            const Result<Entrance> entrance = entranceTo(jobs, step.other, step.by, policy.credentialsQuery);
+            if (entrance.ok() && !entrance->told.ok())
+                texts << QStringLiteral("%1 will not be able to replicate: %2")
+                             .arg(step.target.toString(), entrance->told.error().message);
+        }
+    }
+    return texts;
+}
+
+/// A former master may replicate from a new one that the backend does not know yet. Adds that one, so that it is asked.
+/// `stored`: the former master before it was asked. Returns whether a server was added.
+bool addUnknownSuccessor(FleetSnapshot &fleet, const ServerPtr &stored, PlanLog &plans)
+{
+    const InstanceKey source = stored ? fleet.find(stored->key())->instance.replication.master : InstanceKey{};
+    if (!source.isValid() || fleet.find(source))
+        return false;
+    if (stored->instance.replication.master.isValid()
+        && plans.promotionOver(stored->key()).valueOr({}).successor != source)
+        return false;
+    Server successor;
+    successor.instance.key = source;
+    successor.clusterName = stored->clusterName;
+    fleet.servers.insert(source, std::make_shared<const Server>(std::move(successor)));
+    return true;
 }
 
 /// The hooks of a change that replaces no master: those after take-master, and those that copy a server anew.
@@ -188,6 +224,7 @@ Result<Plan> TopologyChanges::planFor(const FleetSnapshot &fleet, const ChangeOr
 Result<Plan> TopologyChanges::planNow(ServerJobs &jobs, const ChangeOrder &order, const Policy &policy)
 {
     FleetSnapshot fleet = *m_parts.fleet();
+    const ServerPtr stored = fleet.find(order.server);
     QSet<InstanceKey> asked;
     const ChangeCommand *command = changeCommand(order.command);
     const bool withNeighbours = !command || command->scope != ChangeCommand::Scope::Server; // undo may be about any
@@ -201,6 +238,8 @@ Result<Plan> TopologyChanges::planNow(ServerJobs &jobs, const ChangeOrder &order
         if (concerned.isEmpty())
             return plan;
         lookAt(jobs, concerned, fleet, asked);
+        if (order.command == u"set-writeable" && addUnknownSuccessor(fleet, stored, m_parts.plans))
+            lookAt(jobs, {masterOf(fleet, order.server)->key()}, fleet, asked);
         plan = planFor(fleet, order, policy);
     }
 }
@@ -217,6 +256,10 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
             plan.warnings
                 << QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1").arg(key.toString());
     }
+    const QStringList accounts = missingAccounts(jobs, plan, *fleet, settings->policy);
+    if (!accounts.isEmpty() && order.command == kRejoinCommand)
+        return cannotPlan(accounts.first());
+    plan.warnings << accounts;
     if (plan.isSwitch())
         plan.warnings << warningsOfMaster(jobs, plan.oldMaster, isForced(order));
     return plan;
@@ -386,7 +429,9 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     }
     const bool movesOnly = !plan.moves.isEmpty() && !plan.successor.isValid();
     if (execution.handedOver)
-        end.status = Error{ErrorCode::Conflict, QStringLiteral("another process goes on with it"), 0};
+        end.status =
+            Error{ErrorCode::Conflict,
+                  (execution.errors + QStringList{QStringLiteral("another process goes on with it")}).join(u"; "), 0};
     else if (movesOnly ? end.moved.isEmpty() : !execution.successful)
         end.status = Error{ErrorCode::Conflict, failureText(execution.errors, execution.undone), 0};
     else if (hasHangingCommits(ended.recovery))
@@ -433,9 +478,11 @@ void TopologyChanges::close(const QString &uid, const TakeoverEnd &end)
 void TopologyChanges::record(const ChangeEnd &end)
 {
     const Plan &plan = end.plan;
-    const QString text = end.status.ok() ? plan.summary
-        : end.recovery.successful        ? QStringLiteral("%1 But: %2").arg(plan.summary, end.status.error().message)
-                                  : QStringLiteral("not done: %1 %2").arg(plan.summary, end.status.error().message);
+    const QString problems = end.status.ok() ? end.errors.join(u"; ") : end.status.error().message;
+    const QString text = problems.isEmpty() ? plan.summary
+        : end.status.ok() || end.recovery.successful
+        ? QStringLiteral("partly done: %1 But: %2").arg(plan.summary, problems)
+        : QStringLiteral("not done: %1 %2").arg(plan.summary, problems);
     const AuditEntry entry{0,
                            m_parts.clock.wall(),
                            plan.order.command,

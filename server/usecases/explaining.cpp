@@ -3,6 +3,7 @@
 #include "server/usecases/explaining.h"
 
 #include "model/topology/fedmasters.h"
+#include "server/recovery/findingviews.h"
 #include "server/usecases/analysing.h"
 #include "server/usecases/notedfindings.h"
 #include "server/usecases/replicationtrouble.h"
@@ -151,7 +152,7 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
 Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &node, const Policy &policy) const
 {
     BATON_TRY(cluster, m_clusters.byHint(hint));
-    Explanation told{true, cluster->master(), cluster, m_fleet.findings(cluster->name), {}, {}};
+    Explanation told{true, cluster->master(), cluster, withAdditionalViews(m_fleet.findings(cluster->name)), {}, {}};
     if (const FindingView *first = foremost(told.findings)) {
         if (const ServerPtr subject = cluster->find(first->finding.key()))
             told.server = subject;

@@ -27,6 +27,7 @@ QJsonObject rehearsalJson(const Rehearsal &rehearsal)
                                    {QStringLiteral("reordering"), it->reordering},
                                    {QStringLiteral("sourceList"), it->usesSourceList},
                                    {QStringLiteral("accounts"), QJsonArray::fromStringList(it->missingAccounts)},
+                                   {QStringLiteral("startsWritable"), it->startsWritable},
                                    {QStringLiteral("ignoring"), QJsonArray::fromStringList(it->ignoringReadOnly)}});
     return {{QStringLiteral("servers"), servers},
             {QStringLiteral("hooks"), QJsonArray::fromStringList(rehearsal.hooks)}};
@@ -68,7 +69,8 @@ Result<Rehearsal> NotedRehearsal::read()
             rehearsal.servers.insert(*key,
                                      {it.value()[u"refusal"].toString(), textsIn(it.value()[u"rights"]),
                                       textsIn(it.value()[u"accounts"]), textsIn(it.value()[u"ignoring"]),
-                                      it.value()[u"reordering"].toString(), it.value()[u"sourceList"].toBool()});
+                                      it.value()[u"reordering"].toString(), it.value()[u"sourceList"].toBool(),
+                                      it.value()[u"startsWritable"].toBool()});
     }
     return rehearsal;
 }

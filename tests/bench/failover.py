@@ -21,7 +21,7 @@ from sandbox.flavours import FLAVOURS, USUAL, flavour
 from . import _floor
 
 NAME = "bench-failover"
-BUDGETS = {"kill9": (200, 600), "hang": (None, 5000)}  # milliseconds: median, worst
+BUDGETS = {"kill9": (200, 600), "hang": (3000, 5000)}  # milliseconds: median, worst
 PATIENCE = {"kill9": 30, "hang": 60}
 SHIPPED_POLL = 5
 
@@ -49,7 +49,8 @@ class Series:
 
 def one_round(series: Series, options) -> Round:
     """Raises when there was no failover."""
-    with Sandbox.up(NAME, flavor=series.flavor, nodes=options.nodes, baton=options.baton, replace=True) as sandbox:
+    lossless = series.fault == "hang"  # otherwise this would measure SilentMasterWaitMilliseconds
+    with Sandbox.up(NAME, flavor=series.flavor, nodes=options.nodes, semi_sync=lossless, baton=options.baton, replace=True) as sandbox:
         with Baton(sandbox, options.baton, {"InstancePollSeconds": series.poll}) as baton:
             baton.discover("n1")
             baton.wait_discovered("n1", options.nodes)

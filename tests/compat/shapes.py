@@ -106,7 +106,7 @@ CODES = """NoProblem DeadMasterWithoutReplicas DeadMaster DeadMasterAndReplicas 
     AllIntermediateMasterReplicasFailingToConnectOrDead AllIntermediateMasterReplicasNotReplicating
     FirstTierReplicaFailingToConnectToMaster BinlogServerFailingToConnectToMaster DeadReplicationGroupMemberWithReplicas
     NoWriteableMasterStructureWarning TwoWriteableMasters LockedSemiSyncReplica UnwritableMaster
-    WriteableReplica SeparatedServer""".split()
+    WriteableReplica SeparatedServer ReplicaOfReplacedMaster""".split()
 STRUCTURES = """StatementAndMixedLoggingReplicas StatementAndRowLoggingReplicas MixedAndRowLoggingReplicas
     MultipleMajorVersionsLoggingReplicas NoLoggingReplicas DifferentGTIDModes ErrantGTID NoFailoverSupport
     NoWriteableMaster NotEnoughValidSemiSyncReplicas IncompleteReplica SharedClusterAlias""".split()

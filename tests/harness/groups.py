@@ -30,7 +30,7 @@ def form_galera(sandbox: Sandbox, members: list[Node], *, shared_gtids: bool = T
         seeds = ",".join(f"127.0.0.1:{port}" for port in ports[::2])
         for node, port, transfer_port in zip(members, ports[::2], ports[1::2], strict=True):
             node.argv += _options(node, seeds, port, transfer_port)
-            node.argv += ["--wsrep-gtid-mode=ON", "--wsrep-gtid-domain-id=7"] if shared_gtids else []
+            node.argv += ["--wsrep-gtid-mode=ON"] if shared_gtids else []
             _join(node, members[0])
     finally:
         claims.release()

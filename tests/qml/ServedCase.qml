@@ -32,8 +32,11 @@ BatonCase {
         return texts.map(item => item.text).join("\n").replace(/\u2060/g, "")
     }
     function shows(name, text) { waitUntil(() => textOf(name).includes(text), text + " is in: " + textOf(name)) }
-    function tellFinding(kind, name, code, sentence, codes) {
-        Bench.tell(kind, { finding: { analysis: { AnalyzedInstanceKey: keyOf(name), Analysis: code, Description: sentence }, codes: codes ?? code,
-                                      evidence: { gate: { gate: "not-actionable", why: "There is no recovery for " + code } } } })
+    function findingOf(name, code, sentence, codes) {
+        return { analysis: { AnalyzedInstanceKey: keyOf(name), Analysis: code, Description: sentence }, codes: codes ?? code,
+                 evidence: { gate: { gate: "not-actionable", why: "There is no recovery for " + code } } }
+    }
+    function tellFinding(kind, name, code, sentence, codes, also) {
+        Bench.tell(kind, { finding: Object.assign(findingOf(name, code, sentence, codes), { also: also ?? [] }) })
     }
 }

@@ -74,10 +74,9 @@ Item {
                 begin()
                 tellServer("a", "a")
                 tellServer("b", "a", { ReplicationSQLThreadState: 0, LastSQLError: "out of order" }, { details: { sqlErrorNumber: 1950 } })
-                tellFinding("finding-opened", "b", "WriteableReplica", "Writable.")
                 tellFinding("finding-opened", "b", "LockedSemiSyncReplica", "Locked.")
                 tellFinding("finding-changed", "b", "AllIntermediateMasterReplicasNotReplicating", "Idle.",
-                            "AllIntermediateMasterReplicasNotReplicating, ErrantGTIDStructureWarning")
+                            "AllIntermediateMasterReplicasNotReplicating, ErrantGTIDStructureWarning", [findingOf("b", "WriteableReplica", "Writable.")])
                 Navigation.openServer("b:3306")
                 for (const text of ["b: Idle.", "Writable.", "Start\nSkip"])
                     shows("serverInspector", text)
@@ -85,8 +84,8 @@ Item {
                 for (const text of ["SQL thread stopped (1950)", "Writable.", "Idle.", "errant"])
                     shows("allProblems", text)
                 compare(find("allProblems").count, 4)
-                Bench.tell("finding-closed", { key: keyOf("b"), code: "WriteableReplica" })
-                waitForValue(find("allProblems"), "count", 3)
+                tellFinding("finding-changed", "b", "WriteableReplica", "Writable.")
+                waitForValue(find("allProblems"), "count", 2)
                 Bench.tell("finding-closed", { key: keyOf("b") })
                 waitForValue(find("allProblems"), "count", 1)
             }

@@ -491,7 +491,7 @@ Answer show(const MemoryServer &server, const Neighbours &others, const QString 
     if (statement.startsWith(u"SHOW GLOBAL VARIABLES")) {
         Cells values;
         for (const auto &[name, value] : server.variables) {
-            if (name.startsWith(u"rpl_semi_sync_"))
+            if (name.startsWith(u"rpl_semi_sync_") || name == u"offline_mode")
                 values << std::pair(name, value);
         }
         return done(table(values));

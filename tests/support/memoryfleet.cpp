@@ -275,6 +275,9 @@ void MemoryFleet::flow()
         for (auto &[key, server] : m_servers)
             moved = (server.runs && !server.hangs && (receive(server) | apply(server))) || moved;
     }
+    const auto isWritable = [](const auto &one) { return one.second.runs && !one.second.isOn(u"read_only"_s); };
+    m_mostWriters =
+        std::max(m_mostWriters.load(), int(std::count_if(m_servers.cbegin(), m_servers.cend(), isWritable)));
     if (!m_observer)
         return;
     for (const auto &[key, server] : m_servers)

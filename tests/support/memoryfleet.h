@@ -4,6 +4,7 @@
 
 #include "tests/support/memoryanswers.h"
 
+#include <atomic>
 #include <mutex>
 
 namespace baton::test {
@@ -36,6 +37,8 @@ public:
     /// `a* b<a c<a`: `*` marks a server that takes writes, `b<a` a replica and its source with both threads running,
     /// `(b<a)` one without.
     QString picture();
+    /// The greatest number of running servers that were writable at the same time.
+    int mostWriters() const { return m_mostWriters; }
     /// Something befalls a server just before it carries out that statement, counted over all servers from now on (from 1). An error is its
     /// answer to the statement.
     using Interruption = std::function<std::optional<Error>(MemoryServer &)>;
@@ -75,6 +78,7 @@ private:
 
     const Flavor m_flavor;
     const Clock *const m_clock;
+    std::atomic<int> m_mostWriters = 0;
     std::mutex m_mutex;
     std::map<InstanceKey, MemoryServer> m_servers;               ///< guarded by m_mutex, as all below
     std::map<std::pair<InstanceKey, QString>, Answer> m_answers; ///< to questions since the last change

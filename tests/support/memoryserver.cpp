@@ -85,6 +85,7 @@ MemoryServer::MemoryServer(InstanceKey address, Flavor family, quint32 id, bool 
         variables[u"gtid_strict_mode"_s] = u"OFF"_s;
     } else {
         variables[u"super_read_only"_s] = closed;
+        variables[u"offline_mode"_s] = u"OFF"_s;
         variables[semiSync(*this, &SemiSyncWords::waitForCount)] = u"1"_s;
     }
     configured = variables;

@@ -223,11 +223,28 @@ void MemoryService::killAt(int statement)
     });
 }
 
+void MemoryService::loseBackendAt(int statement, bool isTakenOver)
+{
+    m_isTakenOver = isTakenOver;
+    servers.interrupt(statement, [this](const MemoryServer &) -> std::optional<Error> {
+        if (!store.db().write(u"pragma query_only = 1"_s).ok())
+            throw std::runtime_error("the backend stays writable");
+        m_backendReturns = clock.now() + PlanLog::kSilence;
+        return std::nullopt;
+    });
+}
+
 void MemoryService::run()
 {
     auto before = std::chrono::steady_clock::now();
     while (!m_ending && !isKilled()) {
         round();
+        if (clock.now() >= m_backendReturns.load()) {
+            if (m_isTakenOver)
+                kill();
+            (void)store.db().write(u"pragma query_only = 0"_s);
+            m_backendReturns = Mono::max();
+        }
         if (raft && !isKilled() && raft->deposed() != kNever && clock.now() - raft->deposed() > kElection)
             kill();
         if (VirtualTime::isPossible()) {
@@ -243,7 +260,7 @@ void MemoryService::run()
             events.awaitNext(1ms);
         }
     }
-    if (raft
+    if ((raft || m_isTakenOver)
         && isKilled()) // a change would wait for the next leader to end its plan, in a store that no longer follows the log
         changes.stop();
 }
@@ -269,12 +286,12 @@ void MemoryService::round()
 {
     Standing standing;
     standing.isLeader = renewLead();
-    standing.backendAvailable = true;
+    standing.backendAvailable = !isBackendAway();
     standing.leaderUntil = clock.now() + 1h;
     monitor.setStanding(standing);
     watch.tick();
     dispatcher.tick();
-    if (raft && !standing.isLeader)
+    if ((raft && !standing.isLeader) || isBackendAway())
         return;
     dispatcher.resume(plans.unfinished().valueOr({}));
     rejoiner.tick(true);

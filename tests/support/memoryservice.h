@@ -53,6 +53,9 @@ public:
     void kill();
     /// The same just before it sends that statement, counted from now.
     void killAt(int statement);
+    /// From that statement on, the backend accepts no writes for some seconds. `isTakenOver`: then the process is killed, too.
+    void loseBackendAt(int statement, bool isTakenOver);
+    bool isBackendAway() const { return m_backendReturns.load() != Mono::max(); }
     bool isKilled() const { return *m_killed; }
     /// Of a killed one; to be taken before its end.
     std::unique_ptr<MemoryRemains> takeRemains() { return std::move(m_remains); }
@@ -82,6 +85,8 @@ private:
     const ServerJobs::Connect m_connect;
     const PlanOwner m_self;
     Mono m_nextLead = kNever;
+    std::atomic<Mono> m_backendReturns = Mono::max();
+    std::atomic<bool> m_isTakenOver = false;
 
 public:
     const std::unique_ptr<MemoryGroup::Leader> raft; ///< null without raft
@@ -119,6 +124,13 @@ inline void addFlavorsOfService()
         return addFlavors();
     QTest::addColumn<int>("flavor");
     QTest::newRow("MySQL") << int(Flavor::MySQL);
+}
+
+/// Of the statements that a failover or switch takes, each one in so many is tried; all with BATON_EVERY_NTH=1, which takes minutes.
+inline int everyNth()
+{
+    const int wanted = qEnvironmentVariableIntValue("BATON_EVERY_NTH");
+    return wanted > 0 ? wanted : VirtualTime::isPossible() ? 40 : 400;
 }
 
 } // namespace baton::test

@@ -7,10 +7,12 @@ import threading
 
 import pymysql
 from sandbox.flavours import flavour
+from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from sandbox.grants import ACCOUNT, PASSWORD
 from sandbox.topology import WRITER, WRITER_PASSWORD
 
 
+CREDENTIALS_QUERY = f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'"
 LOST = (2006, 2013)  # the connection
 
 

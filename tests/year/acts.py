@@ -7,7 +7,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, NamedTuple
 
-from . import deeds, faults, mishaps
+from . import deeds, faults, interference, mishaps
 from .steps import AT_ONCE, AT_REST, BESIDE, CLOCKS, DISKS, RELAYS, Imagined, Life
 
 
@@ -60,7 +60,7 @@ ACTS = (
     Act("undo", 4, deeds.undo, 0, lambda fleet: fleet.changed, lambda fleet: dataclasses.replace(fleet, changed=False)),
     Act("kill", 8, faults.kill, 0, _two_followers, _goes),
     Act("restart", 4, faults.restart, 0, _two_followers, _goes),
-    Act("hang", 4, faults.hang, 9, _two_followers, _goes),
+    Act("hang", 4, faults.hang, 14, _two_followers, _goes),
     Act("kill-replica", 3, faults.kill_replica, 3, _two_followers, _goes),
     Act("restart-replica", 3, faults.restart_replica, 3, _two_followers),
     Act("return", 20, faults.come_back, 0, lambda fleet: fleet.away > 0, lambda fleet: dataclasses.replace(fleet, away=0)),
@@ -76,6 +76,10 @@ ACTS = (
     Act("errant", 2, faults.errant, 3, _two_followers),
     Act("password", 2, deeds.password, 0, lambda fleet: fleet.away == 0),
     Act("own-password", 1, deeds.own_password, 0, lambda fleet: fleet.away == 0),
+    Act("backend-in-switch", 2, interference.backend_in_switch, 16, _follower, lambda fleet: dataclasses.replace(fleet, changed=False)),
+    Act("backend-in-failover", 2, interference.backend_in_failover, 10, _two_followers, _goes),
+    Act("second-baton", 2, interference.second_baton, 0, _two_followers, _goes),
+    Act("offline", 1, interference.offline, 3, _follower),
     Act("kill-baton", 4, faults.baton_killed),
     Act("restart-baton", 2, faults.baton_restarted),
 )

@@ -476,6 +476,11 @@ static Status switchBack(ChangeWriter &writer, const FleetSnapshot &fleet, const
 
 Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const ChangeOrder &order, const Policy &policy)
 {
+    if (policy.rejoinOldMaster && (done.order.command == kRejoinCommand || done.order.command == kRebuildCommand))
+        return cannotPlan(
+            QStringLiteral(
+                "the last change of %1 was its rejoin, and without that it would get no writes. To take it out of the cluster: reset-replica -i %1")
+                .arg(done.order.server.toString()));
     const ServerPtr place = done.moves.isEmpty() ? nullptr : known.find(done.moves.last().to);
     const FleetSnapshot fleet = place ? seenFrom(known, place->clusterName) : known;
     Plan plan = begunFor(fleet, order);

@@ -136,6 +136,7 @@ void ChangeWriter::moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey
         return m_fleet.keyOf(server->instance.replication.master) == master
             && !getsAnotherName(*server, m_fleet.find(master), m_policy);
     });
+    m_writer.endSemiSyncWaits(moved);
     if (method == MoveMethod::Gtid)
         secureReceived(moved, master, onFailure);
     if (method == MoveMethod::PseudoGtid || method == MoveMethod::SameLog) {
@@ -328,10 +329,10 @@ Step &ChangeWriter::attachFormerMaster(const Server &former, const InstanceKey &
     if (former.instance.semiSync.masterEnabled) {
         // As a semi-sync master its applier would wait for the acknowledgements of replicas that it no longer has.
         m_writer.stage(QStringLiteral("End its part as a semi-sync master"));
-        m_writer
-            .step(StepKind::ChangeSemiSync, former.key(),
-                  QStringLiteral("No replica will acknowledge what it applies."), OnFailure::Continue)
-            .text = QStringLiteral("master off");
+        Step &off = m_writer.step(StepKind::ChangeSemiSync, former.key(),
+                                  QStringLiteral("No replica will acknowledge what it applies."), OnFailure::Continue);
+        off.text = QStringLiteral("master off");
+        off.other = master;
     }
     place(former, master);
     m_writer.stage(QStringLiteral("Attach the old master"));

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/clusterfence.h"
 
+#include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/groups.h"
 
 namespace baton {
 
@@ -41,6 +43,8 @@ Status fenceCluster(const Change &change)
     writers.removeIf([](const ServerPtr &one) { return one->instance.readOnly || one->instance.isBinlogServer(); });
     if (writers.isEmpty())
         return cannotPlan(QStringLiteral("no server in cluster %1 takes writes").arg(clusterNameOf(cluster)));
+    for (const ServerPtr &writer : std::as_const(writers))
+        BATON_CHECK(checkOutsideGroup(writer->instance));
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Remember it"), true);
     for (const ServerPtr &writer : std::as_const(writers))
@@ -73,6 +77,10 @@ Status unfenceCluster(const Change &change)
     fenced.removeIf([](const ServerPtr &one) { return !isFenced(one->marks); });
     if (fenced.isEmpty())
         return cannotPlan(QStringLiteral("cluster %1 is not fenced").arg(clusterNameOf(cluster)));
+    BATON_CHECK(checkNotReplaced(cluster, *cluster.master()));
+    change.writer.plan().peers = peersBelow(cluster, cluster.master()->key());
+    change.writer.plan().peers.removeIf(
+        [&cluster](const Peer &peer) { return isFenced(cluster.find(peer.key)->marks); });
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Forget it"), true);
     for (const ServerPtr &one : std::as_const(fenced))

@@ -154,6 +154,26 @@ Status handsOn(const Server &master)
                           .arg(applierFailed ? link.lastSqlErrno : link.lastIoErrno));
 }
 
+/// The nearest Galera node among `key` and the servers above it: the one that has numbered their transactions.
+ServerPtr galeraNodeAbove(const FleetSnapshot &fleet, const InstanceKey &key)
+{
+    for (const InstanceKey &one : QList{key} + mastersAbove(fleet, key)) {
+        if (ServerPtr server = fleet.find(one); server && server->instance.group.isGalera)
+            return server;
+    }
+    return nullptr;
+}
+
+QString galeraObstacle(const FleetSnapshot &fleet, const Server &replica, const Server &master)
+{
+    const ServerPtr from = galeraNodeAbove(fleet, replica.instance.replication.master);
+    const ServerPtr to = from ? galeraNodeAbove(fleet, master.key()) : nullptr;
+    if (!to || from == to || !(from->instance.group.hasOwnGtids || to->instance.group.hasOwnGtids))
+        return {};
+    return QStringLiteral("the Galera nodes %1 and %2 number transactions differently (wsrep_gtid_mode is OFF)")
+        .arg(nameOf(*from), nameOf(*to));
+}
+
 } // namespace
 
 QString MethodChoice::obstacle() const
@@ -177,8 +197,10 @@ MethodChoice chooseMethod(const FleetSnapshot &fleet, const Server &replica, con
     constexpr auto kPseudo = MethodsAllowed::PseudoGtidOnly;
     const ServerPtr present = masterOf(fleet, replica.key());
     const bool isOrphan = present && !answersNow(*present).ok();
+    const QString galera = galeraObstacle(fleet, replica, master);
     const std::pair<MoveMethod, QString> methods[] = {
-        {MoveMethod::Gtid, unless({kPseudo}, gtidObstacle(replica, master, allowed, isOrphan))},
+        {MoveMethod::Gtid,
+         unless({kPseudo}, galera.isEmpty() ? gtidObstacle(replica, master, allowed, isOrphan) : galera)},
         {MoveMethod::SameLog, unless({kGtid, kPseudo}, sameLogObstacle(fleet, replica, master, allowed))},
         {MoveMethod::Coordinates, unless({kGtid, kPseudo}, coordinatesObstacle(fleet, replica, master, policy))},
         {MoveMethod::PseudoGtid, unless({kGtid}, pseudoGtidObstacle(replica, master, policy, allowed))},

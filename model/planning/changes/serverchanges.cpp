@@ -8,9 +8,11 @@
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/failover/donors.h"
+#include "model/planning/singlemaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/text/simpleduration.h"
+#include "model/topology/groups.h"
 
 namespace baton {
 
@@ -451,6 +453,13 @@ Status makeWriteable(const Change &change)
                            "master again, switch to it: graceful-master-takeover-auto -i %2 -d %1; to use it apart, "
                            "let it forget its master first: reset-replica -i %1")
                 .arg(change.name(), successor->key().toString()));
+    if (change.order.by == kBatonItself) {
+        const Cluster cluster = clusterAround(change.fleet, change.server->key());
+        BATON_CHECK(checkNotReplaced(cluster, *change.server));
+        change.writer.plan().peers = peersBelow(cluster, change.server->key());
+    }
+    if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())
+        change.writer.plan().warnings << outside.error().message;
     say(change, QStringLiteral("Let %1 take writes."));
     BATON_CHECK(answersNow(*change.server));
     only(change, QStringLiteral("Allow writes"), StepKind::SetWriteable, QStringLiteral("It was asked for."));

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/donors.h"
+#include "model/topology/groups.h"
 #include "model/topology/multisource.h"
 
 #include <algorithm>
@@ -64,6 +65,10 @@ QString vetoOfLogs(const Standing &standing)
         return QStringLiteral("it does not answer");
     if (const WriteTrouble &trouble = replica.observation.writeTrouble; trouble.hindrance == WriteHindrance::Storage)
         return QStringLiteral("it could not write either: %1").arg(trouble.text);
+    if (const Status outside = checkOutsideGroup(instance); !outside.ok())
+        return outside.error().message;
+    if (instance.offlineMode)
+        return QStringLiteral("it is offline (offline_mode), so applications could not connect");
     if (instance.isBinlogServer())
         return QStringLiteral("it is a binlog server");
     if (instance.isMultiSource())

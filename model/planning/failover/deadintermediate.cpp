@@ -4,6 +4,7 @@
 
 #include "model/planning/changes/changewriter.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/groups.h"
 
 #include <algorithm>
 #include <tuple>
@@ -41,12 +42,12 @@ QList<ServerPtr> newMasters(const FleetSnapshot &fleet, const Cluster &cluster, 
                             const Policy &policy)
 {
     const ServerPtr above = masterOf(fleet, failed.key());
-    const bool isMember = failed.instance.group.isMember();
+    const bool isMember = failed.instance.group.isMember() || (failed.instance.belongsToGroup() && !above);
     QList<ServerPtr> found;
     for (const ServerPtr &server : cluster.servers) {
         const Instance &instance = server->instance;
         const bool isNear = isMember
-            ? instance.group.name == failed.instance.group.name && instance.group.memberState == u"ONLINE"
+            ? instance.group.id() == failed.instance.group.id() && instance.group.isOnline()
             : above && (server == above || fleet.keyOf(instance.replication.master) == above->key());
         // The failed server's master may take them whatever marks it has: they got all their data from it before.
         if (server->key() != failed.key() && isNear && (server == above || mayTakeReplicas(*server, policy)))
@@ -113,11 +114,11 @@ private:
     QHash<InstanceKey, QString> m_obstacles;
 };
 
-/// If the failed server lives, the replicas that are still connected to it need no other master.
+/// If the failed server lives, the replicas that are still connected to it need no other master, unless it has left its group.
 QList<ServerPtr> cutOffReplicas(const Cluster &cluster, const Server &failed)
 {
     QList<ServerPtr> replicas = cluster.replicasOf(failed.key());
-    if (failed.observation.valid())
+    if (failed.observation.valid() && !failed.instance.belongsToGroup())
         replicas.removeIf(
             [](const ServerPtr &one) { return one->instance.replication.ioThread == ThreadState::Running; });
     return replicas;
@@ -208,7 +209,10 @@ Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &fai
     if (!server)
         return Error{ErrorCode::NotFound,
                      QStringLiteral("%1 is not known in cluster %2").arg(failed.toString(), cluster.name)};
-    if (feederOf(cluster, *server).isValid()) // no other server of its tree has the data that it replicated
+    if (server->observation.valid() && server->instance.group.isOnline())
+        return cannotPlan(QStringLiteral("%1 is online in its group").arg(failed.toString()));
+    if (feederOf(cluster, *server).isValid()
+        && !server->instance.belongsToGroup()) // no other server of its tree has the data that it replicated
         return planDeadMaster(cluster, failed, policy, phase, terms);
     const FleetSnapshot fleet = fleetOf(cluster, failed);
     QList<ServerPtr> masters = newMasters(fleet, cluster, *server, policy);
@@ -219,6 +223,8 @@ Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &fai
                 QStringLiteral("%1 is not in the cluster of %2").arg(terms.successor.toString(), failed.toString()));
     }
     const QList<ServerPtr> replicas = cutOffReplicas(cluster, *server);
+    if (replicas.contains(fleet.find(terms.successor)))
+        BATON_CHECK(checkOutsideGroup(server->instance));
     Placing placing(fleet, policy);
     for (const ServerPtr &replica : replicas)
         placing.place(replica, masters);
@@ -226,7 +232,7 @@ Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &fai
     if (!terms.successor.isValid())
         placeBelowSiblings(placing, replicas);
 
-    Plan plan = planBegun(cluster, server->instance.group.isMember() ? kDeadMemberKind : kDeadIntermediateKind);
+    Plan plan = planBegun(cluster, server->instance.belongsToGroup() ? kDeadMemberKind : kDeadIntermediateKind);
     plan.oldMaster = failed;
     BATON_CHECK(accountForReplicas(plan, placing, replicas));
     ChangeWriter writer(fleet, policy, plan);

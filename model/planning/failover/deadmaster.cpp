@@ -11,6 +11,9 @@
 #include "model/planning/mixedlinks.h"
 #include "model/planning/plan/plantexts.h"
 #include "model/planning/plan/planwriter.h"
+#include "model/planning/singlemaster.h"
+#include "model/topology/fedmasters.h"
+#include "model/topology/groups.h"
 
 namespace baton {
 
@@ -114,7 +117,8 @@ bool readsLogs(const FailoverCase &c)
 /// Without GTID the other replicas cannot be moved below the successor. Then it is better to change nothing than to lose them silently.
 Status checkSiblingsCanFollow(const FailoverCase &c)
 {
-    if (c.received.counting != GtidUse::None || c.successor->instance.version.isMariaDb() || c.policy.pseudoGtid)
+    if (c.received.counting != GtidUse::None || c.successor->instance.version.isMariaDb() || c.policy.pseudoGtid
+        || c.terms.acceptsLoss)
         return Done{};
     QStringList stranded;
     for (const ServerPtr &replica : c.replicas) {
@@ -125,8 +129,8 @@ Status checkSiblingsCanFollow(const FailoverCase &c)
         return Done{};
     return cannotPlan(
         QStringLiteral("%1 replicates without GTID, so %2 could not be attached to it; set up GTID replication, or "
-                       "Pseudo-GTID (PseudoGTIDPattern), or recover by hand")
-            .arg(c.successor->key().toString(), stranded.join(QStringLiteral(", "))));
+                       "Pseudo-GTID (PseudoGTIDPattern), or promote it without them: recover -i %3")
+            .arg(c.successor->key().toString(), stranded.join(QStringLiteral(", ")), c.failed->key().toString()));
 }
 
 Status checkApplied(const FailoverCase &c, PlanPhase phase)
@@ -139,10 +143,10 @@ Status checkApplied(const FailoverCase &c, PlanPhase phase)
             .arg(c.successor->key().toString()));
 }
 
-/// Whether the tree takes no writes itself: its read-only root only hands on what it replicates from a master outside the cluster.
+/// Whether the tree takes no writes itself: its root only hands on what it replicates from a master outside the cluster.
 bool isOnlyFed(const FailoverCase &c)
 {
-    return c.failed->instance.readOnly && feederOf(c.cluster, *c.failed).isValid();
+    return !isExternallyFedMaster(c.cluster, *c.failed) && feederOf(c.cluster, *c.failed).isValid();
 }
 
 /// In such a tree a successor is useless unless it can replicate from that master, too.
@@ -200,12 +204,14 @@ void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
         drain(*c.donor, QStringLiteral("It can hand on only what it has applied."));
         const bool isBehind = countMissing(receivedBy(*c.successor, c.replicas, c.failed.get()), c.received) > 0;
         writer.stage(QStringLiteral("Fetch what the successor lacks"));
-        writer
-            .step(StepKind::Fetch, c.successor->key(),
-                  isBehind ? QStringLiteral("What only others have received must not be lost.")
-                           : QStringLiteral("It drops a transaction that the dead master had only begun to send."),
-                  OnFailure::ChooseAnother, c.policy.drainTimeout)
-            .other = c.donor->key();
+        Step &fetch = writer.step(
+            StepKind::Fetch, c.successor->key(),
+            isBehind ? QStringLiteral("What only others have received must not be lost.")
+                     : QStringLiteral("It drops a transaction that the dead master had only begun to send."),
+            OnFailure::ChooseAnother, c.policy.drainTimeout);
+        fetch.other = c.donor->key();
+        if (ServerVersion::compareMajor(c.successor->instance.version, c.donor->instance.version) < 0)
+            fetch.text = kFromNewerVersion;
     }
 }
 
@@ -286,6 +292,10 @@ void writeFollowing(PlanWriter &writer, const InstanceKey &key, const FailoverCa
 void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
 {
     const InstanceKey successor = c.successor->key();
+    QList<ServerPtr> following;
+    for (const InstanceKey &key : keysWith(plan, ReplicaFate::Reattached))
+        following << c.cluster.find(key);
+    writer.endSemiSyncWaits(following);
     writer.stage(QStringLiteral("Stop replication"));
     for (const InstanceKey &key : keysWith(plan, ReplicaFate::Reattached)) {
         if (isMatched(*c.cluster.find(key), c))
@@ -367,6 +377,7 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     plan.oldMaster = c.failed->key();
     plan.successor = c.successor->key();
     plan.replicas = accountReplicas(c);
+    plan.peers = peersBelow(c.cluster, c.failed->key());
     plan.knownLoss = std::max(c.lost, c.more.transactions);
     if (!isOnlyFed(c))
         plan.unknownLoss = whyLossIsUnknown(*c.failed, c.cluster, c.terms.before ? *c.terms.before : c.cluster);
@@ -406,6 +417,9 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
     if (other && !terms.successor.isValid() && (policy.promoteOtherCoMaster || !other->instance.readOnly))
         terms.successor = other->key();
     BATON_CHECK(notFenced(*server));
+    BATON_CHECK(checkNotReplaced(cluster, *server));
+    if (!terms.acceptsLoss || isGroupReachable(cluster, server->instance))
+        BATON_CHECK(checkOutsideGroup(server->instance));
     FailoverCase c{cluster, policy, terms, server, cluster.replicasOf(failed), {}, {}, {}, {}};
     if (c.failed->instance.replication.master.isValid() && !other && !feederOf(cluster, *server).isValid()) {
         return cannotPlan(QStringLiteral("%1 replicates from %2; this recovery is for masters")

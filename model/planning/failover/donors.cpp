@@ -29,7 +29,8 @@ bool handsOn(const Holding &donor)
     const Replication &link = instance.replication;
     const bool applies = link.sqlThread == ThreadState::Running || link.lastSqlErrno == 0;
     return donor.server->observation.valid() && donor.received.readable && donor.received.errant == 0
-        && !instance.isMultiSource() && !leavesOutData(instance) && (applies || hasAppliedAll(instance));
+        && !instance.offlineMode && !instance.isMultiSource() && !leavesOutData(instance)
+        && (applies || hasAppliedAll(instance));
 }
 
 /// Whether a delayed replica would have to apply its relay log early.
@@ -75,6 +76,19 @@ static bool hasPurgedFor(const Holding &donor, const Holding &one)
     return !one.received.position.covers(MariaDbGtidPosition::parse(*instance.gtidLogStart).valueOr({}));
 }
 
+/// Replicating from a newer major version is not supported, but a few row events usually apply, or else stop the SQL thread. It is tried
+/// once in a failover, because promoting the newer server would lose all older replicas.
+static bool canFetch(const Server &replica, const Server &donor, const Policy &policy, bool isFirstTry)
+{
+    const ServerVersion &own = replica.instance.version;
+    if (!isFirstTry || ServerVersion::compareMajor(own, donor.instance.version) >= 0
+        || donor.instance.binlogFormat != u"ROW")
+        return isAbleToFollow(replica, donor, policy);
+    Server alike = donor;
+    alike.instance.version = own;
+    return isAbleToFollow(replica, alike, policy);
+}
+
 const Holding *donorFor(const Holding &one, const QList<Holding> &all, const Policy &policy,
                         const QHash<InstanceKey, QString> &unable)
 {
@@ -89,7 +103,7 @@ const Holding *donorFor(const Holding &one, const QList<Holding> &all, const Pol
             break;
         if (other.server == one.server || other.received.counting != one.received.counting || !handsOn(other)
             || unable.contains(other.server->key()) || hasPurgedFor(other, one)
-            || !isAbleToFollow(*one.server, *other.server, policy))
+            || !canFetch(*one.server, *other.server, policy, unable.isEmpty()))
             continue;
         const qint64 gives = countMissing(one.received, other.received);
         if (gives > most || (!best && needsAny) || (gives == most && best && isHeldBack(*best) && !isHeldBack(other))) {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/lossestimate.h"
 
+#include "model/topology/losslessness.h"
+
 namespace baton {
 
 namespace {
@@ -41,7 +43,6 @@ LossEstimate LossEstimate::between(const Server &master, const Received &success
 
 QString whyLossIsUnknown(const Server &master, const Cluster &now, const Cluster &before)
 {
-    constexpr quint64 kLosslessTimeoutMs = 3'600'000;
     const QString name = master.key().toString();
     const SemiSync &semiSync = master.instance.semiSync;
     if (!semiSync.masterEnabled || !semiSync.masterStatus)
@@ -65,7 +66,7 @@ QString whyLossIsUnknown(const Server &master, const Cluster &now, const Cluster
     }
     if (acknowledging < std::max({1, semiSync.clients, semiSync.waitForReplicaCount}))
         return QStringLiteral("a semi-sync replica of %1 is stopped, or not known to Baton").arg(name);
-    return {};
+    return whyWritesMayBeLost(now, master);
 }
 
 } // namespace baton

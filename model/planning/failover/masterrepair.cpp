@@ -4,6 +4,8 @@
 
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/plan/planwriter.h"
+#include "model/planning/singlemaster.h"
+#include "model/topology/groups.h"
 
 #include <algorithm>
 #include <tuple>
@@ -34,6 +36,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
 {
     const QString name = master.key().toString();
     BATON_CHECK(notFenced(master));
+    BATON_CHECK(checkOutsideGroup(master.instance));
     if (isLostInRecovery(master.marks))
         return replaced(name);
     if (master.instance.isReplica())
@@ -61,7 +64,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
                                "make %1 read-only first: set-read-only -i %1")
                     .arg(other->key().toString(), name));
     }
-    return Done{};
+    return checkNotReplaced(cluster, master);
 }
 
 /// A replica that could acknowledge, and whether it does.
@@ -175,6 +178,7 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
     BATON_CHECK(mayTakeWrites(cluster, *server, terms));
     Plan plan = planBegun(cluster, kNonWriteableKind);
     plan.oldMaster = plan.successor = master;
+    plan.peers = peersBelow(cluster, master);
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole) {
         writer.stage(QStringLiteral("Pre-failover hooks"));

@@ -4,6 +4,8 @@
 
 #include "model/planning/failover/deadintermediate.h"
 #include "model/planning/failover/masterrepair.h"
+#include "model/topology/fedmasters.h"
+#include "model/topology/groups.h"
 
 #include <array>
 
@@ -61,12 +63,12 @@ const Planner *recoveryPlanner(AnalysisCode code)
 
 const Planner &plannerForDeathOf(const Cluster &cluster, const Server &server)
 {
-    if (server.instance.group.isMember())
+    // When a whole group is gone, an operator may promote one of its replicas.
+    if (server.instance.belongsToGroup() && isGroupReachable(cluster, server.instance))
         return *plannerOf(kDeadMemberKind);
     if (coMasterOf(cluster, server))
         return *plannerOf(kDeadCoMasterKind);
-    const bool isMaster =
-        !server.instance.isReplica() || (!server.instance.readOnly && feederOf(cluster, server).isValid());
+    const bool isMaster = !server.instance.isReplica() || isExternallyFedMaster(cluster, server);
     return *plannerOf(isMaster ? kDeadMasterKind : kDeadIntermediateKind);
 }
 

@@ -7,7 +7,8 @@
 namespace baton {
 
 /// The cluster with those replicas back below `failed` that moved to a sibling (SOURCE_CONNECTION_AUTO_FAILOVER) while the failover stopped
-/// their IO threads: they are still candidates, and need the new master. `before`: the cluster when the failover began; may be null.
+/// their IO threads, or earlier with transactions that the sibling lacks: they are still candidates, and need the new master.
+/// `before`: the cluster when the failover began; may be null.
 Cluster withStrayReplicas(Cluster cluster, const InstanceKey &failed, const Cluster *before);
 
 } // namespace baton

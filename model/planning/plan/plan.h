@@ -49,7 +49,7 @@ enum class StepKind {
     InjectEmpty,    ///< write the transactions in `text` as empty ones
     PurgeLogs,      ///< delete the binary logs before `text`, a log or an age
     SetDelay,       ///< apply `text` seconds late; undo: as before
-    ChangeSemiSync, ///< `text`: `master on` and the like
+    ChangeSemiSync, ///< `text`: `master on` and the like; `other`: the new master, if the target is a former one
     EndStatement,   ///< end what session `text` executes
     EndSession,     ///< end the client's session `text`
     ReleaseCommits, ///< of a semi-sync master: let commits go on that wait for replicas which have them already
@@ -78,6 +78,9 @@ inline const QString kThatFar = QStringLiteral("that-far");
 
 /// Step::text of a StartReplication that an operator asked for: it fails if the applier stops again at once.
 inline const QString kUntilItApplies = QStringLiteral("until-it-applies");
+
+/// Step::text of a Fetch from a newer major version. If it fails, the target is ruled out, never the donor.
+inline const QString kFromNewerVersion = QStringLiteral("from-newer-version");
 
 /// Which replication threads are started.
 enum class Threads { Both, Receiver, Applier, None };
@@ -147,6 +150,14 @@ struct Move {
     friend bool operator==(const Move &, const Move &) = default;
 };
 
+/// A server that is asked before another one is made writable: see checkNotAnotherMaster().
+struct Peer {
+    InstanceKey key;
+    bool wasWritableReplica = false; ///< it had read_only=0 when the plan was made, which did not make it a master
+    bool mustRespond = false;        ///< it may have been promoted; not stored
+    friend bool operator==(const Peer &, const Peer &) = default;
+};
+
 /// Plan::kind of a change that a person asked for, and of each recovery.
 constexpr QStringView kChangeKind = u"change";
 constexpr QStringView kDeadMasterKind = u"dead-master";
@@ -175,6 +186,8 @@ struct Plan {
     QStringList warnings;
     /// Why more than `knownLoss` may be lost; empty when that is ruled out. std::nullopt: the plan makes no statement about loss.
     std::optional<QString> unknownLoss{};
+    QList<Peer> peers{};
+
     // These move to the new master's cluster.
     QString clusterAlias{}, clusterDomain{};
     QStringList formerClusterNames{}; ///< the latest first

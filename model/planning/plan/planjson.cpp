@@ -184,6 +184,11 @@ QJsonObject toJson(const Plan &plan)
     addOrder(json, plan);
     if (plan.unknownLoss)
         json.insert(QStringLiteral("unknownLoss"), *plan.unknownLoss);
+    if (!plan.peers.isEmpty())
+        json.insert(QStringLiteral("peers"), arrayOf(plan.peers, [](const Peer &peer) {
+                        return QJsonObject{{QStringLiteral("key"), keyJson(peer.key)},
+                                           {QStringLiteral("writableReplica"), peer.wasWritableReplica}};
+                    }));
     if (!plan.clusterAlias.isEmpty())
         json.insert(QStringLiteral("clusterAlias"), plan.clusterAlias);
     if (!plan.clusterDomain.isEmpty())
@@ -212,6 +217,8 @@ Result<Plan> planFromJson(const QJsonObject &json)
     if (json.value(u"unknownLoss").isString())
         plan.unknownLoss = json.value(u"unknownLoss").toString();
     readOrder(json, plan);
+    for (const QJsonValue item : json.value(u"peers").toArray())
+        plan.peers << Peer{keyFrom(item[u"key"]), item[u"writableReplica"].toBool()};
     for (const QJsonValue item : json.value(u"stages").toArray()) {
         BATON_TRY(stage, stageFrom(item.toObject()));
         plan.stages << stage;

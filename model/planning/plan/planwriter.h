@@ -42,6 +42,21 @@ public:
         constexpr Duration kHookBudget = 60s;
         step(StepKind::RunHooks, {}, why, onFailure, kHookBudget).hooks = list;
     }
+    /// For replicas that get a new source. With rpl_semi_sync_master_enabled from my.cnf, their SQL threads would hang.
+    void endSemiSyncWaits(const QList<ServerPtr> &replicas)
+    {
+        stage(QStringLiteral("Let replicas apply without waiting"));
+        for (const ServerPtr &replica : replicas) {
+            const SemiSync &semiSync = replica->instance.semiSync;
+            const bool mayHaveClients =
+                !replica->instance.readOnly && (replica->isCoMaster || !replica->instance.gtidErrant.isEmpty());
+            if (semiSync.lacksReplicas() && semiSync.clients == 0 && !mayHaveClients)
+                step(StepKind::ChangeSemiSync, replica->key(),
+                     QStringLiteral("No replica will acknowledge what it applies."), OnFailure::Continue)
+                    .text = QStringLiteral("master off");
+        }
+    }
+
     /// Adds a checkpoint: all servers concerned are probed there, and what follows is planned again.
     void lookAgain(const QString &why)
     {

@@ -5,7 +5,9 @@
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
 #include "model/planning/failover/deadmaster.h"
+#include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/groups.h"
 
 #include <algorithm>
 
@@ -381,6 +383,9 @@ Result<ServerPtr> masterInOffice(const FleetSnapshot &fleet, const InstanceKey &
         if (isPair || one->instance.replication.master.host.isEmpty())
             masters << one;
     }
+    // A group counts as one master: the member that was named, or else its head.
+    if (!masters.isEmpty() && masters.first()->instance.belongsToGroup())
+        return masters.contains(fleet.find(server)) ? fleet.find(server) : cluster.master();
     if (masters.size() > 1)
         masters.removeIf([](const ServerPtr &one) { return one->instance.readOnly; });
     if (masters.size() == 1)
@@ -405,8 +410,10 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
 {
     Plan &plan = writer.plan();
     BATON_TRY(master, masterInOffice(fleet, order.server));
+    BATON_CHECK(checkOutsideGroup(master->instance));
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(notFenced(*master));
+
     const bool forced = isForced(order);
     if (master->marks.inMaintenance && !forced)
         return cannotPlan(QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1")
@@ -424,6 +431,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     plan.successor = successor->key();
     plan.outage = expectedOutage(h);
     plan.unknownLoss = QString(); // the candidate catches up with a read-only master
+    plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key()) << Peer{master->key()};
     if (plan.order.command == order.command)
         writer.chooseDestination(successor->key());
 

@@ -3,6 +3,7 @@
 #include "server/api/format/prometheustext.h"
 
 #include "model/topology/fleetquestions.h"
+#include "server/recovery/findingviews.h"
 
 #include <map>
 #include <prometheus/metric_family.h>
@@ -110,7 +111,7 @@ void addFleetMetrics(MetricFamilies &out, const Scrape &scrape)
     const FleetSnapshot &fleet = *scrape.fleet;
     for (const ServerPtr &server : allServers(fleet))
         addServerMetrics(out, *server, clusterLabel(fleet, server->clusterName));
-    for (const FindingView &view : scrape.findings) {
+    for (const FindingView &view : withAdditionalViews(scrape.findings)) {
         const Finding &finding = view.finding;
         if (finding.code != AnalysisCode::NoProblem)
             out.add("finding", "What the analysis says of a server, and what keeps Baton from recovering it.", 1,

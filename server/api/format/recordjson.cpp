@@ -8,6 +8,7 @@
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
 #include "server/api/format/detailsjson.h"
+#include "server/recovery/findingviews.h"
 
 #include <QJsonDocument>
 
@@ -25,6 +26,10 @@ void writeFinding(JsonWriter &out, const FindingView &view, const WireContext &c
     out.text("codes", view.finding.codesText());
     out.name("evidence");
     writeEvidence(out, view.finding.evidence, &view.gate, context.now);
+    if (!view.finding.otherRows.isEmpty()) {
+        out.name("also");
+        writeFindings(out, additionalViews(view), context);
+    }
     out.endObject();
 }
 
@@ -139,6 +144,7 @@ void writeReadiness(JsonWriter &out, const Readiness &readiness)
     out.number("expectedOutageMs", milliseconds(readiness.expected));
     out.number("worstOutageMs", milliseconds(readiness.worst));
     out.flag("mayLoseWrites", readiness.mayLose);
+    out.number("silentMasterWaitMs", readiness.silentWait / 1ms);
     out.name("blockers");
     out.beginArray();
     for (const GateVerdict &blocker : readiness.blockers)

@@ -82,7 +82,8 @@ HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
         end.repeated ? QStringLiteral(" This was asked for before, and is not done again.") : QString();
     if (!end.status.ok())
         return errorReply(end.status.error().message + repeated, 500);
-    const QString left = end.errors.isEmpty() ? QString() : QStringLiteral(" But: %1").arg(end.errors.join(u"; "));
+    const QString left =
+        end.errors.isEmpty() ? QString() : QStringLiteral(" But: %1 (partly done)").arg(end.errors.join(u"; "));
     const QString outage =
         end.outage ? QStringLiteral(" Nobody could write for %1.").arg(toHumanText(*end.outage)) : QString();
     return okReply(end.plan.summary + outage + left + repeated, detailsOf(parts, end, told));

@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/analysis/analyzer.h"
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
 #include "server/api/format/recordjson.h"
 #include "server/api/handlers/handlers.h"
+#include "server/recovery/findingviews.h"
 #include "server/recovery/hooks.h"
 
 namespace baton {
@@ -22,9 +24,12 @@ static HttpReply replicationAnalysis(const HandlerParts &parts, const ApiRequest
         views = parts.analysing.all();
     }
     const WireContext &context = parts.context();
-    return okReply(QStringLiteral("Analysis"), jsonList(views, [&context](JsonWriter &out, const FindingView &view) {
-                       write(out, view.finding, context);
-                   }));
+    QList<Finding> found;
+    for (const FindingView &view : std::as_const(views))
+        found << view.finding;
+    return okReply(QStringLiteral("Analysis"),
+                   jsonList(asReplicationAnalysis(found),
+                            [&context](JsonWriter &out, const Finding &finding) { write(out, finding, context); }));
 }
 
 static HttpReply findings(const HandlerParts &parts, const ApiRequest &request)
@@ -39,7 +44,7 @@ static HttpReply findings(const HandlerParts &parts, const ApiRequest &request)
         views = parts.analysing.all();
     }
     JsonWriter out;
-    writeFindings(out, views, parts.context());
+    writeFindings(out, withAdditionalViews(views), parts.context());
     return jsonReply(out.take());
 }
 

@@ -10,6 +10,7 @@
 #include "server/steps/clientsessions.h"
 #include "server/steps/endwriting.h"
 #include "server/steps/sourcelist.h"
+#include "server/steps/startupreadonly.h"
 
 namespace baton {
 
@@ -114,11 +115,15 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
 
 void FailoverTrials::tryMaster(const Server &master)
 {
-    if (closesToAll(master.instance.version))
-        return;
     m_attempts.begin(master.key(), [this, key = master.key(), version = master.instance.version]() -> Attempts::End {
-        if (!m_stopping)
-            note(key, ServerTrial{{}, {}, {}, accountsIgnoringReadOnly(*m_connect(key), version).valueOr({})});
+        if (m_stopping)
+            return {};
+        const std::unique_ptr<Session> session = m_connect(key);
+        ServerTrial trial;
+        if (!closesToAll(version))
+            trial.ignoringReadOnly = accountsIgnoringReadOnly(*session, version).valueOr({});
+        trial.startsWritable = startsWritable(*session, version);
+        note(key, trial);
         return {kMasterAgain};
     });
 }

@@ -26,7 +26,7 @@ public:
     /// Tries a replica of a living master, in the background, when its last trial is long enough ago: a minute for the successor, ten
     /// for others, half a minute where something was wrong.
     void tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor);
-    /// Asks a master each minute which accounts could write there after another one has taken over.
+    /// Asks a master each minute which accounts could write there after another one has taken over, and whether it starts writable.
     void tryMaster(const Server &master);
     void tryHooks();
     Rehearsal found() const;

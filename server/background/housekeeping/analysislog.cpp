@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/housekeeping/analysislog.h"
 
+#include "model/analysis/analyzer.h"
 #include "server/core/log.h"
 
 namespace baton {
@@ -10,10 +11,10 @@ void AnalysisLog::publish(Event event)
 {
     if (const auto *opened = std::get_if<event::FindingOpened>(&event)) {
         if (opened->view.finding.facts.countReplicas > 0)
-            note(opened->view.finding.key(), opened->view.finding.code);
+            note(opened->view.finding.key(), replicationAnalysisCode(opened->view.finding));
     } else if (const auto *changed = std::get_if<event::FindingChanged>(&event)) {
         if (changed->view.finding.facts.countReplicas > 0)
-            note(changed->view.finding.key(), changed->view.finding.code);
+            note(changed->view.finding.key(), replicationAnalysisCode(changed->view.finding));
     } else if (const auto *closed = std::get_if<event::FindingClosed>(&event)) {
         note(closed->key, AnalysisCode::NoProblem);
     }

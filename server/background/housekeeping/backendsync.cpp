@@ -240,7 +240,7 @@ Status BackendSync::followKeys()
     return Done{};
 }
 
-/// Every InstancePollSeconds: servers that a recovery has marked as lost stay in downtime until they are well again.
+/// Every second: servers that a recovery has marked as lost stay in downtime until they are well again.
 Status BackendSync::followLost(bool leads)
 {
     const Mono now = m_parts.clock.now();
@@ -248,7 +248,7 @@ Status BackendSync::followLost(bool leads)
     const Policy &policy = held->policy;
     if (!leads || policy.noop || now < m_nextLost)
         return Done{};
-    m_nextLost = now + policy.instancePoll;
+    m_nextLost = now + 1s;
     const Wall wall = m_parts.clock.wall();
     const FleetPtr fleet = m_parts.watch.fleet();
     for (const InstanceKey &key : foundAgain(*fleet, policy, now, wall)) {

@@ -26,6 +26,12 @@ static bool isCutOff(const RaftStatus &raft, Mono now)
     return !raft.noQuorum.isEmpty() && raft.voters.size() > 1 && now - raft.majorityHeard > kUnheardFor;
 }
 
+/// A user lock on the master tells a leader that gets no greeting from this node what the greeting would.
+static QString lockNameOf(const ClosedMaster &closed)
+{
+    return u"'baton-isolation:%1:%2'"_s.arg(closed.written, closed.others);
+}
+
 IsolationFence::IsolationFence(Parts parts, const Policy &policy)
     : m_parts(std::move(parts))
     , m_policy(std::make_shared<const Policy>(policy))
@@ -96,7 +102,7 @@ Attempts::End IsolationFence::close(const Cluster &cluster, const QList<Instance
     const ServerPtr master = cluster.master();
     const InstanceKey &key = master->key();
     const auto connect = [&] { return m_parts.connect(key, kClosingSeconds + 5); };
-    const std::unique_ptr<Session> link = connect();
+    const std::shared_ptr<Session> link = connect();
     // One that another node or an operator has closed is not this node's to open.
     if (saysReadOnly(*link))
         return {};
@@ -106,8 +112,10 @@ Attempts::End IsolationFence::close(const Cluster &cluster, const QList<Instance
         const bool isSeen = ended.ok() && ended->instance.readOnly;
         const ClosedMaster closed{key, m_parts.clock.wall(), isSeen ? digestOfWrites(ended->instance) : QString(),
                                   digestOfOthers(cluster, key)};
+        if (isSeen)
+            (void)link->execute(u"DO GET_LOCK(%1, 0)"_s.arg(lockNameOf(closed)));
         const std::lock_guard lock(m_mutex);
-        m_closed.insert(key, {closed, m_parts.clock.now()});
+        m_closed.insert(key, {closed, m_parts.clock.now(), link});
         if (ended.ok())
             m_closedSinceCutOff.insert(key, {m_parts.clock.now(), witnesses.size()});
     }
@@ -117,7 +125,7 @@ Attempts::End IsolationFence::close(const Cluster &cluster, const QList<Instance
                 "read-only: %2"_s.arg(key.toString(), ended.error().message)};
     logError(u"FenceMasterOnIsolation: this node is cut off from the raft majority, which may replace the master %1 "
              "since its replica %2 is out of reach or has lost it. %1 is %3. Unless it is replaced, it takes writes "
-             "again when the nodes meet."_s.arg(key.toString(), witnesses.first().toString(), ended->text));
+             "again when the leader reaches it."_s.arg(key.toString(), witnesses.first().toString(), ended->text));
     return {Duration::zero(), save().trouble};
 }
 
@@ -180,6 +188,25 @@ void IsolationFence::reopenUnreplaced(const FleetSnapshot &fleet, const RaftStat
                 m_attempts.begin(closed.key, [this, closed, cluster] { return reopen(closed, *cluster); });
         }
     }
+    if (!m_policy.get()->fenceOnIsolation)
+        return;
+    for (const ClusterPtr &cluster : fleet.clusters) {
+        const ServerPtr master = cluster->master();
+        if (master && master->observation.valid() && master->observation.closing.seen != kNever
+            && awaitsReopening(*master))
+            m_attempts.begin(master->key(), [this, cluster] { return reopenIfLocked(*cluster); });
+    }
+}
+
+Attempts::End IsolationFence::reopenIfLocked(const Cluster &cluster)
+{
+    const ServerPtr master = cluster.master();
+    const Wall seen = m_parts.clock.wall() - (m_parts.clock.now() - master->observation.closing.seen);
+    const ClosedMaster closed{master->key(), seen - m_policy.get()->instancePoll, digestOfWrites(master->instance),
+                              digestOfOthers(cluster, master->key())};
+    const Answer answer = m_parts.connect(closed.key, kClosingSeconds)
+                              ->ask(u"SELECT IS_USED_LOCK(%1) IS NOT NULL AS held"_s.arg(lockNameOf(closed)));
+    return !answer.sets.isEmpty() && answer.sets.first().flag(u"held") ? reopen(closed, cluster) : Attempts::End{2s};
 }
 
 Attempts::End IsolationFence::reopen(const ClosedMaster &closed, const Cluster &cluster)

@@ -44,7 +44,8 @@ public:
 private:
     struct Closed {
         ClosedMaster master;
-        Mono at = kNever; ///< kNever: by a former process
+        Mono at = kNever;                      ///< kNever: by a former process
+        std::shared_ptr<Session> lockHolder{}; ///< see lockNameOf()
     };
     struct Closing {
         Mono at = kNever;
@@ -55,6 +56,7 @@ private:
     Attempts::End close(const Cluster &cluster, const QList<InstanceKey> &witnesses);
     void announce(const FleetSnapshot &fleet);
     void reopenUnreplaced(const FleetSnapshot &fleet, const RaftStatus &raft);
+    Attempts::End reopenIfLocked(const Cluster &cluster);
     Attempts::End reopen(const ClosedMaster &closed, const Cluster &cluster);
     Status setWriteable(const ClosedMaster &closed, const Cluster &cluster);
     Attempts::End save();

@@ -7,6 +7,7 @@
 namespace baton {
 
 static constexpr int kStartsAtOnce = 4;
+static constexpr int kConnectionLost = 2013;
 static constexpr Duration kNextStart = 1min;
 
 RefusedReceivers::RefusedReceivers(const Clock &clock, std::function<FleetPtr()> fleet, Start start)
@@ -23,12 +24,16 @@ void RefusedReceivers::tick(bool leads)
     const FleetPtr fleet = m_fleet();
     for (const ServerPtr &server : fleet->servers) {
         const Replication &link = server->instance.replication;
-        if (server->observation.receiverTested == kNever || !lacksKeyOfMaster(link)) {
+        // A test that timed out leaves the IO thread waiting for its next attempt, a minute by default.
+        const Observation &seen = server->observation;
+        const bool waitsAfterTest = link.ioThread == ThreadState::Other && link.lastIoErrno == kConnectionLost
+            && link.sqlThread == ThreadState::Running && seen.lastComplete - seen.receiverTested < kNextStart;
+        if (seen.receiverTested == kNever || !(lacksKeyOfMaster(link) || waitsAfterTest)) {
             m_attempts.isWell(server->key());
             continue;
         }
         const ServerPtr master = fleet->find(link.master);
-        if (!master || !master->observation.valid())
+        if (!master || !master->observation.valid() || isLostInRecovery(master->marks))
             continue;
         m_attempts.begin(server->key(), [this, replica = server->key(), master = master->key()]() -> Attempts::End {
             const Status started = m_start(replica);

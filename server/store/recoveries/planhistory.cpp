@@ -29,12 +29,14 @@ Result<QList<RecordedPlan>> PlanTable::newest(int most, const QString &exceptKin
     QList<RecordedPlan> found;
     BATON_CHECK(m_database.read(
         QStringLiteral(
-            "select recovery_uid, revision, created_at, state from baton_plan where kind <> ? and state <> ? "
+            "select recovery_uid, revision, created_at, state, exists (select 1 from baton_step s where "
+            "s.recovery_uid = p.recovery_uid and s.revision = p.revision and s.kind in ('attach', 'point-to', 'match', "
+            "'await-received') and s.state = 'failed') from baton_plan p where kind <> ? and state <> ? "
             "order by %1 desc limit ?")
             .arg(order),
         {exceptKind, toString(PlanState::Superseded), most}, [&found](const Row &row) {
             found << RecordedPlan{row.text(0), int(row.number(1)), fromMicroseconds(row.number(2)),
-                                  parsePlanState(row.text(3)).valueOr(PlanState::Failed)};
+                                  parsePlanState(row.text(3)).valueOr(PlanState::Failed), row.flag(4)};
         }));
     std::stable_sort(found.begin(), found.end(),
                      [](const RecordedPlan &a, const RecordedPlan &b) { return a.at > b.at; });
@@ -172,7 +174,8 @@ Result<std::optional<Wall>> PlanTable::closedByHand(const InstanceKey &server)
     if (!isClosed)
         return std::optional<Wall>();
     BATON_TRY(by, plan(uid));
-    return by.order.command == kCloseCommand ? std::optional(at) : std::nullopt;
+    // A switchover whose step was not rolled back may have promoted another server.
+    return by.order.command == kCloseCommand || by.isSwitch() ? std::optional(at) : std::nullopt;
 }
 
 } // namespace baton

@@ -34,6 +34,7 @@ struct RecordedPlan {
     int revision = 0;
     Wall at;
     PlanState state = PlanState::Open;
+    bool hasFailedMove = false; ///< a server did not get the source that the plan meant for it
 };
 
 /// The process that runs plans.

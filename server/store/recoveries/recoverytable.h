@@ -104,6 +104,8 @@ public:
     /// Whether the server was fenced, which keeps it from taking writes. Reads the backend, because marks in the fleet may be a
     /// moment old.
     Result<bool> isFenced(const InstanceKey &server);
+    /// Whether another process holds the lease, and so makes the recoveries.
+    Result<bool> isLedByOtherThan(const QString &nodeToken);
     /// All that could hold up others; see heldUpBy().
     Result<QList<Recovery>> standing();
     /// Keeps the blocked recovery of this server in the list, from which entries go that were not renewed for two seconds.

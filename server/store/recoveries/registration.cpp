@@ -288,4 +288,10 @@ Result<Registration> RecoveryTable::registerRecovery(const Recovery &recovery, c
     return done.ok() ? Result<Registration>(result) : done.error();
 }
 
+Result<bool> RecoveryTable::isLedByOtherThan(const QString &nodeToken)
+{
+    BATON_TRY(active, NodeTable(m_database).active());
+    return active && active->token != nodeToken;
+}
+
 } // namespace baton

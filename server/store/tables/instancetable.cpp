@@ -5,6 +5,7 @@
 
 #include "server/store/tables/coordinatestable.h"
 #include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/instanceextras.h"
 
 namespace baton {
 namespace {
@@ -170,6 +171,7 @@ Status InstanceTable::saveAll(const QList<ServerPtr> &servers, const QHash<Insta
                 (everAnswered(*server) ? answered : stubs).append(server);
         }
         BATON_CHECK(save(m_database, answered, true));
+        BATON_CHECK(saveInstanceExtras(m_database, moved + answered, known));
         return save(m_database, stubs, false);
     });
 }
@@ -191,6 +193,7 @@ Result<QList<Server>> InstanceTable::loadAll()
     const QString sql = QStringLiteral("select %1 from database_instance").arg(columnNames().join(u','));
     BATON_CHECK(m_database.read(sql, {}, [&](const Row &row) { servers.append(serverFrom(row)); }));
     BATON_CHECK(noteLocks(servers));
+    BATON_CHECK(loadInstanceExtras(m_database, servers));
     m_database.count(Counter::InstanceRead, servers.size());
     return servers;
 }

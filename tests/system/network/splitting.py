@@ -115,6 +115,24 @@ class CutOffSite(Grouped):
             self.assert_in_time(writer.await_ack(killed, 60, other_than="n1").at - killed, 7, "the failover")
 
 
+@unittest.skipIf(os.getuid() != 0, "network namespaces need root")
+class CutOffFollower(Grouped):
+    flavor = "mariadb"
+    netns = True
+    semi_sync = False
+    sites = ("ctl", "ctl", "n3")
+    settings = {"FenceMasterOnIsolation": True}
+    lasts = 30
+
+    def test_the_leader_reopens_a_master_that_a_follower_without_raft_peers_has_closed(self):
+        self.baton = self.group.lead_by(self.group.nodes[0])
+        self.sb.cut("ctl", "n3")
+        self.sb.fault("n2", "kill9")
+        self.wait(lambda: f"{self.sb.master.address} takes writes again" in self.baton.log_text(), 60, "the master stays read-only")
+        self.holds_for(5, lambda: servers.writeable(self.sb.master), "it is made read-only again")
+        self.sb.mend("ctl", "n3")
+
+
 def closed_by(node: Baton) -> list[dict]:
     """The masters that the node has made read-only, and that have not been dealt with since."""
     file = pathlib.Path(node.settings["RaftDataDir"], "baton-closed-masters.json")

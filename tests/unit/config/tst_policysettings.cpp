@@ -74,6 +74,10 @@ void TstPolicySettings::thePolicyIsFilled()
     // The default value, when written into the file, allows one failover in the period, as with orchestrator.
     QVERIFY(loaded("{\"RecoveryPeriodBlockSeconds\": 3600}").policy.recoveryBlock == 1h);
     QVERIFY(loaded("{\"RecoveryPeriodBlockMinutes\": 60}").policy.recoveryBlock == 1h);
+    const Policy silent =
+        loaded("{\"SilentMasterWaitMilliseconds\": 3000, \"SilentLosslessMasterWaitMilliseconds\": 500}").policy;
+    QVERIFY(silent.silentMasterWait == 3s && silent.silentLosslessMasterWait == 500ms
+            && defaults.silentMasterWait == 8s);
     QVERIFY(defaults.lostDowntime == std::chrono::hours(24 * 365) && defaults.failureConfirmation == 0s);
 }
 

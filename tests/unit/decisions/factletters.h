@@ -40,6 +40,10 @@ public:
         if (has("separated"))
             facts.successorCluster = QStringLiteral("other:3306");
         facts.writeTrouble.hindrance = has("stuck") ? WriteHindrance::Storage : WriteHindrance::None;
+        if (has("split"))
+            facts.otherMaster = {QStringLiteral("other"), 3306};
+        facts.isCutOffFromGroup = has("left");
+        facts.hasReplacedSource = has("orphan");
         facts.isBinlogServer = has("bls");
         facts.failingToConnectToMaster = has("ftc");
         facts.replicationDepth = number("depth");

@@ -49,6 +49,16 @@ private Q_SLOTS:
         QVERIFY(!donorFor(all.first(), all, {}));
     }
 
+    void aNewerVersionIsTriedOnce()
+    {
+        FleetBuilder fleet;
+        setUp(fleet);
+        fleet.find(b).server().instance.version = ServerVersion::parse(QStringLiteral("9.7.0"));
+        const QList<Holding> all = holdings(fleet);
+        QVERIFY(donorFor(all.last(), all, {}));
+        QVERIFY(!donorFor(all.last(), all, {}, {{keyOf(QStringLiteral("another")), QStringLiteral("error 1677")}}));
+    }
+
     void whoCannotHandOn_data()
     {
         QTest::addColumn<Change>("change");
@@ -56,8 +66,7 @@ private Q_SLOTS:
         row("unreachable", [](ServerBuilder &s) { s.fails(); });
         row("no binary log", [](ServerBuilder &s) { s.server().instance.logBin = false; });
         row("replicated not logged", [](ServerBuilder &s) { s.server().instance.logReplicaUpdates = false; });
-        row("newer version",
-            [](ServerBuilder &s) { s.server().instance.version = ServerVersion::parse(QStringLiteral("9.7.0")); });
+        row("offline", [](ServerBuilder &s) { s.server().instance.offlineMode = true; });
         row("its applier broke", [](ServerBuilder &s) {
             s.threads(ThreadState::Running, ThreadState::Stopped).server().instance.replication.lastSqlErrno = 1062;
         });

@@ -80,6 +80,15 @@ class TstFedMasters : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aRootThatNeverWroteGetsNoWritableReplacement()
+    {
+        FleetBuilder fleet = fedCluster();
+        QVERIFY(stagesOf(*planned(fleet)).join(u' ').contains(u"set-writeable"));
+        fleet.find(m).server().instance.serverUuid = ServerBuilder::uuid(9);
+        QVERIFY(!stagesOf(*planned(fleet)).join(u' ').contains(u"set-writeable"));
+        QVERIFY(!foundOn(fleet, m).facts.isMaster);
+    }
+
     void itsSuccessorGoesOnWithThat()
     {
         const Result<Plan> plan = planned(fedCluster());

@@ -104,6 +104,7 @@ private Q_SLOTS:
     {
         const auto readiness = [](bool isOn, Mono nodesHeard) {
             Policy policy = fencing();
+            policy.silentMasterWait = 0s;
             policy.fenceOnIsolation = isOn;
             GateContext context;
             context.nodesHeard = nodesHeard;

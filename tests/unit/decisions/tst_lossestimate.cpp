@@ -60,6 +60,7 @@ private Q_SLOTS:
             SemiSync &semiSync = s.instance.semiSync;
             semiSync.masterEnabled = semiSync.masterStatus = true;
             semiSync.masterTimeoutMs = 3'600'000;
+            semiSync.waitsAfterSync = true;
             semiSync.clients = 2;
         });
         for (const QString &name : {a, b})

@@ -229,7 +229,18 @@ private Q_SLOTS:
             semiSync.masterEnabled = semiSync.masterStatus = true;
             semiSync.waitForReplicaCount = semiSync.clients = 1;
         });
+        SemiSync &semiSync = day.fleet.find(m).server().instance.semiSync;
+        QVERIFY(toText(*day.readiness()).contains(u"timeout is less than an hour"));
+        semiSync.masterTimeoutMs = 3'600'000;
+        QVERIFY(toText(*day.readiness()).contains(u"AFTER_SYNC"));
+        semiSync.waitsAfterSync = true;
+        QVERIFY(toText(*day.readiness()).contains(u"replica is not reachable"));
+        QCOMPARE(day.readiness()->silentWait, 8s);
+        day.fleet.find(a).server().instance.semiSync.replicaEnabled = true;
         QVERIFY(!day.readiness()->mayLose);
+        QCOMPARE(day.readiness()->silentWait, 0s);
+        day.fleet.find(b).fails().server().instance.semiSync.replicaEnabled = true;
+        QVERIFY(day.readiness()->mayLose);
     }
 
     void secondsThatPassAreNoNews()

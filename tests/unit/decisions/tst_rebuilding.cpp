@@ -200,7 +200,7 @@ private Q_SLOTS:
     {
         const Result<Plan> plan = planned(with(m, [](Server &s) { s.instance.semiSync.available = true; }));
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
-        QVERIFY(stagesOf(*plan).contains(u"End its part as a semi-sync master: change-semi-sync m"_s));
+        QVERIFY(stagesOf(*plan).contains(u"End its part as a semi-sync master: change-semi-sync m -> a"_s));
     }
 
     void whoWasNeverReplacedNeedsADonor()

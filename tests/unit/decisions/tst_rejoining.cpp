@@ -81,7 +81,7 @@ private Q_SLOTS:
         }));
         QVERIFY(plan.ok());
         QCOMPARE(stagesOf(*plan).first(), u"Stop writes: end-writing m"_s);
-        QVERIFY(stagesOf(*plan).contains(u"End its part as a semi-sync master: change-semi-sync m"_s));
+        QVERIFY(stagesOf(*plan).contains(u"End its part as a semi-sync master: change-semi-sync m -> a"_s));
     }
 
     /// The replica was away while its master was replaced.

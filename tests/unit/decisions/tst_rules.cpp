@@ -147,12 +147,13 @@ private Q_SLOTS:
                              C::AllMasterReplicasNotReplicatingOrDead,
                              C::UnreachableIntermediateMasterWithLaggingReplicas, C::TwoWriteableMasters})
             row(code, false, true);
-        for (const C code : {C::NoProblem, C::DeadMasterWithoutReplicas, C::MasterSingleReplicaNotReplicating,
-                             C::MasterSingleReplicaDead, C::LockedSemiSyncMasterHypothesis, C::UnreachableCoMaster,
-                             C::AllCoMasterReplicasNotReplicating, C::UnreachableIntermediateMaster,
-                             C::AllIntermediateMasterReplicasNotReplicating,
-                             C::FirstTierReplicaFailingToConnectToMaster, C::BinlogServerFailingToConnectToMaster,
-                             C::LockedSemiSyncReplica, C::WriteableReplica, C::SeparatedServer})
+        for (const C code :
+             {C::NoProblem, C::DeadMasterWithoutReplicas, C::MasterSingleReplicaNotReplicating,
+              C::MasterSingleReplicaDead, C::LockedSemiSyncMasterHypothesis, C::UnreachableCoMaster,
+              C::AllCoMasterReplicasNotReplicating, C::UnreachableIntermediateMaster,
+              C::AllIntermediateMasterReplicasNotReplicating, C::FirstTierReplicaFailingToConnectToMaster,
+              C::BinlogServerFailingToConnectToMaster, C::LockedSemiSyncReplica, C::WriteableReplica,
+              C::SeparatedServer, C::ReplicaOfReplacedMaster})
             row(code, false, false);
     }
     void whatFollowsFromACode()

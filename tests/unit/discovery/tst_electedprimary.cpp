@@ -50,6 +50,28 @@ private Q_SLOTS:
         QCOMPARE(electedPrimary(fleet, elected), keyOf(g1));
     }
 
+    void severalPrimariesAreOneClusterThatKeepsItsAlias()
+    {
+        const auto node = [](const QString &name, int number, Contact contact = Contact::Answered) {
+            Server server = member(name, number, kPrimary, name);
+            server.instance.group.singlePrimary = false;
+            server.observation.contact = contact;
+            return server;
+        };
+        FleetState fleet;
+        FleetMarks marks;
+        marks.clusterAlias.insert(QStringLiteral("g1:3306"), QStringLiteral("shop"));
+        fleet.setMarks(marks);
+        fleet.put(node(g2, 2));
+        for (const auto &[contact, head] :
+             {std::pair(Contact::Answered, g1), {Contact::Unreachable, g2}, {Contact::Answered, g2}}) {
+            fleet.put(node(g1, 1, contact));
+            const FleetPtr seen = fleet.commit().fleet;
+            QCOMPARE(seen->clusters.keys(), QStringList{keyOf(head).toString()});
+            QVERIFY(seen->findCluster(QStringLiteral("shop")));
+        }
+    }
+
     void aNewPrimaryMovesItsSecondaries()
     {
         FleetState fleet;

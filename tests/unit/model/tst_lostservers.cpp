@@ -46,6 +46,16 @@ class TstLostServers : public QObject
 {
     Q_OBJECT
 private Q_SLOTS:
+    void aReplicaThatIsSeenToReplicateNeedNotWaitAMinute()
+    {
+        for (const Duration ago : {1s, 11s}) {
+            const auto seen = [ago](Server &server) { server.observation.lastSeenWall = kNow - ago; };
+            const FleetSnapshot fleet = fleetOf({made(ServerBuilder(QStringLiteral("m"), 2).with(seen)),
+                                                 made(lost("r", 10s).below(QStringLiteral("m")).with(seen))});
+            QCOMPARE(foundAgain(fleet, {}, at(0s), kNow).size(), ago < 10s ? 1 : 0);
+        }
+    }
+
     void endsWhatIsWellAgain_data()
     {
         QTest::addColumn<QList<ServerPtr>>("servers");

@@ -216,7 +216,7 @@ private Q_SLOTS:
         };
         const Execution end = officer.execute(threeStages());
         QCOMPARE(end.undone, undone);
-        QCOMPARE(end.handedOver, !undone);
+        QVERIFY(end.handedOver); // whoever records its end runs the hooks
     }
 
     void aRecordThatTookTooLongProvesNothing()

@@ -213,7 +213,9 @@ private Q_SLOTS:
 
     void anotherCodeIsAnotherDetection()
     {
-        MonitoredCluster room(Policy{});
+        Policy policy;
+        policy.silentMasterWait = 0s;
+        MonitoredCluster room(policy);
         room.masterHangs();
         QCOMPARE(room.changedAt(5500), QString());
         QCOMPARE(room.finding(), QStringLiteral("UnreachableMaster filtered-out"));

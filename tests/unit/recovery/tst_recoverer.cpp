@@ -127,6 +127,23 @@ class TstRecoverer : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void onlyTheLeaderRunsDetectionHooks()
+    {
+        for (const bool leads : {true, false}) {
+            Leading node;
+            HookSettings settings;
+            settings.lists[u"OnFailureDetectionProcesses"_s] = {u"echo detected >> "_s + node.out()};
+            node.hooks.reconfigure(settings);
+            if (!leads)
+                VERIFY_OK(node.store.db().write(u"update active_node set token = 'another'"_s));
+            FindingView view;
+            view.finding.code = AnalysisCode::DeadMaster;
+            view.finding.facts.key = {u"127.0.0.1"_s, 1};
+            QCOMPARE(node.recoverer.registerDetection(view, {}).ok(), leads);
+            QCOMPARE(node.told(), leads ? u"detected"_s : QString());
+        }
+    }
+
     /// With the default settings earlier failovers can block the next one of their cluster; undone ones do not count.
     void whatWasTakenBackBlocksNothing()
     {

@@ -72,6 +72,8 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"later", 4, &Life::later, always, Alone},
         {"baton", 4, &Life::killBaton, always, Alone},
         {"disk", 4, &Life::replaceDisk, withRaft, Alone},
+        {"backend", 0, &Life::loseBackend, besideAnother},
+        {"offline", 2, &Life::offline, follower, Alone},
         {"depose", 0, &Life::depose, besideAnother},
         {"doubt", 0, &Life::doubt, besideAnother},
     };
@@ -135,7 +137,7 @@ MemoryLife::Seen MemoryLife::look()
             (server.runs ? seen.hanging : seen.away) << host;
             continue;
         }
-        if (!server.isOn(u"read_only"_s))
+        if (!server.isOn(u"read_only"_s) && !server.isOn(u"offline_mode"_s))
             seen.writers << host;
         seen.servers.emplace(host, std::move(server));
     }
@@ -173,6 +175,8 @@ QString MemoryLife::draw()
     const bool isAlone = actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Alone;
     if (m_world.group && !isAlone && (more == 2 || more == 3))
         return u"%1 & %2 %3"_s.arg(act, more == 2 ? u"depose"_s : u"doubt"_s).arg(1 + m_random.bounded(30));
+    if (!isAlone && more == 2)
+        return u"%1 & backend %2"_s.arg(act).arg(1 + m_random.bounded(300));
     if (more > 1 || isAlone || (more == 0 && seen.followers().size() < 3)) // two may be lost, and one has to be left
         return act;
     return more > 0 ? u"%1 & baton %2"_s.arg(act).arg(1 + m_random.bounded(300))
@@ -294,7 +298,7 @@ QString MemoryLife::copy(const QString &server, const QString &)
 
 // ---- what befalls servers and Baton ------------------------------------------------------------
 
-/// Waits until a replica can take over: one that a recovery had lost stays in downtime for a minute after that.
+/// Waits until a replica can take over: one that a recovery had lost stays in downtime until it is seen to replicate.
 void MemoryLife::awaitReadiness()
 {
     const auto isReady = [this] {
@@ -304,9 +308,7 @@ void MemoryLife::awaitReadiness()
                    return server && !server->marks.downtime;
                });
     };
-    if (isReady())
-        return;
-    m_world.clock.pass(1min);
+
     (void)m_service->until(isReady);
 }
 
@@ -395,6 +397,24 @@ QString MemoryLife::killBaton(const QString &statement, const QString &)
     return {};
 }
 
+QString MemoryLife::loseBackend(const QString &statement, const QString &)
+{
+    m_service->loseBackendAt(statement.toInt(), statement.toInt() % 2 == 0);
+    return {};
+}
+
+/// An operator tries to switch over to a server in offline_mode.
+QString MemoryLife::offline(const QString &server, const QString &)
+{
+    if (m_world.servers.state(server).isMariaDb())
+        return {};
+    m_world.servers.with(server, [](MemoryServer &one) { one.variables[u"offline_mode"_s] = u"ON"_s; });
+    const QString said = switchTo(server, {});
+    if (!look().master.isEmpty())
+        m_world.servers.with(server, [](MemoryServer &one) { one.variables[u"offline_mode"_s] = u"OFF"_s; });
+    return said;
+}
+
 QString MemoryLife::depose(const QString &entry, const QString &)
 {
     m_service->raft->loseQuorumAt(entry.toInt(), false);
@@ -458,7 +478,7 @@ QString MemoryLife::rest()
         if (end - m_world.clock.now() < kLongest - kSilence)
             m_world.servers.endSilence();
         wrong = complaints();
-        if (!wrong.isEmpty())
+        if (!wrong.isEmpty() || m_service->isBackendAway())
             since = kNever;
         else if (since == kNever)
             since = m_world.clock.now();

@@ -11,7 +11,8 @@ namespace baton::test {
 /// A fleet in memory that goes through acts, each of which begins with what the one before has left. Like tests/year, which
 /// does this with real servers. An act is written as `kill a`, `relocate c b`, `switch b & 20 kill a` (20 ms later) or `switch b & baton 37`
 /// (Baton is killed before its 37th statement). With raft another node leads then, and there is also `switch b & depose 5`: the leader loses
-/// its quorum at its 5th entry; with `doubt 5` the next leader has that entry all the same.
+/// its quorum at its 5th entry; with `doubt 5` the next leader has that entry all the same. Without raft, `switch b & backend 37` takes
+/// the backend away at that statement; with an even number, another process takes over when it returns.
 class MemoryLife
 {
 public:
@@ -53,6 +54,8 @@ private:
     QString errant(const QString &server, const QString &);
     QString later(const QString &, const QString &);
     QString killBaton(const QString &statement, const QString &);
+    QString loseBackend(const QString &statement, const QString &);
+    QString offline(const QString &server, const QString &);
     QString depose(const QString &entry, const QString &);
     QString doubt(const QString &entry, const QString &);
     QString replaceDisk(const QString &, const QString &);

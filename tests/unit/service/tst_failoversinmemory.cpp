@@ -9,13 +9,6 @@ using namespace baton;
 using namespace baton::test;
 using namespace Qt::StringLiterals;
 
-/// Of the statements that a failover or switch takes, each one in so many is tried; all with BATON_EVERY_NTH=1, which takes minutes.
-static int everyNth()
-{
-    const int wanted = qEnvironmentVariableIntValue("BATON_EVERY_NTH");
-    return wanted > 0 ? wanted : VirtualTime::isPossible() ? 40 : 400;
-}
-
 /// Whole failovers, from the death of a server to what comes after, without any real one.
 class TstFailoversInMemory : public QObject
 {

@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/singlemaster.h"
+
+#include <algorithm>
+
+namespace baton {
+
+static Error secondMaster(const InstanceKey &master)
+{
+    return cannotPlan(
+        QStringLiteral(
+            "%1 is a writable master, and a second one would mean split brain. Move the other servers below it, or make it read-only first: set-read-only -i %1")
+            .arg(master.toString()));
+}
+
+QList<Peer> peersBelow(const Cluster &cluster, const InstanceKey &master)
+{
+    QList<Peer> peers;
+    for (const ServerPtr &replica : cluster.replicasOf(master)) {
+        if (replica->observation.valid() && !replica->instance.isBinlogServer())
+            peers << Peer{replica->key(), !replica->instance.readOnly};
+    }
+    return peers;
+}
+
+QList<Peer> peersOfRevision(const Plan &former, const Plan &revision)
+{
+    const auto has = [](const auto &list, const InstanceKey &key) {
+        return std::any_of(list.cbegin(), list.cend(), [&key](const auto &one) { return one.key == key; });
+    };
+    QList<Peer> peers = former.peers;
+    // These have become unreachable; asking them again would only delay the promotion.
+    peers.removeIf(
+        [&](const Peer &peer) { return has(revision.replicas, peer.key) && !has(revision.peers, peer.key); });
+    for (const Peer &peer : revision.peers) {
+        if (!has(peers, peer.key))
+            peers << peer;
+    }
+    return peers;
+}
+
+bool actsAsMaster(const Peer &peer, const Instance &now)
+{
+    return !now.readOnly && !(peer.wasWritableReplica && now.replication.master.isValid());
+}
+
+Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const Result<Instance> &now)
+{
+    if (now.ok() && actsAsMaster(peer, *now))
+        return secondMaster(peer.key);
+    if (now.ok() || !peer.mustRespond)
+        return Done{};
+    return cannotPlan(
+        QStringLiteral(
+            "%1 may have been promoted and is not reachable. Make sure that it is down or read-only, then: set-writeable -i %2")
+            .arg(peer.key.toString(), target.toString()));
+}
+
+Status checkNotReplaced(const Cluster &cluster, const Server &master)
+{
+    for (const OtherMaster &other : cluster.otherMasters) {
+        const bool isSinceFailure = other.since != Wall{} && other.since >= master.observation.lastSeenWall;
+        if (isSinceFailure || (master.instance.readOnly && !other.isNamedApart))
+            return secondMaster(other.key);
+    }
+    return Done{};
+}
+
+} // namespace baton

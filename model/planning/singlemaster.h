@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/planning/plan/plan.h"
+#include "model/topology/fleet.h"
+
+namespace baton {
+
+// The rule that a cluster has one writable master. server/steps/writegate.h applies it to the servers.
+
+/// The reachable replicas of `master`: the servers that anybody would promote in its place.
+QList<Peer> peersBelow(const Cluster &cluster, const InstanceKey &master);
+
+/// The peers for a new revision of a running plan. A server that has left the cluster meanwhile stays a peer, and what counts as a
+/// writable replica is decided once, at the beginning.
+QList<Peer> peersOfRevision(const Plan &former, const Plan &revision);
+
+/// Whether the peer is a master now: writable, and without a source or read-only until lately.
+bool actsAsMaster(const Peer &peer, const Instance &now);
+
+/// An error when this peer keeps `target` from becoming writable. `now`: its response.
+Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const Result<Instance> &now);
+
+/// An error when somebody else has replaced `master` already. A server that was split off while `master` was writable is no replacement.
+Status checkNotReplaced(const Cluster &cluster, const Server &master);
+
+} // namespace baton

@@ -1,0 +1,18 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/fleet.h"
+
+namespace baton {
+
+/// Whether it is reachable, writable and without a source, and no recovery has replaced it.
+bool isWritableMaster(const Server &server);
+
+/// Observation::origin for a new observation of a server.
+Origin originAfter(const Server &before, const Server &after);
+
+/// Sets Cluster::otherMasters. Two trees were one cluster if they have, or have had, a name in common.
+void findOtherMasters(QList<Cluster> &clusters);
+
+} // namespace baton

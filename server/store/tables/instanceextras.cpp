@@ -1,0 +1,90 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/store/tables/instanceextras.h"
+
+#include "server/store/sql/sqltext.h"
+#include "server/store/tables/keyvaluetable.h"
+
+#include <QJsonDocument>
+#include <QJsonObject>
+
+using namespace Qt::StringLiterals;
+
+namespace baton {
+
+namespace {
+
+constexpr QStringView kExtrasUnder = u"baton/servers/";
+
+QString extrasKey(const Server &server)
+{
+    return kExtrasUnder.toString() + server.key().toString();
+}
+
+auto extrasOf(const Server &server)
+{
+    const Instance &instance = server.instance;
+    return std::tuple(server.observation.origin, instance.group.offlineFrom, instance.group.isGalera,
+                      instance.group.hasOwnGtids, instance.offlineMode,
+                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync);
+}
+
+/// Empty when all have their defaults.
+QString extrasText(const Server &server)
+{
+    if (extrasOf(server) == extrasOf({}))
+        return {};
+    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync] = extrasOf(server);
+    const QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
+                           {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
+                           {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
+                           {u"afterSync"_s, afterSync}};
+    return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
+}
+
+} // namespace
+
+Status saveInstanceExtras(Database &database, const QList<ServerPtr> &servers,
+                          const QHash<InstanceKey, ServerPtr> &stored)
+{
+    QList<ServerPtr> changed = servers;
+    changed.removeIf([&stored](const ServerPtr &server) {
+        const ServerPtr before = stored.value(server->key());
+        return !server->everSeen || (before && before->everSeen && extrasOf(*before) == extrasOf(*server));
+    });
+    if (changed.isEmpty())
+        return Done{};
+    BATON_TRY(rows, KeyValueTable(database).valuesUnder(kExtrasUnder.toString()));
+    for (const ServerPtr &server : std::as_const(changed)) {
+        const QString key = extrasKey(*server);
+        const QString text = extrasText(*server);
+        if (rows.value(key) == text)
+            continue;
+        BATON_CHECK(
+            text.isEmpty()
+                ? database.write(u"delete from kv_store where store_key = ?"_s, {key})
+                : database.write(u"replace into kv_store (store_key, store_value, last_updated) values (?, ?, ?)"_s,
+                                 {key, text, sqlTimeNotNull(server->observation.lastSeenWall)}));
+    }
+    return Done{};
+}
+
+Status loadInstanceExtras(Database &database, QList<Server> &servers)
+{
+    BATON_TRY(rows, KeyValueTable(database).valuesUnder(kExtrasUnder.toString()));
+    for (Server &server : servers) {
+        const auto row = rows.constFind(extrasKey(server));
+        if (row == rows.cend() || !server.everSeen)
+            continue;
+        const QJsonDocument json = QJsonDocument::fromJson(row->toUtf8());
+        server.observation.origin = {json[u"origin"].toString(), fromMicroseconds(json[u"left"].toInteger())};
+        server.instance.group.offlineFrom = json[u"offlineFrom"].toString();
+        server.instance.group.isGalera = json[u"galera"].toBool();
+        server.instance.group.hasOwnGtids = json[u"ownGtids"].toBool();
+        server.instance.offlineMode = json[u"offlineMode"].toBool();
+        server.instance.semiSync.waitsAfterSync = json[u"afterSync"].toBool();
+    }
+    return Done{};
+}
+
+} // namespace baton
