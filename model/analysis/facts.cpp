@@ -82,7 +82,7 @@ bool isClosedByRestart(const Server &server, bool hasReplicas)
 InstanceKey otherMasterOf(const Cluster &cluster, const Server &server)
 {
     for (const OtherMaster &other : cluster.otherMasters) {
-        if (!other.isNamedApart && server.depth == 0 && isWritableMaster(server))
+        if (other.isWritable && !other.isNamedApart && server.depth == 0 && isWritableMaster(server))
             return other.key;
     }
     return {};

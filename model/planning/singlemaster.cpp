@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/singlemaster.h"
 
+#include "model/topology/lineage.h"
+
 #include <algorithm>
 
 namespace baton {
@@ -14,12 +16,23 @@ static Error secondMaster(const InstanceKey &master)
             .arg(master.toString()));
 }
 
+/// Whether it left the cluster while `master` was down or read-only.
+static bool mayReplace(const OtherMaster &other, const Server &master)
+{
+    return other.since != Wall{}
+    && (master.instance.readOnly || (!master.observation.valid() && other.since >= master.observation.lastSeenWall));
+}
+
 QList<Peer> peersBelow(const Cluster &cluster, const InstanceKey &master)
 {
     QList<Peer> peers;
     for (const ServerPtr &replica : cluster.replicasOf(master)) {
         if (replica->observation.valid() && !replica->instance.isBinlogServer())
             peers << Peer{replica->key(), !replica->instance.readOnly};
+    }
+    for (const OtherMaster &other : cluster.otherMasters) {
+        if (const ServerPtr server = cluster.find(master); server && mayReplace(other, *server))
+            peers << Peer{other.key};
     }
     return peers;
 }
@@ -37,6 +50,14 @@ QList<Peer> peersOfRevision(const Plan &former, const Plan &revision)
         if (!has(peers, peer.key))
             peers << peer;
     }
+    return peers;
+}
+
+QList<Peer> peersOfRollback(const Plan &plan)
+{
+    QList<Peer> peers = plan.peers;
+    for (Peer &peer : peers)
+        peer.wasWritableReplica = peer.wasWritableReplica || (plan.isSwitch() && peer.key != plan.successor);
     return peers;
 }
 
@@ -59,9 +80,15 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
 
 Status checkNotReplaced(const Cluster &cluster, const Server &master)
 {
+    // A fresh probe can show a member as a master before the clusters are formed again.
+    for (const ServerPtr &server : cluster.servers) {
+        const bool hasLeft =
+            server->depth > master.depth && isWritableMaster(*server) && !server->instance.belongsToGroup();
+        if (hasLeft && (master.instance.readOnly || !master.observation.valid()))
+            return secondMaster(server->key());
+    }
     for (const OtherMaster &other : cluster.otherMasters) {
-        const bool isSinceFailure = other.since != Wall{} && other.since >= master.observation.lastSeenWall;
-        if (isSinceFailure || (master.instance.readOnly && !other.isNamedApart))
+        if (other.isWritable && mayReplace(other, master))
             return secondMaster(other.key);
     }
     return Done{};

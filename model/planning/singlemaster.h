@@ -9,12 +9,15 @@ namespace baton {
 
 // The rule that a cluster has one writable master. server/steps/writegate.h applies it to the servers.
 
-/// The reachable replicas of `master`: the servers that anybody would promote in its place.
+/// The reachable replicas of `master`, and those that have just left it: the servers that anybody would promote in its place.
 QList<Peer> peersBelow(const Cluster &cluster, const InstanceKey &master);
 
 /// The peers for a new revision of a running plan. A server that has left the cluster meanwhile stays a peer, and what counts as a
 /// writable replica is decided once, at the beginning.
 QList<Peer> peersOfRevision(const Plan &former, const Plan &revision);
+
+/// A replica that restarts with read_only=0 during a switchover stops the promotion, but must not leave the cluster without a master.
+QList<Peer> peersOfRollback(const Plan &plan);
 
 /// Whether the peer is a master now: writable, and without a source or read-only until lately.
 bool actsAsMaster(const Peer &peer, const Instance &now);

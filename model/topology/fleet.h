@@ -26,10 +26,11 @@ struct Server {
 };
 using ServerPtr = std::shared_ptr<const Server>;
 
-/// The writable master of another tree that was once part of the same cluster.
+/// The master of another tree that was once part of the same cluster.
 struct OtherMaster {
     InstanceKey key;
-    Wall since;                ///< see Origin::left
+    Wall since;                ///< Origin::left, if it was a replica of this tree's master
+    bool isWritable = true;    ///< a read-only one is listed if it may be about to replace this tree's master
     bool isNamedApart = false; ///< both trees have aliases, so they are taken to be separate on purpose
     bool operator==(const OtherMaster &) const = default;
 };

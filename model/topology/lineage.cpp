@@ -29,32 +29,42 @@ bool isWritableMaster(const Server &server)
         && !server.instance.isBinlogServer() && !isLostInRecovery(server.marks);
 }
 
-Origin originAfter(const Server &before, const Server &after)
+Origin originAfter(const Server &before, const Server &after, const QHash<InstanceKey, ServerPtr> &servers)
 {
     if (after.instance.replication.master.isValid())
         return {};
-    return before.instance.replication.master.isValid() ? Origin{before.clusterName, after.observation.lastSeenWall}
-                                                        : before.observation.origin;
+    if (before.instance.replication.master.isValid())
+        return {before.clusterName, after.observation.lastSeenWall};
+    Origin origin = before.observation.origin;
+    const ServerPtr former =
+        origin.left == Wall{} ? nullptr : servers.value(InstanceKey::parse(origin.clusterName).valueOr({}));
+    if (former && isWritableMaster(*former) && former->observation.lastSeenWall > origin.left + 2s)
+        origin.left = {};
+    return origin;
 }
 
 void findOtherMasters(QList<Cluster> &clusters)
 {
-    QHash<QString, QList<const Cluster *>> writableByName;
+    QHash<QString, QList<const Cluster *>> byName;
     for (const Cluster &cluster : clusters) {
         const ServerPtr master = cluster.master();
-        for (const QString &name : isWritableMaster(*master) ? allNamesOf(cluster, *master) : QStringList())
-            writableByName[name] << &cluster;
+        const bool isListed = isWritableMaster(*master)
+            || (master->observation.origin.left != Wall{} && master->observation.valid()
+                && !isLostInRecovery(master->marks));
+        for (const QString &name : isListed ? allNamesOf(cluster, *master) : QStringList())
+            byName[name] << &cluster;
     }
     for (Cluster &cluster : clusters) {
         QMap<InstanceKey, OtherMaster> found;
         for (const QString &name : allNamesOf(cluster, *cluster.master())) {
-            for (const Cluster *other : writableByName.value(name)) {
+            for (const Cluster *other : byName.value(name)) {
                 if (other == &cluster)
                     continue;
                 const ServerPtr master = other->master();
+                const Origin &origin = master->observation.origin;
                 found.insert(master->key(),
-                             {master->key(), master->observation.origin.left,
-                              hasChosenAlias(cluster) && hasChosenAlias(*other)});
+                             {master->key(), origin.clusterName == cluster.name ? origin.left : Wall{},
+                              isWritableMaster(*master), hasChosenAlias(cluster) && hasChosenAlias(*other)});
             }
         }
         cluster.otherMasters = found.values();

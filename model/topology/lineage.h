@@ -10,7 +10,7 @@ namespace baton {
 bool isWritableMaster(const Server &server);
 
 /// Observation::origin for a new observation of a server.
-Origin originAfter(const Server &before, const Server &after);
+Origin originAfter(const Server &before, const Server &after, const QHash<InstanceKey, ServerPtr> &servers);
 
 /// Sets Cluster::otherMasters. Two trees were one cluster if they have, or have had, a name in common.
 void findOtherMasters(QList<Cluster> &clusters);

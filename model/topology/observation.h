@@ -36,7 +36,8 @@ struct Closing {
 /// The cluster in which a server was a replica before it became a master.
 struct Origin {
     QString clusterName; ///< empty when it was never seen as a replica, or is one
-    Wall left;           ///< when it was first seen without a source
+    Wall
+        left; ///< when it was first seen without a source; empty once that cluster's master was seen writable afterwards
     bool operator==(const Origin &) const = default;
 };
 

@@ -33,8 +33,7 @@ struct AuditLine {
 /// One Baton node as the health endpoints show it.
 struct NodeFacts {
     bool healthy = false;
-    QString why;          ///< when not healthy: what is wrong, in words
-    bool isUnfit = false; ///< not healthy, although its backend works
+    QString why; ///< when not healthy: what is wrong, in words
     QString hostname;
     QString token; ///< 64 hex digits, new with each process
     bool isLeader = false;
@@ -52,6 +51,7 @@ struct NodeFacts {
     bool isRaft = false;
     QString noQuorum;              ///< with raft: why there is none; empty while there is one
     Mono nodesHeard = Mono::max(); ///< every raft node has answered since then
+    bool isUnfit = false;          ///< not healthy, although its backend works
 };
 
 /// What happened, as values: the code that publishes them need not know the API's feed or other subscribers. Publish an event only after

@@ -10,7 +10,7 @@ namespace baton {
 static bool sameShape(const Server &a, const Server &b)
 {
     return a.instance.replication.master == b.instance.replication.master && a.instance.group == b.instance.group
-        && isWritableMaster(a) == isWritableMaster(b)
+        && isWritableMaster(a) == isWritableMaster(b) && a.observation.origin == b.observation.origin
         && (!a.instance.belongsToGroup() || a.observation.valid() == b.observation.valid())
         && a.instance.serverUuid == b.instance.serverUuid && a.instance.isReplica() == b.instance.isReplica()
         && a.instance.suggestedClusterAlias == b.instance.suggestedClusterAlias;
@@ -33,7 +33,7 @@ void FleetState::put(Server server, bool news)
         server.depth = before->depth;
         server.isCoMaster = before->isCoMaster;
         server.ancestryUuid = before->ancestryUuid;
-        server.observation.origin = originAfter(*before, server);
+        server.observation.origin = originAfter(*before, server, m_servers);
     }
     m_allDirty = m_allDirty || !before || !sameShape(*before, server);
     identify(before.get(), server);

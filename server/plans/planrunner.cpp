@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/plans/planrunner.h"
 
+#include "model/planning/singlemaster.h"
 #include "server/core/log.h"
 #include "server/steps/matching.h"
 
@@ -539,7 +540,7 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         complete = false;
         return;
     }
-    const StepOutcome outcome = undoStep(m_jobs, record.step, record.prior, m_result.plan.peers);
+    const StepOutcome outcome = undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan));
     if (was == StepState::Started)
         resumeOthers(record);
     note(QStringLiteral("Undo %1 %2: %3").arg(toString(record.step.kind), record.step.target.toString(), outcome.text));

@@ -213,9 +213,12 @@ void Recoverer::reopen(const InstanceKey &key) const
     constexpr Duration kBudget = 5s;
     const ClusterPtr cluster = clusterOf(key);
     QList<Peer> peers = cluster ? peersBelow(*cluster, key) : QList<Peer>();
-    for (const OtherMaster &other : cluster ? cluster->otherMasters : QList<OtherMaster>()) {
-        if (!other.isNamedApart)
-            peers << Peer{other.key};
+    // A candidate whose response was lost may be writable.
+    for (Peer &peer : peers)
+        peer.mustRespond = true;
+    for (const ServerPtr &replica : cluster ? cluster->replicasOf(key) : QList<ServerPtr>()) {
+        if (!replica->observation.valid() && !replica->marks.downtime)
+            peers << Peer{replica->key(), !replica->instance.readOnly, true};
     }
     const auto done =
         jobs.with<Done>(key, kBudget, [gate = WriteGate(jobs, key, peers)](ServerJob &job) -> Result<Done> {

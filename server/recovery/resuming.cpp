@@ -89,12 +89,14 @@ bool decideToFinish(ServerJobs &jobs, UnfinishedPlan &left, bool isRecordComplet
     if (!now.ok())
         return isRecorded;
     const bool isPromoted = actsAsMaster(candidate, *now);
-    const bool mayFinish = isRecorded || (isPromoted && !now->replication.master.isValid());
-    const bool finishes =
-        mayFinish && ((isRecorded && isPromoted) || WriteGate(jobs, plan.successor, plan.peers).verdict().ok());
-    if (finishes)
-        plan.peers.clear(); // they have just been asked, or the promotion has happened
-    return finishes;
+    if (isRecorded && isPromoted) {
+        plan.peers.clear(); // it is too late to stop
+        return true;
+    }
+    // A failover stops the candidate's threads; only a rollback starts them again.
+    const bool isRolledBack = !plan.isSwitch() && now->replication.sqlThread == ThreadState::Running;
+    const bool mayFinish = isRecorded ? !isRolledBack : isPromoted && !now->replication.master.isValid();
+    return mayFinish && WriteGate(jobs, plan.successor, plan.peers).verdict().ok();
 }
 
 /// Whether a server that was copied anew was found whole, so that it only remains to attach it.

@@ -15,6 +15,7 @@
 #include "server/steps/masteraddress.h"
 #include "server/steps/matching.h"
 #include "server/steps/moving.h"
+#include "server/steps/onlinedonor.h"
 #include "server/steps/roles.h"
 #include "server/steps/sourcelist.h"
 #include "server/steps/tending.h"
@@ -463,12 +464,11 @@ StepOutcome runTask(ServerJobs &jobs, const Task &task)
         task.options.policy.delayPromotion ? mayGoOn : std::function<bool()>());
 }
 
-/// The GTIDs that a server has applied, in its own notation.
-Result<QString> appliedBy(ServerJobs &jobs, const InstanceKey &key, Duration budget)
+Result<Instance> donorState(ServerJobs &jobs, const InstanceKey &key, Duration budget)
 {
-    return jobs.with<QString>(key, budget, [](ServerJob &job) -> Result<QString> {
+    return jobs.with<Instance>(key, budget, [](ServerJob &job) -> Result<Instance> {
         BATON_CHECK(job.look());
-        return job.instance.gtidExecuted;
+        return job.instance;
     });
 }
 
@@ -527,15 +527,19 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     std::optional<PromotionLock> lock;
     if (step.kind == StepKind::SetWriteable) {
         lock.emplace(jobs, options.peers);
+        task.deadline = {clock.now() + step.budget};
         task.gate = WriteGate(jobs, step.target, options.peers);
         if (!task.gate.verdict().ok())
             return failed(task.gate.verdict().error());
     }
+    std::optional<OnlineDonor> online;
     if (step.kind == StepKind::Fetch) {
-        const Result<QString> applied = appliedBy(jobs, step.other, step.budget);
-        if (!applied.ok())
-            return {applied.error(), applied.error().message, step.other};
-        task.step.text = *applied;
+        const Result<Instance> donor = donorState(jobs, step.other, step.budget);
+        if (!donor.ok())
+            return {donor.error(), donor.error().message, step.other};
+        task.step.text = donor->gtidExecuted;
+        if (donor->offlineMode)
+            online.emplace(jobs, step.other);
     }
     if (step.kind == StepKind::Attach) {
         const Result<Entrance> entrance = entranceTo(jobs, step.other, step.by, options.policy.credentialsQuery);

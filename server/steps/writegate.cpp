@@ -42,7 +42,7 @@ PromotionLock::PromotionLock(ServerJobs &jobs, const QList<Peer> &peers)
     : m_jobs(jobs)
     , m_server(peers.size() > 1 ? peers.first().key : InstanceKey{})
 {
-    select(QStringLiteral("GET_LOCK('baton-promotion', 1)"));
+    select(QStringLiteral("GET_LOCK('baton-promotion', 3)"));
 }
 
 PromotionLock::~PromotionLock()
@@ -55,7 +55,7 @@ void PromotionLock::select(const QString &call)
     const auto ask = [call](ServerJob &job) -> Result<bool> {
         return !job.link.ask(QStringLiteral("SELECT ") + call).error;
     };
-    if (m_server.isValid() && !m_jobs.with<bool>(m_server, 1500ms, ask).valueOr(false))
+    if (m_server.isValid() && !m_jobs.with<bool>(m_server, 3500ms, ask).valueOr(false))
         m_server = {};
 }
 

@@ -26,7 +26,7 @@ private:
 };
 
 /// Two Batons that do not know of each other notice a failure at the same moment, and could both ask before either promotes. A user
-/// lock on the first of the peers lets them take turns. A lock that cannot be had within a second stops nothing.
+/// lock on the first of the peers lets them take turns. After 3 s its holder counts as hung, and the promotion goes on.
 class PromotionLock
 {
 public:

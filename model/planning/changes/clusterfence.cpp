@@ -80,7 +80,7 @@ Status unfenceCluster(const Change &change)
     BATON_CHECK(checkNotReplaced(cluster, *cluster.master()));
     change.writer.plan().peers = peersBelow(cluster, cluster.master()->key());
     change.writer.plan().peers.removeIf(
-        [&cluster](const Peer &peer) { return isFenced(cluster.find(peer.key)->marks); });
+        [&cluster](const Peer &peer) { return cluster.find(peer.key) && isFenced(cluster.find(peer.key)->marks); });
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Forget it"), true);
     for (const ServerPtr &one : std::as_const(fenced))

@@ -29,8 +29,7 @@ bool handsOn(const Holding &donor)
     const Replication &link = instance.replication;
     const bool applies = link.sqlThread == ThreadState::Running || link.lastSqlErrno == 0;
     return donor.server->observation.valid() && donor.received.readable && donor.received.errant == 0
-        && !instance.offlineMode && !instance.isMultiSource() && !leavesOutData(instance)
-        && (applies || hasAppliedAll(instance));
+        && !instance.isMultiSource() && !leavesOutData(instance) && (applies || hasAppliedAll(instance));
 }
 
 /// Whether a delayed replica would have to apply its relay log early.

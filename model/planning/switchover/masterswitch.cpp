@@ -413,6 +413,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     BATON_CHECK(checkOutsideGroup(master->instance));
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(notFenced(*master));
+    BATON_CHECK(checkNotReplaced(clusterAround(fleet, master->key()), *master));
 
     const bool forced = isForced(order);
     if (master->marks.inMaintenance && !forced)
@@ -431,7 +432,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     plan.successor = successor->key();
     plan.outage = expectedOutage(h);
     plan.unknownLoss = QString(); // the candidate catches up with a read-only master
-    plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key()) << Peer{master->key()};
+    plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key());
     if (plan.order.command == order.command)
         writer.chooseDestination(successor->key());
 

@@ -45,10 +45,12 @@ Status pointBackStopped(ServerJobs &jobs, const QList<InstanceKey> &replicas, co
     for (const InstanceKey &replica : replicas) {
         logWarning(u"%1 left its dead master %2 for a replication loop; pointing it back"_s.arg(replica.toString(),
                                                                                                 master.toString()));
-        BATON_CHECK(jobs.with<Done>(replica, kLoopBudget, [master, &clock = jobs.clock()](ServerJob &job) -> Status {
-            BATON_CHECK(job.look());
-            return pointWithoutSourceList(job, {master, Threads::None}, clock, {clock.now() + kLoopBudget}).status;
-        }));
+        const Status pointed =
+            jobs.with<Done>(replica, kLoopBudget, [master, &clock = jobs.clock()](ServerJob &job) -> Status {
+                BATON_CHECK(job.look());
+                return pointWithoutSourceList(job, {master, Threads::None}, clock, {clock.now() + kLoopBudget}).status;
+            });
+        BATON_CHECK(pointed);
     }
     return Done{};
 }

@@ -111,7 +111,12 @@ class OnMySql(ThreeServers):
         self.sb.node("n2").sql("SET GLOBAL offline_mode = 1")
         self.assertIn("offline_mode", self.said(1, "graceful-master-takeover", "-i", self.address("n1"), "-d", self.address("n2")).stderr)
         self.wait(lambda: "offline_mode" in self.baton.instance("n2")["Problems"], LIMIT, "it is not shown")
-        self.assertEqual(self.fail_over().name, "n3")
+        servers.stop_receivers([self.sb.node("n3")])
+        self.insert("n1", 1)
+        self.sb.caught_up("n2", "n1")
+        master = self.fail_over()
+        self.assertEqual((master.name, servers.rows_of(master)), ("n3", {1}))
+        self.assertEqual(self.sb.node("n2").value("SELECT @@GLOBAL.offline_mode"), 1)
 
     def test_a_former_master_no_longer_starts_writable(self):
         persisted = "SELECT VARIABLE_VALUE FROM performance_schema.persisted_variables WHERE VARIABLE_NAME = 'read_only'"

@@ -66,7 +66,7 @@ private Q_SLOTS:
         row("unreachable", [](ServerBuilder &s) { s.fails(); });
         row("no binary log", [](ServerBuilder &s) { s.server().instance.logBin = false; });
         row("replicated not logged", [](ServerBuilder &s) { s.server().instance.logReplicaUpdates = false; });
-        row("offline", [](ServerBuilder &s) { s.server().instance.offlineMode = true; });
+
         row("its applier broke", [](ServerBuilder &s) {
             s.threads(ThreadState::Running, ThreadState::Stopped).server().instance.replication.lastSqlErrno = 1062;
         });

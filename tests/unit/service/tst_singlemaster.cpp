@@ -146,6 +146,36 @@ private Q_SLOTS:
         QVERIFY2(service.described().contains(u"c:3306 is a writable master"), qPrintable(service.described()));
     }
 
+    void aSiblingThatHasJustLeftIsAskedToo()
+    {
+        MemoryWorld world(threeHosts(), flavorOfRun());
+        MemoryService service(world);
+        atStep(service, StepKind::StopReplication, StepState::Done, [&] { world.servers.with(u"c"_s, makeWritable); });
+        world.servers.kill(u"a"_s);
+        world.servers.with(u"c"_s, [](MemoryServer &c) { c.link = {}; });
+        wait(service, 30s);
+        QCOMPARE(world.servers.picture(), u"(b<a) c*"_s);
+    }
+
+    void noSwitchoverFollowsAPromotionByHand()
+    {
+        MemoryWorld world(threeHosts(), flavorOfRun());
+        MemoryService service(world);
+        QCOMPARE(service.make(u"set-read-only"_s, u"a"_s), QString());
+        world.servers.with(u"c"_s, promote);
+        wait(service, 10s);
+        QVERIFY(switchOver(service).contains(u"c:3306 is a writable master"));
+    }
+
+    void aReplicaThatBecomesWritableStopsASwitchoverButNotItsRollback()
+    {
+        MemoryWorld world(threeHosts(), flavorOfRun());
+        MemoryService service(world);
+        atStep(service, StepKind::SetReadOnly, StepState::Done, [&] { world.servers.with(u"c"_s, makeWritable); });
+        QVERIFY(!switchOver(service).isEmpty());
+        QCOMPARE(world.servers.picture(), u"a* b<a c*<a"_s);
+    }
+
     void replicasThatWereAlwaysWritableBlockNothing()
     {
         MemoryWorld world(threeHosts(), flavorOfRun());
@@ -164,6 +194,10 @@ private Q_SLOTS:
         wait(service, 20s);
         for (const QString &host : {u"a"_s, u"c"_s})
             QVERIFY2(service.described().contains(host + u": TwoWriteableMasters"_s), qPrintable(service.described()));
+        QCOMPARE(service.make(u"fence"_s, u"a"_s), QString());
+        wait(service, 2s);
+        QCOMPARE(service.make(u"unfence"_s, u"a"_s), QString());
+        wait(service, 2s);
         world.servers.kill(u"a"_s);
         QCOMPARE(service.becomes(u"b* c*"_s), u"b* c*"_s);
     }
