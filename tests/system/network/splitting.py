@@ -64,7 +64,7 @@ class CutOffSite(Grouped):
     netns = True
     semi_sync = False
     sites = ("n1", "n2", "n3")
-    settings = {"FenceMasterOnIsolation": True}
+    settings = {"FenceMasterOnIsolation": True, "SilentMasterWaitMilliseconds": 0}  # only the fence delays a failover
     timeouts = "tuned"
     lasts = 50
 
@@ -106,7 +106,7 @@ class CutOffSite(Grouped):
         self.assert_in_time(self.sb.fault("n1", "heal") - cut, 6, "the cut")
 
         def is_prompt() -> bool:
-            return [(one["ready"], one["warnings"]) for one in self.baton.get("v2/readiness")] == [(True, [])]
+            return [(one["ready"], "a raft node" in one["text"]) for one in self.baton.get("v2/readiness")] == [(True, False)]
         self.wait(lambda: not is_prompt(), 30, "readiness counts the wait")
         self.wait(lambda: is_prompt() and servers.writeable(self.sb.master) and not self.baton.finding("n1"), 60, "all is as before")
         self.assert_no_failover()

@@ -221,11 +221,11 @@ private Q_SLOTS:
                  qPrintable(told.blockers.first().why));
         const auto noted = NotedRehearsal(room.store.db()).read();
         QVERIFY2(noted.ok() && *noted == room.trials.found(), "commands are told the same");
-        QCOMPARE(room.connected.load(), 1);
-        const auto isTriedAgain = [&room] { // half a minute after the first trial has ended
+        QTRY_COMPARE(room.connected.load(), 2); // the replica and the master
+        const auto isTriedAgain = [&room] {     // half a minute after the first trial has ended
             room.clock.pass(31s);
             room.keeper.tick(true);
-            return room.connected.load() > 1;
+            return room.connected.load() > 2;
         };
         QTRY_VERIFY(isTriedAgain());
         room.isLetIn = true; // it was mended
