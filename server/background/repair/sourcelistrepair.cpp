@@ -50,7 +50,8 @@ Status pointBackStopped(ServerJobs &jobs, const QList<InstanceKey> &replicas, co
                 BATON_CHECK(job.look());
                 return pointWithoutSourceList(job, {master, Threads::None}, clock, {clock.now() + kLoopBudget}).status;
             });
-        BATON_CHECK(pointed);
+        if (!pointed.ok())
+            return pointed.error();
     }
     return Done{};
 }
