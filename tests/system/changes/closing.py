@@ -54,7 +54,7 @@ class HandedOver(Switcher):
         self.wait(lambda: not servers.writeable(former), 20, "the next process knows of it")
         # A replica that never was the master may be meant to take writes.
         self.command("set-writeable", "-i", other.address)
-        self.wait_printed(f"{other.address} (cluster {self.address('n2')}): WriteableReplica", "replication-analysis")
+        self.wait_finding("n3", lambda one: one["codes"] == "WriteableReplica", "it is reported")
         self.assertTrue(servers.writeable(other))
         self.command("set-read-only", "-i", other.address)
         self.wait(lambda: servers.one_master(self.sb.nodes) is self.sb.node("n2"), 20, "everybody follows")
