@@ -14,12 +14,17 @@
 #include "model/planning/singlemaster.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/groups.h"
+#include "model/topology/losslessness.h"
 
 namespace baton {
 
 namespace {
 
-constexpr Duration kFenceBudget = 300ms;
+/// A hung master uses up the whole budget. With lossless semi-sync it acknowledges no write once the IO threads are stopped, so it gets less.
+Duration fenceBudget(const FailoverCase &c)
+{
+    return c.failed->observation.isSilent() && whyWritesMayBeLost(c.cluster, *c.failed).isEmpty() ? 50ms : 300ms;
+}
 
 QString reasonsOf(const QList<Candidate> &candidates)
 {
@@ -172,7 +177,7 @@ void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
     if (!writeTroubleOf(*c.failed))
         writer.step(StepKind::MakeReadOnly, c.failed->key(),
                     QStringLiteral("Should it live after all, it must not take writes."), OnFailure::Continue,
-                    kFenceBudget);
+                    fenceBudget(c));
     writer.stage(QStringLiteral("Apply"));
     for (const ServerPtr &replica : replicasToCount(c.cluster, c.failed->key()))
         writer.step(StepKind::Drain, replica->key(),

@@ -72,6 +72,33 @@ private Q_SLOTS:
         QVERIFY2(text.contains(u"Transactions lost: "_s + stated), qPrintable(text));
     }
 
+    void fencingIsShortOnlyIfTheHungMasterCannotAcknowledgeWrites()
+    {
+        const auto budget = [](bool isHung, bool waitsAfterSync) {
+            FleetBuilder fleet;
+            scenario::build(fleet);
+            fleet.find(m).with([&](Server &s) {
+                SemiSync &semiSync = s.instance.semiSync;
+                semiSync.masterEnabled = semiSync.masterStatus = true;
+                semiSync.masterTimeoutMs = 3'600'000;
+                semiSync.waitsAfterSync = waitsAfterSync;
+                s.observation.timedOut = isHung;
+            });
+            fleet.find(a).with([](Server &s) { s.instance.semiSync.replicaEnabled = true; });
+            const Plan plan = planned(fleet, {}, PlanPhase::Whole).value();
+            for (const Stage &stage : plan.stages) {
+                for (const Step &step : stage.steps) {
+                    if (step.kind == StepKind::MakeReadOnly && step.target == plan.oldMaster)
+                        return step.budget;
+                }
+            }
+            return Duration::zero();
+        };
+        QVERIFY(budget(true, true) == 50ms);
+        QVERIFY(budget(true, false) == 300ms);
+        QVERIFY(budget(false, true) == 300ms);
+    }
+
     void theLastMomentsAreCounted()
     {
         FleetBuilder fleet;
