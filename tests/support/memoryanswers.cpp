@@ -452,6 +452,10 @@ ResultSet globalStatus(const MemoryServer &server, const Neighbours &others)
     if (server.isMariaDb())
         values << Cells{{u"Binlog_snapshot_file"_s, u"binlog.000001"_s},
                         {u"Binlog_snapshot_position"_s, placeAfter(server.log.size())}};
+    if (server.isGaleraNode)
+        values << Cells{{u"wsrep_cluster_state_uuid"_s, server.uuid},
+                        {u"wsrep_cluster_status"_s, u"Primary"_s},
+                        {u"wsrep_local_state"_s, u"4"_s}};
     return table(values);
 }
 
@@ -518,6 +522,8 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
     const auto with = [](const char *pattern, const char *word) {
         return QString::fromLatin1(pattern).arg(QLatin1StringView(word));
     };
+    if (statement.contains(u"_LOCK('baton-promotion'"))
+        return done();
     if (statement.startsWith(u"SELECT IS_USED_LOCK("))
         return done(row({{u"holder"_s, server.isLocked ? QString::number(kLockHolder) : QString()}}));
     if (const auto m = matched(u"^SELECT (.*?) FROM (\\S+)"_s, statement); m.hasMatch())

@@ -6,6 +6,7 @@
 #include <QRegularExpression>
 #include <algorithm>
 #include <iterator>
+#include <thread>
 
 namespace baton::test {
 
@@ -66,7 +67,15 @@ public:
     }
     MemorySession(const MemorySession &) = delete;
     MemorySession &operator=(const MemorySession &) = delete;
-    Answer ask(const QString &statements) override { return m_fleet.ask(m_key, statements, m_connection); }
+    Answer ask(const QString &statements) override
+    {
+        Answer answer = m_fleet.ask(m_key, statements, m_connection);
+        if (!answer.error && statements.startsWith(u"SELECT GET_LOCK('baton-promotion'"))
+            takePromotionLock();
+        if (!answer.error && statements.startsWith(u"SELECT RELEASE_LOCK('baton-promotion'"))
+            m_promotionLock.reset();
+        return answer;
+    }
     Status execute(const QString &statement) override
     {
         const Answer answer = ask(statement);
@@ -84,6 +93,20 @@ public:
     }
 
 private:
+    void takePromotionLock()
+    {
+        for (Duration waited{}; waited < 3s; waited += 1ms) {
+            m_fleet.with(m_key.host, [this](MemoryServer &server) {
+                if (server.promotionLock.expired())
+                    server.promotionLock = m_promotionLock = std::make_shared<bool>();
+            });
+            if (m_promotionLock)
+                return;
+            std::this_thread::sleep_for(1ms);
+        }
+    }
+
+    std::shared_ptr<void> m_promotionLock;
     MemoryFleet &m_fleet;
     const InstanceKey m_key;
     MemoryFleet::Connection m_connection;

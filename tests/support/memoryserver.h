@@ -9,6 +9,7 @@
 
 #include <QStringList>
 #include <map>
+#include <memory>
 #include <set>
 
 namespace baton::test {
@@ -72,6 +73,8 @@ struct MemoryServer {
     std::map<QString, Link> otherLinks; ///< by channel: to sources that have nothing to send
     /// What its state and its links say in these columns, whatever the model knows; by the names of its family.
     std::map<QString, QString> says;
+    bool isGaleraNode = false;             ///< the only node of its cluster
+    std::weak_ptr<void> promotionLock;     ///< Baton's user lock, owned by the session that holds it
     bool isLocked = false;                 ///< a session has locked all tables, so that nothing is written
     std::map<QString, QString> variables;  ///< global ones that can be set, by name in lower case
     std::map<QString, QString> configured; ///< what a restart sets them to

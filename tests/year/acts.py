@@ -80,6 +80,7 @@ ACTS = (
     Act("backend-in-failover", 2, interference.backend_in_failover, 10, _two_followers, _goes),
     Act("second-baton", 2, interference.second_baton, 0, _two_followers, _goes),
     Act("offline", 1, interference.offline, 3, _follower),
+    Act("member", 1, interference.member, 3, _follower),
     Act("kill-baton", 4, faults.baton_killed),
     Act("restart-baton", 2, faults.baton_restarted),
 )

@@ -8,12 +8,13 @@ import time
 from collections.abc import Callable
 
 from harness import Baton
-from sandbox import process
+from sandbox import Node, process
 
 from . import faults
 from .fleet import Fleet, Impossible
 from .mishaps import STEP
 
+GROUP = "aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"
 OUTAGE = 8  # seconds; longer than a plan may go without a record
 
 
@@ -69,3 +70,21 @@ def offline(fleet: Fleet, which: int) -> None:
     if fleet.command("graceful-master-takeover-auto", "-i", master.address, "-d", replica.address).code == 0:
         fleet.complain(1, f"{replica.name} was promoted in offline_mode")
     fleet.sql(replica, "SET GLOBAL offline_mode = OFF")
+
+
+def _change_plugin(fleet: Fleet, node: Node, statement: str) -> None:
+    before = node.sql("SELECT @@GLOBAL.super_read_only AS value")[0]["value"]
+    for one in ("SET GLOBAL super_read_only = 0", statement, f"SET GLOBAL super_read_only = {before}"):
+        fleet.sql(node, one)
+
+
+def member(fleet: Fleet, which: int) -> None:
+    """An operator tries to switch over to a replica that is an offline member of a replication group."""
+    master, replica = fleet.master(), fleet.replica(which)
+    if fleet.kind.family == "mariadb" or not fleet.alone or fleet.replicas(replica):
+        raise Impossible("this needs a MySQL server without replicas, and no other act at the same time")
+    _change_plugin(fleet, replica, "INSTALL PLUGIN group_replication SONAME 'group_replication.so'")
+    fleet.sql(replica, f"SET GLOBAL group_replication_group_name = '{GROUP}'")
+    if fleet.command("graceful-master-takeover-auto", "-i", master.address, "-d", replica.address).code == 0:
+        fleet.complain(1, f"{replica.name} was promoted as a member of a group")
+    _change_plugin(fleet, replica, "UNINSTALL PLUGIN group_replication")

@@ -37,7 +37,8 @@ class Drawing(unittest.TestCase):
         self.assertEqual(draw(7, 50, 4), draw(7, 200, 4)[:50])
 
     def test_without_raft_a_seed_keeps_its_life(self) -> None:
-        self.assertEqual(written(draw(40, 7, 4, acts_of(raft=False))), "purge; kill-baton; switch 3; kill-baton; switch 3; purge; unheard 3")
+        self.assertEqual(written(draw(40, 7, 4, acts_of(raft=False))),
+                         "backend-in-switch 4; switch 3 & second-baton; return, hang 14; kill-replica 3; return")
 
     def test_with_raft_commands_go_over_http(self) -> None:
         for seed in range(20):

@@ -74,6 +74,7 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"disk", 4, &Life::replaceDisk, withRaft, Alone},
         {"backend", 0, &Life::loseBackend, besideAnother},
         {"offline", 2, &Life::offline, follower, Alone},
+        {"member", 2, &Life::member, follower, Alone},
         {"depose", 0, &Life::depose, besideAnother},
         {"doubt", 0, &Life::doubt, besideAnother},
     };
@@ -412,6 +413,22 @@ QString MemoryLife::offline(const QString &server, const QString &)
     const QString said = switchTo(server, {});
     if (!look().master.isEmpty())
         m_world.servers.with(server, [](MemoryServer &one) { one.variables[u"offline_mode"_s] = u"OFF"_s; });
+    return said;
+}
+
+/// An operator tries to switch over to a replica that is a Galera node.
+QString MemoryLife::member(const QString &server, const QString &)
+{
+    const auto setMember = [&](bool is) {
+        m_world.servers.with(server, [is](MemoryServer &one) { one.isGaleraNode = is; });
+        (void)m_service->until([&] {
+            return m_service->watch.fleet()->find({server, 3306})->instance.belongsToGroup() == is;
+        });
+    };
+    setMember(true);
+    const QString said = switchTo(server, {});
+    if (look().master != server)
+        setMember(false);
     return said;
 }
 

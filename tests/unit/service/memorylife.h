@@ -56,6 +56,7 @@ private:
     QString killBaton(const QString &statement, const QString &);
     QString loseBackend(const QString &statement, const QString &);
     QString offline(const QString &server, const QString &);
+    QString member(const QString &server, const QString &);
     QString depose(const QString &entry, const QString &);
     QString doubt(const QString &entry, const QString &);
     QString replaceDisk(const QString &, const QString &);

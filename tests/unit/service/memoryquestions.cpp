@@ -17,6 +17,8 @@ QStringList MemoryLife::complaints()
     if (seen.writers.isEmpty())
         return {u"no server takes writes"_s};
     const MemoryServer &master = seen.servers.at(seen.master);
+    if (master.isGaleraNode)
+        return {u"the Galera node %1 was promoted"_s.arg(seen.master)};
     QStringList wrong;
     if (const GtidSet missing = m_acknowledged.subtracted(master.executed); !missing.isEmpty())
         wrong << u"acknowledged transactions are missing on the master %1: %2"_s.arg(seen.master, missing.toString());

@@ -116,6 +116,44 @@ private Q_SLOTS:
             QCOMPARE(world.servers.state(host).executed.count(), acknowledged);
     }
 
+    void twoBatonsNeverPromoteTwoServers_data()
+    {
+        QTest::addColumn<int>("seed");
+        for (int seed = 1; seed <= 400 / everyNth(); ++seed)
+            QTest::addRow("seed %d", seed) << seed;
+    }
+
+    /// Each has its own backend and prefers another candidate. The seed decides how their statements interleave.
+    void twoBatonsNeverPromoteTwoServers()
+    {
+        QFETCH(int, seed);
+        MemoryWorld world(threeHosts(), flavorOfRun(), quint32(seed));
+        int acknowledged = writeEverywhere(world);
+        MemoryService first(world), second(world);
+        first.rule(u"b"_s, PromotionRule::Prefer);
+        second.rule(u"c"_s, PromotionRule::Prefer);
+        world.servers.kill(u"a"_s);
+        const Mono end = world.clock.now() + 20s;
+        QVERIFY(first.until([&] {
+            acknowledged += writeEverywhere(world);
+            return world.clock.now() > end;
+        }));
+        const QString seen = first.described() + second.described();
+        QVERIFY2(world.servers.mostWriters() == 1 && world.servers.picture().contains(u'*'), qPrintable(seen));
+        const QString master = world.servers.picture().contains(u"b*") ? u"b"_s : u"c"_s;
+        QCOMPARE(world.servers.state(master).executed.count(), acknowledged);
+    }
+
+    void aGaleraNodeIsNotPromoted()
+    {
+        MemoryWorld world(threeHosts(), flavorOfRun());
+        world.servers.with(u"b"_s, [](MemoryServer &b) { b.isGaleraNode = true; });
+        MemoryService service(world);
+        QVERIFY(switchOver(service).contains(u"Galera"));
+        world.servers.kill(u"a"_s);
+        QCOMPARE(service.becomesQuiet(), u"b<c c*"_s);
+    }
+
     void aPromotionThatTheRecordLacksIsFinished()
     {
         MemoryWorld world(threeHosts(), flavorOfRun());
@@ -144,6 +182,8 @@ private Q_SLOTS:
         wait(service, 1min);
         QCOMPARE(world.servers.mostWriters(), 1);
         QVERIFY2(service.described().contains(u"c:3306 is a writable master"), qPrintable(service.described()));
+        // Otherwise proxies would be pointed back to the old master.
+        QVERIFY(!service.events.of<event::RecoveryEnded>().at(0).undone);
     }
 
     void aSiblingThatHasJustLeftIsAskedToo()

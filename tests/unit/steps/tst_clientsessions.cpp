@@ -97,6 +97,17 @@ private Q_SLOTS:
         QCOMPARE(session.asked().mid(1), (QStringList{u"KILL 7"_s, u"KILL 6"_s}));
     }
 
+    void sessionsOfAFormerMasterAreEndedOnlyIfACommitIsUnacknowledged()
+    {
+        for (const QString &state : {u"Waiting for semi-sync ACK from slave"_s, u"init"_s}) {
+            ScriptedSession session;
+            const auto list = sessions({{u"6"_s, u"app"_s, u"h:6"_s, u"Query"_s, u"9"_s, state, u"COMMIT"_s}});
+            session.then(list).then(list).then({});
+            QVERIFY(endUnacknowledgedCommits(session, kMariaDb).ok());
+            QCOMPARE(session.asked().contains(u"KILL 6"_s), state != u"init");
+        }
+    }
+
     void onlyAClientsSessionIsEndedOnRequest()
     {
         for (const qint64 id : {3, 6, 7}) {
