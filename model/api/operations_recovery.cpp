@@ -17,7 +17,7 @@ std::vector<Operation> recoveryRows()
         {OperationId::Recover, "recover", Right::Write, Where::Leader,
          {"/api/recover/:host/:port", "/api/recover/:host/:port/:candidateHost/:candidatePort"},
          {{"skipProcesses", "true: no hooks run"}, kPlan, kConfirm, kRequestId}, Packing::Response, "InstanceKey",
-         "Recover a dead master now, although something may be missing; answers the new master"},
+         "Fail over a dead master, even if transactions are lost; returns the new master"},
         {OperationId::RecoverLite, "recover-lite", Right::Write, Where::Leader,
          {"/api/recover-lite/:host/:port", "/api/recover-lite/:host/:port/:candidateHost/:candidatePort"}, {kPlan, kConfirm, kRequestId},
          Packing::Response, "InstanceKey", "The same without hooks"},

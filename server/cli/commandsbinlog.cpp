@@ -106,10 +106,10 @@ QList<CommandSpec> binlogCommands()
 {
     constexpr const char *kLogs = "Binary logs";
     return {
-        {"which-gtid-errant", "", "Replication information", "-i", "Transactions that a replica executed on its own",
-         Runs::PerInstance, whichErrant, "The server is asked now. An empty line when there are none."},
-        {"locate-gtid-errant", "", kLogs, "-i", "The binary logs that hold them", Runs::PerInstance, locateErrant,
-         "MySQL only. The server is asked now. Exit code 1 when there are none, or their logs are purged."},
+        {"which-gtid-errant", "", "Replication information", "-i", "A replica's errant transactions", Runs::PerInstance,
+         whichErrant, "Queries the server; an empty line means none."},
+        {"locate-gtid-errant", "", kLogs, "-i", "The binlogs that contain errant transactions", Runs::PerInstance,
+         locateErrant, "MySQL only. Exit code 1 if there are none, or they are purged."},
     };
 }
 

@@ -46,13 +46,12 @@ QList<CommandSpec> controlCommands()
     constexpr const char *kHint = "-i -alias";
     return {
         {"which-cluster-osc-replicas", "which-cluster-osc-slaves", kInfo, kHint,
-         "Replicas whose lag should hold back a schema change", Runs::PerInstance, oscReplicasOf,
-         "Two intermediate masters, replicas of theirs, replicas further down, and leaves: at most two of each."},
+         "Replicas whose lag should throttle a schema change", Runs::PerInstance, oscReplicasOf,
+         "At most two each of intermediate masters, their replicas, deeper replicas and leaves."},
         {"which-cluster-gh-ost-replicas", "which-cluster-gh-ost-slaves", kInfo, kHint,
          "Replicas that gh-ost can work on, fewest replicas first", Runs::PerInstance, ghostReplicasOf},
-        {"get-cluster-heuristic-lag", "", kInfo, kHint, "The lag that stands for a cluster, in seconds",
-         Runs::PerInstance, heuristicLag,
-         "The greatest lag among the replicas that which-cluster-osc-replicas names; exit code 1 when there is none."},
+        {"get-cluster-heuristic-lag", "", kInfo, kHint, "A cluster's lag in seconds", Runs::PerInstance, heuristicLag,
+         "The maximum over which-cluster-osc-replicas; exit code 1 without any."},
     };
 }
 

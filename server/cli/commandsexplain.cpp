@@ -158,15 +158,11 @@ Result<QHash<InstanceKey, FindingView>> activeNodesWords(const CommandContext &c
 QList<CommandSpec> explainCommands()
 {
     return {
-        {"readiness", "", "Recovery", "-i -alias",
-         "Which replica would take over if a master died now, and how long that would take", Runs::PerInstance,
-         readiness,
-         "Or all that would keep Baton from it. Of every cluster, unless one is named. Exit code 1 when one is not ready."},
+        {"readiness", "", "Recovery", "-i -alias", "Failover readiness: candidate, expected outage and blockers",
+         Runs::PerInstance, readiness, "All clusters by default. Exit code 1 if one is not ready."},
         {"explain", "", "Recovery", "-i -alias",
          "Why a server (-i) or a cluster (-alias) is, or is not, being recovered", Runs::PerInstance, explain,
-         "A sentence, then the findings with their evidence and witnesses, every gate, and what was recorded: recoveries, "
-         "findings and decisions, newest first. As the backend has it, with the reasons that the active node gives; a running service (--api) tells more, and newer. "
-         "Exit code 1 for a server or cluster that is not known."},
+         "Prints problems, evidence, blockers and history; more and fresher with --api."},
     };
 }
 

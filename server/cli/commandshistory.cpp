@@ -39,12 +39,11 @@ Status snapshotTopologies(const CommandContext &context)
 QList<CommandSpec> historyCommands()
 {
     return {
-        {"history", "", "Information", "-i -alias", "What was done to a server (-i) or in a cluster (-alias)",
-         Runs::PerInstance, history,
-         "Changes, audited operations and recoveries, newest first: time (UTC), server, what, and its text, separated by tabs. The "
-         "newest 100 of each."},
-        {"snapshot-topologies", "", "Meta", "", "Record all topologies as they are now", Runs::Once, snapshotTopologies,
-         "topology -pattern draws what was recorded.", Effect::Writes},
+        {"history", "", "Information", "-i -alias", "History of a server (-i) or cluster (-alias)", Runs::PerInstance,
+         history,
+         "The latest 100 changes, audited operations and recoveries each, newest first. Tab-separated: time (UTC), server, type, text."},
+        {"snapshot-topologies", "", "Meta", "", "Take a snapshot of all topologies", Runs::Once, snapshotTopologies,
+         "topology -pattern draws it.", Effect::Writes},
     };
 }
 

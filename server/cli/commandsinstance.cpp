@@ -83,9 +83,9 @@ QList<CommandSpec> instanceCommands()
     constexpr const char *kInfo = "Information";
     constexpr const char *kManage = "Instance management";
     return {
-        {"discover", "", kManage, "-i", "Ask a server and keep it under watch", Runs::PerInstance, discover, "",
+        {"discover", "", kManage, "-i", "Probe a server and start monitoring it", Runs::PerInstance, discover, "",
          Effect::Writes},
-        {"forget", "", kManage, "-i", "Stop watching a server", Runs::PerInstance, forget, "", Effect::Writes},
+        {"forget", "", kManage, "-i", "Stop monitoring a server", Runs::PerInstance, forget, "", Effect::Writes},
         {"which-instance", "", kInfo, "-i", "The full name of a known server", Runs::PerInstance, whichInstance},
         {"which-master", "", kInfo, "-i", "The master of a replica", Runs::PerInstance, whichMaster},
         {"which-replicas", "which-slaves", kInfo, "-i", "The replicas of a server", Runs::PerInstance, whichReplicas},

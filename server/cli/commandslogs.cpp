@@ -195,26 +195,21 @@ QList<CommandSpec> logCommands()
     return {
         {"last-pseudo-gtid", "", kLogs, "-i -strict -skip-binlog-search",
          "The newest Pseudo-GTID entry in a server's logs", Runs::PerInstance, lastPseudoGtid,
-         "file:position:text. The server is asked now; all its binary logs are searched, -strict or not; the relay logs of a "
-         "replica that does not log what it executes, and with -skip-binlog-search."},
-        {"find-binlog-entry", "", kLogs, "-i -pattern", "Where an entry stands in a server's binary logs",
-         Runs::PerInstance, findEntry,
-         "file:position of the newest entry whose whole text is -pattern. The server is asked now."},
-        {"last-executed-relay-entry", "", kLogs, "-i", "The last event of its master's that a replica has executed",
+         "Prints file:position:text. Searches all binlogs; relay logs with -skip-binlog-search or without log_slave_updates."},
+        {"find-binlog-entry", "", kLogs, "-i -pattern", "Find a binlog entry", Runs::PerInstance, findEntry,
+         "Prints file:position of the newest entry that equals -pattern."},
+        {"last-executed-relay-entry", "", kLogs, "-i", "The last relay log event that a replica executed",
          Runs::PerInstance, lastRelayEntry,
-         "{file:F pos:P type:T end_log_pos:E info:TEXT}:N, where E is the event's end in its master's log and N its end in the "
-         "relay log F. The server is asked now."},
+         "Prints {file:F pos:P type:T end_log_pos:E info:TEXT}:N. The event ends at E in the master's binlog, at N in relay log F."},
         {"correlate-relaylog-pos", "", kLogs, "-i -d -binlog", "The same relay log entry on a sibling",
          Runs::PerInstance, correlateRelay,
-         "own;theirs;next: three times file:position, of the entry on -i, of the entry on -d and of what follows it there. "
-         "The entry is the last one executed, or the one at -binlog file:pos of the relay logs of -i."},
+         "Prints own;theirs;next, each as file:position, for the last executed entry or the one at -binlog."},
         {"correlate-binlog-pos", "", kLogs, "-i -d -binlog -skip-binlog-search",
-         "The same place in another server's binary logs", Runs::PerInstance, correlateBinlog,
-         "file:position on -d where a replica would go on that has everything -i has written up to -binlog file:pos (up to now "
-         "without). Needs PseudoGTIDPattern: the logs are compared from the newest such entry on."},
+         "The equivalent binlog position on another server", Runs::PerInstance, correlateBinlog,
+         "Translates -binlog, or the current position of -i, to -d. Needs PseudoGTIDPattern."},
         {"master-pos-wait", "", "Replication, general", "-i -binlog",
-         "Wait until a replica has executed its master's log up to a place", Runs::PerInstance, masterPosWait,
-         "-binlog file:pos of the master. Gives up after MySQLTopologyReadTimeoutSeconds."},
+         "Wait for a replica to reach its master's binlog position", Runs::PerInstance, masterPosWait,
+         "Times out after MySQLTopologyReadTimeoutSeconds."},
     };
 }
 

@@ -61,19 +61,18 @@ QList<CommandSpec> metaCommands()
 {
     constexpr const char *kMeta = "Meta";
     return {
-        {"continuous", "", kMeta, "-grab-election", "Watch and recover without the HTTP API", Runs::Alone, nullptr,
-         "Never returns; SIGTERM ends it.", Effect::Reads, continuous},
+        {"continuous", "", kMeta, "-grab-election", "Monitor and recover without the HTTP API", Runs::Alone, nullptr,
+         "Runs until SIGTERM.", Effect::Reads, continuous},
         {"dump-config", "", kMeta, "", "The effective configuration as one line of JSON", Runs::Alone, nullptr,
-         "Every key; a secret that is set is printed as \"***\". The backend is not opened.", Effect::Reads,
-         dumpConfig},
+         "Masks secrets. Needs no backend.", Effect::Reads, dumpConfig},
         {"redeploy-internal-db", "", kMeta, "", "Bring the backend's schema up to date", Runs::Alone, nullptr,
-         "Whatever SkipOrchestratorDatabaseUpdate says. What is up to date is left alone.", Effect::Writes, redeploy},
-        {"raft-force-new-group", "", kMeta, "", "Go on with this raft node after the majority is lost", Runs::Alone,
+         "Overrides SkipOrchestratorDatabaseUpdate.", Effect::Writes, redeploy},
+        {"raft-force-new-group", "", kMeta, "", "Continue with this raft node after losing the quorum", Runs::Alone,
          nullptr,
          "Stop the node first. Everything in its log is kept. Refused while another node has a leader or a longer log.",
          Effect::Writes, raftForceNewGroup},
-        {"custom-command", "", "Agent", "-hostname -pattern", "Refused: this version speaks to no agents", Runs::Alone,
-         nullptr, "", Effect::Reads, customCommand},
+        {"custom-command", "", "Agent", "-hostname -pattern", "Refused: agents are not supported", Runs::Alone, nullptr,
+         "", Effect::Reads, customCommand},
     };
 }
 

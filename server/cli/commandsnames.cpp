@@ -81,14 +81,14 @@ QList<CommandSpec> nameCommands()
     return {
         {"register-hostname-unresolve", "", kInstance, "-i -hostname",
          "Give a host the virtual name that replicas are pointed to", Runs::PerInstance, registerName,
-         "An empty -hostname takes the virtual name away.", Effect::Writes},
-        {"deregister-hostname-unresolve", "", kInstance, "-i", "Take a host's virtual name away", Runs::PerInstance,
+         "An empty -hostname removes it.", Effect::Writes},
+        {"deregister-hostname-unresolve", "", kInstance, "-i", "Remove a host's virtual name", Runs::PerInstance,
          deregisterName, "", Effect::Writes},
         {"resolve", "", kMeta, "-i", "The canonical name of a server that accepts connections", Runs::PerInstance,
-         resolve, "-i is taken as it is typed. Exit code 1 when it cannot be connected to or has no such name."},
-        {"reset-hostname-resolve-cache", "", kMeta, "", "Forget what host names were resolved to", Runs::Once,
-         resetCache, "In the backend; a running service forgets through its API.", Effect::Writes},
-        {"show-resolve-hosts", "", kMeta, "", "What host names were resolved to", Runs::Once, showResolves},
+         resolve, "Takes -i literally. Exit code 1 on failure."},
+        {"reset-hostname-resolve-cache", "", kMeta, "", "Clear the host name cache", Runs::Once, resetCache,
+         "Use --api for a running service.", Effect::Writes},
+        {"show-resolve-hosts", "", kMeta, "", "Show the host name cache", Runs::Once, showResolves},
         {"show-unresolve-hosts", "", kMeta, "", "Which hosts have a virtual name", Runs::Once, showVirtualNames},
     };
 }

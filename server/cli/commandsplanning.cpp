@@ -78,20 +78,20 @@ QList<CommandSpec> planningCommands()
     constexpr const char *kReplication = "Replication information";
     return {
         {"can-replicate-from", "", kReplication, "-i -d", "Whether -i could replicate from -d", Runs::PerInstance,
-         canReplicate, "Prints the name of -d if so, else nothing; exit code 0 either way."},
-        {"is-replicating", "", kReplication, "-i", "Its name if both threads run", Runs::PerInstance, isReplicating,
-         "Nothing otherwise; exit code 0 either way."},
-        {"is-replication-stopped", "", kReplication, "-i", "Its name if both threads are stopped", Runs::PerInstance,
-         isReplicationStopped, "Nothing otherwise, nor for a server that is no replica; exit code 0 either way."},
+         canReplicate, "Prints -d if so; exit code 0 either way."},
+        {"is-replicating", "", kReplication, "-i", "Print the replica if its IO and SQL threads run", Runs::PerInstance,
+         isReplicating, "Exit code 0 either way."},
+        {"is-replication-stopped", "", kReplication, "-i", "Print the replica if its IO and SQL threads are stopped",
+         Runs::PerInstance, isReplicationStopped, "Exit code 0 either way."},
         {"get-candidate-replica", "get-candidate-slave", "Recovery", "-i",
          "The replica that would be promoted if -i died now", Runs::PerInstance, getCandidate,
-         "Judged by what is known; nothing is asked and nothing is stopped."},
+         "Uses stored state only."},
         {"internal-suggest-promoted-replacement", "", "Recovery", "-i -d",
          "Which server should replace -d, promoted after -i died", Runs::PerInstance, suggestPromoted,
          "-d itself when no replica is better placed."},
         {"restart-replica-statements", "restart-slave-statements", "Replication, general", "-i -statement",
-         "The statements that stop and start a replica around another one", Runs::PerInstance, printRestart,
-         "Nothing is executed. Threads that do not run are left alone."},
+         "Print -statement between the statements that stop and start replication", Runs::PerInstance, printRestart,
+         "Stopped threads are left out."},
     };
 }
 

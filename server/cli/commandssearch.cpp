@@ -58,10 +58,9 @@ QList<CommandSpec> searchCommands()
     constexpr const char *kInfo = "Information";
     return {
         {"find", "", kInfo, "-pattern", "Servers whose host:port matches a regular expression", Runs::Once, find,
-         "By depth, number of replicas, cluster, name."},
-        {"search", "", kInfo, "-pattern", "Servers in whose description a text stands", Runs::Once, search,
-         "Searched are host, host:port, cluster name, version and its comment, the suggested cluster alias; a whole "
-         "port or server id counts too."},
+         "Sorted by depth, replica count, cluster, name."},
+        {"search", "", kInfo, "-pattern", "Search servers by text", Runs::Once, search,
+         "Matches host:port, cluster name, version, version comment, suggested alias, or a whole port or server id."},
         {"all-instances", "", kInfo, "", "All known servers", Runs::Once, allInstances},
         {"which-downtimed-instances", "", kInfo, "-i -alias", "Servers in downtime, of a cluster or of all",
          Runs::PerInstance, whichDowntimed},

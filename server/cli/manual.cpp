@@ -11,15 +11,14 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr auto kIntroduction =
-    uR"(A command reads and writes the backend itself; a service need not run. Most commands also work over HTTP: `baton --api URL… -c COMMAND`,
-or the program called as `orchestrator-client`. That has flags of its own (`orchestrator-client -h`).
+    uR"(`baton -c COMMAND` works directly on the backend and needs no running service. Most commands also work over HTTP, with
+`baton --api URL… -c COMMAND` or `orchestrator-client`, whose flags differ (`orchestrator-client -h`).
 
-- Results go to standard output, one per line; everything else to standard error. Exit code 0: done, or the question is
-  answered, be it by silence. 1: failed; the last line says why, level FATAL. 2: a flag is wrong.
-- Flags take one dash or two, their value as the next word or behind `=`, and end at the first word that is no flag.
-- `-i` takes several instances, separated by commas or blanks: the command runs for each, in order, and ends at the first
-  that fails. Without `-i` it is this host; an empty one is refused. A fragment of one known host name, with its port, stands for that server.
-- A cluster is named by `-alias` (its name or its alias), or by one of its servers with `-i`.
+- Results go to standard output, everything else to standard error. Exit codes: 0 success, 1 failure (see the FATAL line), 2 wrong flag.
+- Flags take one or two dashes, and a value after a space or `=`. They end at the first word that is not a flag.
+- `-i` defaults to this host. With several instances, the command runs for each in order until one fails. Commands that only
+  read also accept a unique part of a host name.
+- Name a cluster with `-alias` (name or alias), or one of its servers with `-i`.
 )";
 
 QStringList sections()
@@ -33,9 +32,9 @@ QStringList sections()
     return names;
 }
 
-QString cell(const char *text)
+QString escaped(const char *text)
 {
-    return QString::fromUtf8(text).replace(u'|', u"\\|"_s).replace(u'<', u"&lt;"_s);
+    return QString::fromUtf8(text).replace(u'<', u"&lt;"_s);
 }
 
 QString codes(const char *words)
@@ -46,13 +45,21 @@ QString codes(const char *words)
     return list.join(u' ');
 }
 
+QString synopsis(const CommandSpec &spec)
+{
+    const QString planFlags = u" -dry-run -confirm"_s;
+    QString words = u"%1 %2"_s.arg(QString::fromLatin1(spec.name), QString::fromLatin1(spec.flags)).trimmed();
+    const bool hasPlan = words.contains(planFlags);
+    return u"`%1`%2"_s.arg(words.remove(planFlags), hasPlan ? u"†"_s : QString());
+}
+
 QString sentence(const CommandSpec &spec)
 {
-    QString text = cell(spec.summary) + u'.';
+    QString text = escaped(spec.summary) + u'.';
     if (*spec.details)
-        text += u' ' + cell(spec.details);
+        text += u' ' + escaped(spec.details);
     if (*spec.synonyms)
-        text += u" Also called "_s + codes(spec.synonyms) + u'.';
+        text += u" Also "_s + codes(spec.synonyms) + u'.';
     return text;
 }
 
@@ -72,19 +79,18 @@ QString plain(const char *text)
 
 QString manualMarkdown()
 {
-    QString text = u"# The command line\n\nPrinted by `baton help --markdown`; a test keeps it so.\n\n"_s;
-    text += QString::fromUtf16(kIntroduction);
+    QString text = u"# Command reference\n\n<!-- Generated: baton help --markdown -->\n\n"_s;
+    text += QString::fromUtf16(kIntroduction) + u"\nCommands marked † also take `-dry-run` and `-confirm`.\n"_s;
     for (const QString &section : sections()) {
-        text += u"\n## %1\n\n| Command | Flags | What it does |\n|---|---|---|\n"_s.arg(section);
+        text += u"\n## %1\n\n"_s.arg(section);
         for (const CommandSpec &spec : commandSpecs()) {
             if (section == QLatin1StringView(spec.section))
-                text +=
-                    u"| `%1` | %2 | %3 |\n"_s.arg(QString::fromLatin1(spec.name), codes(spec.flags), sentence(spec));
+                text += u"- %1: %2\n"_s.arg(synopsis(spec), sentence(spec));
         }
     }
-    text += u"\n## Flags\n\n| Flag | Meaning |\n|---|---|\n"_s;
+    text += u"\n## Flags\n\n"_s;
     for (const FlagSpec &spec : flagSpecs())
-        text += u"| `-%1` | %2 |\n"_s.arg(QString::fromLatin1(spec.name), cell(spec.meaning));
+        text += u"- `-%1`: %2\n"_s.arg(QString::fromLatin1(spec.name), escaped(spec.meaning));
     return text;
 }
 
