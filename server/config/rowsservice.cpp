@@ -37,7 +37,8 @@ const QList<SettingRow> &serviceSettingRows()
         {u"TLSCacheTTLFactor", &Settings::tlsCacheTtlFactor, u"Accepted for old files; has no effect",
          SettingUse::NoEffect, 0},
         // The backend
-        {u"BackendDB", &Settings::backendDb, u"Backend engine", SettingUse::AtStart},
+        {u"BackendDB", &Settings::backendDb, u"Backend engine; defaults to mysql if a MySQL backend key is set",
+         SettingUse::AtStart},
         {u"SQLite3DataFile", &Settings::sqlite3DataFile, u"SQLite database path", SettingUse::AtStart},
         {u"SkipOrchestratorDatabaseUpdate", &Settings::skipOrchestratorDatabaseUpdate,
          u"Never create or migrate the backend schema", SettingUse::AtStart},

@@ -49,6 +49,16 @@ QString oldNameOf(const SettingRow &row)
     return {};
 }
 
+/// The value that applies when no file sets the key. For two keys, adjust() overrides the member's initial value.
+QString defaultText(const SettingRow &row)
+{
+    if (row.name() == u"DetachLostReplicasAfterMasterFailover")
+        return QStringLiteral("true");
+    if (row.name() == u"BackendDB")
+        return QStringLiteral("\"sqlite\"");
+    return valueText(row, Settings{});
+}
+
 /// The value in the sample file, with which Baton behaves as without a file.
 QString sampleValue(const SettingRow &row)
 {
@@ -56,9 +66,7 @@ QString sampleValue(const SettingRow &row)
     if (row.name() == u"RecoveryPeriodBlockSeconds" || row.name() == u"BackendDB"
         || mySqlBackendKeys().contains(row.name()))
         return QStringLiteral("null");
-    if (row.name() == u"DetachLostReplicasAfterMasterFailover")
-        return QStringLiteral("true"); // on unless a file turns it off
-    return valueText(row, Settings{});
+    return defaultText(row);
 }
 
 bool isSame(const SettingRow &row, const Settings &a, const Settings &b)
@@ -66,9 +74,14 @@ bool isSame(const SettingRow &row, const Settings &a, const Settings &b)
     return std::visit([&](auto member) { return a.*member == b.*member; }, row.member);
 }
 
-QString cell(QString text)
+QString manualEntry(const SettingRow &row)
 {
-    return text.replace(u'|', QStringLiteral("\\|"));
+    QString text = QStringLiteral("- `%1` (`%2`): %3.").arg(row.name(), defaultText(row), QString::fromUtf16(row.help));
+    if (const ValueRule *rule = valueRule(row.name()); rule && rule->kind == ValueKind::Words)
+        text += QStringLiteral(" Values: %1.").arg(rangeText(row));
+    if (const QString oldName = oldNameOf(row); !oldName.isEmpty())
+        text += QStringLiteral(" Old name: `%1`.").arg(oldName);
+    return text + u'\n';
 }
 
 } // namespace
@@ -124,7 +137,7 @@ Result<QString> explain(const QString &key)
     const QString range = rangeText(*row);
     const QString oldName = oldNameOf(*row);
     QString text = QStringLiteral("%1\n  %2.\n  type:         %3\n  default:      %4\n")
-                       .arg(row->name(), QString::fromUtf16(row->help), typeText(*row), valueText(*row, Settings{}));
+                       .arg(row->name(), QString::fromUtf16(row->help), typeText(*row), defaultText(*row));
     if (!range.isEmpty())
         text += QStringLiteral("  allowed:      %1\n").arg(range);
     text += QStringLiteral("  is read:      %1\n").arg(whenText(*row));
@@ -151,17 +164,17 @@ QString explainAll()
 
 QString printManual()
 {
-    QString text =
-        QStringLiteral("| Key | Type, allowed | Default | Is read | Meaning | Effect |\n|---|---|---|---|---|---|\n");
+    QString reloadable;
+    QString atStart;
+    QStringList unused;
     for (const SettingRow &row : settingRows()) {
-        const QString range = rangeText(row);
-        const bool told = range.isEmpty() || typeText(row).contains(range);
-        text += QStringLiteral("| `%1` | %2 | `%3` | %4 | %5 | %6 |\n")
-                    .arg(row.name(), cell(typeText(row) + (told ? QString() : QStringLiteral(": ") + range)),
-                         cell(valueText(row, Settings{})), whenText(row), cell(QString::fromUtf16(row.help)),
-                         cell(effectText(row)));
+        if (effectOf(row.name()).effect != Effect::Works)
+            unused << QStringLiteral("`%1`").arg(row.name());
+        else if (row.use != SettingUse::OldName)
+            (row.use == SettingUse::AtStart ? atStart : reloadable) += manualEntry(row);
     }
-    return text;
+    return QStringLiteral("### Reloadable\n\n%1\n### Restart required\n\n%2\n### Accepted without effect\n\n%3.\n")
+        .arg(reloadable, atStart, unused.join(u",\n"));
 }
 
 /// Why a backend's file, or a missing folder on the way to it, cannot be created or written; empty when it can. For a service: a

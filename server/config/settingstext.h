@@ -18,7 +18,7 @@ QString printSample();
 Result<QString> explain(const QString &key);
 /// `baton config --explain`: all keys, one per line.
 QString explainAll();
-/// The manual's table of keys, in Markdown.
+/// The manual's lists of keys, in Markdown.
 QString printManual();
 
 struct SettingInForce {

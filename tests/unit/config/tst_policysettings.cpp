@@ -45,6 +45,7 @@ private Q_SLOTS:
     void theSampleLoadsToTheDefaults();
     void allowedAddressesAreChecked();
     void everyKeyIsExplained();
+    void documentedDefaultsAreThoseOfAnEmptyFile();
     void aFileIsChecked();
     void allMistakesOfAFileAreToldAtOnce();
     void secretsAreNotPrinted();
@@ -142,6 +143,18 @@ void TstPolicySettings::allowedAddressesAreChecked()
         QVERIFY2(!loads(bad), bad);
 }
 
+void TstPolicySettings::documentedDefaultsAreThoseOfAnEmptyFile()
+{
+    const test::Files files;
+    const auto settings = files.load("{}");
+    QVERIFY(settings.ok());
+    for (const QString &key : {QStringLiteral("BackendDB"), QStringLiteral("DetachLostReplicasAfterMasterFailover")}) {
+        const QString value = valueText(*findSetting(key), *settings);
+        QVERIFY2(explain(key)->contains(QStringLiteral("default:      %1\n").arg(value)), qPrintable(key));
+        QVERIFY2(printManual().contains(QStringLiteral("`%1` (`%2`)").arg(key, value)), qPrintable(key));
+    }
+}
+
 void TstPolicySettings::everyKeyIsExplained()
 {
     const QString manual = printManual();
@@ -149,7 +162,7 @@ void TstPolicySettings::everyKeyIsExplained()
         const auto text = explain(row.name().toLower());
         QVERIFY2(text.ok(), qPrintable(row.name()));
         QVERIFY(text->startsWith(row.name() + u'\n'));
-        QVERIFY(manual.contains(QStringLiteral("| `%1` |").arg(row.name())));
+        QVERIFY(manual.contains(QStringLiteral("`%1`").arg(row.name())));
         QVERIFY2(!QString::fromUtf16(row.help).isEmpty() && !QString::fromUtf16(row.help).endsWith(u'.'),
                  qPrintable(row.name()));
         if (effectOf(row.name()).effect != Effect::Works)
