@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The decision table of resources/docs/analysis.md: first match wins, so the order is part of it.
+// The decision table of resources/docs/developers/rules.md: first match wins, so the order is part of it.
 #include "model/analysis/rules.h"
 
 #include "model/analysis/analyzer.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// The table of warnings in resources/docs/analysis.md: every row that applies, in this order.
+// The table of warnings in resources/docs/developers/rules.md: every row that applies, in this order.
 #include "model/analysis/analyzer.h"
 #include "model/analysis/rules.h"
 

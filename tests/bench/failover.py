@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """./dev bench failover: from the fault of a master under load to the first write that its successor accepts.
 
-Every round is a fresh topology and a fresh Baton. Measures beside the budget of resources/docs/bench.md, never asserts it;
+Every round is a fresh topology and a fresh Baton. Measures beside the budget of resources/docs/developers/bench.md, never asserts it;
 the exit code is 1 only when a failover did not happen.
 """
 

@@ -28,7 +28,7 @@ class CheckedSocket;
 class HttpConnection;
 class TlsEntrance;
 
-/// Stands in front of Qt HTTP Server (resources/docs/adr/0001-http-edge.md says why): accepts connections, enforces EdgeLimits, and
+/// Stands in front of Qt HTTP Server (resources/docs/developers/adr/0001-http-edge.md says why): accepts connections, enforces EdgeLimits, and
 /// passes on only whole, checked requests and authorised WebSocket handshakes. Lives in the main thread.
 class HttpEdge final : public QObject
 {

@@ -96,8 +96,8 @@ CELLS = (
 
 def table() -> str:
     """The cells as the manual has them."""
-    companies = {"alone": "the only one", "beside": "beside healthy ones", "most": "has received what no other has"}
-    lines = ["| The replica | " + " | ".join(companies.values()) + " |", "|---|" + "---|" * len(companies)]
+    companies = {"alone": "Only replica", "beside": "Beside healthy ones", "most": "Most advanced"}
+    lines = ["| Replica state | " + " | ".join(companies.values()) + " |", "|---|" + "---|" * len(companies)]
     for name, state in STATES.items():
         said = {cell.company: outcome(cell) for cell in CELLS if cell.state == name}
         lines.append(f"| {state.title} | " + " | ".join(said.get(company, "–") for company in companies) + " |")
@@ -106,10 +106,10 @@ def table() -> str:
 
 def outcome(cell: Cell) -> str:
     if cell.promoted == NOBODY:
-        return "none is promoted"
-    text = "it is promoted" if cell.promoted == ITSELF else "another is promoted"
+        return "none"
+    text = "itself" if cell.promoted == ITSELF else "another"
     if cell.company == "most":
-        text += ", nothing is lost" if "C" in cell.parts else "; what only this one has stays there, and is named"
+        text += ", no loss" if "C" in cell.parts else ", loss reported"
     return text
 
 

@@ -33,7 +33,7 @@ QString follows(const RuleRow &row)
 
 } // namespace
 
-/// resources/docs/analysis.md tells the tables as they are.
+/// resources/docs/developers/rules.md tells the tables as they are.
 class TstAnalysisPage : public QObject
 {
     Q_OBJECT
@@ -56,11 +56,20 @@ private Q_SLOTS:
         QCOMPARE(linesAfter(QStringLiteral("| Warning |")), expected);
     }
 
+    void theUsersPageNamesEveryCode()
+    {
+        QFile file(QStringLiteral(BATON_DOCS "/analysis.md"));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        const QString page = QString::fromUtf8(file.readAll());
+        for (const RuleRow &row : decisionTable() + structureTable())
+            QVERIFY2(page.contains(QStringLiteral("`%1`").arg(row.code)), qPrintable(row.code));
+    }
+
 private:
     /// The rows of the table whose heading begins so.
     static QStringList linesAfter(const QString &heading)
     {
-        QFile file(QStringLiteral(BATON_DOCS "/analysis.md"));
+        QFile file(QStringLiteral(BATON_DOCS "/developers/rules.md"));
         if (!file.open(QIODevice::ReadOnly))
             return {};
         const QStringList page = QString::fromUtf8(file.readAll()).split(u'\n');

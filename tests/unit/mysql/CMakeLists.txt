@@ -8,4 +8,4 @@ baton_add_test(unit/mysql
 target_compile_definitions(tst_unit_mysql PRIVATE
   BATON_TEST_DATA="tests/data"
   BATON_RECORDED="tests/unit/mysql/recorded"
-  BATON_SERVERS_DOCUMENT="resources/docs/servers.md")
+  BATON_SERVERS_DOCUMENT="resources/docs/developers/dialects.md")

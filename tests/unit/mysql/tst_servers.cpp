@@ -172,7 +172,7 @@ private Q_SLOTS:
         }
     }
 
-    /// resources/docs/servers.md says the same; on a difference the lines it should have are printed.
+    /// resources/docs/developers/dialects.md says the same; on a difference the lines it should have are printed.
     void theDocumentSaysWhatHasShownEachRow()
     {
         QFile file(QStringLiteral(BATON_SERVERS_DOCUMENT));
