@@ -13,6 +13,12 @@ set(BATON_MODEL_DECISIONS
   analysis/structure.cpp
   analysis/testimony.cpp
   analysis/views.cpp
+  doctor/candidaterules.cpp
+  doctor/check.cpp
+  doctor/doctor.cpp
+  doctor/durabilityrules.cpp
+  doctor/replicationrules.cpp
+  doctor/subject.cpp
   isolation.cpp
   readiness.cpp
   replicawarnings.cpp

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/readiness.h"
 
-#include "model/analysis/facts.h"
+#include "model/analysis/analyzer.h"
 #include "model/isolation.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/readonlyrights.h"
@@ -288,7 +288,7 @@ bool saysTheSame(const Readiness &a, const Readiness &b)
     };
     return a.master == b.master && a.successor == b.successor && a.mayLose == b.mayLose && a.whyMayLose == b.whyMayLose
         && a.silentWait == b.silentWait && a.nobodyWrites == b.nobodyWrites && a.clusterAlias == b.clusterAlias
-        && a.warnings == b.warnings
+        && a.warnings == b.warnings && a.checks == b.checks
         && std::equal(a.blockers.cbegin(), a.blockers.cend(), b.blockers.cbegin(), b.blockers.cend(), isSame);
 }
 

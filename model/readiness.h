@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/analysis/gate.h"
+#include "model/doctor/check.h"
 #include "model/policy.h"
 #include "model/recovery.h"
 #include "model/topology/fleet.h"
@@ -47,6 +48,7 @@ struct Readiness {
     Duration silentWait = Duration::zero(); ///< how long the master may be unresponsive before it is replaced
     QList<GateVerdict> blockers;            ///< everything that would keep Baton from the failover
     QStringList warnings;                   ///< what else would go wrong
+    QList<Check> checks{};                  ///< the doctor's other results; readinessOf() leaves this empty
 
     bool ready() const { return blockers.isEmpty(); }
 };

@@ -6,6 +6,7 @@ baton_add_library(baton_background
     repair/attempts.cpp
     housekeeping/backendsync.cpp
     repair/eventmover.cpp
+    checks/checkups.cpp
     checks/failovertrials.cpp
     publishing/fleetchangepublisher.cpp
     publishing/graphite.cpp

@@ -34,6 +34,9 @@ struct Arguments {
     QString host = QStringLiteral("%");
     QString confirm;
     QString http;
+    QString passwordFile;
+    QString silence;
+    bool json = false;
     bool dryRun = false;
     bool strict = false;
     bool discovery = true;

@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
+#include "model/doctor/doctor.h"
 #include "model/readiness.h"
 #include "model/topology/fedmasters.h"
 #include "server/cli/climarks.h"
 #include "server/cli/command.h"
 #include "server/config/settings.h"
 #include "server/usecases/analysing.h"
+#include "server/usecases/notedchecks.h"
 #include "server/usecases/notedfindings.h"
 #include "server/usecases/notedrehearsal.h"
 #include "server/usecases/records.h"
@@ -106,6 +108,9 @@ Status readiness(const CommandContext &context)
 {
     BATON_TRY(node, leadingNode(context));
     BATON_TRY(rehearsal, NotedRehearsal(context.database).read());
+    BATON_TRY(checks, NotedChecks(context.database).all());
+    if (!node.isLeader) // nobody keeps them up to date
+        checks.clear();
     BATON_TRY(clusters, clustersMeant(context));
     BATON_TRY(standing, RecoveryTable(context.database).standing());
     const Policy &policy = context.settings.policy;
@@ -125,6 +130,10 @@ Status readiness(const CommandContext &context)
         }
         notReady += told->ready() ? 0 : 1;
         context.out << toText(*told) << u'\n';
+        if (!told->ready()) // its text has no warnings then
+            told->warnings.clear();
+        for (const QString &line : checkLines(withoutRepeats(checks.value(cluster->name), *told)))
+            context.out << line << u'\n';
     }
     if (notReady == 0)
         return Done{};

@@ -3,6 +3,7 @@
 #include "server/cli/frontdoor.h"
 
 #include "model/text/nearestword.h"
+#include "server/cli/doctorcommand.h"
 #include "server/cli/help.h"
 #include "server/cli/hookscommand.h"
 #include "server/cli/owncommands.h"
@@ -86,8 +87,8 @@ Status checkWords(const Arguments &arguments)
     const QString first = words.value(0);
     if ((first == u"http" || first == u"serve" || first == u"cli") && words.size() > 1)
         return Error{ErrorCode::InvalidArgument, u"%1 is followed by flags, not by '%2'"_s.arg(first, words.at(1))};
-    static const QStringList known{u"http"_s,   u"serve"_s,  u"cli"_s,   u"help"_s,
-                                   u"grants"_s, u"config"_s, u"hooks"_s, u"version"_s};
+    static const QStringList known{u"http"_s,   u"serve"_s, u"cli"_s,     u"help"_s,  u"grants"_s,
+                                   u"config"_s, u"hooks"_s, u"version"_s, u"doctor"_s};
     if (first.isEmpty() || known.contains(first))
         return Done{};
     if (findCommand(first))
@@ -124,7 +125,8 @@ int runBaton(const QStringList &words, const Streams &streams, const CliPorts &p
     const Result<Arguments> parsed = parseArguments(words);
     if (!parsed) {
         streams.err << parsed.error().message << u"\nbaton -h lists the flags\n"_s;
-        return kExitUsage;
+        // Monitoring would take kExitUsage from the doctor for "critical".
+        return words.contains(u"doctor") && !words.contains(u"-c") ? kExitUnknown : kExitUsage;
     }
     const Arguments &arguments = *parsed;
     const auto broken = std::find_if(words.begin(), words.end(),

@@ -22,6 +22,7 @@ QString promptText()
            "  baton [-config FILE] http           run the service\n"
            "  baton [-config FILE] -c COMMAND ... run one command on the backend\n"
            "  baton help [COMMAND]                list the commands, or explain one\n"
+           "  baton doctor [-i HOST:PORT]         check what a failover would lose\n"
            "  baton grants FLAVOUR                the rights Baton's own account needs\n"
            "  baton config --print-sample | --explain [KEY] | --check [FILE...]\n"
            "  baton [-config FILE] hooks [--try LIST]\n"
@@ -56,6 +57,10 @@ static QString ownTopic(const QString &topic)
         return u"  Prints the SQL that creates Baton's own account with its rights, each with its reason.\n"
                "  baton grants FLAVOUR [-user NAME] [-host HOSTS], FLAVOUR one of %1\n"_s.arg(
                    grantFlavors().join(u", "_s));
+    if (topic == u"doctor")
+        return u"  Checks what a cluster would lose in a failover, and prints the remedies. Read-only; needs no service or backend.\n"
+               "  baton doctor [-i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-json]\n"
+               "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"_s;
     if (topic == u"hooks")
         return u"  Lists the configured hooks. With --try LIST it really runs the commands of that list, with sample values\n"
                "  and BATON_TRIAL=1; root runs them as the user baton. Exit code 1 when one fails.\n"_s;
@@ -79,7 +84,7 @@ int runHelp(const QString &topic, const Streams &streams)
     const CommandSpec *spec = findCommand(topic);
     if (!spec && own.isEmpty()) {
         const QStringList topics =
-            QStringList{u"http"_s, u"serve"_s, u"grants"_s, u"config"_s, u"hooks"_s} + commandNames();
+            QStringList{u"http"_s, u"serve"_s, u"grants"_s, u"config"_s, u"hooks"_s, u"doctor"_s} + commandNames();
         streams.err << u"There is no command '%1'%2 (`baton help` lists all)\n"_s.arg(topic, didYouMean(topic, topics));
     }
     if (spec) {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/owncommands.h"
 
+#include "server/cli/doctorcommand.h"
 #include "server/cli/help.h"
 #include "server/config/settingstext.h"
 #include "server/config/slowreading.h"
@@ -87,6 +88,8 @@ std::optional<int> runOwnCommand(const Arguments &arguments, const Streams &stre
     }
     if (word == u"grants")
         return runGrants(arguments, streams);
+    if (word == u"doctor")
+        return runDoctor(arguments, streams, ports);
     if (word == u"config")
         return runConfig(arguments, streams, ports);
     return std::nullopt;

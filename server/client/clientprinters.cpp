@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/clientprinters.h"
 
+#include "model/doctor/check.h"
 #include "model/text/printable.h"
 #include "model/topology/instance.h"
 
@@ -86,7 +87,9 @@ Result<QStringList> nothing(const QJsonValue &, const ClientArguments &)
 
 Result<QStringList> toldOfEach(const QJsonValue &payload, const ClientArguments &)
 {
-    return textsOf(payload, [](const QJsonValue &value) { return QStringList(value[u"text"].toString()); });
+    return textsOf(payload, [](const QJsonValue &value) {
+        return QStringList(value[u"text"].toString()) + checkLines(readChecks(value[u"checks"].toArray()));
+    });
 }
 
 Status allReady(const QJsonValue &payload)

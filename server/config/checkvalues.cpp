@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/doctor/doctor.h"
 #include "model/topology/instancekey.h"
 
 #include "server/config/effects.h"
@@ -137,6 +138,7 @@ QString textProblem(const SettingRow &row, const ValueRule &rule, const QString 
         return text.startsWith(u'/')
             ? QString()
             : QStringLiteral("expected %1, found \"%2\"").arg(rangeText(row), shownValue(text));
+    case ValueKind::DoctorRules: return silencingProblem(shownValue(text));
     case ValueKind::Program: return programProblem(text);
     case ValueKind::NamePattern: return namePatternProblem(text);
     case ValueKind::ClusterFilters: return clusterFilterProblem(text);

@@ -120,6 +120,8 @@ const QList<SettingRow> &recoverySettingRows()
          u"How long a master may be unresponsive before a failover that can lose writes", SettingUse::Live, 0},
         {u"SilentLosslessMasterWaitMilliseconds", &Settings::silentLosslessMasterWaitMilliseconds,
          u"How long a master with lossless semi-sync may be unresponsive before a failover", SettingUse::Live, 0},
+        {u"DoctorSilencedRules", &Settings::doctorSilencedRules, u"Rules that doctor and readiness skip",
+         SettingUse::Live},
         {u"MaxLostTransactions", &Settings::maxLostTransactions,
          u"Refuse an automatic failover that is known to lose more transactions; -1 no limit", SettingUse::Live, -1},
         {u"DetectUnwritableMaster", &Settings::detectUnwritableMaster,

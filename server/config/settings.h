@@ -259,6 +259,7 @@ struct Settings {
     qint64 failureConfirmationMilliseconds = 0;
     qint64 silentMasterWaitMilliseconds = 8000;
     qint64 silentLosslessMasterWaitMilliseconds = 0;
+    QStringList doctorSilencedRules;
     bool everyAddressIsAServer = false;
     QStringList hookHiddenVariables;
     QString etcdAddress;

@@ -38,6 +38,7 @@ constexpr ValueRule kRules[] = {
     {u"SnapshotTopologiesIntervalHours", K::Range, 0, kHours},
     {u"DiscoveryQueueMaxStatisticsSize", K::Range, 0, kMany},
     {u"DiscoverySeeds", K::Servers},
+    {u"DoctorSilencedRules", K::DoctorRules},
     {u"DiscoveryIgnoreHostnameFilters", K::HostFilters},
     {u"DiscoveryIgnoreMasterHostnameFilters", K::HostFilters},
     {u"DiscoveryIgnoreReplicaHostnameFilters", K::HostFilters},
@@ -117,6 +118,7 @@ QString rangeText(const SettingRow &row)
         return rule->most == kMany ? QStringLiteral("%1 or more").arg(rule->least)
                                    : QStringLiteral("%1 to %2").arg(rule->least).arg(rule->most);
     case K::Words: return wordsText(*rule);
+    case K::DoctorRules: return QStringLiteral("rule names");
     case K::ListenAddress: return QStringLiteral("host:port or :port");
     case K::Urls: return QStringLiteral("host:port, or a URL with http or https");
     case K::Hosts:

@@ -23,6 +23,7 @@ enum class ValueKind {
     Expressions,    ///< regular expressions
     ClusterFilters, ///< see clusterMatches()
     AliasMap,       ///< regular expressions on cluster names → aliases
+    DoctorRules,    ///< see doctorRuleNames()
     FileToWrite,    ///< a file that is written to whenever that can be done
     FileInFolder,   ///< a file that may be made: its folder exists and can be written to
 };

@@ -22,6 +22,7 @@ baton_add_library(baton_discovery
     probeworkers.cpp
     probing.cpp
     servernames.cpp
+    survey.cpp
     watch.cpp
     watchanswers.cpp
     watchprobing.cpp

@@ -3,6 +3,7 @@
 baton_add_library(baton_mysql
   SOURCES
     binlogserver.cpp
+    configreader.cpp
     dialect.cpp
     dialectrows.cpp
     errantlogs.cpp

@@ -12,6 +12,13 @@
 
 namespace baton {
 
+/// For queries that a healthy server answers at once.
+static std::unique_ptr<Session> quickLink(const InstanceKey &key, LinkOptions options)
+{
+    options.readTimeoutSeconds = options.connectTimeoutSeconds;
+    return std::make_unique<Link>(key, options);
+}
+
 namespace {
 
 Duration milliseconds(qint64 count)
@@ -94,14 +101,14 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , retention(*database, clock, settings.of(retention, retentionRules))
     , reasons(*database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); })
     , failoverTrials(
-          clock,
-          [this](const InstanceKey &key) {
-              LinkOptions soon = *questionLink.get();
-              soon.readTimeoutSeconds = soon.connectTimeoutSeconds; // these questions are answered quickly
-              return std::make_unique<Link>(key, soon);
-          },
+          clock, [this](const InstanceKey &key) { return quickLink(key, *questionLink.get()); },
           settings.of(failoverTrials, hookSettings))
-    , readiness(*database, clock, {[this] { return watch.fleet(); }, [this] { return backendSync.node(); }},
+    , checkups(
+          *database, clock, [this](const InstanceKey &key) { return quickLink(key, *questionLink.get()); },
+          settings.of(checkups, &Settings::policy), settings.of(checkups, &Settings::doctorSilencedRules))
+    , readiness(*database, clock,
+                {[this] { return watch.fleet(); }, [this] { return backendSync.node(); },
+                 [this](const Cluster &cluster) { return checkups.of(cluster); }},
                 failoverTrials, settings.of(readiness, &Settings::policy), events, metrics)
     , customQueries(
           clock, settings.of(customQueries, customQueryOptions, tlsRequirements),
@@ -126,10 +133,11 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , backendSync({clock, leadership, instances, decisions, recoveries, plans, audit, decisionLog, store, watch,
                    monitor, events, settings.of(backendSync, backendSyncRules), self, discovers,
                    [this](const QList<UnfinishedPlan> &left) { dispatcher.resume(left); },
-                   [this](bool leads) {
+                   [this, hasRaft = settings.now().raftEnabled](bool leads) {
                        analyses.tick(leads);
                        dispatcher.tick();
                        reasons.tick(leads);
+                       checkups.tick(*watch.fleet(), leads || hasRaft);
                        readiness.tick(leads);
                        maintenanceJobs.tick(leads);
                        retention.tick();
@@ -401,6 +409,7 @@ void Services::stop()
     eventMover.stop();
     writeWatch.stop();
     failoverTrials.stop();
+    checkups.stop();
     hostnameResolver.stop();
     serverWork.stop();
     tlsRequirements->setListener({});

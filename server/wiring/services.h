@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "server/background/checks/checkups.h"
 #include "server/background/checks/reasonkeeper.h"
 #include "server/background/checks/silentreplicalog.h"
 #include "server/background/checks/writewatch.h"
@@ -106,6 +107,7 @@ struct Services final : public ConfigurationReload {
     Retention retention;
     ReasonKeeper reasons;
     FailoverTrials failoverTrials;
+    Checkups checkups;
     ReadinessKeeper readiness;
     CustomQueryRunner customQueries;
     MaintenanceJobs maintenanceJobs;

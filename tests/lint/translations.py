@@ -36,8 +36,8 @@ def sentences(text: str, form: re.Pattern[str] = LITERAL) -> list[str]:
 
 def service_words(sources: list[Source]) -> list[Problem]:
     """service.tsv has every text of the planners and of the analysis in every language, and none that the service lacks."""
-    planners = [source for source in sources if source.path.startswith(("model/planning/", "model/gtid/transactions.")) and source.suffix == ".cpp"
-                and source.name not in ("planjson.cpp", "changetext.cpp")]
+    planners = [source for source in sources if source.path.startswith(("model/planning/", "model/gtid/transactions.", "model/doctor/"))
+                and source.suffix == ".cpp" and source.name not in ("planjson.cpp", "changetext.cpp")]
     wanted = {said for source in planners for said in sentences(source.text)}
     wanted |= {said for source in sources if source.path == "model/analysis/codes.cpp"
                for said in sentences(source.text) + sentences(source.text, VIEW)}

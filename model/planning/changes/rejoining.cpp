@@ -124,7 +124,7 @@ static Status rejoinReplica(const Change &change, const ServerPtr &master)
     const InstanceKey key = change.server->key();
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(checkHasNothingOfItsOwn(change.server->instance, master));
-    return change.writer.move({key}, master->key(), change.methods, Unable::EndsIt);
+    return change.writer.move({key}, master->key(), change.methods, ChangeWriter::Unable::EndsIt);
 }
 
 Status rejoin(const Change &change)

@@ -155,6 +155,8 @@ void writeReadiness(JsonWriter &out, const Readiness &readiness)
     for (const QString &warning : readiness.warnings)
         out.text(warning);
     out.endArray();
+    out.name("checks");
+    writeChecks(out, readiness.checks);
     out.text("text", toText(readiness));
     out.endObject();
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/readinesskeeper.h"
 
+#include "model/doctor/doctor.h"
 #include "model/topology/fedmasters.h"
 
 namespace baton {
@@ -40,7 +41,10 @@ std::optional<Readiness> ReadinessKeeper::judge(const Cluster &cluster, const Ga
     QList<Recovery> attempts;
     if (master && !master->observation.valid())
         attempts = m_questions.ofServer(master->key()).valueOr({});
-    return readinessOf(cluster, context, *m_policy.get(), m_clock.now(), rehearsal, attempts);
+    auto readiness = readinessOf(cluster, context, *m_policy.get(), m_clock.now(), rehearsal, attempts);
+    if (readiness)
+        readiness->checks = withoutRepeats(m_sources.checks(cluster), *readiness);
+    return readiness;
 }
 
 /// Tries what a failover would need, but not while the master does not answer: then a

@@ -21,6 +21,7 @@ public:
     struct Sources {
         std::function<FleetPtr()> fleet;
         std::function<NodeFacts()> node;
+        std::function<QList<Check>(const Cluster &)> checks = [](const Cluster &) { return QList<Check>(); };
     };
     ReadinessKeeper(Database &database, const Clock &clock, Sources sources, FailoverTrials &trials,
                     const Policy &policy, EventSink &events, Metrics &metrics);

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/doctor/check.h"
+#include "model/doctor/serverconfig.h"
+#include "model/policy.h"
+#include "model/topology/fleet.h"
+
+namespace baton {
+
+struct Readiness;
+using ServerConfigs = QHash<InstanceKey, ServerConfig>;
+
+/// Applies all rules but the silenced ones. Worst first; servers with the same result share one.
+QList<Check> checkCluster(const Cluster &cluster, const ServerConfigs &configs, const Policy &policy,
+                          const QStringList &silenced = {});
+
+/// Leaves out what the text or the warnings of `readiness` say already.
+QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness);
+
+/// The rules that can be silenced, in the order of the table.
+QStringList doctorRuleNames();
+/// One line for each: its name, and what it finds.
+QString doctorRulesText();
+/// Why this name cannot be silenced; empty if it can.
+QString silencingProblem(const QString &name);
+
+} // namespace baton

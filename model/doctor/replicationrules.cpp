@@ -1,0 +1,181 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/doctor/subject.h"
+#include "model/topology/fedmasters.h"
+
+#include <algorithm>
+
+namespace baton::doctor {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kNetTimeout = u"slave_net_timeout"_s;
+constexpr qint64 kUsualNetTimeout = 60;
+constexpr qint64 kSecondsPerDay = 86'400;
+
+QString setHeartbeat(const Subject &s)
+{
+    const double period = double(std::min(s.config.number(kNetTimeout), kUsualNetTimeout)) / 2;
+    return s.config.statements.beforeHeartbeat + QString::number(period) + s.config.statements.afterHeartbeat;
+}
+
+} // namespace
+
+Verdict noCandidate(const Subject &s)
+{
+    const auto isFit = [](const ServerPtr &one) {
+        return one->instance.logBin && !one->instance.replication.hasFilters;
+    };
+    if (!s.isMaster || std::ranges::any_of(s.all.candidates, isFit))
+        return {};
+    return Advice{
+        QStringLiteral("No replica was found that could take over, so writes stop when this master fails."),
+        QStringLiteral("Add a replica with a binlog and without filters, or name a disconnected one with -i."),
+        CheckSeverity::Critical};
+}
+
+Verdict binlogReaders(const Subject &s)
+{
+    if (s.config.unidentifiedReaders <= 0)
+        return {};
+    return Advice{
+        QStringLiteral(
+            "%1 of its binlog readers were not found as replicas, so they are neither checked nor moved in a failover.")
+            .arg(s.config.unidentifiedReaders),
+        QStringLiteral(
+            "Set report_host and report_port on each replica, or silence this rule for backup and CDC clients.")};
+}
+
+Verdict replicationStopped(const Subject &s)
+{
+    if (s.instance.belongsToGroup() && !s.instance.group.isOnline())
+        return Advice{
+            QStringLiteral("It is not an online member of its group, so the group survives one failure less."),
+            QStringLiteral("Find the cause in its error log, and let it rejoin the group.")};
+    if (s.isMaster || s.instance.belongsToGroup() || !s.instance.isReplica() || s.instance.replicaRunning())
+        return {};
+    return Advice{
+        QStringLiteral("Its IO thread or SQL thread is not running, so it falls behind and can be lost in a failover."),
+        QStringLiteral("Fix any error in its replica status, then run: %1")
+            .arg(command(u"-c start-replica"_s, s.instance.key))};
+}
+
+Verdict writableReplica(const Subject &s)
+{
+    if (s.instance.readOnly || isFedMaster(s.all.cluster, s.server))
+        return {};
+    return Advice{QStringLiteral("The replica is writable, so a stray write makes it diverge from its master."),
+                  s.set(u"read_only"_s, u"ON"_s)};
+}
+
+Verdict heartbeat(const Subject &s)
+{
+    const std::optional<double> period = s.config.heartbeatSeconds;
+    if (!period || (*period > 0 && *period < double(s.config.number(kNetTimeout))))
+        return {};
+    return Advice{
+        QStringLiteral("With a heartbeat period of %1 s and %2, it cannot tell an idle master from a dead one.")
+            .arg(QString::number(*period), s.setting(kNetTimeout)),
+        setHeartbeat(s) + u';'};
+}
+
+Verdict netTimeout(const Subject &s)
+{
+    if (s.config.number(kNetTimeout) <= kUsualNetTimeout)
+        return {};
+    return Advice{
+        QStringLiteral(
+            "With %1, a broken connection goes unnoticed for that many seconds while the replica reports no lag.")
+            .arg(s.setting(kNetTimeout)),
+        s.set({{kNetTimeout, QString::number(kUsualNetTimeout)}}, {}, setHeartbeat(s))};
+}
+
+Verdict binlog(const Subject &s)
+{
+    if (s.isMaster || (s.instance.logBin && s.instance.logReplicaUpdates))
+        return {};
+    const QString updates = s.canPersist() && s.instance.version.isAtLeast(8, 0, 26) ? u"log_replica_updates=ON"_s
+                                                                                     : u"log_slave_updates=ON"_s;
+    return Advice{
+        QStringLiteral(
+            "It does not write replicated transactions to a binlog, so other replicas cannot catch up from it."),
+        (s.instance.logBin ? u"my.cnf: "_s : u"my.cnf: log_bin, "_s) + updates};
+}
+
+Verdict binlogRetention(const Subject &s)
+{
+    constexpr qint64 kShortest = 3600;
+    const QString inSeconds = u"binlog_expire_logs_seconds"_s;
+    const QString inDays = u"expire_logs_days"_s;
+    const bool usesSeconds = s.config.number(inSeconds) > 0;
+    const qint64 kept =
+        usesSeconds ? s.config.number(inSeconds) : qRound64(s.config.value(inDays).toDouble() * kSecondsPerDay);
+    // A candidate inherits the replicas of its master. -1: nobody would read this binlog.
+    const qint64 behind =
+        std::max(s.all.behind.value(s.instance.key, -1), s.isCandidate ? s.all.behind.value(s.all.master.key, -1) : -1);
+    const bool purges = s.instance.logBin && kept > 0 && s.config.value(u"binlog_expire_logs_auto_purge"_s) != u"OFF";
+    if (!purges || behind < 0 || kept >= std::max(kShortest, 2 * behind))
+        return {};
+    const qint64 days = 2 * behind / kSecondsPerDay + 1;
+    const QString &name = usesSeconds ? inSeconds : inDays;
+    return Advice{
+        QStringLiteral("With %1, binlogs can be purged that a lagging or delayed replica still needs after a failover.")
+            .arg(s.setting(name)),
+        s.set(name, QString::number(usesSeconds ? days * kSecondsPerDay : days)),
+        kept <= behind ? CheckSeverity::Critical : CheckSeverity::Warning};
+}
+
+Verdict gtid(const Subject &s)
+{
+    if (s.instance.usesGtid())
+        return {};
+    const QString enable = command(u"-c enable-gtid"_s, s.instance.key);
+    const QString remedy = s.instance.version.isMariaDb() || s.instance.gtidMode == u"ON"
+        ? enable
+        : QStringLiteral("Bring all servers to enforce_gtid_consistency=ON and gtid_mode=ON, then run: %1").arg(enable);
+    if (s.all.policy.pseudoGtid)
+        return Advice{QStringLiteral("It relies on Pseudo-GTID, so a failover has to search binlogs to move it."),
+                      remedy, CheckSeverity::Info};
+    return Advice{
+        QStringLiteral("It replicates without GTID, so a failover may be unable to move it to the new master."),
+        remedy};
+}
+
+Verdict commitOrder(const Subject &s)
+{
+    const QString workers = u"slave_parallel_workers"_s;
+    const QString preserve = u"slave_preserve_commit_order"_s;
+    const QString type = u"slave_parallel_type"_s;
+    // MariaDB always keeps the order within a GTID domain.
+    if (s.instance.version.isMariaDb() || s.config.number(workers) <= 1 || s.config.value(preserve) == u"ON")
+        return {};
+    Subject::Assignments cure{{preserve, u"ON"_s}};
+    if (s.config.value(type) == u"DATABASE")
+        cure.prepend({type, u"LOGICAL_CLOCK"_s});
+    const bool needsBinlog =
+        !s.instance.version.isAtLeast(8, 0, 19) && !(s.instance.logBin && s.instance.logReplicaUpdates);
+    if (needsBinlog || !s.config.variables.contains(preserve))
+        cure = {{workers, u"0"_s}};
+    return Advice{
+        QStringLiteral(
+            "Its parallel workers commit out of order, so a crash or failover can leave gaps in its transactions."),
+        s.set(cure, s.config.statements.stopSqlThread, s.config.statements.startSqlThread)};
+}
+
+Verdict errant(const Subject &s)
+{
+    if (s.instance.gtidErrant.isEmpty() || isFedMaster(s.all.cluster, s.server))
+        return {};
+    return Advice{
+        QStringLiteral(
+            "It has errant transactions, which can break replication or spread to other servers in a failover."),
+        s.instance.version.isMariaDb()
+            ? QStringLiteral("Save the data that only this replica has, then rebuild it from its master.")
+            : QStringLiteral("Rebuild it, or if its data equals the master's, run: %1")
+                  .arg(command(u"-c gtid-errant-inject-empty"_s, s.instance.key)),
+        CheckSeverity::Critical};
+}
+
+} // namespace baton::doctor

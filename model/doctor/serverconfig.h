@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/instancekey.h"
+
+#include <QMap>
+#include <QStringList>
+#include <optional>
+
+namespace baton {
+
+/// What is read with a query of its own, and can fail by itself.
+enum class ConfigPart { Variables, Startup, Heartbeat, Accounts, BinlogFilters, Neighbours };
+
+/// What the doctor reads from a server in addition to a probe.
+struct ServerConfig {
+    struct Variable {
+        QString name; ///< as this server spells it
+        QString value;
+        bool isSetAtRunTime = false;      ///< and not persisted: the server does not tell what my.cnf has
+        std::optional<QString> atStart{}; ///< the value after a restart, if known
+    };
+    struct Failure {
+        QString error;
+        QString grant{}; ///< if a privilege is missing
+    };
+    /// In the server's dialect and for its replication channel, without the last semicolon.
+    struct Statements {
+        QString restartIoThread, stopSqlThread, startSqlThread;
+        QString beforeHeartbeat, afterHeartbeat; ///< the new period goes between them
+    };
+
+    QMap<QString, Variable> variables; ///< by their names with `master` and `slave`
+    std::optional<double> heartbeatSeconds;
+    QStringList users;    ///< sorted
+    QStringList accounts; ///< `user@host`, sorted; empty if only the user names may be read
+    std::optional<QString> binlogFilters;
+    qsizetype unidentifiedReaders = 0; ///< binlog readers that were not found as replicas
+    Statements statements;
+    QMap<ConfigPart, Failure> failures;
+
+    QString value(const QString &name) const { return variables.value(name).value; }
+    qint64 number(const QString &name) const { return value(name).toLongLong(); }
+};
+
+} // namespace baton

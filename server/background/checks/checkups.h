@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/doctor/doctor.h"
+#include "server/background/checks/failovertrials.h"
+#include "server/usecases/notedchecks.h"
+
+namespace baton {
+
+/// The doctor within the service. Reads the servers' settings on threads and connections of its own, so that neither probes nor
+/// failovers wait for it. tick() and of() belong to the store's thread.
+class Checkups
+{
+public:
+    Checkups(Database &database, const Clock &clock, FailoverTrials::Connect connect, const Policy &policy,
+             const QStringList &silenced);
+
+    /// After a reload, all servers are read again. Any thread.
+    void reconfigure(const QStringList &silenced);
+    void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
+    /// Every second. `probes`: this node queries the servers; otherwise it shows the results that the leader has stored.
+    void tick(const FleetSnapshot &fleet, bool probes);
+    /// The results by the settings read so far. Starts the reads that are due, and stores results that have changed.
+    QList<Check> of(const Cluster &cluster);
+    /// Waits for reads in progress; those that have not begun are left out.
+    void stop();
+
+private:
+    struct Reading {
+        ServerConfig config;
+        Mono serverStart = kNever;
+        InstanceKey source;
+    };
+    void readIfDue(const ServerPtr &server);
+    void note(const QString &cluster, const QList<Check> &checks);
+    void forgetWhatIsGone(const FleetSnapshot &fleet);
+
+    NotedChecks m_notes;
+    const Clock &m_clock;
+    const FailoverTrials::Connect m_connect;
+    Published<Policy> m_policy;
+    Published<QStringList> m_silenced;
+    bool m_probes = false;
+    Duration m_interval = Duration::zero(); ///< between two reads of one server
+    Mono m_nextSync = kNever;
+    NotedChecks::ByCluster m_noted; ///< what the backend has
+    std::mutex m_mutex;
+    QHash<InstanceKey, Reading> m_readings; ///< guarded by m_mutex
+    std::atomic<bool> m_stopping{false};
+    Attempts m_attempts; ///< last: its jobs use everything above
+};
+
+} // namespace baton

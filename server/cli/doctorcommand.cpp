@@ -1,0 +1,216 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/cli/doctorcommand.h"
+
+#include "model/json/jsonwriter.h"
+#include "model/text/printable.h"
+#include "server/config/draft.h"
+#include "server/config/textfile.h"
+#include "server/discovery/survey.h"
+
+#include <QProcessEnvironment>
+#include <QTextStream>
+#include <algorithm>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct Checkup {
+    QList<std::pair<ClusterPtr, QList<Check>>> clusters; ///< worst first
+    QStringList silenced;
+    int exitCode = kExitUnknown;
+
+    QString status() const { return QStringList{u"ok"_s, u"warning"_s, u"critical"_s, u"unknown"_s}.at(exitCode); }
+};
+
+/// The exit code for a cluster's sorted results.
+int exitCodeOf(const QList<Check> &checks)
+{
+    if (checks.isEmpty())
+        return kExitDone;
+    switch (checks.first().severity) {
+    case CheckSeverity::Critical: return 2;
+    case CheckSeverity::Warning: return 1;
+    case CheckSeverity::Info: break;
+    }
+    return checks.first().rule == kUnknownRule ? kExitUnknown : kExitDone;
+}
+
+Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports)
+{
+    settings.mySqlTopologyReadTimeoutSeconds = settings.mySqlDiscoveryReadTimeoutSeconds;
+    const Survey survey = surveyClusters(
+        seeds, settings, [&](const InstanceKey &key) { return ports.connect(settings, key); }, ports.clock);
+    Checkup checkup;
+    checkup.silenced = settings.doctorSilencedRules;
+    checkup.silenced.removeDuplicates();
+    bool reachedAny = false;
+    for (const ClusterPtr &cluster : survey.clusters) {
+        checkup.clusters.append({cluster, checkCluster(*cluster, survey.configs, settings.policy, checkup.silenced)});
+        reachedAny |=
+            std::ranges::any_of(cluster->servers, [](const ServerPtr &one) { return one->observation.valid(); });
+    }
+    const QList<int> worstFirst{2, 1, kExitUnknown, kExitDone};
+    std::stable_sort(checkup.clusters.begin(), checkup.clusters.end(), [&](const auto &a, const auto &b) {
+        return worstFirst.indexOf(exitCodeOf(a.second)) < worstFirst.indexOf(exitCodeOf(b.second));
+    });
+    if (reachedAny)
+        checkup.exitCode = exitCodeOf(checkup.clusters.first().second);
+    return checkup;
+}
+
+QStringList serverNamesOf(const Cluster &cluster)
+{
+    QStringList names;
+    for (const ServerPtr &server : cluster.servers)
+        names << server->key().toString();
+    return names;
+}
+
+/// The summary comes first, because monitoring systems show the first line.
+QString checkupText(const Checkup &checkup)
+{
+    QStringList lines;
+    QHash<QString, int> counts;
+    for (const auto &[cluster, checks] : checkup.clusters) {
+        lines << QString() << printable(u"Cluster %1 (%2)"_s.arg(cluster->name, serverNamesOf(*cluster).join(u", ")));
+        lines << (checks.isEmpty() ? QStringList{u"  No problem found."_s} : checkLines(checks));
+        for (const Check &check : checks)
+            ++counts[check.rule == kUnknownRule ? check.rule : toString(check.severity)];
+    }
+    QStringList summary;
+    for (const QString &kind : {u"critical"_s, u"warning"_s, u"unknown"_s, u"info"_s})
+        summary << QString::number(counts.value(kind)) + u' ' + kind;
+    lines.prepend(checkup.status().toUpper() + u": "_s + summary.join(u", "));
+    if (!checkup.silenced.isEmpty())
+        lines << QString() << u"Silenced: "_s + checkup.silenced.join(u", ");
+    return lines.join(u'\n');
+}
+
+QString checkupJson(const Checkup &checkup)
+{
+    JsonWriter out;
+    const auto texts = [&out](const char *name, const QStringList &list) {
+        out.name(name);
+        out.beginArray();
+        for (const QString &text : list)
+            out.text(text);
+        out.endArray();
+    };
+    out.beginObject();
+    out.text("status", checkup.status());
+    texts("silenced", checkup.silenced);
+    out.name("clusters");
+    out.beginArray();
+    for (const auto &[cluster, checks] : checkup.clusters) {
+        out.beginObject();
+        out.text("cluster", cluster->name);
+        texts("servers", serverNamesOf(*cluster));
+        out.name("checks");
+        writeChecks(out, checks);
+        out.endObject();
+    }
+    out.endArray();
+    out.endObject();
+    return QString::fromUtf8(out.result());
+}
+
+/// The file may belong to a service on another host, so problems with keys that the doctor does not use are no obstacle.
+Result<Settings> readDoctorSettings(const QString &file)
+{
+    static const QRegularExpression used(
+        u"^(MySQL(Topology|Connect|Discovery)|Discovery|DefaultInstancePort|Doctor|PromotionIgnore|EnforceExact|SkipMaxScale)|PseudoGTID"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    Draft draft =
+        readSettings(file.isEmpty() ? QStringList() : QStringList{file}, QProcessEnvironment::systemEnvironment());
+    for (const QString &key : std::as_const(draft.wrong)) {
+        if (!draft.isIncomplete && !used.match(key).hasMatch())
+            draft.problems.removeIf(
+                [&](const QString &problem) { return problem.startsWith(draft.sentence(key, {})); });
+    }
+    BATON_CHECK(draft.verdict());
+    fillPolicy(draft.settings);
+    return draft.settings;
+}
+
+Result<Settings> doctorSettings(const Arguments &arguments)
+{
+    const bool hasUser = arguments.given.contains(u"user");
+    BATON_TRY(settings,
+              hasUser && arguments.config.isEmpty() ? Result<Settings>(Settings())
+                                                    : readDoctorSettings(arguments.config));
+    if (hasUser) {
+        settings.mySqlTopologyUser = arguments.user;
+        settings.mySqlTopologyPassword = qEnvironmentVariable("MYSQL_PWD");
+        settings.serverAccounts.clear();
+    }
+    if (settings.mySqlTopologyUser.isEmpty() && settings.serverAccounts.isEmpty())
+        return Error{
+            ErrorCode::InvalidArgument,
+            u"no login for the servers: give -user NAME and -password-file FILE, or -config FILE with MySQLTopologyUser"_s};
+    if (arguments.given.contains(u"password-file")) {
+        const Result<QByteArray> bytes = readSmallFile(arguments.passwordFile);
+        if (!bytes) // without the name, which may be the password itself
+            return Error{ErrorCode::InvalidArgument, u"-password-file: "_s + bytes.error().message};
+        settings.mySqlTopologyPassword = TextFile::decode(*bytes, u'a').text.section(u'\n', 0, 0);
+    }
+    for (const QString &rule : splitInstances(arguments.silence)) {
+        if (const QString problem = silencingProblem(rule); !problem.isEmpty())
+            return Error{ErrorCode::InvalidArgument, u"-silence: "_s + problem};
+        settings.doctorSilencedRules << rule;
+    }
+    return settings;
+}
+
+Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &ports)
+{
+    if (arguments.positional.size() > 1)
+        return Error{ErrorCode::InvalidArgument,
+                     u"doctor is followed by flags, or by `rules`; name a server with -i"_s};
+    for (const QString &flag : arguments.given) {
+        if (!QStringList{u"config"_s, u"i"_s, u"user"_s, u"password-file"_s, u"silence"_s}.contains(flag))
+            return Error{ErrorCode::InvalidArgument, u"doctor does not use -%1; see `baton help doctor`"_s.arg(flag)};
+    }
+    BATON_TRY(settings, doctorSettings(arguments));
+    QStringList names = settings.discoverySeeds.isEmpty() ? QStringList{u"127.0.0.1"_s} : settings.discoverySeeds;
+    if (arguments.given.contains(u"i"))
+        names = splitInstances(arguments.instance);
+    if (names.isEmpty())
+        return Error{ErrorCode::InvalidArgument, u"-i is empty: it names no server"_s};
+    QList<InstanceKey> seeds;
+    for (const QString &name : std::as_const(names)) {
+        BATON_TRY(key, InstanceKey::parse(name, int(settings.defaultInstancePort)));
+        seeds << key;
+    }
+    return checkUp(settings, seeds, ports);
+}
+
+} // namespace
+
+int runDoctor(const Arguments &arguments, const Streams &streams, const CliPorts &ports)
+{
+    if (arguments.positional.mid(1) == QStringList{u"rules"_s}) {
+        streams.out << doctorRulesText();
+        return kExitDone;
+    }
+    const Result<Checkup> checkup = requestedCheckup(arguments, ports);
+    if (!checkup) {
+        streams.err << checkup.error().message << u'\n';
+        return kExitUnknown;
+    }
+    streams.out << (arguments.json ? checkupJson(*checkup) : checkupText(*checkup)) << u'\n';
+    return checkup->exitCode;
+}
+
+int printCheckup(const Settings &settings, const QList<InstanceKey> &seeds, const Streams &streams,
+                 const CliPorts &ports)
+{
+    const Checkup checkup = checkUp(settings, seeds, ports);
+    streams.out << checkupText(checkup) << u'\n';
+    return checkup.exitCode;
+}
+
+} // namespace baton

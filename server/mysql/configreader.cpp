@@ -1,0 +1,195 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/mysql/configreader.h"
+
+#include "server/mysql/dialect.h"
+#include "server/mysql/remedies.h"
+#include "server/mysql/servererror.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The variables that rules read, in both spellings, as a list for IN.
+QString checkedVariables()
+{
+    const QString older =
+        u"sync_binlog innodb_flush_log_at_trx_commit relay_log_recovery read_only super_read_only rpl_semi_sync_master_enabled "
+        "rpl_semi_sync_slave_enabled rpl_semi_sync_master_timeout rpl_semi_sync_master_wait_point rpl_semi_sync_master_wait_no_slave "
+        "slave_net_timeout slave_parallel_workers slave_parallel_type slave_preserve_commit_order binlog_expire_logs_seconds "
+        "binlog_expire_logs_auto_purge expire_logs_days sql_mode time_zone system_time_zone character_set_server collation_server "
+        "max_connections max_allowed_packet innodb_buffer_pool_size"_s;
+    const QString newer = QString(older).replace(u"master"_s, u"source"_s).replace(u"slave"_s, u"replica"_s);
+    QStringList names = older.split(u' ') + newer.split(u' ');
+    names.removeDuplicates();
+    return u"('%1')"_s.arg(names.join(u"', '"));
+}
+
+QString olderSpelling(const QString &name)
+{
+    return name.toLower().replace(u"source"_s, u"master"_s).replace(u"replica"_s, u"slave"_s);
+}
+
+ServerConfig::Statements remedyStatements(const Instance &replica)
+{
+    const ReplicationWords words(replica);
+    const ChangeWords &change = dialectFor(replica.version).change;
+    const LinkName channel = words.name();
+    // From MySQL 5.7 on the SQL thread may keep running, which preserves the relay log.
+    const bool isOnline = replica.version.isMySqlFamily() && replica.version.isAtLeast(5, 7);
+    const QString head = channel.before + QString::fromLatin1(change.statement);
+    return {words.stopReceiver() + u"; "_s + words.startReceiver(), words.stopApplier(), words.startApplier(),
+            u"%1; %2 %3_HEARTBEAT_PERIOD="_s.arg(isOnline ? words.stopReceiver() : words.stopReplication(), head,
+                                                 QString::fromLatin1(change.side)),
+            channel.after + u"; "_s + (isOnline ? words.startReceiver() : words.startReplication())};
+}
+
+class ConfigReader
+{
+public:
+    ConfigReader(Session &session, const Instance &instance) : m_session(session), m_instance(instance) {}
+
+    ServerConfig read(const std::optional<QString> &binlogFilters)
+    {
+        m_config.binlogFilters = binlogFilters;
+        readVariables();
+        if (m_config.variables.isEmpty())
+            return m_config;
+        readStartup();
+        readAccounts();
+        if (m_instance.isReplica()) {
+            m_config.statements = remedyStatements(m_instance);
+            const ResultSet period = query(ConfigPart::Heartbeat, ReplicationWords(m_instance).askHeartbeat(),
+                                           u"SELECT ON performance_schema.*"_s);
+            if (!period.isEmpty())
+                m_config.heartbeatSeconds = period.text(u"Value").toDouble();
+        }
+        if (m_instance.logBin && !binlogFilters)
+            readBinlogFilters();
+        return m_config;
+    }
+
+private:
+    /// Each query here has at least one row. Without one, the failure is recorded. A lost connection is not opened again.
+    ResultSet query(ConfigPart part, const QString &sql, const QString &privilege = {})
+    {
+        const Answer answer = m_lost ? Answer{{}, m_lost} : m_session.ask(sql);
+        if (!answer.error && !answer.sets.isEmpty() && !answer.sets.last().isEmpty()) {
+            m_config.failures.remove(part);
+            return answer.sets.last();
+        }
+        ServerConfig::Failure failure{answer.error ? answer.error->message
+                                                   : u"no rows from "_s + sql.section(u" WHERE"_s, 0, 0)};
+        if (answer.error && isConnectionError(answer.error->native))
+            m_lost = answer.error;
+        if (answer.error && isMissingPrivilege(answer.error->native) && !privilege.isEmpty()) {
+            const Answer account = m_session.ask(u"SELECT CURRENT_USER() AS account"_s);
+            failure.grant = grantStatement(privilege, account.sets.value(0).text(u"account"));
+        }
+        m_config.failures.insert(part, failure);
+        return {};
+    }
+
+    void readVariables()
+    {
+        const ResultSet rows =
+            query(ConfigPart::Variables, u"SHOW GLOBAL VARIABLES WHERE Variable_name IN "_s + checkedVariables());
+        for (qsizetype row = 0; row < rows.size(); ++row) {
+            const QString name = rows.text(u"Variable_name", row);
+            const QString key = olderSpelling(name);
+            if (name != key || !m_config.variables.contains(key)) // where both exist, the older one is deprecated
+                m_config.variables.insert(key, {name, rows.text(u"Value", row)});
+        }
+    }
+
+    /// MySQL before 8.0 and MariaDB before 10.1 do not tell where a value comes from.
+    void readStartup()
+    {
+        const ServerVersion &version = m_instance.version;
+        if (version.isMariaDb() ? !version.isAtLeast(10, 1) : !version.isAtLeast(8))
+            return;
+        const QString from = version.isMariaDb()
+            ? u"GLOBAL_VALUE_ORIGIN AS origin FROM information_schema.SYSTEM_VARIABLES"_s
+            : u"VARIABLE_SOURCE AS origin, VARIABLE_VALUE AS persisted FROM performance_schema.variables_info "
+              "LEFT JOIN performance_schema.persisted_variables USING (VARIABLE_NAME)"_s;
+        const ResultSet rows =
+            query(ConfigPart::Startup,
+                  u"SELECT VARIABLE_NAME AS name, %1 WHERE VARIABLE_NAME IN %2"_s.arg(from, checkedVariables()),
+                  u"SELECT ON performance_schema.*"_s);
+        for (qsizetype row = 0; row < rows.size(); ++row) {
+            const auto variable = m_config.variables.find(olderSpelling(rows.text(u"name", row)));
+            if (variable == m_config.variables.end())
+                continue;
+            const QString origin = rows.text(u"origin", row);
+            // super_read_only switches read_only on without changing its origin.
+            const bool isImplied = variable.key() == u"read_only" && origin == u"COMPILED" && variable->value == u"ON";
+            const bool isFlag = variable->value == u"ON" || variable->value == u"OFF";
+            if (const auto persisted = rows.cell(row, u"persisted")) {
+                const QString flag = isOn(persisted->toUpper().toUtf8()) ? u"ON"_s : u"OFF"_s;
+                variable->atStart = isFlag ? flag : persisted->toUpper();
+            } else if (origin == u"SQL" || origin == u"DYNAMIC" || isImplied) {
+                variable->isSetAtRunTime = true;
+            } else {
+                variable->atStart = variable->value;
+            }
+        }
+    }
+
+    void readAccounts()
+    {
+        ResultSet rows = query(ConfigPart::Accounts, u"SELECT User, Host FROM mysql.user"_s);
+        if (rows.isEmpty())
+            rows =
+                query(ConfigPart::Accounts, u"SELECT User FROM mysql.user"_s, u"SELECT (User, Host) ON mysql.user"_s);
+        for (qsizetype row = 0; row < rows.size(); ++row) {
+            const QString user = rows.text(u"User", row);
+            const QString host = rows.text(u"Host", row);
+            // Installers create these, differently on each server.
+            if (user.isEmpty() || user.startsWith(u"mysql.") || user == u"mariadb.sys" || user == u"debian-sys-maint")
+                continue;
+            m_config.users << user;
+            const bool isOwnRoot = user == u"root" && host.compare(m_instance.reportedHost, Qt::CaseInsensitive) == 0;
+            if (rows.has(u"Host"))
+                m_config.accounts << user + u'@' + (isOwnRoot ? u"localhost"_s : host);
+        }
+        for (QStringList *names : {&m_config.users, &m_config.accounts}) {
+            names->removeDuplicates();
+            names->sort();
+        }
+    }
+
+    void readBinlogFilters()
+    {
+        const QString own = QString::fromLatin1(dialectFor(m_instance.version).binlogStatus);
+        if (own.isEmpty() && m_instance.semiSync.lacksReplicas()) { // see Dialect::binlogStatus
+            m_config.failures.insert(ConfigPart::BinlogFilters,
+                                     {u"commits wait for semi-sync, which blocks SHOW MASTER STATUS"_s});
+            return;
+        }
+        const ResultSet status = query(ConfigPart::BinlogFilters, own.isEmpty() ? u"SHOW MASTER STATUS"_s : own,
+                                       u"REPLICATION CLIENT ON *.*"_s);
+        QStringList filters;
+        for (const QString &column : {u"binlog_do_db"_s, u"binlog_ignore_db"_s}) {
+            if (const QString names = status.text(column); !names.isEmpty())
+                filters << column + u'=' + names;
+        }
+        if (!status.isEmpty())
+            m_config.binlogFilters = filters.join(u"; ");
+    }
+
+    Session &m_session;
+    const Instance &m_instance;
+    ServerConfig m_config;
+    std::optional<Error> m_lost;
+};
+
+} // namespace
+
+ServerConfig readServerConfig(Session &session, const Instance &instance, const std::optional<QString> &binlogFilters)
+{
+    return ConfigReader(session, instance).read(binlogFilters);
+}
+
+} // namespace baton

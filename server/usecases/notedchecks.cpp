@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/usecases/notedchecks.h"
+
+#include "model/json/jsonwriter.h"
+#include "server/store/tables/keyvaluetable.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QUrl>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QString kChecksUnder = u"baton/checks/"_s;
+
+/// A value has 64 kB on a server. The worst results are kept.
+QByteArray fittingJson(const QList<Check> &checks)
+{
+    constexpr qsizetype kMostBytes = 60'000;
+    for (qsizetype count = checks.size();; count /= 2) {
+        QList<Check> kept = checks.first(count);
+        if (count < checks.size())
+            kept << Check{kUnknownRule.toString(), CheckSeverity::Info, checks[count].servers.mid(0, 1),
+                          QStringLiteral("%1 more results are not shown.").arg(checks.size() - count),
+                          u"baton doctor"_s};
+        JsonWriter out;
+        writeChecks(out, kept);
+        if (out.result().size() <= kMostBytes || count == 0)
+            return out.take();
+    }
+}
+
+} // namespace
+
+Status NotedChecks::note(const QString &cluster, const QList<Check> &checks, Wall now)
+{
+    const QString key = kChecksUnder + QString::fromLatin1(QUrl::toPercentEncoding(cluster, ":"));
+    BATON_CHECK(checks.isEmpty() ? m_database.write(u"delete from kv_store where store_key = ?"_s, {key})
+                                 : m_database.write(
+                                     u"replace into kv_store (store_key, store_value, last_updated) values (?, ?, ?)"_s,
+                                     {key, QString::fromUtf8(fittingJson(checks)), sqlTimeNotNull(now)}));
+    return Done{};
+}
+
+Result<NotedChecks::ByCluster> NotedChecks::all()
+{
+    BATON_TRY(rows, KeyValueTable(m_database).valuesUnder(kChecksUnder));
+    ByCluster checks;
+    for (auto row = rows.cbegin(); row != rows.cend(); ++row)
+        checks.insert(QUrl::fromPercentEncoding(row.key().mid(kChecksUnder.size()).toLatin1()),
+                      readChecks(QJsonDocument::fromJson(row->toUtf8()).array()));
+    return checks;
+}
+
+} // namespace baton
