@@ -22,6 +22,14 @@ baton_add_library(baton_cli
     frontdoor.cpp
     help.cpp
     hookscommand.cpp
+    init/accountsetup.cpp
+    init/adminlogin.cpp
+    init/clustersearch.cpp
+    init/configfiles.cpp
+    init/configtext.cpp
+    init/dialog.cpp
+    init/initcommand.cpp
+    init/missinggrants.cpp
     manual.cpp
     owncommands.cpp
     plantext.cpp

@@ -37,6 +37,10 @@ struct Arguments {
     QString passwordFile;
     QString silence;
     bool json = false;
+    QString adminUser;
+    QString adminPasswordFile;
+    QString autoFailover;
+    bool yes = false;
     bool dryRun = false;
     bool strict = false;
     bool discovery = true;

@@ -87,8 +87,8 @@ Status checkWords(const Arguments &arguments)
     const QString first = words.value(0);
     if ((first == u"http" || first == u"serve" || first == u"cli") && words.size() > 1)
         return Error{ErrorCode::InvalidArgument, u"%1 is followed by flags, not by '%2'"_s.arg(first, words.at(1))};
-    static const QStringList known{u"http"_s,   u"serve"_s, u"cli"_s,     u"help"_s,  u"grants"_s,
-                                   u"config"_s, u"hooks"_s, u"version"_s, u"doctor"_s};
+    static const QStringList known{u"http"_s,   u"serve"_s, u"cli"_s,     u"help"_s,   u"grants"_s,
+                                   u"config"_s, u"hooks"_s, u"version"_s, u"doctor"_s, u"init"_s};
     if (first.isEmpty() || known.contains(first))
         return Done{};
     if (findCommand(first))

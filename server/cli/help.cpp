@@ -19,6 +19,7 @@ QString usageText()
 QString promptText()
 {
     return u"Usage:\n"
+           "  baton init                          set up Baton for a cluster\n"
            "  baton [-config FILE] http           run the service\n"
            "  baton [-config FILE] -c COMMAND ... run one command on the backend\n"
            "  baton help [COMMAND]                list the commands, or explain one\n"
@@ -53,6 +54,19 @@ static QString ownTopic(const QString &topic)
     if (topic == u"http" || topic == u"serve")
         return u"  Runs the service: discovery, analysis, recovery, the HTTP API. Flags stand before the word:\n"
                "  baton -config /etc/baton.conf.json http\n"_s;
+    if (topic == u"init")
+        return u"  Creates Baton's account on a cluster's master, adds the cluster to the configuration, and runs doctor.\n"
+               "  On a terminal it asks. Exit code 0: set up, whatever doctor finds; 1: not set up; 2: wrong flags.\n"
+               "  -i SERVER                  any server of the cluster: host[:port], or the path of a socket\n"
+               "  -admin-user NAME           not needed if Baton's account exists\n"
+               "  -admin-password-file FILE  the administrator's password, which is not stored\n"
+               "  -user NAME                 Baton's account (baton)\n"
+               "  -host PATTERN              where that account may connect from (%)\n"
+               "  -password-file FILE        its password (a random one)\n"
+               "  -alias NAME                the cluster's name (main)\n"
+               "  -auto-failover yes|no      automatic failover (as configured, at first no)\n"
+               "  -config FILE               the file to create or extend (the service's)\n"
+               "  -yes                       make the changes without asking\n"_s;
     if (topic == u"grants")
         return u"  Prints the SQL that creates Baton's own account with its rights, each with its reason.\n"
                "  baton grants FLAVOUR [-user NAME] [-host HOSTS], FLAVOUR one of %1\n"_s.arg(
@@ -84,7 +98,8 @@ int runHelp(const QString &topic, const Streams &streams)
     const CommandSpec *spec = findCommand(topic);
     if (!spec && own.isEmpty()) {
         const QStringList topics =
-            QStringList{u"http"_s, u"serve"_s, u"grants"_s, u"config"_s, u"hooks"_s, u"doctor"_s} + commandNames();
+            QStringList{u"http"_s, u"serve"_s, u"grants"_s, u"config"_s, u"hooks"_s, u"doctor"_s, u"init"_s}
+            + commandNames();
         streams.err << u"There is no command '%1'%2 (`baton help` lists all)\n"_s.arg(topic, didYouMean(topic, topics));
     }
     if (spec) {

@@ -4,6 +4,7 @@
 
 #include "server/cli/doctorcommand.h"
 #include "server/cli/help.h"
+#include "server/cli/init/initcommand.h"
 #include "server/config/settingstext.h"
 #include "server/config/slowreading.h"
 #include "server/core/randomtoken.h"
@@ -86,6 +87,8 @@ std::optional<int> runOwnCommand(const Arguments &arguments, const Streams &stre
         streams.out << QStringLiteral(BATON_VERSION) << u'\n' << QStringLiteral(BATON_COMMIT) << u'\n';
         return kExitDone;
     }
+    if (word == u"init")
+        return init::run(arguments, streams, ports);
     if (word == u"grants")
         return runGrants(arguments, streams);
     if (word == u"doctor")

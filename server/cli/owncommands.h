@@ -8,7 +8,7 @@
 
 namespace baton {
 
-/// The words that need no configuration and no backend: `version` (and -version), `grants`, `doctor`, `config`. Nothing when the
+/// The words that need no configuration and no backend: `version` (and -version), `init`, `grants`, `doctor`, `config`. Nothing when the
 /// arguments ask for something else. Unlike upstream's words, these may be followed by their flags.
 std::optional<int> runOwnCommand(const Arguments &arguments, const Streams &streams, const CliPorts &ports);
 

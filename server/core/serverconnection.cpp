@@ -63,9 +63,16 @@ MYSQL *connectAs(MYSQL *mysql, const char *, const char *user, const char *passw
     const unsigned long flags =
         (login.severalStatements ? CLIENT_MULTI_STATEMENTS : 0UL) | (login.countsMatched ? CLIENT_FOUND_ROWS : 0UL);
     const QByteArray database = login.database.toUtf8();
-    MYSQL *connected =
-        mysql_real_connect(mysql, login.host.toUtf8().constData(), user, password,
-                           database.isEmpty() ? nullptr : database.constData(), unsigned(login.port), nullptr, flags);
+    const QByteArray host = login.host.toUtf8();
+    // A path with port 0 is a socket. No parsed address has that port, so only `baton init` gets here.
+    const bool bySocket = login.port == 0 && host.startsWith('/');
+    if (bySocket) {
+        const unsigned protocol = MYSQL_PROTOCOL_SOCKET;
+        mysql_options(mysql, MYSQL_OPT_PROTOCOL, &protocol);
+    }
+    MYSQL *connected = mysql_real_connect(mysql, bySocket ? "localhost" : host.constData(), user, password,
+                                          database.isEmpty() ? nullptr : database.constData(), unsigned(login.port),
+                                          bySocket ? host.constData() : nullptr, flags);
     t_hasLoggedIn = connected != nullptr;
     return connected;
 }

@@ -1,0 +1,258 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/cli/init/accountsetup.h"
+
+#include "server/cli/init/configtext.h"
+#include "server/cli/init/missinggrants.h"
+#include "server/core/randomtoken.h"
+#include "server/mysql/dialect.h"
+#include "server/mysql/heldrights.h"
+#include "server/mysql/remedies.h"
+
+#include <QFile>
+
+namespace baton::init {
+
+using namespace Qt::StringLiterals;
+
+static QString statementLines(const QStringList &statements)
+{
+    return u"  %1;"_s.arg(statements.join(u";\n  "_s));
+}
+
+static Error explainStatementFailure(const Error &error)
+{
+    constexpr int kWeakPassword = 1819;
+    if (error.native == kWeakPassword)
+        return withRemedy(error, u"Give a password that meets the server's policy with -password-file."_s);
+    if (isMissingPrivilege(error.native) || isLoginDenied(error))
+        return withRemedy(
+            error,
+            u"The administrator needs CREATE USER, SELECT on mysql.user, and the privileges of `baton grants` WITH GRANT OPTION. Use such an account."_s);
+    return withRemedy(error, u"Check that the master accepts writes, and run baton init again to continue."_s);
+}
+
+AccountSetup::AccountSetup(const Arguments &arguments, const ConfigFile &config, const Dialog &dialog,
+                           const CliPorts &ports)
+    : m_arguments(arguments)
+    , m_config(config)
+    , m_dialog(dialog)
+    , m_ports(ports)
+    , m_server(arguments.instance)
+{
+}
+
+Result<ClusterAccess> AccountSetup::run()
+{
+    BATON_CHECK(readKnownLogin());
+    for (;;) {
+        const Result<QList<InstanceKey>> servers = attempt();
+        if (servers) {
+            BATON_CHECK(storeLogin());
+            return ClusterAccess{m_login, *servers};
+        }
+        // Other answers cannot resolve a conflict, such as a refused confirmation.
+        if (!m_dialog.isInteractive() || !m_arguments.instance.isEmpty() || servers.error().code == ErrorCode::Conflict)
+            return servers.error();
+        m_dialog.say(servers.error().message + u'\n');
+        BATON_CHECK(readKnownLogin());
+    }
+}
+
+Status AccountSetup::readKnownLogin()
+{
+    m_login = {m_arguments.user, {}, {}};
+    if (m_arguments.given.contains(u"password-file")) {
+        BATON_TRY(password, readPassword(m_arguments.passwordFile, u"-password-file"_s));
+        m_login.password = password;
+        BATON_CHECK(credentialsText(m_login));
+    }
+    const Settings &settings = m_config.settings;
+    Credentials stored{settings.mySqlTopologyUser, settings.mySqlTopologyPassword, {}};
+    if (m_config.hasLogin()) {
+        m_storedIn = settings.mySqlTopologyCredentialsConfigFile.isEmpty()
+            ? m_config.path
+            : settings.mySqlTopologyCredentialsConfigFile;
+    } else if (QFile::exists(m_config.credentialsPath())) {
+        m_storedIn = m_config.credentialsPath();
+        BATON_TRY(earlier, readCredentials(m_storedIn));
+        stored = earlier;
+    } else {
+        return Done{};
+    }
+    if (stored.user.isEmpty() || stored.password.isEmpty())
+        return Error{
+            ErrorCode::Conflict,
+            u"The login in %1 is incomplete. Set user and password there, or export the variable that it names."_s.arg(
+                m_storedIn)};
+    if ((m_arguments.given.contains(u"user") && stored.user != m_login.user)
+        || (!m_login.password.isEmpty() && stored.password != m_login.password))
+        return Error{ErrorCode::Conflict,
+                     u"%1 has another login. Edit that file, or leave out -user and -password-file."_s.arg(m_storedIn)};
+    m_login = stored;
+    return Done{};
+}
+
+Result<QList<InstanceKey>> AccountSetup::attempt()
+{
+    while (m_arguments.instance.isEmpty()) {
+        BATON_TRY(typed, m_dialog.ask(u"Any server of the cluster (host:port or socket path)"_s, m_server));
+        m_server = typed;
+        if (!typed.isEmpty())
+            break;
+    }
+    BATON_TRY(server, parseServer(m_server, int(m_config.settings.defaultInstancePort)));
+    if (!m_login.password.isEmpty() && !isSocket(server)) {
+        if (const Result<Privileges> held = logIn(server); held && held->missing.isEmpty())
+            return QList{server};
+    }
+    QString admin = m_arguments.adminUser;
+    if (admin.isEmpty() && m_dialog.isInteractive()) {
+        BATON_TRY(typed, m_dialog.ask(u"Administrator (- if Baton's account exists)"_s, u"root"_s));
+        admin = typed;
+    }
+    if (!admin.isEmpty() && admin != u"-")
+        return withAdmin(server, admin);
+    BATON_CHECK(withoutAdmin(server));
+    return QList{server};
+}
+
+Result<QList<InstanceKey>> AccountSetup::withAdmin(const InstanceKey &server, const QString &user)
+{
+    BATON_TRY(password,
+              m_arguments.adminPasswordFile.isEmpty()
+                  ? m_dialog.askPassword(u"Password of %1"_s.arg(user))
+                  : readPassword(m_arguments.adminPasswordFile, u"-admin-password-file"_s));
+    BATON_TRY(admin, loginToMaster(server, withLogin(m_config.settings, {user, password, {}}), m_ports));
+    BATON_TRY(exists, accountExists(admin));
+    if (exists)
+        m_dialog.say(u"The account %1 exists, and keeps its password."_s.arg(m_login.user));
+    else
+        BATON_CHECK(create(admin));
+    BATON_TRY(held, logIn(admin.master.key));
+    if (!held.missing.isEmpty()) {
+        BATON_CHECK(confirm(admin, held.missing));
+        BATON_CHECK(execute(admin, held.missing));
+    }
+    return QList{admin.master.key, admin.entry};
+}
+
+Status AccountSetup::withoutAdmin(const InstanceKey &server)
+{
+    if (isSocket(server))
+        return Error{ErrorCode::InvalidArgument,
+                     u"A socket needs an administrator (-admin-user). Without one, give host:port."_s};
+    if (m_login.password.isEmpty() && !m_dialog.isInteractive())
+        return Error{ErrorCode::InvalidArgument,
+                     u"Give -admin-user to create Baton's account, or -password-file if it exists."_s};
+    BATON_TRY(held, logIn(server));
+    const QString text = u"Baton's account lacks privileges. Give an administrator, or run this on the master:\n"_s
+        + statementLines(held.missing);
+    if (!held.allowFailover)
+        return Error{ErrorCode::Forbidden, text};
+    if (!held.missing.isEmpty())
+        m_dialog.say(u"Warning: "_s + text);
+    return Done{};
+}
+
+Result<AccountSetup::Privileges> AccountSetup::logIn(const InstanceKey &server)
+{
+    if (m_login.password.isEmpty()) {
+        BATON_TRY(typed, m_dialog.askPassword(u"Password of %1"_s.arg(m_login.user)));
+        if (typed.isEmpty())
+            return Error{
+                ErrorCode::InvalidArgument,
+                u"The password of %1 is needed. Give it with -password-file, or create another account with -user."_s
+                    .arg(m_login.user)};
+        m_login.password = typed;
+        BATON_CHECK(credentialsText(m_login));
+    }
+    const Answer answer = m_ports.connect(withLogin(m_config.settings, m_login), server)
+                              ->ask(u"SELECT CURRENT_USER() AS who, @@version AS version; SHOW GRANTS"_s);
+    if (answer.error && isLoginDenied(*answer.error))
+        return withRemedy(
+            *answer.error,
+            u"Check the password of %1%2, that the account exists for this host (-host), and that no anonymous account hides it."_s
+                .arg(m_login.user, m_storedIn.isEmpty() ? QString() : u" in %1"_s.arg(m_storedIn)));
+    if (answer.error)
+        return *answer.error;
+    const ResultSet self = answer.sets.value(0), grants = answer.sets.value(1);
+    const ServerVersion version = ServerVersion::parse(self.text(u"version"));
+    QStringList shown;
+    for (qsizetype row = 0; row < grants.size(); ++row)
+        shown << grants.at(row, 0).value_or(QString());
+    return Privileges{missingGrants(shown, version, self.text(u"who")),
+                      rightsMissingForFailover(shown, version, self.text(u"who")).isEmpty()};
+}
+
+Result<bool> AccountSetup::accountExists(const AdminSession &admin) const
+{
+    // Without -host any host counts: an account that is limited to a subnet must not get a twin for '%'.
+    QString query = u"SELECT 1 FROM mysql.user WHERE User = "_s + sqlQuoted(m_login.user);
+    if (m_arguments.given.contains(u"host"))
+        query += u" AND Host = "_s + sqlQuoted(m_arguments.host.toLower());
+    const Answer answer = admin.session->ask(query);
+    if (answer.error)
+        return explainStatementFailure(*answer.error);
+    return !answer.sets.value(0).isEmpty();
+}
+
+Status AccountSetup::create(const AdminSession &admin)
+{
+    const QString creation =
+        u"CREATE USER %1@%2 IDENTIFIED BY "_s.arg(sqlQuoted(m_login.user), sqlQuoted(m_arguments.host));
+    const QStringList grants = missingGrants({}, admin.master.version, m_login.user + u'@' + m_arguments.host);
+    BATON_CHECK(confirm(admin, QStringList{creation + u"<password>"_s} + grants));
+    if (m_login.password.isEmpty())
+        m_login.password =
+            u"Ba-1"_s + randomToken().first(28); // each class of characters that validate_password asks for
+    // Stored first, so that a crash leaves no account with an unknown password.
+    const bool wasStored = !m_storedIn.isEmpty();
+    BATON_CHECK(storeLogin());
+    const Status created = admin.session->execute(creation + sqlQuoted(m_login.password));
+    if (created)
+        return execute(admin, grants);
+    if (!wasStored && !accountExists(admin).valueOr(true) && created.error().code == ErrorCode::Refused)
+        QFile::remove(std::exchange(m_storedIn, {}));
+    return explainStatementFailure(created.error().within(u"CREATE USER failed"_s));
+}
+
+Status AccountSetup::confirm(const AdminSession &admin, const QStringList &statements) const
+{
+    m_dialog.say(
+        u"\nThe master is %1. Baton's account needs these statements (`baton grants %2` explains them):\n%3"_s.arg(
+            admin.master.key.toString(), grantFlavorOf(admin.master.version), statementLines(statements)));
+    BATON_CHECK(m_dialog.confirm(u"Run them on the master?"_s));
+    // The question may have been open during a switchover, and read_only does not stop an administrator.
+    admin.session->leaseAfterPause();
+    const Answer answer = admin.session->ask(u"SELECT @@global.read_only AS is_read_only"_s);
+    if (answer.error)
+        return *answer.error;
+    if (answer.sets.value(0).flag(u"is_read_only"))
+        return Error{ErrorCode::Conflict,
+                     u"%1 has become read-only. Run baton init again."_s.arg(admin.master.key.toString())};
+    return Done{};
+}
+
+Status AccountSetup::execute(const AdminSession &admin, const QStringList &statements) const
+{
+    for (const QString &statement : statements) {
+        if (const Status done = admin.session->execute(statement); !done)
+            return explainStatementFailure(done.error().within(statement + u" failed"_s));
+    }
+    m_dialog.say(u"Privileges granted."_s);
+    return Done{};
+}
+
+Status AccountSetup::storeLogin()
+{
+    if (!m_storedIn.isEmpty())
+        return Done{};
+    BATON_TRY(text, credentialsText(m_login));
+    BATON_CHECK(saveCredentials(m_config, text));
+    m_storedIn = m_config.credentialsPath();
+    m_dialog.say(u"Saved the password in %1."_s.arg(m_storedIn));
+    return Done{};
+}
+
+} // namespace baton::init

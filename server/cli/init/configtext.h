@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/instancekey.h"
+#include "server/config/credentials.h"
+
+namespace baton::init {
+
+/// What the configuration has to say about one cluster.
+struct ClusterSetup {
+    QString alias;
+    QList<InstanceKey> seeds;     ///< one address of each server
+    QList<InstanceKey> addresses; ///< all addresses, since any may become the cluster's name
+    bool autoFailover = false;
+    QString credentialsFile; ///< empty if the configuration has a login already
+};
+
+struct ConfigChange {
+    QString text;               ///< the whole new file
+    QStringList changes;        ///< `"Key": value` for each changed key; empty if the file can stay as it is
+    bool dropsComments = false; ///< the old file has text outside JSON's syntax
+};
+
+/// Adds a cluster to a configuration file's content. Other keys, other clusters and their order stay.
+Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &cluster);
+
+/// A file that gives the service exactly this login. InvalidArgument if the format cannot hold it.
+Result<QString> credentialsText(const Credentials &login);
+
+/// Refuses names that would not work in the API's paths.
+Status checkAlias(const QString &alias);
+
+} // namespace baton::init

@@ -1,0 +1,250 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/cli/init/initcommand.h"
+
+#include "model/topology/clusternaming.h"
+#include "model/topology/identity.h"
+#include "server/cli/doctorcommand.h"
+#include "server/cli/init/accountsetup.h"
+#include "server/cli/init/clustersearch.h"
+#include "server/cli/init/configtext.h"
+
+#include <QFileInfo>
+#include <QSysInfo>
+#include <QTextStream>
+#include <thread>
+#include <unistd.h>
+
+namespace baton::init {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Status checkUsage(const Arguments &arguments, bool isInteractive)
+{
+    const auto wrong = [](const QString &text) { return Error{ErrorCode::InvalidArgument, text}; };
+    const QStringList known =
+        u"config i alias user host password-file admin-user admin-password-file auto-failover"_s.split(u' ');
+    for (const FlagSpec &spec : flagSpecs()) {
+        const QString name = QString::fromLatin1(spec.name);
+        if (!arguments.given.contains(name))
+            continue;
+        if (!known.contains(name))
+            return wrong(u"init does not take -%1."_s.arg(name));
+        if ((arguments.*std::get<QString Arguments::*>(spec.member)).isEmpty())
+            return wrong(u"-%1 is empty."_s.arg(name));
+    }
+    if (arguments.positional.size() > 1)
+        return wrong(u"init is followed by flags, not by '%1'."_s.arg(arguments.positional.at(1)));
+    if (arguments.dryRun || arguments.noop)
+        return wrong(u"init takes neither -dry-run nor -noop. Without -yes it shows each change first."_s);
+    if (arguments.json)
+        return wrong(u"init does not take -json."_s);
+    if (!QStringList{QString(), u"yes"_s, u"no"_s}.contains(arguments.autoFailover))
+        return wrong(u"-auto-failover is yes or no, not '%1'."_s.arg(arguments.autoFailover));
+    if (arguments.host.contains(u'@'))
+        return wrong(u"-host is a host name or pattern, such as 10.0.%."_s);
+    if (!isInteractive && arguments.instance.isEmpty())
+        return wrong(u"Without a terminal, name a server with -i HOST:PORT."_s);
+    return arguments.alias.isEmpty() ? Status(Done{}) : checkAlias(arguments.alias);
+}
+
+/// The configuration with the settings that withCluster() is going to write, so that servers get the names that the service will use.
+Result<ConfigFile> prepareConfig(const Arguments &arguments)
+{
+    BATON_TRY(config, openConfig(arguments.config));
+    Settings &settings = config.settings;
+    if (!settings.detectClusterAliasQuery.isEmpty() || !settings.serverAccounts.isEmpty())
+        return Error{ErrorCode::Conflict,
+                     u"%1 names clusters by query or has logins per server, which init cannot extend. "
+                     "Use `baton grants` and `orchestrator-client -c discover`."_s.arg(config.path)};
+    if (!config.hasLogin() && !settings.isGiven(u"MySQLHostnameResolveMethod"_s))
+        settings.mySqlHostnameResolveMethod = u"none"_s;
+    settings.discoverByShowSlaveHosts = true;
+    settings.mySqlTopologyReadTimeoutSeconds = 30; // a user is waiting
+    return config;
+}
+
+/// Finds the cluster with Baton's account, which may still be on its way to the replicas.
+FoundCluster awaitCluster(const QList<InstanceKey> &starts, const Settings &settings, const CliPorts &ports)
+{
+    const auto ignored =
+        hostAndPortFilters(settings.discoveryIgnoreHostnameFilters + settings.discoveryIgnoreReplicaHostnameFilters);
+    const ReadServer read = [&](const InstanceKey &key) -> Result<Instance> {
+        BATON_TRY(server, ports.probe(settings, key));
+        server.instance.replicas.removeIf(
+            [&ignored](const InstanceKey &replica) { return hostMatches(ignored, replica); });
+        return server.instance;
+    };
+    const Mono deadline = ports.clock.now() + 10s;
+    for (;;) {
+        FoundCluster found = findCluster(starts, read);
+        const bool isPending = std::any_of(found.failures.cbegin(), found.failures.cend(),
+                                           [](const Error &error) { return error.code == ErrorCode::Refused; })
+            || std::any_of(found.servers.cbegin(), found.servers.cend(),
+                           [](const Instance &server) { return !server.refused.isEmpty(); });
+        if (!isPending || ports.clock.now() >= deadline)
+            return found;
+        std::this_thread::sleep_for(1s);
+    }
+}
+
+void showCluster(const FoundCluster &found, const Dialog &dialog)
+{
+    dialog.say(u"\nServers found:"_s);
+    for (const Instance &server : found.servers) {
+        const QString role = server.isReplica() ? u"replica of %1"_s.arg(server.replication.master.toString())
+            : server.belongsToGroup()           ? u"group member"_s
+                                                : u"master"_s;
+        dialog.say(u"  %1  %2  %3"_s.arg(server.key.toString(), server.version.text(), role));
+    }
+    for (const Error &failure : found.failures) {
+        const QString remedy =
+            u"Baton's account has not arrived there. Check that server's replication, lag and filters, and run baton init again."_s;
+        dialog.say(u"Warning: "_s + (isLoginDenied(failure) ? withRemedy(failure, remedy) : failure).message);
+    }
+}
+
+Result<QString> chooseAlias(const FoundCluster &found, const Arguments &arguments, const ConfigFile &config,
+                            const Dialog &dialog)
+{
+    const QMap<QString, QString> &aliases = config.settings.clusterNameToAlias;
+    for (const InstanceKey &address : found.addresses) {
+        QString known = aliasByPattern(aliases, address.toString());
+        if (known.isEmpty())
+            continue;
+        // The backend and the settings of proxies may refer to the name, too.
+        if (!arguments.alias.isEmpty() && arguments.alias != known)
+            return Error{
+                ErrorCode::Conflict,
+                u"ClusterNameToAlias in %1 names this cluster '%2', and init renames nothing. Leave out -alias."_s.arg(
+                    config.path, known)};
+        dialog.say(u"The cluster is named %1."_s.arg(known));
+        return known;
+    }
+    for (;;) {
+        BATON_TRY(alias,
+                  arguments.alias.isEmpty() ? dialog.ask(u"Cluster name"_s, u"main"_s) : Result(arguments.alias));
+        const Status usable = aliases.values().contains(alias)
+            ? Error{ErrorCode::Conflict, u"Another cluster is named '%1'. Choose another name (-alias)."_s.arg(alias)}
+            : checkAlias(alias);
+        if (usable)
+            return alias;
+        if (!dialog.isInteractive() || !arguments.alias.isEmpty())
+            return usable.error();
+        dialog.say(usable.error().message);
+    }
+}
+
+/// One address for each server: the configured one, if an earlier run has found it under another name.
+QList<InstanceKey> seedsOf(const FoundCluster &found, const QString &alias, const Settings &settings,
+                           const CliPorts &ports)
+{
+    QHash<size_t, InstanceKey> configured;
+    for (const QString &seed : settings.discoverySeeds) {
+        const InstanceKey key = InstanceKey::parse(seed, int(settings.defaultInstancePort)).valueOr({});
+        if (aliasByPattern(settings.clusterNameToAlias, key.toString()) != alias)
+            continue;
+        if (const Result<Server> server = ports.probe(settings, key); server && identityOf(server->instance) != 0)
+            configured.insert(identityOf(server->instance), key);
+    }
+    QList<InstanceKey> seeds;
+    for (const Instance &server : found.servers)
+        seeds << configured.value(identityOf(server), server.key);
+    return seeds;
+}
+
+/// Whether the cluster gets an entry of its own in RecoverMasterClusterFilters.
+Result<bool> chooseFailover(const ClusterSetup &cluster, const Arguments &arguments, const ConfigFile &config,
+                            const Dialog &dialog)
+{
+    QStringList others = config.settings.recoverMasterClusterFilters;
+    const bool isListed = others.removeAll(u"alias=%1"_s.arg(cluster.alias)) > 0;
+    const bool isCovered =
+        std::any_of(cluster.addresses.cbegin(), cluster.addresses.cend(),
+                    [&](const InstanceKey &key) { return clusterMatches(others, key.toString(), cluster.alias, {}); });
+    BATON_TRY(wanted,
+              arguments.autoFailover.isEmpty() ? dialog.askYesNo(u"Fail over automatically?"_s, isListed || isCovered)
+                                               : Result(arguments.autoFailover == u"yes"));
+    if (isCovered && !wanted)
+        return Error{
+            ErrorCode::Conflict,
+            u"A pattern of RecoverMasterClusterFilters in %1 turns automatic failover on for this cluster. Narrow it first."_s
+                .arg(config.path)};
+    return wanted;
+}
+
+Status writeConfig(const ClusterSetup &cluster, const ConfigFile &config, const Dialog &dialog)
+{
+    BATON_TRY(change, withCluster(config.content, cluster));
+    if (change.changes.isEmpty()) {
+        dialog.say(u"%1 is up to date."_s.arg(config.path));
+        return Done{};
+    }
+    dialog.say(u"\nSettings for %1:\n  %2"_s.arg(config.path, change.changes.join(u"\n  "_s)));
+    if (change.dropsComments)
+        dialog.say(u"Comments other than \"#\" keys will remain only in the backup."_s);
+    BATON_CHECK(dialog.confirm(u"Write them?"_s));
+    BATON_TRY(backup, saveConfig(config, change.text));
+    dialog.say(backup.isEmpty() ? u"Written."_s : u"Written. The previous file is %1."_s.arg(backup));
+    return Done{};
+}
+
+Status setUp(const Arguments &arguments, const Dialog &dialog, const Streams &streams, const CliPorts &ports)
+{
+    BATON_TRY(config, prepareConfig(arguments));
+    BATON_TRY(access, AccountSetup(arguments, config, dialog, ports).run());
+    const Settings settings = withLogin(config.settings, access.login);
+    const FoundCluster found = awaitCluster(access.servers, settings, ports);
+    if (found.servers.isEmpty())
+        return found.failures.first();
+    showCluster(found, dialog);
+
+    BATON_TRY(alias, chooseAlias(found, arguments, config, dialog));
+    ClusterSetup cluster{alias, seedsOf(found, alias, settings, ports), found.addresses, false,
+                         config.hasLogin() ? QString() : config.credentialsPath()};
+    BATON_TRY(autoFailover, chooseFailover(cluster, arguments, config, dialog));
+    cluster.autoFailover = autoFailover;
+    BATON_CHECK(writeConfig(cluster, config, dialog));
+
+    BATON_TRY(written, loadSettings({config.path}, QProcessEnvironment::systemEnvironment()));
+    dialog.say(u"\nResult of baton doctor:"_s);
+    printCheckup(written, cluster.seeds, streams, ports);
+    const bool isSystemWide = QFileInfo(defaultConfigFiles().first()).canonicalFilePath() == config.path;
+    const QString start = isSystemWide
+        ? u"sudo systemctl restart baton"_s
+        : u"baton -config '%1' http"_s.arg(QString(config.path).replace(u'\'', u"'\\''"_s));
+    dialog.say(u"\nAutomatic failover of %1 is %2.\nStart the service with these settings: %3\nThen open %4"_s.arg(
+        alias, autoFailover ? u"on"_s : u"off"_s, start, pageAddress(written)));
+    return Done{};
+}
+
+} // namespace
+
+QString pageAddress(const Settings &settings)
+{
+    const QString path = settings.urlPrefix + u"/web/clusters"_s;
+    if (!settings.listenSocket.isEmpty())
+        return u"%1 on your proxy for %2"_s.arg(path, settings.listenSocket);
+    QString host = settings.listenAddress.section(u':', 0, -2);
+    if (host.isEmpty() || host == u"*" || host == u"0.0.0.0" || host == u"[::]")
+        host = QSysInfo::machineHostName();
+    return u"%1://%2:%3%4"_s.arg(settings.useSsl ? u"https"_s : u"http"_s, host,
+                                 settings.listenAddress.section(u':', -1), path);
+}
+
+int run(const Arguments &arguments, const Streams &streams, const CliPorts &ports)
+{
+    const Dialog dialog(streams.out, STDIN_FILENO, arguments.yes);
+    if (const Status usable = checkUsage(arguments, dialog.isInteractive()); !usable) {
+        streams.err << usable.error().message << u" See baton help init.\n"_s;
+        return kExitUsage;
+    }
+    const Status done = setUp(arguments, dialog, streams, ports);
+    if (!done)
+        streams.err << done.error().message << u'\n';
+    return done ? kExitDone : kExitFatal;
+}
+
+} // namespace baton::init
