@@ -44,6 +44,8 @@ table() {
   }'
   rows after-grants "$grants" '/FLAVOUR one of /{s/.*FLAVOUR one of //; s/, /\n/g; p}'
   rows last-grants "$grants" '/FLAVOUR one of /{s/^[^[]*\[//; s/ [A-Z]+\] \[/\n/g; s/ [A-Z]+\].*//; p}'
+  init=$(baton help init)
+  for place in after-init last-init; do rows "$place" "$init" 's/^  (-[a-z-]+)( [^ ]+)?  +/\1 /p'; done
   rows valued "$flags" 's/^  (-[a-z-]+) text .*/\1/p'
   rows baton-command "$commands" 's/^\t([a-z0-9-]+) */\1 /p'
   rows client-command "$client" '/^Commands:/,$ s/^  ([a-z0-9-]+) */\1 /p'

@@ -13,11 +13,14 @@ import unittest
 
 from sandbox import Sandbox, SandboxError, process
 from sandbox.grants import ACCOUNT, PASSWORD
+from system.setup.newuser import prepare_servers
+from system.setup.quickstart import Reader
 
 from .root import Root, Service, check
 
 OPTIONS = argparse.Namespace(folder=None, then=None, baton=None)
 CONFIG, LINK, DATA = "/etc/baton/orchestrator.conf.json", "/etc/orchestrator.conf.json", "/var/lib/baton/baton.sqlite3"
+AS_NOBODY = ("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups")
 HOOK = "/tmp/told-by-hook"
 # What an administrator adds to the file as shipped. The last two: the servers of a sandbox know no names.
 ADDED = {"MySQLTopologyUser": ACCOUNT, "MySQLTopologyPassword": PASSWORD, "RecoverMasterClusterFilters": ["*"],
@@ -55,6 +58,20 @@ class Installing(unittest.TestCase):
         self.goes()
         self.comes_beside_orchestrator()
 
+    def test_a_new_user_follows_the_quick_start(self):
+        def command_line(words: list[str]) -> list[str]:
+            argv = words[1:] if words[0] == "sudo" else [*AS_NOBODY, *words]
+            return self.sb.argv_in("ctl", self.root.command_line(argv))
+        self.root.path("/etc/hosts").write_text("127.0.0.1 localhost\n", encoding="utf-8")  # as Debian's installer does
+        prepare_servers(self.sb)
+        self.service.start()
+        Reader(self, self.service, self.root.folder, command_line).follow()
+        self.assertEqual(self.root.run("stat", "-c", "%U:%G:%a", CONFIG, "/etc/baton/baton-topology.cnf").split(), ["root:baton:640"] * 2)
+        with self.assertRaisesRegex(SandboxError, "with sudo"):
+            self.root.run(*AS_NOBODY, "baton", "init", "-i", self.sb.master.address)
+        self.service.stop()
+        self.goes()
+
     def starts_as_shipped(self) -> None:
         self.service.start()
         self.assertEqual(self.service.settings["ListenAddress"], "127.0.0.1:3000")
@@ -86,8 +103,8 @@ class Installing(unittest.TestCase):
     def tells_others_that_they_may_not(self) -> None:
         """Only root and the service may read the passwords. Other users are told so, and not that there are no clusters."""
         with self.assertRaisesRegex(SandboxError, f"{LINK}: cannot be read: Permission denied"):
-            self.root.run("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "baton", "-c", "clusters")
-        self.root.run("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "baton", "grants", "mariadb")
+            self.root.run(*AS_NOBODY, "baton", "-c", "clusters")
+        self.root.run(*AS_NOBODY, "baton", "grants", "mariadb")
 
     def shows_the_console(self) -> None:
         """It draws: every QML module that it imports has come with the package."""

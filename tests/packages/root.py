@@ -67,8 +67,8 @@ class Service(Baton):
         return {}  # as shipped
 
     def write_config(self) -> pathlib.Path:
-        if self.settings:
-            shipped = json.loads(self.config.read_text(encoding="utf-8"))
+        shipped = json.loads(self.config.read_text(encoding="utf-8"))
+        if shipped | self.settings != shipped:
             self.config.write_text(json.dumps(shipped | self.settings, indent=2) + "\n", encoding="utf-8")
         return self.config
 
