@@ -87,7 +87,7 @@ QString whyStaysClosed(const ClosedMaster &closed, const Cluster &cluster)
                 return u"it has written since it was made read-only"_s;
         } else if (!instance.readOnly
                    && (server->isCoMaster || instance.replication.ioThread == ThreadState::Stopped)) {
-            return u"%1 takes writes"_s.arg(server->key().toString());
+            return u"%1 accepts writes"_s.arg(server->key().toString());
         }
     }
     return digestOfOthers(cluster, closed.key) == closed.others

@@ -15,7 +15,7 @@ static bool isAtTheTop(const Server &server)
 
 static WriterClaims::Verdict twoClaimants(const InstanceKey &one, const InstanceKey &other)
 {
-    return {{}, QStringLiteral("both %1 and %2 may take writes").arg(one.toString(), other.toString())};
+    return {{}, QStringLiteral("both %1 and %2 may accept writes").arg(one.toString(), other.toString())};
 }
 
 qint64 nextGeneration(qint64 before, Wall decided)

@@ -153,7 +153,7 @@ std::optional<GateVerdict> lastFailure(const Server &master, const QList<Recover
         return std::nullopt;
     const QString why = newest->errors.isEmpty() ? QStringLiteral("no reason is recorded") : newest->errors.join(u"; ");
     return nobodyCan(QStringLiteral("the last attempt failed at %1 UTC: %2").arg(toSqlText(newest->end), why),
-                     QStringLiteral("mend that; recover -i %1 tries again at once").arg(master.key().toString()));
+                     QStringLiteral("fix that; recover -i %1 tries again at once").arg(master.key().toString()));
 }
 
 QList<GateVerdict> obstaclesBesideGates(const Cluster &cluster, const Server &master, const Rehearsal &rehearsal,
@@ -176,7 +176,7 @@ void judgeSuccessor(const InstanceKey &successor, const ServerTrial &trial, Read
 {
     const QString name = successor.toString();
     if (!trial.missingRights.isEmpty())
-        readiness.blockers << nobodyCan(QStringLiteral("Baton's account lacks rights to promote %1").arg(name),
+        readiness.blockers << nobodyCan(QStringLiteral("Baton's account lacks privileges to promote %1").arg(name),
                                         trial.missingRights.join(QStringLiteral("; ")));
     for (const QString &account : trial.missingAccounts)
         readiness.warnings
@@ -222,7 +222,7 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     const bool isNodeAway = policy.fenceOnIsolation && context.nodesHeard < now - 2 * kUnheardFor;
     if (isNodeAway)
         readiness.warnings << QStringLiteral(
-            "a raft node does not answer, so the failover waits for it (FenceMasterOnIsolation)");
+            "a raft node does not respond, so the failover waits for it (FenceMasterOnIsolation)");
     readiness.expected = kNoticed + (isNodeAway ? longestWait : policy.failureConfirmation) + behind;
     readiness.worst = kHangNoticed + std::max(longestWait, readiness.silentWait) + longestUntilPromotion(*plan, policy);
     return readiness;
@@ -253,7 +253,7 @@ QString toText(const Readiness &readiness)
     const QString cluster = readiness.clusterAlias.isEmpty() ? readiness.clusterName : readiness.clusterAlias;
     const QString master = readiness.master.toString();
     const QString now = readiness.nobodyWrites
-        ? QStringLiteral(" No server takes writes now: %1 is read-only; set-writeable -i %1 ends that.").arg(master)
+        ? QStringLiteral(" No server is writable now: %1 is read-only; set-writeable -i %1 ends that.").arg(master)
         : QString();
     if (!readiness.ready()) {
         QStringList reasons;

@@ -147,7 +147,7 @@ void serveUntilStopped(Services &services)
     second.start(1000);
     if (!stopAsked)
         QCoreApplication::exec();
-    logInfo(QStringLiteral("Stopping: what is under way is finished or taken back."));
+    logInfo(QStringLiteral("Stopping: what is under way is finished or rolled back."));
     second.stop();
     if (services.raft)
         handOverLead(*services.raft);

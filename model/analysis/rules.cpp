@@ -22,12 +22,12 @@ struct Rule {
 };
 
 constexpr Condition kMaster{u"M", u"it is a master", [](const Facts &f, const Policy &) { return f.isMaster; }};
-constexpr Condition kNoMaster{u"!M", u"it is no master", [](const Facts &f, const Policy &) { return !f.isMaster; }};
+constexpr Condition kNoMaster{u"!M", u"it is not a master", [](const Facts &f, const Policy &) { return !f.isMaster; }};
 constexpr Condition kCoMaster{u"CM", u"it is a co-master", [](const Facts &f, const Policy &) { return f.isCoMaster; }};
-constexpr Condition kAnswers{u"V", u"it answers", [](const Facts &f, const Policy &) { return f.lastCheckValid; }};
-constexpr Condition kNoAnswer{u"!V", u"it does not answer",
+constexpr Condition kAnswers{u"V", u"it responds", [](const Facts &f, const Policy &) { return f.lastCheckValid; }};
+constexpr Condition kNoAnswer{u"!V", u"it does not respond",
                               [](const Facts &f, const Policy &) { return !f.lastCheckValid; }};
-constexpr Condition kPartial{u"P", u"it answered in part",
+constexpr Condition kPartial{u"P", u"it responded in part",
                              [](const Facts &f, const Policy &) { return f.lastCheckPartialSuccess; }};
 constexpr Condition kNotPartial{u"!P", u"not even in part",
                                 [](const Facts &f, const Policy &) { return !f.lastCheckPartialSuccess; }};
@@ -39,13 +39,13 @@ constexpr Condition kOneReplica{u"N = 1", u"it has one replica",
                                 [](const Facts &f, const Policy &) { return f.countReplicas == 1; }};
 constexpr Condition kSeveralReplicas{u"N > 1", u"it has several replicas",
                                      [](const Facts &f, const Policy &) { return f.countReplicas > 1; }};
-constexpr Condition kAllValid{u"v = N", u"all replicas answer",
+constexpr Condition kAllValid{u"v = N", u"all replicas respond",
                               [](const Facts &f, const Policy &) { return f.countValidReplicas == f.countReplicas; }};
-constexpr Condition kNotAllValid{u"v < N", u"some replicas do not answer",
+constexpr Condition kNotAllValid{u"v < N", u"some replicas do not respond",
                                  [](const Facts &f, const Policy &) { return f.countValidReplicas < f.countReplicas; }};
-constexpr Condition kNoneValid{u"v = 0", u"no replica answers",
+constexpr Condition kNoneValid{u"v = 0", u"no replica responds",
                                [](const Facts &f, const Policy &) { return f.countValidReplicas == 0; }};
-constexpr Condition kSomeValid{u"v > 0", u"at least one replica answers",
+constexpr Condition kSomeValid{u"v > 0", u"at least one replica responds",
                                [](const Facts &f, const Policy &) { return f.countValidReplicas > 0; }};
 constexpr Condition kNoneReplicates{u"r = 0", u"no replica replicates", [](const Facts &f, const Policy &) {
                                         return f.countValidReplicatingReplicas == 0;
@@ -56,7 +56,7 @@ constexpr Condition kAllFail{u"f = N", u"all replicas fail to connect to it", []
                                  return f.countReplicasFailingToConnectToMaster == f.countReplicas;
                              }};
 constexpr Condition kAllValidFail{
-    u"f = v", u"all replicas that answer fail to connect to it",
+    u"f = v", u"all replicas that respond fail to connect to it",
     [](const Facts &f, const Policy &) { return f.countReplicasFailingToConnectToMaster == f.countValidReplicas; }};
 constexpr Condition kSomeFail{
     u"f > 0", u"at least one replica fails to connect to it",
@@ -90,7 +90,7 @@ constexpr Condition kReadOnly{u"read-only", u"it is read-only",
                               [](const Facts &f, const Policy &) { return f.isReadOnly; }};
 constexpr Condition kWasWriter{
     u"followed or restarted",
-    u"a replica follows it or tries to, or it has replicas and took writes until it was restarted",
+    u"a replica replicates from it or tries to, or it has replicas and accepted writes until it was restarted",
     [](const Facts &f, const Policy &) { return f.isFollowed || f.wasRestarted; }};
 constexpr Condition kBinlogServer{u"binlog server", u"it is a binlog server",
                                   [](const Facts &f, const Policy &) { return f.isBinlogServer; }};
@@ -100,20 +100,20 @@ constexpr Condition kFirstTier{u"depth = 1", u"it replicates from the master of 
                                [](const Facts &f, const Policy &) { return f.replicationDepth == 1; }};
 constexpr Condition kReplaced{u"replaced", u"a recovery put another master in its place",
                               [](const Facts &f, const Policy &) { return f.isReplaced; }};
-constexpr Condition kHandedOver{u"handed over", u"it handed over to a master that takes writes",
+constexpr Condition kHandedOver{u"handed over", u"it was switched over to a master that accepts writes",
                                 [](const Facts &f, const Policy &) { return f.hasHandedOver; }};
 constexpr Condition kWrittenSince{u"written since",
-                                  u"it handed over, is read-only, and was written to since all the same (MariaDB)",
+                                  u"it was demoted, is read-only, and was written to since all the same (MariaDB)",
                                   [](const Facts &f, const Policy &) { return !f.writtenSince.isEmpty(); }};
-constexpr Condition kOtherWriter{u"other writer", u"a master above it takes writes, too",
+constexpr Condition kOtherWriter{u"other writer", u"a master above it accepts writes, too",
                                  [](const Facts &f, const Policy &) { return f.otherWriter.isValid(); }};
 constexpr Condition kTakesWrites{u"!read-only", u"it is not read-only",
                                  [](const Facts &f, const Policy &) { return !f.isReadOnly; }};
-constexpr Condition kApplierIsBehind{u"behind", u"its applier runs and has not applied everything",
+constexpr Condition kApplierIsBehind{u"behind", u"its SQL thread runs and has not applied everything",
                                      [](const Facts &f, const Policy &) { return f.applierIsBehind; }};
 constexpr Condition kCannotWrite{u"stuck", u"writes fail or do not end there",
                                  [](const Facts &f, const Policy &) { return bool(f.writeTrouble); }};
-constexpr Condition kSeparated{u"separated", u"it was the master of a cluster, and stands alone beside it",
+constexpr Condition kSeparated{u"separated", u"it was the master of a cluster, and is now standalone",
                                [](const Facts &f, const Policy &) { return !f.successorCluster.isEmpty(); }};
 constexpr Condition kGroupMember{
     u"group", u"it belongs to a replication group or Galera cluster",

@@ -19,7 +19,7 @@ struct StructureRule {
 };
 
 constexpr Condition kMaster{u"M", u"it is a master", [](const Facts &f, const Policy &) { return f.isMaster; }};
-constexpr Condition kOnTop{u"M or alone", u"it is a master, or a co-master beside which no server takes writes",
+constexpr Condition kOnTop{u"M or alone", u"it is a master, or a co-master beside which no server accepts writes",
                            [](const Facts &f, const Policy &) { return f.isMaster || f.nobodyWrites; }};
 constexpr Condition kHasReplicas{u"N > 0", u"it has replicas",
                                  [](const Facts &f, const Policy &) { return f.countReplicas > 0; }};
@@ -27,7 +27,7 @@ constexpr Condition kSeveralReplicas{u"N > 1", u"it has several replicas",
                                      [](const Facts &f, const Policy &) { return f.countReplicas > 1; }};
 constexpr Condition kNoneLogs{u"logging = 0", u"no replica logs what it replicates",
                               [](const Facts &f, const Policy &) { return f.countLoggingReplicas == 0; }};
-constexpr Condition kNoMySqlGtid{u"no MySQL GTID", u"not all replicas that answer use MySQL GTID",
+constexpr Condition kNoMySqlGtid{u"no MySQL GTID", u"not all replicas that respond use MySQL GTID",
                                  [](const Facts &f, const Policy &) { return !f.mySqlGtidImmediateTopology; }};
 constexpr Condition kNoMariaDbGtid{u"no MariaDB GTID", u"nor do all use MariaDB GTID",
                                    [](const Facts &f, const Policy &) { return !f.mariaDbGtidImmediateTopology; }};
@@ -51,9 +51,9 @@ constexpr Condition kGtidModesDiffer{
     }};
 constexpr Condition kErrant{u"errant", u"a replica that is not in downtime has errant transactions",
                             [](const Facts &f, const Policy &) { return !f.maxReplicaGtidErrant.isEmpty(); }};
-constexpr Condition kIncomplete{
-    u"incomplete", u"a replica that is not in downtime has passed over transactions, by coordinates (MySQL)",
-    [](const Facts &f, const Policy &) { return !f.incompleteReplicas.isEmpty(); }};
+constexpr Condition kIncomplete{u"incomplete",
+                                u"a replica that is not in downtime has skipped transactions, by coordinates (MySQL)",
+                                [](const Facts &f, const Policy &) { return !f.incompleteReplicas.isEmpty(); }};
 constexpr Condition kAliasTaken{u"alias taken", u"another cluster has the alias that it suggests",
                                 [](const Facts &f, const Policy &) { return !f.aliasHolder.isEmpty(); }};
 constexpr Condition kReadOnly{u"read-only", u"it is read-only",

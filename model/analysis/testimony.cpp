@@ -133,10 +133,10 @@ Word wordOfTest(Word word, const Loss &loss)
         return dead(std::move(word), restartedText + QStringLiteral(", and could not connect"), errorSeen,
                     wasConnected);
     if (replica.observation.lastComplete < end)
-        return say(std::move(word), Testimony::NotFresh, restartedText + QStringLiteral(", its word is awaited"));
+        return say(std::move(word), Testimony::NotFresh, restartedText + QStringLiteral(", waiting for the result"));
     if (isWordOfMaster(link.lastIoErrno))
         return say(std::move(word), Testimony::MasterAlive,
-                   restartedText + QStringLiteral(", and the master answered it"));
+                   restartedText + QStringLiteral(", and the master responded to it"));
     const bool failed = link.lastIoErrno == 0 || foundNobody(link) || isLostConnection(link.lastIoErrno);
     if (link.ioThread == ThreadState::Other && failed)
         return dead(std::move(word), restartedText + QStringLiteral(", and did not connect"), end, wasConnected);
@@ -208,17 +208,17 @@ Word freshWord(Word word, const Loss &loss)
         && seen.ioErrorFirstSeen > loss.voidBefore && loss.now - seen.ioErrorFirstSeen <= loss.policy.lifeLasts) {
         word.mayBeOld = !isOfThisLoss(replica, loss);
         return say(std::move(word), Testimony::MasterAlive,
-                   QStringLiteral("%1: only a living master says that").arg(receiverText(replica)));
+                   QStringLiteral("%1: only a running master says that").arg(receiverText(replica)));
     }
     if (const Mono sign = lifeSign(replica, loss); sign != kNever)
         return say(std::move(word), Testimony::MasterAlive,
-                   QStringLiteral("%1, heard the master %2").arg(receiverText(replica), ago(sign, loss)));
+                   QStringLiteral("%1, received from the master %2").arg(receiverText(replica), ago(sign, loss)));
     if (running)
         return silent(std::move(word), Silence::Listening,
                       receiverText(replica) + QStringLiteral(", received nothing since the loss"));
     if (link.ioThread == ThreadState::Other && link.lastIoErrno == 0)
         return silent(std::move(word), Silence::Listening,
-                      receiverText(replica) + QStringLiteral(", no answer and no error yet"));
+                      receiverText(replica) + QStringLiteral(", no response and no error yet"));
     if (link.lastIoErrno == 0)
         return wordOfStopped(std::move(word), loss);
     return wordOfError(std::move(word), loss);
@@ -230,22 +230,22 @@ Word askedWord(Word word, const Loss &loss)
     switch (seen.contact) {
     case Contact::Never: return say(std::move(word), Testimony::NotFresh, QStringLiteral("has not been asked yet"));
     case Contact::Unreachable:
-        return say(std::move(word), Testimony::Unreachable, QStringLiteral("does not answer: %1").arg(seen.errorText));
+        return say(std::move(word), Testimony::Unreachable, QStringLiteral("does not respond: %1").arg(seen.errorText));
     case Contact::Hanging:
         // A witness that is merely slow must still count.
         if (seen.failingSince != kNever && loss.now - seen.failingSince < loss.policy.testPatience)
-            return say(std::move(word), Testimony::NotFresh, QStringLiteral("has not answered yet"));
-        return say(std::move(word), Testimony::Unreachable, QStringLiteral("does not answer: %1").arg(seen.errorText));
+            return say(std::move(word), Testimony::NotFresh, QStringLiteral("has not responded yet"));
+        return say(std::move(word), Testimony::Unreachable, QStringLiteral("does not respond: %1").arg(seen.errorText));
     case Contact::Alive:
         return silent(std::move(word), Silence::Mute,
-                      (seen.waits ? QStringLiteral("lives, but keeps a question waiting: %1")
-                                  : QStringLiteral("lives, but refuses Baton: %1"))
+                      (seen.waits ? QStringLiteral("is up, but a query hangs: %1")
+                                  : QStringLiteral("is up, but refuses Baton: %1"))
                           .arg(seen.errorText));
     case Contact::Answered: break;
     }
     if (seen.partial && seen.lastSent >= loss.since && loss.now - loss.since >= loss.policy.testPatience)
         return silent(std::move(word), Silence::Mute,
-                      QStringLiteral("does not tell how it replicates: %1").arg(seen.errorText));
+                      QStringLiteral("does not report how it replicates: %1").arg(seen.errorText));
     if (seen.lastComplete == kNever || seen.lastComplete < loss.since)
         return say(std::move(word), Testimony::NotFresh, QStringLiteral("was last asked before the loss"));
     return freshWord(std::move(word), loss);
@@ -256,11 +256,11 @@ Word askedWord(Word word, const Loss &loss)
 QString receiverText(const Server &replica)
 {
     const Replication &link = linkOf(replica);
-    QString text = QStringLiteral("receiver %1").arg(stateText(link.ioThread));
+    QString text = QStringLiteral("IO thread %1").arg(stateText(link.ioThread));
     if (link.lastIoErrno != 0)
         text += QStringLiteral(", error %1").arg(link.lastIoErrno);
     if (link.sqlThread != ThreadState::Running && link.lastSqlErrno != 0)
-        text += QStringLiteral(", applier stopped by error %1").arg(link.lastSqlErrno);
+        text += QStringLiteral(", SQL thread stopped by error %1").arg(link.lastSqlErrno);
     return text;
 }
 

@@ -13,7 +13,7 @@ QString replicationText(const Server &replica)
     if (link.ioThread == ThreadState::Running && link.sqlThread == ThreadState::Running)
         return QStringLiteral("replicates");
     if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno == 0)
-        return receiver + QStringLiteral(", applier stopped");
+        return receiver + QStringLiteral(", SQL thread stopped");
     return receiver;
 }
 
@@ -24,7 +24,7 @@ Witness viewOf(const Server &replica, Mono now)
     witness.key = replica.key();
     const Mono asked = seen.valid() ? seen.lastComplete : seen.lastSent;
     witness.age = asked == kNever || asked > now ? Duration::zero() : now - asked;
-    witness.said = seen.valid() ? replicationText(replica) : QStringLiteral("does not answer: %1").arg(seen.errorText);
+    witness.said = seen.valid() ? replicationText(replica) : QStringLiteral("does not respond: %1").arg(seen.errorText);
     if (seen.valid() && replica.instance.semiSync.replicaStatus)
         witness.said += QStringLiteral(", acknowledges");
     const bool replicates = seen.valid() && replica.instance.replicaRunning();
@@ -52,18 +52,18 @@ Witness ownView(const Server &master, Mono now)
     case Contact::Never: witness.said = QStringLiteral("not asked by Baton yet"); break;
     case Contact::Answered:
         witness.testimony = Testimony::MasterAlive;
-        witness.said = QStringLiteral("answers Baton");
+        witness.said = QStringLiteral("responds to Baton");
         break;
     case Contact::Alive:
         witness.testimony = Testimony::MasterAlive;
-        witness.said = (seen.waits ? QStringLiteral("lives, but keeps a question waiting: %1")
-                                   : QStringLiteral("refuses Baton, and so lives: %1"))
+        witness.said = (seen.waits ? QStringLiteral("is up, but a query hangs: %1")
+                                   : QStringLiteral("refuses Baton, so it is up: %1"))
                            .arg(seen.errorText);
         break;
     case Contact::Unreachable:
     case Contact::Hanging:
         witness.testimony = Testimony::MasterDead;
-        witness.said = QStringLiteral("does not answer Baton: %1").arg(seen.errorText);
+        witness.said = QStringLiteral("does not respond to Baton: %1").arg(seen.errorText);
         break;
     }
     return witness;

@@ -7,12 +7,12 @@
 namespace baton {
 
 // Parameters of every change to servers.
-inline constexpr QueryParameter kPlan{"plan", "1: answer with the plan, and change nothing"};
+inline constexpr QueryParameter kPlan{"plan", "1: return the plan, and change nothing"};
 inline constexpr QueryParameter kConfirm{
-    "confirm", "hash of the plan that was seen: another one is not carried out, but answered with 409"};
+    "confirm", "hash of the plan that was seen: another one is not carried out, but refused with 409"};
 inline constexpr QueryParameter kRequestId{
     "id",
-    "any text, another one for each change: asked again with it, the service changes nothing, and answers with what it did"};
+    "any text, another one for each change: asked again with it, the service changes nothing, and responds with what it did"};
 
 // The catalogue's parts, one function and one file (operations_AREA.cpp) per area; operations() joins them.
 std::vector<Operation> clusterRows();

@@ -56,7 +56,7 @@ std::vector<Operation> instanceRows()
         {OperationId::MasterEquivalent, "master-equivalent", Right::Write, Where::Leader,
          {"/api/master-equivalent/:host/:port/:logFile/:logPos"},
          {}, Packing::Response, "[InstanceBinlogCoordinates]|null",
-         "Recorded coordinates that mean the same place"},
+         "Recorded coordinates that mean the same position"},
         {OperationId::Resolve, "resolve", Right::Read, Where::Leader,
          {"/api/resolve/:host/:port"},
          {}, Packing::Response, "InstanceKey",

@@ -30,7 +30,7 @@ Result<Coordinates> Coordinates::parse(const QString &text)
     if (!isNumber || position < 0 || trimmed.contains(u' '))
         return Error{
             ErrorCode::InvalidArgument,
-            QStringLiteral("\"%1\" is no binary log position; write file:position, for example mysql-bin.000012:345")
+            QStringLiteral("\"%1\" is not a binary log position; write file:position, for example mysql-bin.000012:345")
                 .arg(text)};
     return Coordinates{trimmed.left(colon), position};
 }

@@ -20,7 +20,7 @@ constexpr int kLongestTag = 32;
 Error badPart(const QString &part, const QString &why)
 {
     return {ErrorCode::InvalidArgument,
-            QStringLiteral("\"%1\" is no GTID set: %2; the form is uuid[:tag]:first-last").arg(part, why)};
+            QStringLiteral("\"%1\" is not a GTID set: %2; the form is uuid[:tag]:first-last").arg(part, why)};
 }
 
 bool isUuid(const QString &text)
@@ -62,7 +62,7 @@ Result<Interval> parseInterval(const QString &text, const QString &part)
     const qint64 first = sequence(QStringView(text).left(dash < 0 ? text.size() : dash));
     const qint64 last = dash < 0 ? first : sequence(QStringView(text).mid(dash + 1));
     if (first < 1 || last < first)
-        return badPart(part, QStringLiteral("\"%1\" is no range of transactions").arg(text));
+        return badPart(part, QStringLiteral("\"%1\" is not a range of transactions").arg(text));
     return Interval{first, last};
 }
 

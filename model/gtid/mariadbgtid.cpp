@@ -10,7 +10,7 @@ namespace baton {
 static Error badPosition(const QString &part, const QString &why)
 {
     return {ErrorCode::InvalidArgument,
-            QStringLiteral("\"%1\" is no MariaDB GTID: %2; the form is domain-server-sequence, for example 0-1-100")
+            QStringLiteral("\"%1\" is not a MariaDB GTID: %2; the form is domain-server-sequence, for example 0-1-100")
                 .arg(part, why)};
 }
 

@@ -106,7 +106,7 @@ Result<Server> serverFromJson(const QJsonObject &json)
     if (!server.key().isValid())
         return Error{
             ErrorCode::InvalidArgument,
-            QStringLiteral("an instance has no usable Key (Hostname and Port); is this an answer of /api/instance?")};
+            QStringLiteral("an instance has no usable Key (Hostname and Port); is this a response of /api/instance?")};
     readIdentity(server.instance, json);
     readLink(server.instance.replication, json);
     readSemiSync(server.instance.semiSync, json);

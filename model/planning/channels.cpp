@@ -79,7 +79,7 @@ QString sharedDomain(const Instance &replica, const QList<const Instance *> &tre
             std::any_of(writers.cbegin(), writers.cend(), [&](const auto &writer) { return writer.first == it.key(); });
         if (isOfTree && it->serverId != replica.serverId && !writers.contains(std::pair(it.key(), it->serverId)))
             return QStringLiteral(
-                       "another of its masters (server_id %1) writes in GTID domain %2 too, so its place there "
+                       "another of its masters (server_id %1) writes in GTID domain %2 too, so its position there "
                        "is unknown; give each master its own gtid_domain_id")
                 .arg(it->serverId)
                 .arg(it.key());

@@ -17,7 +17,7 @@ QString describeGroup(const Instance &instance)
                                    : QStringLiteral("%1 is a member of group %2: state %3, role %4"))
                        .arg(instance.key.toString(), group.name, known(group.memberState), known(group.memberRole));
     if (!group.singlePrimary)
-        text += QStringLiteral("; every member may take writes");
+        text += QStringLiteral("; every member may accept writes");
     else if (group.primary.isValid() && group.primary != instance.key)
         text += QStringLiteral("; the primary is %1").arg(group.primary.toString());
     for (const GroupMember &member : group.view) {

@@ -134,10 +134,9 @@ Error notDiscovered(const FleetSnapshot &fleet, const InstanceKey &key)
     const QString name = key.toString();
     const QString similar = nearestWord(name, namesIn(fleet));
     if (similar.isEmpty())
-        return {ErrorCode::NotFound,
-                QStringLiteral("%1 is not known; tell Baton of it first: discover -i %1").arg(name)};
+        return {ErrorCode::NotFound, QStringLiteral("%1 is not known; discover it first: discover -i %1").arg(name)};
     return {ErrorCode::NotFound,
-            QStringLiteral("%1 is not known; did you mean %2? If it is new, tell Baton of it first: discover -i %1")
+            QStringLiteral("%1 is not known; did you mean %2? If it is new, discover it first: discover -i %1")
                 .arg(name, similar)};
 }
 
@@ -152,7 +151,7 @@ Result<QList<ServerPtr>> findServers(const FleetSnapshot &fleet, const QString &
     const QRegularExpression expression(pattern);
     if (!expression.isValid()) {
         return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("\"%1\" is no regular expression: %2 at character %3")
+                     QStringLiteral("\"%1\" is not a regular expression: %2 at character %3")
                          .arg(pattern, expression.errorString(), QString::number(expression.patternErrorOffset()))};
     }
     return inListOrder(serversWhere(

@@ -60,8 +60,9 @@ Result<PromotionRule> parsePromotionRule(const QString &text)
         if (row.name == text)
             return row.rule;
     }
-    return Error{ErrorCode::InvalidArgument,
-                 QStringLiteral("\"%1\" is no promotion rule; use prefer, neutral, prefer_not or must_not").arg(text)};
+    return Error{
+        ErrorCode::InvalidArgument,
+        QStringLiteral("\"%1\" is not a promotion rule; use prefer, neutral, prefer_not or must_not").arg(text)};
 }
 
 } // namespace baton

@@ -24,7 +24,7 @@ static Result<InstanceKey> withPort(const QString &text, const QString &host, co
     bool isNumber = false;
     const int port = portText.toInt(&isNumber);
     if (!isNumber || !portText.at(0).isDigit())
-        return badKey(text, QStringLiteral("the port \"%1\" is no number").arg(portText));
+        return badKey(text, QStringLiteral("the port \"%1\" is not a number").arg(portText));
     if (port < 1 || port > 65535)
         return badKey(text, QStringLiteral("the port %1 is outside 1..65535").arg(port));
     if (host.isEmpty())
@@ -47,7 +47,7 @@ Result<InstanceKey> InstanceKey::parse(const QString &text, int defaultPort)
     const QString trimmed = text.trimmed();
     for (const QChar c : trimmed) {
         if (c.isSpace() || c.category() == QChar::Other_Control)
-            return badKey(text, QStringLiteral("it has a blank or a control character inside"));
+            return badKey(text, QStringLiteral("it has a space or a control character inside"));
         if (c == u',')
             return badKey(text, QStringLiteral("it has a comma inside"));
     }
@@ -55,7 +55,7 @@ Result<InstanceKey> InstanceKey::parse(const QString &text, int defaultPort)
         return parseBracketed(text, trimmed, defaultPort);
     // The resolver takes a number for an address: 22001 for 0.0.85.241.
     if (!trimmed.isEmpty() && std::all_of(trimmed.cbegin(), trimmed.cend(), [](QChar c) { return c.isDigit(); }))
-        return badKey(text, QStringLiteral("a number alone is no host"));
+        return badKey(text, QStringLiteral("a number alone is not a host"));
     const qsizetype colon = trimmed.lastIndexOf(u':');
     const bool severalColons = colon >= 0 && trimmed.indexOf(u':') != colon;
     if (colon < 0 || (severalColons && isIpv6(trimmed)))

@@ -52,8 +52,8 @@ void LeaderProxy::attempt(const std::shared_ptr<Routed> &routed)
     if (!status->noQuorum.isEmpty() || status->isLeader())
         return tryAgain(routed, m_raft.whyNotLeading());
     if (status->leaderUrl.isEmpty())
-        return tryAgain(routed,
-                        u"the raft leader %1 has told no HTTP address; set HTTPAdvertise there"_s.arg(status->leader));
+        return tryAgain(
+            routed, u"the raft leader %1 has reported no HTTP address; set HTTPAdvertise there"_s.arg(status->leader));
     forward(routed, status->leader, QUrl(status->leaderUrl));
 }
 

@@ -59,7 +59,8 @@ Result<QString> drawPast(const CommandContext &context, const Cluster &cluster)
 {
     const QRegularExpression pattern(context.arguments.pattern);
     if (!pattern.isValid()) {
-        return Error{ErrorCode::InvalidArgument, u"-pattern is no regular expression: %1"_s.arg(pattern.errorString())};
+        return Error{ErrorCode::InvalidArgument,
+                     u"-pattern is not a regular expression: %1"_s.arg(pattern.errorString())};
     }
     BATON_TRY(past, TopologyHistory(context.database).near(pattern, cluster.name));
     const ClusterPtr then = fleetOf(past)->clusters.value(cluster.name);

@@ -24,7 +24,7 @@ QString promptText()
            "  baton [-config FILE] -c COMMAND ... run one command on the backend\n"
            "  baton help [COMMAND]                list the commands, or explain one\n"
            "  baton doctor [-i HOST:PORT]         check what a failover would lose\n"
-           "  baton grants FLAVOUR                the rights Baton's own account needs\n"
+           "  baton grants FLAVOUR                the privileges Baton's own account needs\n"
            "  baton config --print-sample | --explain [KEY] | --check [FILE...]\n"
            "  baton [-config FILE] hooks [--try LIST]\n"
            "  baton version\n"_s;
@@ -52,7 +52,7 @@ QString commandListing()
 static QString ownTopic(const QString &topic)
 {
     if (topic == u"http" || topic == u"serve")
-        return u"  Runs the service: discovery, analysis, recovery, the HTTP API. Flags stand before the word:\n"
+        return u"  Runs the service: discovery, analysis, recovery, the HTTP API. Flags come before the word:\n"
                "  baton -config /etc/baton.conf.json http\n"_s;
     if (topic == u"init")
         return u"  Creates Baton's account on a cluster's master, adds the cluster to the configuration, and runs doctor.\n"
@@ -68,7 +68,7 @@ static QString ownTopic(const QString &topic)
                "  -config FILE               the file to create or extend (the service's)\n"
                "  -yes                       make the changes without asking\n"_s;
     if (topic == u"grants")
-        return u"  Prints the SQL that creates Baton's own account with its rights, each with its reason.\n"
+        return u"  Prints the SQL that creates Baton's own account with its privileges, each with its reason.\n"
                "  baton grants FLAVOUR [-user NAME] [-host HOSTS], FLAVOUR one of %1\n"_s.arg(
                    grantFlavors().join(u", "_s));
     if (topic == u"doctor")

@@ -62,7 +62,7 @@ int runHooks(const QStringList &words, const Settings &settings, const Streams &
     }
     const QStringList asked = words.size() == 1 ? words.first().split(u'=') : words;
     if (asked.size() != 2 || (asked.first() != u"--try" && asked.first() != u"-try")) {
-        streams.err << u"hooks is followed by nothing, or by --try LIST; flags such as -config stand before it\n"_s;
+        streams.err << u"hooks is followed by nothing, or by --try LIST; flags such as -config come before it\n"_s;
         return kExitUsage;
     }
     for (const QString &list : std::as_const(lists)) {

@@ -191,7 +191,7 @@ private:
         else if (status == 404 || status == 405)
             why = u"; it may not have this command"_s;
         return {ErrorCode::NotFound,
-                u"%1: the service answers %2%3"_s.arg(withoutPassword(url), QString::number(status), why)};
+                u"%1: the service responds %2%3"_s.arg(withoutPassword(url), QString::number(status), why)};
     }
 
     /// The answer was lost, and the service does not recognise a repeated request, so the change may or may not have been made.
@@ -199,7 +199,7 @@ private:
     {
         return {
             ErrorCode::Unreachable,
-            u"%1: the answer was lost, and this service does not tell what it has done; look at the topology before you "
+            u"%1: the response was lost, and this service does not report what it has done; look at the topology before you "
             "ask again"_s.arg(withoutPassword(url))};
     }
 
@@ -235,10 +235,11 @@ private:
                 return isLost ? unknownEnd(url) : refused(url, answer.status);
             isLost = isLost || (isChange && !answer.unsent);
             if (attempt >= m_patience.pauses.size() || answer.untrusted) {
-                return Error{ErrorCode::Unreachable,
-                             u"Cannot access orchestrator at %1: %2"_s.arg(
-                                 withoutPassword(url),
-                                 answer.status ? u"the answer (%1) is no JSON"_s.arg(answer.status) : answer.trouble)};
+                return Error{
+                    ErrorCode::Unreachable,
+                    u"Cannot access orchestrator at %1: %2"_s.arg(
+                        withoutPassword(url),
+                        answer.status ? u"the response (%1) is not JSON"_s.arg(answer.status) : answer.trouble)};
             }
             std::this_thread::sleep_for(m_patience.pauses.at(attempt));
         }
@@ -292,7 +293,7 @@ int runClient(const QStringList &words, const QProcessEnvironment &environment, 
 {
     const Result<ClientArguments> arguments = parseClientArguments(words, environment);
     if (!arguments) {
-        err << u"orchestrator-client: "_s << arguments.error().message << u" (-h tells the flags)\n"_s;
+        err << u"orchestrator-client: "_s << arguments.error().message << u" (-h lists the flags)\n"_s;
         return kExitFailed;
     }
     if (arguments->help || arguments->command == u"help") {

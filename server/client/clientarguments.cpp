@@ -178,7 +178,7 @@ Result<ClientArguments> parseClientArguments(const QStringList &words, const QPr
     for (qsizetype at = 0; at < words.size(); ++at) {
         const QString &word = words.at(at);
         if (!word.startsWith(u'-') || word.size() < 2)
-            return Error{ErrorCode::InvalidArgument, u"\"%1\" stands behind no flag"_s.arg(word)};
+            return Error{ErrorCode::InvalidArgument, u"\"%1\" belongs to no flag"_s.arg(word)};
         const QString body = word.mid(word.startsWith(u"--") ? 2 : 1);
         const QString name = body.section(u'=', 0, 0);
         if (name == u"h" || name == u"help") {

@@ -22,7 +22,7 @@ namespace {
 
 Error unexpected(const QString &wanted)
 {
-    return {ErrorCode::Internal, u"the service answered something else than %1"_s.arg(wanted)};
+    return {ErrorCode::Internal, u"the service returned something other than %1"_s.arg(wanted)};
 }
 
 /// The address object: an instance's Key, or the object itself.
@@ -160,7 +160,7 @@ Result<QStringList> matchingKeys(const QJsonValue &payload, const ClientArgument
     const QRegularExpression expression(arguments.pattern);
     if (!expression.isValid()) {
         return Error{ErrorCode::InvalidArgument,
-                     u"\"%1\" is no regular expression: %2"_s.arg(arguments.pattern, expression.errorString())};
+                     u"\"%1\" is not a regular expression: %2"_s.arg(arguments.pattern, expression.errorString())};
     }
     BATON_TRY(all, keys(payload, arguments));
     return all.filter(expression);

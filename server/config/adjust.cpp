@@ -218,7 +218,7 @@ void checkBackend(Draft &draft)
                       QStringLiteral("the backend's database is not named; set it (usually \"orchestrator\"), or set "
                                      "\"BackendDB\": \"sqlite\" and SQLite3DataFile"));
     if (s.raftEnabled && s.raftDataDir.isEmpty())
-        draft.problem(KEY("RaftDataDir"), QStringLiteral("must name a folder when RaftEnabled is true"));
+        draft.problem(KEY("RaftDataDir"), QStringLiteral("must name a directory when RaftEnabled is true"));
     if (s.raftEnabled && s.raftBind.isEmpty())
         draft.problem(KEY("RaftBind"), QStringLiteral("must be an address when RaftEnabled is true"));
     if (s.raftAdvertise.isEmpty())

@@ -54,7 +54,7 @@ QString namePatternProblem(const QString &pattern)
     const QString wrong = expressionProblem(pattern);
     if (!wrong.isEmpty() || pattern.isEmpty() || QRegularExpression(pattern).captureCount() > 0)
         return wrong;
-    return QStringLiteral("\"%1\" has no group in brackets to take the answer from").arg(shownValue(pattern));
+    return QStringLiteral("\"%1\" has no group in brackets to take the value from").arg(shownValue(pattern));
 }
 
 QString clusterFilterProblem(const QString &filter)
@@ -96,7 +96,7 @@ QString folderProblem(const QString &file)
         return {};
     const QFileInfo folder(QFileInfo(file).absolutePath());
     if (!folder.isDir())
-        return QStringLiteral("the folder of \"%1\" does not exist; make it first").arg(shownValue(file));
+        return QStringLiteral("the directory of \"%1\" does not exist; make it first").arg(shownValue(file));
     const QFileInfo there(file);
     if (!folder.isWritable() || there.isDir() || (there.isFile() && !there.isWritable()))
         return QStringLiteral("\"%1\" cannot be written to by this user").arg(shownValue(file));

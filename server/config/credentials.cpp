@@ -69,7 +69,7 @@ Result<Credentials> parseCredentials(const QString &text)
             return wrong(line, QStringLiteral("a section's name does not end; close it with ']'"));
         const QString name = trimmed.section(u'=', 0, 0).trimmed();
         if (!inClient)
-            return wrong(line, QStringLiteral("stands outside section [client], which must come first"));
+            return wrong(line, QStringLiteral("is outside section [client], which must come first"));
         QString *target = name.compare(u"user", Qt::CaseInsensitive) == 0 ? &credentials.user
             : name.compare(u"password", Qt::CaseInsensitive) == 0         ? &credentials.password
                                                                           : nullptr;

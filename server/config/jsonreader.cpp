@@ -315,8 +315,7 @@ Result<JsonNode> readJson(const QByteArray &bytes, QString *warning, QList<JsonM
         *warning = file.warning;
     const bool isWhole = node.ok() && (!mistakes || mistakes->isEmpty());
     if (const int rest = isWhole ? reader.lineOfRest() : 0; warning && warning->isEmpty() && rest > 0)
-        *warning =
-            QStringLiteral("%1: what stands behind the closing '}' is ignored; put everything into one { }").arg(rest);
+        *warning = QStringLiteral("%1: text after the closing '}' is ignored; put everything into one { }").arg(rest);
     return node;
 }
 

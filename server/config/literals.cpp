@@ -38,7 +38,7 @@ void warnOfLiterals(Draft &draft)
         if (row.secret && !isExpanded(row.name()) && text.contains(u"${"))
             draft.warn(row.name(), advice);
         else if (const QString note = literalNote(text); namesAFile(row.name()) && !note.isEmpty())
-            draft.warn(row.name(), u"\"%1\" is taken as it stands%2"_s.arg(text, note));
+            draft.warn(row.name(), u"\"%1\" is taken literally%2"_s.arg(text, note));
     }
     for (const ServerAccount &account : draft.settings.serverAccounts) {
         if (account.password.contains(u"${"))

@@ -75,7 +75,7 @@ const QList<SettingRow> &peopleSettingRows()
         {u"PromotionIgnoreHostnameFilters", &Settings::promotionIgnoreHostnameFilters,
          u"Servers never promoted: an IP address, or a regular expression on host:port"},
         // Agents and TLS
-        {u"ServeAgentsHttp", &Settings::serveAgentsHttp, u"Run the agents listener and agent routes",
+        {u"ServeAgentsHttp", &Settings::serveAgentsHttp, u"Run the agents listener and agent endpoints",
          SettingUse::AtStart},
         {u"AgentsUseSSL", &Settings::agentsUseSsl, u"TLS on the agents listener and https towards agents",
          SettingUse::AtStart},

@@ -55,7 +55,7 @@ const QList<SettingRow> &recoverySettingRows()
         {u"DetachLostReplicasAfterMasterFailover", &Settings::detachLostReplicasAfterMasterFailover,
          u"Detach replicas that were lost in a failover"},
         {u"ApplyMySQLPromotionAfterMasterFailover", &Settings::applyMySqlPromotionAfterMasterFailover,
-         u"Make promoted master standalone and writeable"},
+         u"Make promoted master standalone and writable"},
         {u"PreventCrossDataCenterMasterFailover", &Settings::preventCrossDataCenterMasterFailover,
          u"Forbid promoting a server of another data center"},
         {u"PreventCrossRegionMasterFailover", &Settings::preventCrossRegionMasterFailover,

@@ -184,7 +184,7 @@ static QString writingProblem(const QString &file)
     if (file == kInMemory)
         return {};
     if (QFileInfo(file).isDir())
-        return QStringLiteral("\"%1\" is a folder; name a file in it").arg(file);
+        return QStringLiteral("\"%1\" is a directory; name a file in it").arg(file);
     QString folder = QFileInfo(file).absolutePath();
     while (folder.size() > 1 && !QFileInfo::exists(folder))
         folder.truncate(std::max<qsizetype>(1, folder.lastIndexOf(u'/')));

@@ -133,7 +133,7 @@ QString rangeText(const SettingRow &row)
         return QStringLiteral("a name, an alias, alias=X, alias~=REGEXP, *, or a regular expression on the name");
     case K::AliasMap: return QStringLiteral("regular expressions on the cluster's name");
     case K::FileToWrite:
-    case K::FileInFolder: return QStringLiteral("a file in a folder that exists, or empty");
+    case K::FileInFolder: return QStringLiteral("a file in a directory that exists, or empty");
     }
     return {};
 }

@@ -25,7 +25,7 @@ QString chainWords(const TlsProbe &look, const ServerTls &tls, const QDateTime &
     switch (look.chainFaultCode) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
     case X509_V_ERR_CERT_NOT_YET_VALID:
-        return QStringLiteral("a certificate between the server's and its authority has expired or is not valid yet; "
+        return QStringLiteral("a certificate between the server's and its CA has expired or is not valid yet; "
                               "renew it");
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
     case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
@@ -33,7 +33,7 @@ QString chainWords(const TlsProbe &look, const ServerTls &tls, const QDateTime &
     case X509_V_ERR_CERT_SIGNATURE_FAILURE:
     case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
     case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-        return QStringLiteral("the authority that signed the server's certificate is not trusted (\"%1\"); name its "
+        return QStringLiteral("the CA that signed the server's certificate is not trusted (\"%1\"); name its "
                               "file in %2SSLCAFile")
             .arg(look.issuer, tls.keys);
     default: return QStringLiteral("%1 is not trusted: %2; renew it").arg(ofServer(look), look.chainFault);
@@ -48,7 +48,7 @@ struct SaidRow {
 /// Messages of the connector and of OpenSSL, recognised by a part that all versions have. For causes that a TlsProbe does not show.
 constexpr SaidRow kSaid[] = {
     {QLatin1String("alert"),
-     u"the server refuses our certificate; name one that its authority has signed, and that has not expired, in "
+     u"the server refuses our certificate; name one that its CA has signed, and that has not expired, in "
      "%1SSLCertFile"},
     {QLatin1String("key values mismatch"),
      u"%1SSLPrivateKeyFile does not belong to the certificate in %1SSLCertFile; name the key that does"},
@@ -92,8 +92,9 @@ QString explainTls(const QString &said, const TlsProbe &look, const QString &hos
         return chainWords(look, tls, now);
     if (tls.verify && look.end == TlsProbe::End::Shown && !look.isForHost)
         return nameWords(look, host, tls);
-    return QStringLiteral("no TLS came about; check %1SSLCAFile, %1SSLCertFile and %1SSLPrivateKeyFile against the "
-                          "server's certificate")
+    return QStringLiteral(
+               "the TLS handshake failed; check %1SSLCAFile, %1SSLCertFile and %1SSLPrivateKeyFile against the "
+               "server's certificate")
         .arg(tls.keys);
 }
 

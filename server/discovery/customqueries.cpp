@@ -40,7 +40,7 @@ QString takePriority(const std::optional<QString> &cell, CustomQueryResults &res
     bool isNumber = false;
     const int priority = cell->toInt(&isNumber);
     if (!isNumber)
-        return QStringLiteral("\"%1\" is no number").arg(*cell);
+        return QStringLiteral("\"%1\" is not a number").arg(*cell);
     results.semiSyncPriority = priority;
     return {};
 }

@@ -89,7 +89,7 @@ HostnameResolver::Found HostnameResolver::resolve(const InstanceKey &key, const 
 Result<InstanceKey> HostnameResolver::resolveNow(const InstanceKey &key)
 {
     if (key.host.trimmed().isEmpty() || key.host.contains(u','))
-        return Error{ErrorCode::InvalidArgument, QStringLiteral("\"%1\" is no host name").arg(key.host)};
+        return Error{ErrorCode::InvalidArgument, QStringLiteral("\"%1\" is not a host name").arg(key.host)};
     if (!key.isValid())
         return key;
     const Found found = resolve(key);
@@ -330,10 +330,10 @@ Status HostnameResolver::leadToOne(const Addresses &pair) const
         return Done{};
     const Result<bool> same = m_compare(pair.first, pair.second);
     if (!same)
-        return Error{same.error().code, QStringLiteral("it does not answer there (%1)").arg(same.error().message),
+        return Error{same.error().code, QStringLiteral("it does not respond there (%1)").arg(same.error().message),
                      same.error().native};
     if (!*same)
-        return Error{ErrorCode::Conflict, QStringLiteral("another server answers there"), 0};
+        return Error{ErrorCode::Conflict, QStringLiteral("another server responds there"), 0};
     return Done{};
 }
 

@@ -21,7 +21,7 @@ static void tellTroubles(const ServerPtr &before, const Server &server)
     }
     for (const QString &question : std::as_const(server.instance.refused)) {
         if (!before || !before->instance.refused.contains(question))
-            logWarning(QStringLiteral("%1 refuses a question: %2").arg(server.key().toString(), question));
+            logWarning(QStringLiteral("%1 refuses a query: %2").arg(server.key().toString(), question));
     }
     tellRefusal(before, server.observation);
 }

@@ -34,7 +34,7 @@ Result<std::optional<qint64>> parseLag(const std::optional<QString> &cell)
     bool isNumber = false;
     const double seconds = cell->toDouble(&isNumber);
     if (!isNumber || !std::isfinite(seconds))
-        return Error{ErrorCode::Refused, QStringLiteral("\"%1\" is no number").arg(*cell), 0};
+        return Error{ErrorCode::Refused, QStringLiteral("\"%1\" is not a number").arg(*cell), 0};
     return std::optional(std::max<qint64>(0, qint64(std::llround(seconds))));
 }
 

@@ -38,8 +38,8 @@ QString describeLeftOver(const Instance &instance)
     if (link.master.isValid() || !link.masterGiven.isValid())
         return {};
     return QStringLiteral(
-               "it takes writes and has replicas, so it counts as a master; what is left of its replication from %1 is "
-               "taken away by: %2")
+               "it accepts writes and has replicas, so it counts as a master; what is left of its replication from %1 is "
+               "removed by: %2")
         .arg(link.masterGiven.toString(), ReplicationWords(instance.version).resetReplication());
 }
 

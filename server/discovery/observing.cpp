@@ -204,7 +204,8 @@ Server afterMissedDeadline(const Server &before, Mono sent, Mono now)
     seen.contact = Contact::Hanging;
     seen.lastSent = sent;
     seen.errorNumber = 0;
-    seen.errorText = QStringLiteral("%1 has not answered for %2").arg(before.key().toString(), toHumanText(now - sent));
+    seen.errorText =
+        QStringLiteral("%1 has not responded for %2").arg(before.key().toString(), toHumanText(now - sent));
     if (seen.failingSince == kNever)
         seen.failingSince = now;
     return after;

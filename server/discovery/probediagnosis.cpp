@@ -61,7 +61,7 @@ static QString waitingText(const ResultSet &session)
     QString question = session.text(u"question").simplified();
     if (question.size() > kShown)
         question = question.first(kShown) + u'…';
-    return QStringLiteral("has not answered \"%1\" yet (state: %2)").arg(question, session.text(u"state"));
+    return QStringLiteral("has not responded to \"%1\" yet (state: %2)").arg(question, session.text(u"state"));
 }
 
 std::optional<ProbeResult> diagnose(const OpenConnections &connections, bool last, const Clock &clock,
@@ -84,11 +84,11 @@ std::optional<ProbeResult> diagnose(const OpenConnections &connections, bool las
     if (session.error && isConnectionError(session.error->native) && !last)
         return std::nullopt;
     if (session.error)
-        return living(connections.key, QStringLiteral("does not even tell what its sessions wait for"));
+        return living(connections.key, QStringLiteral("does not even report what its sessions wait for"));
     if (!session.sets.isEmpty() && !session.sets.first().isEmpty())
         return living(connections.key, waitingText(session.sets.first()));
     if (last)
-        return living(connections.key, QStringLiteral("ends every connection over which it is asked how it is"));
+        return living(connections.key, QStringLiteral("closes every connection that probes it"));
     return std::nullopt;
 }
 

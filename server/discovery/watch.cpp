@@ -214,7 +214,7 @@ void Watch::noticeSuspension(Mono now)
     if (gap < kSuspendedAfter)
         return;
     logWarning(
-        QStringLiteral("Baton was suspended or starved for %1; all evidence is gathered anew.").arg(toHumanText(gap)));
+        QStringLiteral("Baton was suspended or starved for %1; all evidence is gathered again.").arg(toHumanText(gap)));
     m_voidBefore = now.time_since_epoch().count();
     for (auto &[key, entry] : m_entries) {
         if (entry.deadline != kNever)

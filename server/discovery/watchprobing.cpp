@@ -135,7 +135,7 @@ void Watch::noteLoss(const InstanceKey &key, Mono now)
 {
     const qsizetype replicas = m_servers.replicasOf(key).size();
     if (replicas > 0)
-        logInfo(QStringLiteral("%1 does not answer: asking it and its %2 again, at once and often.")
+        logInfo(QStringLiteral("%1 does not respond: asking it and its %2 again, at once and often.")
                     .arg(key.toString(),
                          replicas == 1 ? QStringLiteral("replica") : QStringLiteral("%1 replicas").arg(replicas)));
     alarm(key, now);

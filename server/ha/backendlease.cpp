@@ -114,8 +114,7 @@ Status BackendLease::elect()
     const bool isTaken = holder && holder->token != m_self.token && sharedNow() - holder->lastSeen < NodeTable::kLease;
     BATON_TRY(elected, isTaken ? Result<bool>(false) : m_nodes.attemptElection(m_self.host, m_self.token, sharedNow()));
     if (elected != m_elected)
-        logInfo(elected ? QStringLiteral("This node is the active one.")
-                        : QStringLiteral("Another node is the active one."));
+        logInfo(elected ? QStringLiteral("This node is the leader.") : QStringLiteral("Another node is the leader."));
     m_elected = elected;
     m_leadsUntil = elected ? asked + NodeTable::kTrusted : kNever;
     return Done{};

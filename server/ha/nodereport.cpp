@@ -112,7 +112,7 @@ std::optional<HandoverRule::Handover> HandoverRule::check(const NodeReport &own,
 
 void logHandover(const HandoverRule::Handover &handover)
 {
-    logError(u"This node has handed the lead to %1: %2."_s.arg(handover.to, handover.reason));
+    logError(u"This node has transferred leadership to %1: %2."_s.arg(handover.to, handover.reason));
 }
 
 } // namespace baton

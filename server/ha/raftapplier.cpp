@@ -99,7 +99,7 @@ QString RaftApplier::trouble() const
 {
     const std::lock_guard lock(m_mutex);
     const bool hangs = m_busySince && std::chrono::steady_clock::now() - *m_busySince > 3s;
-    return m_trouble.isEmpty() && hangs ? QStringLiteral("the backend does not answer") : m_trouble;
+    return m_trouble.isEmpty() && hangs ? QStringLiteral("the backend does not respond") : m_trouble;
 }
 
 } // namespace baton

@@ -86,9 +86,10 @@ QString RaftFolder::trouble() const
 
 Error RaftFolder::unreadable(const QString &why) const
 {
-    return {ErrorCode::Storage,
-            u"RaftDataDir: the log in %1 cannot be opened: %2. If the disk has room, remove that directory and start "
-            "Baton: the node rejoins as soon as the other nodes have a leader"_s.arg(m_path, why)};
+    return {
+        ErrorCode::Storage,
+        u"RaftDataDir: the log in %1 cannot be opened: %2. If the disk has free space, remove that directory and start "
+        "Baton: the node rejoins as soon as the other nodes have a leader"_s.arg(m_path, why)};
 }
 
 Status RaftFolder::readIdentity()
@@ -112,7 +113,7 @@ Status RaftFolder::readIdentity()
     m_id = json[u"id"].toString().toULongLong();
     m_group = json[u"group"].toString().toULongLong();
     if (m_id == 0 || m_group == 0)
-        return unusable(file.fileName(), u"is damaged; remove its folder, and the node joins its group anew"_s);
+        return unusable(file.fileName(), u"is damaged; remove its directory, and the node joins its group again"_s);
     return Done{};
 }
 

@@ -69,7 +69,7 @@ void RaftLeadership::stop()
 {
     if (status()->isLeader() && status()->voters.size() > 1) {
         if (const Status yielded = yieldTo({}); !yielded.ok())
-            logWarning(u"The lead is not handed over: %1."_s.arg(yielded.error().message));
+            logWarning(u"Leadership is not transferred: %1."_s.arg(yielded.error().message));
     }
     m_node.stop();
 }
@@ -100,7 +100,7 @@ void RaftLeadership::watchOwnHealth()
         for (const Greeting &other : now->answering) {
             if (other.name == now->name || !other.isWell || !m_node.transferTo(other.name).ok())
                 continue;
-            logError(u"This node could not store decisions for %1, and has handed the lead to %2."_s.arg(
+            logError(u"This node could not store decisions for %1, and has transferred leadership to %2."_s.arg(
                 toHumanText(kUnwellAtMost), other.name));
             break;
         }
@@ -283,9 +283,10 @@ void RaftLeadership::followClock(const RaftStatus &status)
     const Wall agreed = m_machineClock.wall() + status.clockOffset;
     if (m_clock.follow(std::chrono::floor<std::chrono::seconds>(agreed), m_clock.wall()) != Duration::zero()
         && std::chrono::abs(m_clock.ahead()) > 2s) // else it has just been set right
-        logWarning(u"This machine's clock is %1 %2 that of the other raft nodes. Durations are counted by theirs; set "
-                   "this one right (timedatectl)."_s.arg(toHumanText(std::chrono::abs(m_clock.ahead())),
-                                                         m_clock.ahead() > 0s ? u"behind"_s : u"ahead of"_s));
+        logWarning(
+            u"This machine's clock is %1 %2 that of the other raft nodes. Durations are counted by theirs; correct "
+            "this one (timedatectl)."_s.arg(toHumanText(std::chrono::abs(m_clock.ahead())),
+                                            m_clock.ahead() > 0s ? u"behind"_s : u"ahead of"_s));
 }
 
 void RaftLeadership::tell(const RaftStatus &status)
@@ -308,7 +309,7 @@ void RaftLeadership::tell(const RaftStatus &status)
 
 Status RaftLeadership::grab()
 {
-    return Error{ErrorCode::Conflict, u"with raft the nodes elect their leader; ask it to hand over: raft-yield"_s};
+    return Error{ErrorCode::Conflict, u"with raft the nodes elect their leader; ask it to step down: raft-yield"_s};
 }
 
 Result<QString> RaftLeadership::withPort(const QString &name) const
@@ -345,7 +346,7 @@ Status RaftLeadership::yieldToOne(const std::function<bool(const Greeting &)> &f
     });
     if (next == now->answering.cend())
         return Error{ErrorCode::NotFound,
-                     u"no %1 answers and is well; the members are %2"_s.arg(wanted, now->members.join(u", "))};
+                     u"no %1 responds and is healthy; the members are %2"_s.arg(wanted, now->members.join(u", "))};
     if (next->name == now->name)
         return Done{};
     // The next leader would take the plan over while its step still runs here.
@@ -371,7 +372,7 @@ Result<QString> RaftLeadership::removePeer(const QString &name)
     if (!now->isLeader())
         return Error{ErrorCode::Conflict, whyNotLeading()};
     if (peer == now->name)
-        return Error{ErrorCode::Conflict, u"%1 is the leader; let it hand over first: raft-yield"_s.arg(peer)};
+        return Error{ErrorCode::Conflict, u"%1 is the leader; let it step down first: raft-yield"_s.arg(peer)};
     if (!now->members.contains(peer))
         return peer;
     const auto stay = std::count_if(now->answering.cbegin(), now->answering.cend(), [&](const Greeting &other) {
@@ -380,7 +381,7 @@ Result<QString> RaftLeadership::removePeer(const QString &name)
     if (2 * stay <= now->voters.size() - now->voters.count(peer))
         return Error{
             ErrorCode::Conflict,
-            u"without %1 no majority of the members would answer; remove those that are gone first"_s.arg(peer)};
+            u"without %1 no majority of the members would respond; remove those that are gone first"_s.arg(peer)};
     BATON_CHECK(m_node.removeMember(peer));
     return peer;
 }

@@ -102,14 +102,14 @@ Status RaftLoop::startEngine(quint64 group, bool founds)
     if (!started.ok()) {
         raftEngineClose(std::exchange(m_engine, nullptr));
         m_roster.group = 0;
-        m_failure = started.error().message + u"; restart Baton when that is mended"_s;
+        m_failure = started.error().message + u"; restart Baton when that is fixed"_s;
         return started;
     }
     if (founds && m_roster.weight.index > 0 && m_roster.replaces.isEmpty() && m_roster.toGreet().isEmpty())
         logError(u"This node begins a raft group of its own with the backend of a former group. It stops recovering if "
                  "that group returns; to replace that group for good, use raft-force-new-group."_s);
     else if (founds)
-        logWarning(u"This node begins a new raft group, with the marks and records of its backend."_s);
+        logWarning(u"This node begins a new raft group, with the downtimes, tags, rules and history of its backend."_s);
     m_due = std::make_unique<QSocketNotifier>(raftEngineDescriptor(m_engine), QSocketNotifier::Read);
     QObject::connect(m_due.get(), &QSocketNotifier::activated, [this] { turn(); });
     turn();
@@ -460,8 +460,8 @@ QString RaftLoop::concludeInvitation(const QString &name)
 {
     const Greeting other = m_roster.heard.value(name);
     if (other.id == 0)
-        return u"%1. It is taken in if it answers within %2, while this node leads"_s.arg(
-            m_roster.silent.value(name, u"it does not answer"_s), toHumanText(kInvitedFor));
+        return u"%1. It is taken in if it responds within %2, while this node leads"_s.arg(
+            m_roster.silent.value(name, u"it does not respond"_s), toHumanText(kInvitedFor));
     m_roster.invited.removeAll(name);
     if (other.group != 0 && other.group != m_roster.group)
         return u"it belongs to another raft group. Name this group's nodes in its RaftNodes, remove baton-raft in its "

@@ -77,7 +77,7 @@ void awaitLine(QSslSocket *socket, const std::function<void(const Result<QByteAr
                            : socket->errorString()});
     });
     QObject::connect(limit, &QTimer::timeout, limit, [end] {
-        end(Error{ErrorCode::Timeout, u"no answer within "_s + toHumanText(kGreetingTime)});
+        end(Error{ErrorCode::Timeout, u"no response within "_s + toHumanText(kGreetingTime)});
     });
     limit->setSingleShot(true);
     limit->start(kGreetingTime);

@@ -121,7 +121,7 @@ Result<T> RaftNode::ask(std::function<Result<T>(RaftLoop &)> question)
         post([answer, question = std::move(question)](RaftLoop &loop) { answer->set_value(question(loop)); });
     if (isAsked && given.wait_for(kChangeTime) == std::future_status::ready)
         return given.get();
-    return Error{ErrorCode::Timeout, u"raft does not answer on this node; check the disk of RaftDataDir"_s};
+    return Error{ErrorCode::Timeout, u"raft does not respond on this node; check the disk of RaftDataDir"_s};
 }
 
 bool RaftNode::await(const std::function<bool(const RaftStatus &)> &condition, Duration limit)

@@ -20,7 +20,7 @@ QString troubleWith(const RaftRoster &roster, const QString &name)
 {
     const auto answer = roster.heard.constFind(name);
     if (answer == roster.heard.cend())
-        return u"%1: %2"_s.arg(name, roster.silent.value(name, u"no answer yet"_s));
+        return u"%1: %2"_s.arg(name, roster.silent.value(name, u"no response yet"_s));
     if (roster.group == 0 && answer->group == 0 && !answer->heard.isEmpty() && !roster.heardIds().isEmpty()
         && answer->heard != roster.heardIds())
         return u"%1 names other nodes in RaftNodes"_s.arg(name);
@@ -171,7 +171,7 @@ QString RaftRoster::whyNoQuorum() const
         group != 0 && std::any_of(heard.cbegin(), heard.cend(), [this](const Greeting &other) {
             return other.group == group && !other.members.isEmpty() && !other.members.contains(nameOf(id));
         });
-    const QString what = group == 0 && !hasGroup ? u"a new raft group begins only when all RaftNodes answer"_s
+    const QString what = group == 0 && !hasGroup ? u"a new raft group begins only when all RaftNodes respond"_s
         : group == 0        ? u"this node waits until the raft leader takes it in (RaftNodes there, or raft-add-peer)"_s
         : isLeftOut         ? u"this node is not a member of the raft group (raft-add-peer)"_s
         : members.isEmpty() ? u"this node is joining the raft group"_s

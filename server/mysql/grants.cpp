@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 static const GrantRow kPseudoGtid{
     "DROP", "`_pseudo_gtid_`.*",
-    "only for AutoPseudoGTID: to drop views that do not exist, which leaves marks in binary logs"};
+    "only for AutoPseudoGTID: to drop views that do not exist, which leaves entries in binary logs"};
 
 static const GrantRow kEvents{"EVENT", "*.*",
                               "to end the scheduled events of a master that is replaced, and to name them"};
@@ -52,8 +52,8 @@ static const QList<GrantRow> kMySql5{
     {"REPLICATION SLAVE", "*.*", "SHOW SLAVE HOSTS; binary and relay log events"},
     {"PROCESS", "*.*", "to see who is connected"},
     {"RELOAD", "*.*", "RESET SLAVE, RESET MASTER and FLUSH", RightUse::Failover},
-    {"SELECT", "mysql.slave_master_info", "replication credentials, to point an old master at its successor"},
-    {"SELECT", "performance_schema.*", "threads, and on 5.7 what each receiver heard last"},
+    {"SELECT", "mysql.slave_master_info", "replication credentials, to point an old master at the new master"},
+    {"SELECT", "performance_schema.*", "threads, and on 5.7 what each IO thread received last"},
     kAccountRights,
     kEvents,
     kPseudoGtid,
@@ -71,12 +71,12 @@ static const QList<GrantRow> kMySql8{
      "to get in when max_connections is used up, and to end connections of a demoted master"},
     {"BINLOG_ADMIN", "*.*", "PURGE BINARY LOGS"},
     {"SYSTEM_USER", "*.*",
-     "your choice: to end connections of accounts that have this right, too (such a session can keep an old master writeable), and to replace at once a master with a single replica that died within a transaction",
+     "your choice: to end connections of accounts that have this privilege, too (such a session can keep an old master writable), and to replace at once a master with a single replica that died within a transaction",
      RightUse::Choice},
     {"PROCESS", "*.*", "to see who is connected"},
     {"RELOAD", "*.*", "RESET REPLICA, RESET BINARY LOGS and FLUSH", RightUse::Failover},
-    {"SELECT", "mysql.slave_master_info", "replication credentials, to point an old master at its successor"},
-    {"SELECT", "performance_schema.*", "what each receiver heard last, and how far a copy has come"},
+    {"SELECT", "mysql.slave_master_info", "replication credentials, to point an old master at the new master"},
+    {"SELECT", "performance_schema.*", "what each IO thread received last, and how far a copy has come"},
     {"BACKUP_ADMIN", "*.*", "only for rebuild: to be copied (8.0.17 and later)"},
     {"CLONE_ADMIN", "*.*", "only for rebuild: to become a copy"},
     {"INSERT", "mysql.plugin", "only for rebuild: to install the clone plugin where it is missing"},

@@ -319,7 +319,7 @@ ProbeResult probe(Session &session, ProbeMemory &memory, const Instance &before)
                 memory = afresh(memory);
                 continue;
             }
-            result.error = answer.error.value_or(Error{ErrorCode::Internal, QStringLiteral("no answer"), 0});
+            result.error = answer.error.value_or(Error{ErrorCode::Internal, QStringLiteral("no response"), 0});
             return result;
         }
         if (memory.introduced && session.opened() && memory.introduced != session.opened())

@@ -52,7 +52,7 @@ constexpr std::array kRemedies{
     Remedy{1251,
            "the account uses an authentication that is not supported here: ALTER USER … IDENTIFIED WITH "
            "caching_sha2_password (mysql_native_password on MariaDB and before MySQL 8.0)"},
-    Remedy{1275, "the account has a password of before MySQL 4.1: set it anew, SET PASSWORD with old_passwords=0"},
+    Remedy{1275, "the account has a password of before MySQL 4.1: set it again, SET PASSWORD with old_passwords=0"},
     Remedy{1524,
            "the account's authentication plugin is not loaded on the server: ALTER USER … IDENTIFIED WITH another"},
     Remedy{1698,
@@ -61,16 +61,16 @@ constexpr std::array kRemedies{
     Remedy{1820, "the account's password must be changed first: ALTER USER … IDENTIFIED BY"},
     Remedy{1862, "the account's password has expired: ALTER USER … IDENTIFIED BY, or PASSWORD EXPIRE NEVER"},
     Remedy{2002,
-           "nothing answers there: is the server running, are host and port right, does a firewall or bind_address "
+           "nothing responds there: is the server running, are host and port right, does a firewall or bind_address "
            "keep this machine out?"},
     Remedy{2003,
-           "nothing answers there: is the server running, are host and port right, does a firewall or bind_address "
+           "nothing responds there: is the server running, are host and port right, does a firewall or bind_address "
            "keep this machine out?"},
     Remedy{2005, "the host name is not known here: check its spelling, DNS and /etc/hosts"},
     Remedy{2026,
-           "no secure connection came about: check MySQLTopologySSLCAFile, MySQLTopologySSLCertFile and "
+           "the TLS handshake failed: check MySQLTopologySSLCAFile, MySQLTopologySSLCertFile and "
            "MySQLTopologySSLPrivateKeyFile against the server's certificate, its names and its dates"},
-    Remedy{2049, "the account has a password of before MySQL 4.1: set it anew, SET PASSWORD with old_passwords=0"},
+    Remedy{2049, "the account has a password of before MySQL 4.1: set it again, SET PASSWORD with old_passwords=0"},
     Remedy{2059,
            "the account's authentication plugin cannot be loaded here: ALTER USER … IDENTIFIED WITH "
            "caching_sha2_password (mysql_native_password on MariaDB and before MySQL 8.0)"},

@@ -54,7 +54,7 @@ StepOutcome PlanRunner::planAgain()
         if (isTakenOver(saved) || !saved.ok())
             outcome = {saved.error(), saved.error().message};
     }
-    note(QStringLiteral("Looked again; %1").arg(outcome.text));
+    note(QStringLiteral("Checked again; %1").arg(outcome.text));
     if (outcome.status.ok()) {
         if (again->successor != m_result.plan.successor)
             m_result.successorBinlog = {};

@@ -85,7 +85,7 @@ bool PlanRunner::mayTakeBack()
         return true;
     m_handedOver = true;
     m_result.errors.append(
-        QStringLiteral("nothing was taken back, because the plan may be another process's by now: %1; "
+        QStringLiteral("nothing was rolled back, because the plan may be another process's by now: %1; "
                        "the node that leads when the backend is back does it")
             .arg(ours.error().message));
     logError(m_result.errors.last());

@@ -138,7 +138,7 @@ Execution PlanRunner::finish(const UnfinishedPlan &left)
             resumeOthers(record);
     }
     m_result.successorBinlog = placeOfPromotion(left.steps, left.plan.successor);
-    note(QStringLiteral("Going on where the former process stopped, at stage %1").arg(first + 1));
+    note(QStringLiteral("Continuing where the former process stopped, at stage %1").arg(first + 1));
     return concluded(walk(first));
 }
 
@@ -249,8 +249,8 @@ void PlanRunner::endEarly(int index, const QList<Ended> &ended)
         takeBack(m_done);
     else if (isPromotion(ended) && m_result.plan.isSwitch())
         m_result.errors.append(
-            QStringLiteral("%1 stays read-only, because %2 may take writes by now and does not tell. If it does "
-                           "not, let %1 take them again: set-writeable -i %1")
+            QStringLiteral("%1 stays read-only, because %2 may accept writes by now and is unreachable. If it does "
+                           "not, make %1 writable again: set-writeable -i %1")
                 .arg(m_result.plan.oldMaster.toString(), m_result.plan.successor.toString()));
 }
 
@@ -329,7 +329,7 @@ void PlanRunner::resumeOthers(const StepRecord &record)
     if (m_handedOver || !stopsOtherLinks(record.prior))
         return;
     const StepOutcome resumed = resumeOtherLinks(m_jobs, record.step, record.prior);
-    note(QStringLiteral("Other links of %1: %2").arg(record.step.target.toString(), resumed.text));
+    note(QStringLiteral("Other channels of %1: %2").arg(record.step.target.toString(), resumed.text));
     if (!resumed.status.ok())
         m_result.errors.append(QStringLiteral("replication from other masters may be stopped on %1 (start-replica): %2")
                                    .arg(record.step.target.toString(), resumed.text));
@@ -405,7 +405,8 @@ Status PlanRunner::begin(StepRecord &record)
             ErrorCode::Refused,
             QStringLiteral("not begun, because the backend cannot record it: %1").arg(recorded.error().message)};
     }
-    logError(QStringLiteral("Going on past the point of no return without a record: %1").arg(recorded.error().message));
+    logError(
+        QStringLiteral("Continuing past the point of no return without a record: %1").arg(recorded.error().message));
     return Done{};
 }
 
@@ -551,9 +552,9 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         const bool isBlocked = outcome.status.error().code == ErrorCode::Refused && outcome.status.error().native == 0;
         const bool isClosed = record.step.kind == StepKind::SetReadOnly || record.step.kind == StepKind::EndWriting;
         m_result.errors.append(
-            QStringLiteral("could not take back %1 of %2: %3").arg(toString(record.step.kind), server, outcome.text)
+            QStringLiteral("could not roll back %1 of %2: %3").arg(toString(record.step.kind), server, outcome.text)
             + (isClosed && !isBlocked
-                   ? QStringLiteral(". It is read-only until somebody lets it take writes: set-writeable -i %1")
+                   ? QStringLiteral(". It is read-only until somebody makes it writable: set-writeable -i %1")
                          .arg(server)
                    : QString()));
         return;

@@ -44,7 +44,8 @@ private:
                 u"with authentication enabled, etcd's JSON gateway refuses a client certificate that has a common "
                 "name; use one without a CN as KVSSLCertFile, with EtcdUser and EtcdPassword"_s;
         else if (reply.text.contains(u"user name") || reply.text.contains(u"auth") || reply.status == 403)
-            reply.text += u"; check EtcdUser, EtcdPassword and the user's right to write below KVClusterMasterPrefix"_s;
+            reply.text +=
+                u"; check EtcdUser, EtcdPassword and the user's permission to write below KVClusterMasterPrefix"_s;
         return reply.error();
     }
 

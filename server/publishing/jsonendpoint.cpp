@@ -64,7 +64,7 @@ Status JsonEndpoint::awaitAnswer(QNetworkReply &reply) const
         loop.exec();
     if (!reply.isFinished()) {
         reply.abort();
-        return Error{ErrorCode::Timeout, u"no answer within "_s + toHumanText(m_timeout)};
+        return Error{ErrorCode::Timeout, u"no response within "_s + toHumanText(m_timeout)};
     }
     if (!untrusted.isEmpty())
         return Error{ErrorCode::Unreachable,
@@ -83,7 +83,7 @@ QUrl endpointUrl(const QString &address, const QString &scheme)
 Error JsonEndpoint::Reply::error() const
 {
     return {status >= 500 ? ErrorCode::Unreachable : ErrorCode::Refused,
-            u"it answers with status %1: %2"_s.arg(QString::number(status), text), status};
+            u"it responds with status %1: %2"_s.arg(QString::number(status), text), status};
 }
 
 JsonEndpoint::JsonEndpoint(QString keys, TlsFiles tls, Duration timeout)

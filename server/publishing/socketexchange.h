@@ -21,7 +21,7 @@ Result<QByteArray> exchangeOnce(Socket &socket, const QByteArray &request, Durat
     while (!limit.hasExpired() && socket.waitForReadyRead(int(limit.remainingTime())))
         response += socket.readAll();
     if (socket.state() == Socket::ConnectedState)
-        return Error{ErrorCode::Timeout, QStringLiteral("no answer within ") + toHumanText(timeout)};
+        return Error{ErrorCode::Timeout, QStringLiteral("no response within ") + toHumanText(timeout)};
     return response;
 }
 

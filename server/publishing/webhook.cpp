@@ -143,7 +143,8 @@ Duration WebhookSender::pauseAfter(const Result<WebhookResponse> &failure, Durat
     const WebhookResponse response = failure.valueOr({});
     if (before == Duration::zero() && !m_wake.closed())
         logError(u"The %1 does not accept events; Baton keeps them and tries again: %2."_s.arg(
-            m_spec.name, failure.ok() ? u"it answers with status %1"_s.arg(response.status) : failure.error().message));
+            m_spec.name,
+            failure.ok() ? u"it responds with status %1"_s.arg(response.status) : failure.error().message));
     const bool isOverloaded = response.status == 429 || response.status == 502 || response.status == 504;
     return std::max(response.retryAfter,
                     std::clamp(2 * before, (isOverloaded ? 5 : 1) * m_firstPause, 300 * m_firstPause));

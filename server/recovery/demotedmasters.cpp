@@ -184,7 +184,7 @@ void DemotedMasters::hindered(const InstanceKey &key, const QString &why)
             return;
         last = now;
     }
-    logError(QStringLiteral("Two servers may take writes: the demoted master %1 is not read-only yet; in the way: %2")
+    logError(QStringLiteral("Two servers may accept writes: the demoted master %1 is not read-only yet; in the way: %2")
                  .arg(key.toString(), why));
 }
 

@@ -31,10 +31,10 @@ QString logsText(Session &session, const Instance &demoted, const Divergence &ow
 QString divergenceText(Session &session, const Instance &demoted, const std::optional<Divergence> &own)
 {
     if (!own)
-        return QStringLiteral("what it has that its successor has not is unknown");
+        return QStringLiteral("its errant transactions are unknown");
     if (own->count == 0)
-        return QStringLiteral("it has nothing that its successor has not");
-    return QStringLiteral("it has %1 %2 that its successor has not: %3%4")
+        return QStringLiteral("it has no errant transactions");
+    return QStringLiteral("it has %1 %2 that the new master lacks: %3%4")
         .arg(QString::number(own->count), own->count == 1 ? u"transaction" : u"transactions", own->gtids,
              logsText(session, demoted, *own));
 }
@@ -76,7 +76,7 @@ Status Recoverer::cutOff(const InstanceKey &master) const
         std::this_thread::sleep_for(20ms);
     }
     return Error{ErrorCode::Conflict,
-                 QStringLiteral("%1 may take writes again at any moment: %2").arg(master.toString(), inTheWay), 0};
+                 QStringLiteral("%1 may accept writes again at any moment: %2").arg(master.toString(), inTheWay), 0};
 }
 
 bool Recoverer::isHarmless(const Server &demoted) const
@@ -153,7 +153,7 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
         return;
     if (server && isFenced(server->marks))
         return audit(QStringLiteral("fence"),
-                     QStringLiteral("%1 takes writes in a fenced cluster: %2").arg(key.toString(), ended.text));
+                     QStringLiteral("%1 accepts writes in a fenced cluster: %2").arg(key.toString(), ended.text));
     const std::optional<Recovery> recovery = endedRecoveryOf(key);
     QList<ServerPtr> others;
     for (const InstanceKey &participant : recovery ? recovery->participating : QList<InstanceKey>{}) {
@@ -230,7 +230,8 @@ void Recoverer::reopen(const InstanceKey &key) const
             return Done{};
         });
     if (done.ok())
-        logWarning(QStringLiteral("%1 takes writes again: no other server has taken over from it").arg(key.toString()));
+        logWarning(
+            QStringLiteral("%1 accepts writes again: no other server has taken over from it").arg(key.toString()));
     else
         logError(
             QStringLiteral(

@@ -81,7 +81,7 @@ Status PlannedSwitch::stillStands()
     if (!*writes)
         return catchUpAgain();
     return Error{ErrorCode::Conflict,
-                 QStringLiteral("%1 takes writes again since PreFailoverProcesses ran").arg(m_master.toString()), 0};
+                 QStringLiteral("%1 accepts writes again since PreFailoverProcesses ran").arg(m_master.toString()), 0};
 }
 
 /// Lets the successor catch up once more: accounts that ignore read_only could write while hooks ran, and a hook may use one.
@@ -135,8 +135,8 @@ QString PlannedSwitch::ownOfMaster()
             return {};
         std::this_thread::sleep_for(50ms);
     }
-    return QStringLiteral("%1 has %2 transactions that %3 has not: %4. Somebody wrote there who may ignore read_only. "
-                          "Copy it anew when they are no longer needed: rebuild -i %1")
+    return QStringLiteral("%1 has %2 transactions that %3 lacks: %4. Somebody wrote there who may ignore read_only. "
+                          "Rebuild it when they are no longer needed: rebuild -i %1")
         .arg(m_master.toString(), QString::number(own->count), m_successor.toString(), own->gtids);
 }
 
@@ -152,7 +152,7 @@ Status PlannedSwitch::runHooks(const Step &step)
         m_hasToldHooks = true;
     if (ran.ok() || !emergency || masterWrites().ok())
         return ran;
-    note(QStringLiteral("Going on although a hook failed, because %1 does not answer since: %2")
+    note(QStringLiteral("Continuing although a hook failed, because %1 does not respond since: %2")
              .arg(m_master.toString(), ran.error().message));
     return Done{};
 }

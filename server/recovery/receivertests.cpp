@@ -21,8 +21,8 @@ Plan receiverTestPlan(const Cluster &cluster, const InstanceKey &replica, const 
     plan.kind = kReceiverTestKind;
     plan.clusterName = cluster.name;
     plan.oldMaster = master;
-    plan.summary = QStringLiteral("restart the receiver of %1").arg(replica.toString());
-    plan.stages.append(Stage{QStringLiteral("Restart the receiver"), {step}, false, false});
+    plan.summary = QStringLiteral("restart the IO thread of %1").arg(replica.toString());
+    plan.stages.append(Stage{QStringLiteral("Restart the IO thread"), {step}, false, false});
     return plan;
 }
 
@@ -91,18 +91,18 @@ void recordTest(const RecoveryParts &parts, const Plan &plan, StepRecord record,
     record.ended = parts.clock.wall();
     record.outcome = restarted.ok() ? QStringLiteral("restarted") : restarted.error().message;
     const auto tell = restarted.ok() ? logInfo : logWarning;
-    tell(QStringLiteral("Receiver test on %1 for %2: %3")
+    tell(QStringLiteral("IO thread test on %1 for %2: %3")
              .arg(replica.toString(), plan.oldMaster.toString(), record.outcome));
     if (record.started != Wall{}) {
         (void)parts.plans.endStep(record);
         // Upstream's word, so that searches for it find this.
         (void)parts.audit.add({0, record.ended, QStringLiteral("emergently-restart-replication-topology-instance"),
                                replica, plan.clusterName,
-                               QStringLiteral("its receiver, %1: %2").arg(record.step.why, record.outcome)});
+                               QStringLiteral("its IO thread, %1: %2").arg(record.step.why, record.outcome)});
     }
     // While the receiver stays stopped, the plan stays open: the next start of Baton tries again to start it.
     if (staysStopped)
-        logError(QStringLiteral("The receiver of %1 stays stopped: %2; start it when its relay log is applied")
+        logError(QStringLiteral("The IO thread of %1 stays stopped: %2; start it when its relay log is applied")
                      .arg(replica.toString(), record.outcome));
     else
         (void)parts.plans.closePlan(record.recoveryUid, restarted.ok() ? PlanState::Done : PlanState::Failed,
@@ -122,7 +122,7 @@ void Recoverer::testReceiver(const Cluster &cluster, const InstanceKey &replica)
     StepRecord record{uid, 0, plan.stages.first().steps.first(), StepState::Planned, {}, {}, {}, {}, {}};
     if (const Status saved = m_parts.plans.savePlan(uid, plan, m_parts.clock.wall(), PlanState::Open, Holding::Nothing);
         !saved.ok()) {
-        logError(QStringLiteral("The receiver of %1 is not restarted as a test: %2")
+        logError(QStringLiteral("The IO thread of %1 is not restarted as a test: %2")
                      .arg(replica.toString(), saved.error().message));
         noteReceiverTest(replica, saved, false);
         return;

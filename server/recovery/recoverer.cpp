@@ -75,7 +75,7 @@ QStringList reasonsFor(const Finding &finding, const Plan &forecast)
                             .arg(toString(finding.code), finding.key().toString(),
                                  finding.evidence.why.isEmpty() ? finding.description : finding.evidence.why)};
     for (const Witness &witness : finding.evidence.witnesses)
-        reasons << QStringLiteral("Witness %1, %2 ago: %3: %4")
+        reasons << QStringLiteral("Evidence from %1, %2 ago: %3: %4")
                        .arg(witness.key.toString(), toHumanText(witness.age), toString(witness.testimony),
                             witness.said);
     return reasons << QStringLiteral("Plan: %1").arg(forecast.summary);
@@ -284,7 +284,9 @@ RecoveryEnd Recoverer::recover(const FindingView &view, const ClusterPtr &judged
     if (const QStringList more = followersBeside(*judged, *cluster, finding.key()); !order && !more.isEmpty())
         return {false,
                 false,
-                {Gate::EvidenceLacking, QStringLiteral("%1 was found to follow it, too").arg(more.join(u", ")), {}}};
+                {Gate::EvidenceLacking,
+                 QStringLiteral("%1 was found to replicate from it, too").arg(more.join(u", ")),
+                 {}}};
     Forecast known = forecast(*planner, finding, cluster, settings->policy, order);
     if (known.plan.ok() && order && !order->confirmed.isEmpty() && order->confirmed != known.plan->hash())
         return {false,
@@ -434,16 +436,17 @@ Status Recoverer::stillStands(const Finding &finding, Mono admitted) const
 {
     const InstanceKey &failed = finding.key();
     if (!m_parts.watch.awaitRound(2s))
-        return Error{ErrorCode::Conflict, QStringLiteral("the watch does not move"), 0};
+        return Error{ErrorCode::Conflict, QStringLiteral("probing makes no progress"), 0};
     if (m_parts.watch.voidBefore() > admitted)
-        return Error{ErrorCode::Conflict, QStringLiteral("Baton was suspended since the gate opened"), 0};
+        return Error{ErrorCode::Conflict, QStringLiteral("Baton was suspended since the preconditions were checked"),
+                     0};
     const ServerPtr master = m_parts.watch.fleet()->find(failed);
     if (finding.code == AnalysisCode::UnwritableMaster)
         return master && writeTroubleOf(*master)
             ? Status(Done{})
             : Error{ErrorCode::Conflict, QStringLiteral("%1 can write again, or is dead").arg(failed.toString()), 0};
     if (master && master->observation.failingSince == kNever)
-        return Error{ErrorCode::Conflict, QStringLiteral("%1 answers again").arg(failed.toString()), 0};
+        return Error{ErrorCode::Conflict, QStringLiteral("%1 responds again").arg(failed.toString()), 0};
     return Done{};
 }
 
@@ -500,7 +503,7 @@ void Recoverer::settle(Recovery recovery, const Execution &execution, const Find
          execution.successful
              ? QStringLiteral("Recovered in %1: %2").arg(toHumanText(took), achievementOf(recovery, execution))
              : QStringLiteral("Not recovered after %1%2: %3")
-                   .arg(toHumanText(took), execution.undone ? QStringLiteral(", everything taken back") : QString(),
+                   .arg(toHumanText(took), execution.undone ? QStringLiteral(", everything rolled back") : QString(),
                         recovery.errors.join(u"; ")));
     markUnattached(execution, settings()->policy, m_parts.nodeHost, m_parts.decisions, m_parts.clock.wall());
     storeEnd(recovery, execution);
@@ -553,9 +556,10 @@ void Recoverer::recordShadowPlan(const FindingView &view, const Cluster &cluster
                                             settings()->policy, PlanPhase::Whole, FailoverTerms());
     const QString text = plan.ok() ? plan->summary : plan.error().message;
     const bool tests = view.finding.evidence.asksForTests();
-    logWarning(QStringLiteral("Shadow mode: would %1recover %2 on %3: %4")
-                   .arg(tests ? QStringLiteral("restart receivers as a test and, if they cannot connect, ") : QString(),
-                        toString(view.finding.code), view.finding.key().toString(), text));
+    logWarning(
+        QStringLiteral("Shadow mode: would %1recover %2 on %3: %4")
+            .arg(tests ? QStringLiteral("restart IO threads as a test and, if they cannot connect, ") : QString(),
+                 toString(view.finding.code), view.finding.key().toString(), text));
     if (!plan.ok())
         return;
     const Wall now = m_parts.clock.wall();

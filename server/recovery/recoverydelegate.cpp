@@ -66,7 +66,7 @@ Status RecoveryDelegate::objectionTo(const Step &step)
     if (step.kind != StepKind::MakeReadOnly || step.target != m_recovery.oldMaster)
         return Done{};
     return Error{ErrorCode::Conflict,
-                 QStringLiteral("%1 answers and was made read-only; it is not dead").arg(step.target.toString()), 0};
+                 QStringLiteral("%1 responds and was made read-only; it is not dead").arg(step.target.toString()), 0};
 }
 
 Status RecoveryDelegate::runHooks(const Step &step)

@@ -115,7 +115,7 @@ decision::RecoveryEnding endingOf(const Execution &execution)
     if (execution.plan.isSwitch())
         ending.acknowledgement = Recovery::kPlanned.toString();
     else if (!execution.successful && !execution.pastNoReturn)
-        ending.acknowledgement = execution.undone ? QStringLiteral("nothing was changed: everything was taken back")
+        ending.acknowledgement = execution.undone ? QStringLiteral("nothing was changed: everything was rolled back")
                                                   : QStringLiteral("no replica was promoted");
     return ending;
 }

@@ -116,7 +116,7 @@ std::optional<PlanState> endWithoutSteps(const UnfinishedPlan &left)
         // A copy goes on without Baton, or is broken off: that server is read-only and alone in any case.
         logWarning(
             QStringLiteral("A former process left \"%1\" unfinished. If %2 is a whole copy: rejoin -i %2; if not, "
-                           "begin anew: rebuild -i %2")
+                           "begin again: rebuild -i %2")
                 .arg(left.plan.summary, left.plan.order.server.toString()));
         return PlanState::Failed;
     }
@@ -164,8 +164,9 @@ bool Recoverer::resume(const UnfinishedPlan &found)
     }
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
     const bool passed = decideToFinish(jobs, left, m_parts.plans.isReplicated());
-    logWarning(QStringLiteral("A former process left \"%1\" unfinished; %2")
-                   .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("taking it back")));
+    logWarning(
+        QStringLiteral("A former process left \"%1\" unfinished; %2")
+            .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("rolling it back")));
     const Finding finding = findingOf(left.recovery, left.plan.oldMaster);
     if (left.plan.isSwitch())
         releaseOldMaster(jobs, left.plan.oldMaster, passed);

@@ -19,12 +19,12 @@ constexpr Duration kAskBudget = 3s;
 
 Error noAccount(const InstanceKey &key, const QString &why)
 {
-    return {
-        ErrorCode::Conflict,
-        QStringLiteral("%1 does not tell by which account it replicates%2. Set ReplicationCredentialsQuery, or let the "
-                       "new replica have its account already (CHANGE MASTER)")
-            .arg(key.toString(), why),
-        0};
+    return {ErrorCode::Conflict,
+            QStringLiteral(
+                "%1 does not report by which account it replicates%2. Set ReplicationCredentialsQuery, or let the "
+                "new replica have its account already (CHANGE MASTER)")
+                .arg(key.toString(), why),
+            0};
 }
 
 /// Five values: user, password and three TLS files (CA, certificate, key); empty where the query returns fewer columns.
@@ -252,7 +252,7 @@ StepOutcome attach(ServerJob &job, const Entrance &to, Threads starts, const Clo
     if (done.status.ok() || !done.status.error().message.contains(u"fatal error 1236"))
         return done;
     Error error = done.status.error();
-    error.message += QStringLiteral("; copy it anew: rebuild -i %1").arg(job.instance.key.toString());
+    error.message += QStringLiteral("; rebuild it: rebuild -i %1").arg(job.instance.key.toString());
     return failed(error);
 }
 
@@ -277,7 +277,7 @@ QString describeOwn(ServerJobs &jobs, const InstanceKey &replica, const Instance
         if (!own || own->count == 0)
             return {};
         if (patience.passed(jobs.clock().now()))
-            return QStringLiteral("; it has %1 transactions that %2 has not: %3")
+            return QStringLiteral("; it has %1 transactions that %2 lacks: %3")
                 .arg(QString::number(own->count), master.toString(), own->gtids);
         std::this_thread::sleep_for(20ms);
     }

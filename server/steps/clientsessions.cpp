@@ -371,7 +371,7 @@ Result<QStringList> writersInTheWay(Session &session, const ServerVersion &versi
     BATON_TRY(found, openTransactions(session, sessions));
     for (const ServerSession &one : clientsAmong(sessions)) {
         if (changesTables(one))
-            found << describeSession(one, QStringLiteral("a change of tables"), one.seconds);
+            found << describeSession(one, QStringLiteral("a DDL statement"), one.seconds);
     }
     // Where performance_schema is off or unreadable, locked tables show only when read_only is set and has to wait.
     if (dialectFor(version).rights != RightsFamily::MySql8)

@@ -45,7 +45,7 @@ Status installPlugin(ServerJob &job)
     if (installed.ok())
         return Done{};
     return installed.error().within(QStringLiteral("%1 lacks the clone plugin, and Baton cannot install it (the file "
-                                                   "is mysql_clone.so, the rights are those of: baton grants)")
+                                                   "is mysql_clone.so, the privileges are those of: baton grants)")
                                         .arg(job.instance.key.toString()));
 }
 
@@ -76,8 +76,8 @@ Error givenUp(const InstanceKey &server, bool ending)
     const QString why = ending ? QStringLiteral("Baton is being stopped") : QStringLiteral("it took too long");
     return {
         ErrorCode::Timeout,
-        QStringLiteral("%1 before %2 was a whole copy. That server stays read-only; when it answers, see whether it "
-                       "has become one (rejoin), or begin anew (rebuild)")
+        QStringLiteral("%1 before %2 was a whole copy. That server stays read-only; when it responds, see whether it "
+                       "has become one (rejoin), or begin again (rebuild)")
             .arg(why, server.toString()),
         0};
 }
@@ -111,7 +111,7 @@ Error brokenOff(const InstanceKey &server, const Error &why)
     return {
         ErrorCode::Conflict,
         QStringLiteral("%1 has lost its data and did not get all of the new ones: %2. It stays read-only; once that "
-                       "is mended: rebuild -i %1")
+                       "is fixed: rebuild -i %1")
             .arg(server.toString(), why.message),
         why.native};
 }
@@ -155,7 +155,7 @@ StepOutcome readyAsCopy(ServerJob &job, const InstanceKey &donor)
 {
     const QString name = job.instance.key.toString();
     if (!job.instance.readOnly)
-        return failed({ErrorCode::Refused, QStringLiteral("%1 takes writes, which would be lost").arg(name), 0});
+        return failed({ErrorCode::Refused, QStringLiteral("%1 accepts writes, which would be lost").arg(name), 0});
     const auto ready = [&]() -> Status {
         BATON_CHECK(installPlugin(job));
         BATON_CHECK(job.link.execute(
@@ -232,7 +232,7 @@ StepOutcome awaitCopy(ServerJobs &jobs, const Step &step, const StepOptions &opt
     Server above;
     above.instance = *master;
     return ended(checkHasNothingOfItsOwn(*copy, std::make_shared<const Server>(above)),
-                 QStringLiteral("is read-only, and has nothing that %1 has not").arg(step.other.toString()));
+                 QStringLiteral("is read-only, and has nothing that %1 lacks").arg(step.other.toString()));
 }
 
 } // namespace baton

@@ -40,7 +40,7 @@ Status checkOneDomain(const Instance &instance)
     if (behind <= 1 || instance.replication.gtidUse != GtidUse::MariaDb)
         return Done{};
     return Error{ErrorCode::Conflict,
-                 QStringLiteral("%1 has transactions of %2 domains to apply, and its applier stands")
+                 QStringLiteral("%1 has transactions of %2 domains to apply, and its SQL thread is stopped")
                      .arg(instance.key.toString())
                      .arg(behind),
                  0};
@@ -114,7 +114,7 @@ Status applierError(const Instance &instance)
     if (!isStopped(link.sqlThread) || link.lastSqlErrno == 0)
         return Done{};
     return Error{ErrorCode::Conflict,
-                 QStringLiteral("the applier of %1 has stopped: %2").arg(instance.key.toString(), link.lastSqlError),
+                 QStringLiteral("the SQL thread of %1 has stopped: %2").arg(instance.key.toString(), link.lastSqlError),
                  0};
 }
 
@@ -227,7 +227,7 @@ StepOutcome restartThreads(ServerJob &job, const QJsonObject &prior)
             return failed(started.error());
     }
     if (!prior.value(u"receiver").toBool())
-        return {Done{}, QStringLiteral("its receiver was stopped before")};
+        return {Done{}, QStringLiteral("its IO thread was stopped before")};
     return ended(executeEither(job, words.startReceiverBriefly(), words.startReceiver()),
                  byCoordinates ? QStringLiteral(
                      "its threads run as before, by coordinates: started with GTID it would have lost what "
@@ -289,7 +289,7 @@ StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior)
         return {Done{},
                 QStringLiteral("it goes on applying what it has received, by coordinates and without its delay of %1 s")
                     .arg(prior.value(u"delay").toInteger())};
-    return ended(restoreLink(job, prior), QStringLiteral("its link is as before"));
+    return ended(restoreLink(job, prior), QStringLiteral("its replication settings are restored"));
 }
 
 ProgressDeadline deadlineOf(const Step &step, const Policy &policy, Mono now)

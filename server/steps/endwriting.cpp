@@ -75,7 +75,7 @@ Status checkIsDemoted(Session &link, const Instance &demoted)
     if (demoted.serverId == 0 || id == demoted.serverId)
         return Done{};
     return Error{ErrorCode::Conflict,
-                 QStringLiteral("another server answers there now (server_id %1, not %2) and is left alone")
+                 QStringLiteral("another server responds there now (server_id %1, not %2) and is left alone")
                      .arg(id)
                      .arg(demoted.serverId),
                  0};

@@ -42,7 +42,7 @@ StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
             constexpr Duration kLongest = 3s;
             if (!deadline.passed(clock.now() + kLongest))
                 writeTablesOut(job);
-            return {Done{}, QStringLiteral("no session's work would be broken off")};
+            return {Done{}, QStringLiteral("no session's work would be interrupted")};
         }
         constexpr Duration kLook = 500ms; // what another look may take
         if (deadline.passed(clock.now() + kLook))
@@ -68,7 +68,7 @@ StepOutcome setReadOnly(ServerJob &job, const Policy &policy)
         return ended(done, QStringLiteral("made read-only"));
     (void)job.link.execute(patience + QStringLiteral("DEFAULT"));
     return failed({ErrorCode::Conflict,
-                   QStringLiteral("%1 takes writes as before, because a session holds a lock: %2")
+                   QStringLiteral("%1 accepts writes as before, because a session holds a lock: %2")
                        .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)),
                    0});
 }
@@ -189,7 +189,7 @@ StepOutcome endWriting(ServerJob &job, const ServerJobs::Line &another, const Po
     const QString why = inTheWay.isEmpty() ? fenced.error().message
                                            : QStringLiteral("these sessions cannot be ended: %1").arg(inTheWay);
     return failed({ErrorCode::Conflict,
-                   QStringLiteral("%1 takes writes as before: %2").arg(job.instance.key.toString(), why), 0});
+                   QStringLiteral("%1 accepts writes as before: %2").arg(job.instance.key.toString(), why), 0});
 }
 
 } // namespace baton

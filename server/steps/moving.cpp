@@ -37,7 +37,7 @@ QString whyNothingComes(ServerJobs &jobs, const Instance &replica)
         master, kAnswer, [](ServerJob &job) -> Result<Done> { return job.link.execute(QStringLiteral("DO 1")); });
     return answer.ok() || isProofOfLife(answer.error().native)
         ? QString()
-        : QStringLiteral("; its master %1 does not answer").arg(master.toString());
+        : QStringLiteral("; its master %1 does not respond").arg(master.toString());
 }
 
 /// What a replica has received, without errant transactions of its own, in a form that can be compared with what another server has.
@@ -167,8 +167,9 @@ StepOutcome awaitReceived(ServerJobs &jobs, const Step &step, Deadline deadline)
         if (!nothingComes.isEmpty() || deadline.passed(now))
             return failed(
                 {ErrorCode::Conflict,
-                 QStringLiteral("%1 has received %2 transactions that %3 lacks, and can go on there only when %3 has "
-                                "them: %4%5")
+                 QStringLiteral(
+                     "%1 has received %2 transactions that %3 lacks, and can continue there only when %3 has "
+                     "them: %4%5")
                      .arg(name, QString::number(missing), master, describeMissing(held, received), nothingComes),
                  0});
         std::this_thread::sleep_for(5ms);
@@ -183,7 +184,7 @@ Result<Place> placeFor(ServerJobs &jobs, const Step &step)
     const Place place{isMaster ? told.binlog : told.replication.executed, isMaster ? told.gtidExecuted : QString()};
     if (!place.at.isEmpty())
         return place;
-    return Error{ErrorCode::Conflict, QStringLiteral("%1 does not tell where its log stands").arg(teller.toString()),
+    return Error{ErrorCode::Conflict, QStringLiteral("%1 does not report its binlog position").arg(teller.toString()),
                  0};
 }
 
@@ -199,9 +200,9 @@ StepOutcome align(ServerJob &job, const Place &to, bool orFurther, const Clock &
     const QString name = job.instance.key.toString();
     const Coordinates &place = to.at;
     if (hasComeTo(job.instance, to))
-        return {Done{}, QStringLiteral("it stands there already")};
+        return {Done{}, QStringLiteral("it is at that position already")};
     if (place < job.instance.replication.executed)
-        return {Done{}, QStringLiteral("it is ahead, and the other one comes to where it stands")};
+        return {Done{}, QStringLiteral("it is ahead, and the other one catches up")};
     const bool isStarted = job.instance.replication.sqlThread == ThreadState::Stopped;
     if (isStarted) {
         if (const Status started = job.link.execute(wordsFor(job.instance).startUntil(place)); !started.ok())
@@ -212,7 +213,7 @@ StepOutcome align(ServerJob &job, const Place &to, bool orFurther, const Clock &
         const Replication &link = job.instance.replication;
         if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0)
             return failed({ErrorCode::Conflict,
-                           QStringLiteral("the applier of %1 has stopped: %2").arg(name, link.lastSqlError), 0});
+                           QStringLiteral("the SQL thread of %1 has stopped: %2").arg(name, link.lastSqlError), 0});
         if (deadline.passed(clock.now()))
             return failed({ErrorCode::Timeout,
                            QStringLiteral("%1 has come to %2 of its master's log in time, not to %3")
@@ -228,7 +229,7 @@ StepOutcome align(ServerJob &job, const Place &to, bool orFurther, const Clock &
         return ended(stopped, QStringLiteral("applied up to %1").arg(place.toString()));
     }
     return failed({ErrorCode::Conflict,
-                   QStringLiteral("%1 went past %2, to %3: its master takes writes of its own")
+                   QStringLiteral("%1 went past %2, to %3: its master accepts writes of its own")
                        .arg(name, place.toString(), job.instance.replication.executed.toString()),
                    0});
 }
@@ -272,7 +273,7 @@ StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, const Cl
         return failed(
             {ErrorCode::Conflict,
              QStringLiteral("not detached, because %1 of the transactions it has received wait to be applied; "
-                            "its receiver stays stopped")
+                            "its IO thread stays stopped")
                  .arg(countUnapplied(job.instance)),
              0});
     const ReplicationWords words = changeWordsFor(job);

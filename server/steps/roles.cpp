@@ -46,7 +46,7 @@ StepOutcome makeReadOnly(ServerJob &job, const Policy &policy)
 StepOutcome setWriteable(ServerJob &job, const WriteGate &gate)
 {
     const StepOutcome opened = job.instance.readOnly ? ended(gate.makeWritable(job), QStringLiteral("accepts writes"))
-                                                     : StepOutcome{Done{}, QStringLiteral("it was writeable already")};
+                                                     : StepOutcome{Done{}, QStringLiteral("it was writable already")};
     return job.instance.isReplica() ? opened : withItsEvents(job, opened);
 }
 
@@ -78,7 +78,7 @@ StepOutcome resetReplication(ServerJob &job)
     const Status stopped = stopThreads(job);
     const StepOutcome reset =
         ended(stopped.ok() ? job.link.execute(words.resetReplication()) : stopped,
-              QStringLiteral("forgot its master %1").arg(job.instance.replication.master.toString()));
+              QStringLiteral("no longer replicates from %1").arg(job.instance.replication.master.toString()));
     return job.instance.readOnly ? reset : withItsEvents(job, reset);
 }
 
@@ -109,7 +109,7 @@ StepOutcome reopen(ServerJob &job, const QJsonObject &prior, const WriteGate &ga
         return failed(freed.error());
     if (prior.value(QStringLiteral("readOnly")).toBool())
         return {Done{}, QStringLiteral("it was read-only before")};
-    return withItsEvents(job, ended(gate.makeWritable(job), QStringLiteral("writeable again")));
+    return withItsEvents(job, ended(gate.makeWritable(job), QStringLiteral("writable again")));
 }
 
 StepOutcome changeSemiSyncRole(ServerJob &job, const QString &what, bool isDemoted)

@@ -26,7 +26,7 @@ Status ServerJob::look(Extent extent)
         instance = channel ? seenThrough(result.instance, *channel) : result.instance;
     if (result.complete)
         return Done{};
-    return result.error.value_or(Error{ErrorCode::Internal, QStringLiteral("incomplete answer"), 0});
+    return result.error.value_or(Error{ErrorCode::Internal, QStringLiteral("incomplete response"), 0});
 }
 
 std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key)

@@ -114,7 +114,7 @@ public:
         cancel();
         give(key, nullptr);
         return Error{ErrorCode::Timeout,
-                     QStringLiteral("%1 did not answer within %2").arg(key.toString(), toHumanText(budget)), 0};
+                     QStringLiteral("%1 did not respond within %2").arg(key.toString(), toHumanText(budget)), 0};
     }
 
     /// Opens a connection for work that is about to come, unless there is one. Blocks. That work does not wait for it, and tells its errors.

@@ -76,10 +76,10 @@ QJsonObject priorOf(const Instance &instance, Extent read)
 StepOutcome stopReceiver(ServerJob &job)
 {
     if (job.instance.replication.ioThread == ThreadState::Stopped)
-        return {Done{}, QStringLiteral("the receiver was stopped already")};
+        return {Done{}, QStringLiteral("the IO thread was stopped already")};
     const ReplicationWords words = wordsFor(job.instance);
     return ended(executeEither(job, words.stopReceiverSoon(), words.stopReceiver()),
-                 QStringLiteral("receiver stopped"));
+                 QStringLiteral("IO thread stopped"));
 }
 
 /// Waits while the applier waits for a lock, for a second at most. Before it has that lock,
@@ -101,11 +101,12 @@ Status awaitLocks(ServerJob &job, const Clock &clock)
         else if (!hasWaited)
             break;
         else
-            return Error{ErrorCode::Conflict,
-                         QStringLiteral("the applier of %1 cannot stop while it waits for a lock: %2. End that session "
-                                        "(KILL), or wait")
-                             .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)),
-                         0};
+            return Error{
+                ErrorCode::Conflict,
+                QStringLiteral("the SQL thread of %1 cannot stop while it waits for a lock: %2. End that session "
+                               "(KILL), or wait")
+                    .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)),
+                0};
     }
     return Done{};
 }
@@ -231,7 +232,7 @@ StepOutcome takeBackReadOnly(ServerJob &job, const Undoing &undoing)
 
 StepOutcome takeBackLink(ServerJob &job, const Undoing &undoing)
 {
-    return ended(restoreLink(job, undoing.prior), QStringLiteral("its link is as before"));
+    return ended(restoreLink(job, undoing.prior), QStringLiteral("its replication settings are restored"));
 }
 
 /// The undo of a step that has none. canBeTakenBack() tells so beforehand.
@@ -405,7 +406,8 @@ StepOutcome carryOut(ServerJob &job, const Task &task)
         return failed(looked.error());
     // The caller has timed out: do not change the server now.
     if (task.deadline.passed(task.clock.now()))
-        return failed({ErrorCode::Timeout, QStringLiteral("%1 answered too late").arg(job.instance.key.toString()), 0});
+        return failed(
+            {ErrorCode::Timeout, QStringLiteral("%1 responded too late").arg(job.instance.key.toString()), 0});
     QJsonObject prior = priorOf(job.instance, row.reads);
     if (task.step.kind == StepKind::Drain)
         prior.insert(QStringLiteral("gtidOnly"), keepsGtidOnly(job));
@@ -501,7 +503,7 @@ bool canBeTakenBack(StepKind kind)
 
 QString describeLasting(const Step &step)
 {
-    return QStringLiteral("%1 of %2 cannot be taken back").arg(toString(step.kind), step.target.toString());
+    return QStringLiteral("%1 of %2 cannot be rolled back").arg(toString(step.kind), step.target.toString());
 }
 
 StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &options)

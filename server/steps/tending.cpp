@@ -39,13 +39,13 @@ Result<QString> failingGtid(ServerJob &job, const QRegularExpression &form,
     }
     return Error{
         ErrorCode::Conflict,
-        QStringLiteral("the relay log of %1 does not tell which transaction failed").arg(job.instance.key.toString()),
+        QStringLiteral("the relay log of %1 does not report which transaction failed").arg(job.instance.key.toString()),
         0};
 }
 
 StepOutcome skipByCounter(ServerJob &job)
 {
-    return ended(job.link.execute(wordsFor(job.instance).skipOne()), QStringLiteral("it leaves out one transaction"));
+    return ended(job.link.execute(wordsFor(job.instance).skipOne()), QStringLiteral("it skips one transaction"));
 }
 
 StepOutcome skipOnMySql(ServerJob &job)
@@ -63,7 +63,7 @@ StepOutcome skipOnMySql(ServerJob &job)
     const Status written = writeEmpty(job, *gtid);
     // The commit may have succeeded although its response was lost.
     const bool isSkipped = written.ok() || (job.look().ok() && hasApplied(job.instance, *gtid));
-    return ended(isSkipped ? Status(Done{}) : written, QStringLiteral("it leaves out %1").arg(*gtid));
+    return ended(isSkipped ? Status(Done{}) : written, QStringLiteral("it skips %1").arg(*gtid));
 }
 
 Result<MariaDbGtidPosition> replicaPosition(ServerJob &job)
@@ -91,7 +91,7 @@ StepOutcome skipOnMariaDb(ServerJob &job)
         const MariaDbGtidPosition after = position.merged(MariaDbGtidPosition::parse(*gtid).valueOr({}));
         return job.link.execute(QStringLiteral("SET GLOBAL gtid_slave_pos = %1").arg(sqlQuoted(after.toString())));
     });
-    return ended(skipped, QStringLiteral("it leaves out %1").arg(*gtid));
+    return ended(skipped, QStringLiteral("it skips %1").arg(*gtid));
 }
 
 /// The GTIDs in `executed` that are not in `errant`.
@@ -108,7 +108,7 @@ StepOutcome skipTransaction(ServerJob &job)
 {
     const Replication &link = job.instance.replication;
     if (link.lastSqlErrno == 0)
-        return {Done{}, QStringLiteral("its applier does not stand at an error any more")};
+        return {Done{}, QStringLiteral("its SQL thread is no longer stopped by an error")};
     if (link.gtidUse == GtidUse::MariaDb)
         return skipOnMariaDb(job);
     if (job.instance.supportsMySqlGtid())
@@ -135,7 +135,7 @@ StepOutcome eraseErrant(ServerJob &job, const QString &errant)
     const QString reset = wordsFor(job.instance).resetLogs();
     const QString known = expected->toString();
     return ended(job.link.execute(QStringLiteral("%1; SET GLOBAL gtid_purged = %2").arg(reset, sqlQuoted(known))),
-                 QStringLiteral("its binary logs begin anew, after %1").arg(known));
+                 QStringLiteral("its binary logs were reset, after %1").arg(known));
 }
 
 StepOutcome knowAgain(ServerJob &job, const QJsonObject &prior, const QString &errant)
@@ -269,12 +269,11 @@ StepOutcome startReplication(ServerJob &job, bool watches, const Clock &clock, D
     const Replication &link = job.instance.replication;
     while (watches && started.status.ok() && !hasAppliedAll(job.instance) && !soon.passed(clock.now())) {
         if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0)
-            return failed(
-                {ErrorCode::Conflict,
-                 QStringLiteral(
-                     "the applier of %1 has stopped again: %2. To leave that transaction out: skip-query -i %1")
-                     .arg(job.instance.key.toString(), link.lastSqlError),
-                 0});
+            return failed({ErrorCode::Conflict,
+                           QStringLiteral(
+                               "the SQL thread of %1 has stopped again: %2. To skip that transaction: skip-query -i %1")
+                               .arg(job.instance.key.toString(), link.lastSqlError),
+                           0});
         std::this_thread::sleep_for(5ms);
         if (const Status looked = job.look(); !looked.ok())
             return failed(looked.error());

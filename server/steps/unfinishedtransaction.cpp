@@ -82,7 +82,7 @@ Status dropUnfinished(ServerJob &job)
     const Status killed = job.link.execute(QStringLiteral("KILL %1").arg(*coordinator));
     if (!killed.ok())
         return killed.error().within(
-            QStringLiteral("the applier of %1 waits for the rest of a transaction for a minute, unless Baton's "
+            QStringLiteral("the SQL thread of %1 waits for the rest of a transaction for a minute, unless Baton's "
                            "account has SYSTEM_USER there")
                 .arg(job.instance.key.toString()));
     // A STOP that comes before the coordinator has ended makes it wait after all.

@@ -158,7 +158,7 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
         return failed(moves ? started.error().within(stands.arg(job.instance.key.toString(), name)) : started.error());
     }
     if (to.starts == Threads::Applier || to.starts == Threads::None)
-        return {Done{}, QStringLiteral("points to %1; its receiver was stopped by somebody and stays so").arg(name)};
+        return {Done{}, QStringLiteral("points to %1; its IO thread was stopped by somebody and stays so").arg(name)};
     const Status connected = awaitConnected(job, clock, deadline);
     if (connected.ok() || !lacksKeyOfMaster(link))
         return ended(connected, QStringLiteral("replicates from %1").arg(name));
@@ -167,7 +167,7 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
         return failed(done.error());
     return ended(
         awaitConnected(job, clock, deadline),
-        QStringLiteral("replicates from %1; its account needs the master's public key there, which its receiver "
+        QStringLiteral("replicates from %1; its account needs the master's public key there, which its IO thread "
                        "fetches from now on")
             .arg(name));
 }
@@ -188,7 +188,7 @@ StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids
         const Replication &link = job.instance.replication;
         if (link.lastSqlErrno != 0 && link.sqlThread == ThreadState::Stopped)
             return failed({ErrorCode::Conflict,
-                           QStringLiteral("the applier of %1 has stopped: %2")
+                           QStringLiteral("the SQL thread of %1 has stopped: %2")
                                .arg(job.instance.key.toString(), link.lastSqlError),
                            0});
         if (deadline.passed(clock.now()))

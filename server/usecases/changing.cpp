@@ -22,16 +22,17 @@ namespace {
 QString failureText(const QStringList &errors, bool undone)
 {
     const QString why = errors.isEmpty()
-        ? QStringLiteral("it was broken off; the log of the active node tells what is left to do")
+        ? QStringLiteral("it was interrupted; the log of the leader shows what is left to do")
         : errors.join(QStringLiteral("; "));
-    return why + (undone ? QStringLiteral(". Everything was taken back") : QString());
+    return why + (undone ? QStringLiteral(". Everything was rolled back") : QString());
 }
 
 /// A plan is stored before any server is touched: when storing fails, nothing was done.
 Error nothingDone(const Error &error)
 {
-    return error.code == ErrorCode::Storage ? error.within(QStringLiteral("nothing is done while the backend is away"))
-                                            : error;
+    return error.code == ErrorCode::Storage
+        ? error.within(QStringLiteral("nothing is done while the backend is unavailable"))
+        : error;
 }
 
 /// The end of a change, as the first request for it was told.

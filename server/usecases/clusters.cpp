@@ -15,7 +15,7 @@ Result<ServerPtr> knownMaster(const Cluster &cluster)
         return Error{ErrorCode::NotFound, QStringLiteral("No masters found in cluster %1").arg(cluster.name), 0};
     if (!master->everSeen && master->observation.lastAnswered == kNever)
         return Error{ErrorCode::NotFound,
-                     QStringLiteral("No masters found in cluster %1: %2, which its replicas name, has never answered")
+                     QStringLiteral("No masters found in cluster %1: %2, which its replicas name, has never responded")
                          .arg(cluster.name, master->key().toString()),
                      0};
     return master;

@@ -45,9 +45,10 @@ GateState leaderGate(const NodeFacts &node)
         return {Gate::NotLeader, true, {}, {}};
     if (!node.noQuorum.isEmpty())
         return {Gate::NotLeader, false, QStringLiteral("no raft quorum: %1").arg(node.noQuorum),
-                QStringLiteral("start the other raft nodes, or mend the network to them")};
+                QStringLiteral("start the other raft nodes, or fix the network to them")};
     if (!node.healthy && !node.isUnfit)
-        return {Gate::NotLeader, false, QStringLiteral("which node leads is not known while the backend is away"),
+        return {Gate::NotLeader, false,
+                QStringLiteral("which node leads is not known while the backend is unavailable"),
                 QStringLiteral("restore the backend database")};
     if (node.activeHostname.isEmpty())
         return {Gate::NotLeader, false, nobodyLeads().why, nobodyLeads().remedy};
@@ -129,8 +130,8 @@ QString summaryOf(const Explanation &told)
         const QString key = told.server->key().toString();
         const QString &error = told.server->observation.errorText;
         return contact == Contact::Never ? QStringLiteral("%1 has not been asked yet.").arg(key)
-            : error.isEmpty()            ? QStringLiteral("%1 does not answer.").arg(key)
-                                         : QStringLiteral("%1 does not answer: %2").arg(key, error);
+            : error.isEmpty()            ? QStringLiteral("%1 does not respond.").arg(key)
+                                         : QStringLiteral("%1 does not respond: %2").arg(key, error);
     }
     if (const QString stopped = stoppedReplicas(told); !stopped.isEmpty())
         return stopped;

@@ -39,8 +39,8 @@ QString contactOf(const Server &server, Mono now)
     const Observation &seen = server.observation;
     const QString key = server.key().toString();
     if (seen.lastAnswered == kNever)
-        return u"%1 never answered"_s.arg(key);
-    const QString text = u"%1 answered %2 ago"_s.arg(key, toHumanText(now - seen.lastAnswered));
+        return u"%1 never responded"_s.arg(key);
+    const QString text = u"%1 responded %2 ago"_s.arg(key, toHumanText(now - seen.lastAnswered));
     if (seen.valid())
         return text;
     return oneLine(seen.errorText.isEmpty() ? u"%1, not since"_s.arg(text)
@@ -68,11 +68,11 @@ void addFinding(QStringList &lines, const FindingView &view)
     if (!evidence.why.isEmpty())
         lines << u"    evidence: %1, %2"_s.arg(toString(evidence.verdict), withRemedy(evidence.why, evidence.remedy));
     for (const Witness &witness : evidence.witnesses)
-        lines << oneLine(u"witness %1: %2, %3 ago: %4"_s.arg(witness.key.toString(), toString(witness.testimony),
-                                                             toHumanText(witness.age), witness.said))
+        lines << oneLine(u"evidence from %1: %2, %3 ago: %4"_s.arg(witness.key.toString(), toString(witness.testimony),
+                                                                   toHumanText(witness.age), witness.said))
                      .prepend(u"    "_s);
-    lines << u"    gate: %1"_s.arg(
-        view.gate.open() ? u"open, a recovery may begin"_s
+    lines << u"    blocker: %1"_s.arg(
+        view.gate.open() ? u"none, a recovery may begin"_s
                          : u"%1, %2"_s.arg(toString(view.gate.gate), withRemedy(view.gate.why, view.gate.remedy)));
 }
 
@@ -83,12 +83,29 @@ void addPart(QStringList &lines, const QString &title, const QStringList &part)
         lines << QString() << title << part;
 }
 
+QString preconditionName(Gate gate)
+{
+    switch (gate) {
+    case Gate::Downtimed: return u"Not in downtime"_s;
+    case Gate::InMaintenance: return u"Not in maintenance"_s;
+    case Gate::NotLeader: return u"Leader"_s;
+    case Gate::BackendUnavailable: return u"Backend available"_s;
+    case Gate::GloballyDisabled: return u"Recoveries enabled"_s;
+    case Gate::FilteredOut: return u"Automatic failover on"_s;
+    case Gate::ShadowMode: return u"Not in shadow mode"_s;
+    case Gate::RecoveryInProgress: return u"No recovery running"_s;
+    case Gate::AntiFlapping: return u"No recent recovery"_s;
+    default: return toString(gate);
+    }
+}
+
 QStringList gateLines(const QList<GateState> &gates)
 {
     QStringList lines;
     for (const GateState &gate : gates)
-        lines << (gate.open ? u"  open    %1"_s.arg(toString(gate.gate))
-                            : u"  closed  %1: %2"_s.arg(toString(gate.gate), withRemedy(gate.why, gate.remedy)));
+        lines << (gate.open ? u"  %1: ok"_s.arg(preconditionName(gate.gate))
+                            : u"  %1: NO, %2: %3"_s.arg(preconditionName(gate.gate), toString(gate.gate),
+                                                        withRemedy(gate.why, gate.remedy)));
     return lines;
 }
 
@@ -106,7 +123,7 @@ QString outcomeText(const Recovery &recovery)
         outcome = u"promoted %1"_s.arg(recovery.successor.toString());
     else if (recovery.end != Wall{})
         outcome = recovery.successful ? u"succeeded"_s : u"failed"_s;
-    QStringList parts{recovery.wasPlanned() ? u"planned switch"_s : toString(recovery.code), outcome};
+    QStringList parts{recovery.wasPlanned() ? u"switchover"_s : toString(recovery.code), outcome};
     if (!recovery.lostReplicas.isEmpty())
         parts << u"%1 lost"_s.arg(recovery.lostReplicas.size());
     parts += recovery.errors;
@@ -132,7 +149,7 @@ QString explanationText(const Explanation &told, const StandingHistory &history,
         decisions << recordLine(entry.at, entry.key, u"%1: %2"_s.arg(entry.type, entry.message));
     addPart(lines, u"What is wrong"_s, findings);
     if (told.server)
-        addPart(lines, u"Gates that a recovery of %1 passes"_s.arg(told.server->key().toString()),
+        addPart(lines, u"Preconditions for a recovery of %1"_s.arg(told.server->key().toString()),
                 gateLines(gatesWithRecord(told, history)));
     addPart(lines, u"Recoveries"_s, recoveries);
     addPart(lines, u"What was found"_s, analyses);

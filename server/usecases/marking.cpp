@@ -53,7 +53,7 @@ Result<QJsonObject> Marking::decide(const Decision &decision, const About &about
         return Error{ErrorCode::Storage,
                      (mayHold || outcome.mayHold
                           ? QStringLiteral("the backend did not say whether this was stored, ask again: %1")
-                          : QStringLiteral("this was not stored, as the backend is away or refuses it: %1"))
+                          : QStringLiteral("this was not stored, as the backend is unavailable or refuses it: %1"))
                          .arg(outcome.message)};
     const AuditEntry entry = audit(decision, about);
     if (m_onDecided)
@@ -157,7 +157,7 @@ Status Marking::setVirtualName(const QString &by, const InstanceKey &key, const 
     const bool spaced = std::any_of(name.begin(), name.end(), [](QChar c) { return c.isSpace(); });
     if (spaced || name.size() > kLongestText)
         return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("a virtual name is a host name: without blanks, at most %1 characters; not \"%2\"")
+                     QStringLiteral("a virtual name is a host name: without spaces, at most %1 characters; not \"%2\"")
                          .arg(kLongestText)
                          .arg(name)};
     BATON_CHECK(decide(
@@ -345,8 +345,8 @@ Result<QList<KeyValue>> Marking::submitMasters(const QString &by, const QList<Cl
         return shown;
     return Error{
         ErrorCode::Conflict,
-        QStringLiteral("stores and proxies are not told of %1: the published master does not answer, or is not in "
-                       "that cluster; try again when it answers")
+        QStringLiteral("stores and proxies are not notified of %1: the published master does not respond, or is not in "
+                       "that cluster; try again when it responds")
             .arg(withheld.join(u", "))};
 }
 

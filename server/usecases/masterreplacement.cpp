@@ -39,7 +39,7 @@ Status stillDead(ServerJobs &jobs, const InstanceKey &master)
     constexpr Duration kLook = 500ms;
     const Status answers = jobs.with<Done>(master, kLook, [](ServerJob &job) { return job.look(); });
     return answers.ok()
-        ? Status(Error{ErrorCode::Conflict, QStringLiteral("%1 answers again").arg(master.toString()), 0})
+        ? Status(Error{ErrorCode::Conflict, QStringLiteral("%1 responds again").arg(master.toString()), 0})
         : Status(Done{});
 }
 

@@ -27,10 +27,10 @@ QString errorOf(int number, const QString &text)
 QString applierTrouble(const QString &name, const QString &master, const Replication &link)
 {
     if (link.lastSqlError.isEmpty())
-        return u"%1 applies nothing of what %2 writes: its applier is stopped. start-replica -i %1 starts it."_s.arg(
+        return u"%1 applies nothing of what %2 writes: its SQL thread is stopped. start-replica -i %1 starts it."_s.arg(
             name, master);
-    return u"%1 has stopped applying what %2 writes: %3. Mend that and run start-replica -i %1; or leave the transaction out "
-           "with skip-query -i %1, or copy the server anew with rebuild -i %1."_s.arg(
+    return u"%1 has stopped applying what %2 writes: %3. Fix that and run start-replica -i %1; or skip the transaction "
+           "with skip-query -i %1, or rebuild the server with rebuild -i %1."_s.arg(
                name, master, errorOf(link.lastSqlErrno, link.lastSqlError));
 }
 
@@ -39,8 +39,8 @@ QString receiverTrouble(const QString &name, const QString &master, const Replic
     const bool isStopped = link.ioThread == ThreadState::Stopped;
     if (link.lastIoError.isEmpty())
         return isStopped
-            ? u"%1 receives nothing from %2: its receiver is stopped. start-replica -i %1 starts it."_s.arg(name,
-                                                                                                            master)
+            ? u"%1 receives nothing from %2: its IO thread is stopped. start-replica -i %1 starts it."_s.arg(name,
+                                                                                                             master)
             : QString(); // it is connecting
     const QString why = errorOf(link.lastIoErrno, link.lastIoError);
     if (lacksKeyOfMaster(link))
@@ -49,15 +49,15 @@ QString receiverTrouble(const QString &name, const QString &master, const Replic
     if (!isStopped)
         return u"%1 receives nothing from %2: %3. It tries again by itself."_s.arg(name, master, why);
     return lacksLogs(link)
-        ? u"%1 has stopped receiving from %2: %3. rebuild -i %1 copies the server anew."_s.arg(name, master, why)
-        : u"%1 has stopped receiving from %2: %3. Mend that and run start-replica -i %1."_s.arg(name, master, why);
+        ? u"%1 has stopped receiving from %2: %3. rebuild -i %1 clones the server again."_s.arg(name, master, why)
+        : u"%1 has stopped receiving from %2: %3. Fix that and run start-replica -i %1."_s.arg(name, master, why);
 }
 
 QString troubleOn(const QString &name, const Replication &link)
 {
     const QString master = link.master.toString();
     if (link.master.host.startsWith(u"//"))
-        return u"%1 is detached from its master: reattach-replica -i %1 takes that back."_s.arg(name);
+        return u"%1 is detached from its master: reattach-replica -i %1 undoes that."_s.arg(name);
     const QString applier = link.sqlThread == ThreadState::Stopped ? applierTrouble(name, master, link) : QString();
     const QString receiver = link.ioThread != ThreadState::Running ? receiverTrouble(name, master, link) : QString();
     // Threads that are both stopped without an error are started by the same command: one sentence is enough.

@@ -81,7 +81,7 @@ void ConfigurationReader::begin()
         QMetaObject::invokeMethod(
             &m_timer,
             [this, why = QString::fromLocal8Bit(error.what())] {
-                giveUp(QStringLiteral("no thread can be had: ") + why);
+                giveUp(QStringLiteral("cannot start a thread: ") + why);
             },
             Qt::QueuedConnection);
     }

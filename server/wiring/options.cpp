@@ -287,7 +287,7 @@ Result<Server> probeOnce(const Settings &settings, const InstanceKey &given)
     times.wall = clock.wall();
     if (!result.answered)
         return result.error.value_or(
-            Error{ErrorCode::Unreachable, QStringLiteral("%1 does not answer").arg(key.toString()), 0});
+            Error{ErrorCode::Unreachable, QStringLiteral("%1 does not respond").arg(key.toString()), 0});
     Server found = afterProbe(before, result, times);
     names.ownName(key, found.instance);
     names.stop(); // waits for the lookup that this may have begun

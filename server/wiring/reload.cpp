@@ -13,7 +13,7 @@ Error keptRunning(const Error &error)
 {
     for (const QString &problem : error.message.split(u'\n'))
         logError(problem);
-    logError(QStringLiteral("The configuration was not taken over; the running one stays."));
+    logError(QStringLiteral("The configuration was not applied; the running one stays."));
     return error;
 }
 

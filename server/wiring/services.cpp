@@ -337,11 +337,11 @@ Duration Services::followBackend(Wall theirs, Wall asked)
 {
     const Duration jump = clock.follow(theirs, asked);
     if (jump != Duration::zero() && std::chrono::abs(clock.ahead()) > 2s) // else it has just been set right
-        logWarning(
-            QStringLiteral("This machine's clock is %1 %2 the backend's. Durations are counted by the backend's; set "
-                           "this one right (timedatectl), because logs and certificates go by it.")
-                .arg(toHumanText(std::chrono::abs(clock.ahead())),
-                     clock.ahead() > Duration::zero() ? QStringLiteral("behind") : QStringLiteral("ahead of")));
+        logWarning(QStringLiteral(
+                       "This machine's clock is %1 %2 the backend's. Durations are counted by the backend's; correct "
+                       "this one (timedatectl), because logs and certificates go by it.")
+                       .arg(toHumanText(std::chrono::abs(clock.ahead())),
+                            clock.ahead() > Duration::zero() ? QStringLiteral("behind") : QStringLiteral("ahead of")));
     return jump;
 }
 

@@ -69,7 +69,7 @@ QString ServerPair::stateOf(const QString &name)
     if (!result.answered) // an idle connection may have ended with the server
         result = probe(*seen.session, seen.memory, seen.instance);
     if (!result.complete)
-        return u"%1 does not answer: %2"_s.arg(name).arg(result.error ? result.error->native : 0);
+        return u"%1 does not respond: %2"_s.arg(name).arg(result.error ? result.error->native : 0);
     const Instance &is = seen.instance = result.instance;
     m_version = is.version;
     m_writers.insert(is.version.isMariaDb() ? QString::number(is.serverId) : is.serverUuid, name);
@@ -95,7 +95,7 @@ QString ServerPair::stateOf(const QString &name)
     if (!link.masterGiven.isValid())
         return text;
     return text
-        + u" link: from=%1 (%2) as=%3 receiver %4 (%5) applier %6 (%7) delay=%8 received=%9"_s
+        + u" link: from=%1 (%2) as=%3 IO thread %4 (%5) SQL thread %6 (%7) delay=%8 received=%9"_s
               .arg(nameOf(link.masterGiven), m_writers.value(link.masterUuid), link.user, wordOf(link.ioThread))
               .arg(link.lastIoErrno)
               .arg(wordOf(link.sqlThread))

@@ -25,7 +25,7 @@ def arguments() -> argparse.Namespace:
                                      "fails, and you see who noticed what when, what was done, and what it cost.")
     parser.add_argument("--flavor", choices=list(FLAVOURS), default="mariadb", help="which servers (default: mariadb)")
     parser.add_argument("--fault", choices=list(FAULTS), default="kill9",
-                        help="kill9: the process dies; hang: it stops answering; isolate: the network drops its packets "
+                        help="kill9: the process dies; hang: it stops responding; isolate: the network drops its packets "
                              "(needs root)")
     parser.add_argument("--switch", action="store_true", help="nothing fails: a replica is moved, and the master hands over")
     parser.add_argument("--raft", action="store_true", help="three Batons joined by raft; their leader dies with the master")

@@ -12,12 +12,12 @@ from .story import Clock, Moment, Names, chapters, testimonies
 
 FAULT_WORDS = {
     "kill9": "kill -9 {pid}: the process of {name} is gone, its connections are closed",
-    "hang": "kill -STOP {pid}: {name} stands still; its connections stay open and nobody answers",
+    "hang": "kill -STOP {pid}: {name} hangs; its connections stay open and nothing responds",
     "isolate": "{name} is cut off: packets to and from it vanish, no connection is reset",
 }
 COME_BACK_WORDS = {
-    "kill9": "is started again, knows nothing of its successor, and would take writes",
-    "hang": "goes on where it stood, and still believes that it is the master",
+    "kill9": "is started again, knows nothing of the new master, and would accept writes",
+    "hang": "resumes, and still believes that it is the master",
     "isolate": "is on the network again, and still believes that it is the master",
 }
 LONGEST_WAIT = 120
@@ -37,7 +37,7 @@ class Show:
     # ---- before ------------------------------------------------------------------------------------
     def servers(self, took: float) -> None:
         settings = self.sandbox.settings
-        rows = [f"{node.name}  {node.address:<21} {'master, takes writes' if node.role == 'master' else 'replica of ' + node.source}"
+        rows = [f"{node.name}  {node.address:<21} {'master, writable' if node.role == 'master' else 'replica of ' + node.source}"
                 for node in self.sandbox.nodes]
         self.paper.block("\n".join(rows))
         self.paper.say(f"{count(len(rows), 'real server')} of {settings['flavor']} {settings['version']} started and "
@@ -48,7 +48,7 @@ class Show:
         paper.act("Baton discovers them")
         began = now()
         self.baton.start()
-        paper.say(f"{self.baton.binary} http: embedded SQLite, nothing else to set up; answers after {span((now() - began) * 1000)}.")
+        paper.say(f"{self.baton.binary} http: embedded SQLite, nothing else to set up; responds after {span((now() - began) * 1000)}.")
         began = now()
         self.baton.discover(seed.name)
         self.baton.wait_discovered("n1", len(self.sandbox.nodes))
@@ -142,7 +142,7 @@ class Show:
             paper.say(f"The recovery failed: {'; '.join(filter(None, entry['AllErrors']))}", "red", "bold")
             return False
         rows = [("fault to the first write accepted by the new master", span((first.at - self.at) * 1000)),
-                ("fault to every replica following it", span(whole) if whole else "no replica left"),
+                ("fault to every replica repointed", span(whole) if whole else "no replica left"),
                 ("transactions acknowledged to the client", f"{len(self.writer.acks()):,}"),
                 (f"of these missing on {successor}: lost", f"{len(lost):,}")]
         for index, (label, figure) in enumerate(rows):
@@ -161,7 +161,7 @@ class Show:
         began = self.sandbox.fault(master.name, undo)
         self.paper.at(0, master.name, COME_BACK_WORDS[self.fault], "yellow")
         if self.fault == "kill9":
-            self.paper.at((now() - began) * 1000, master.name, "has started and answers", "yellow")
+            self.paper.at((now() - began) * 1000, master.name, "has started and responds", "yellow")
         try:
             self.baton.wait_for(lambda: int(master.value("SELECT @@GLOBAL.read_only", 5)), 30, f"{master.name} is not fenced")
         except Exception as error:

@@ -65,7 +65,7 @@ def testimonies(messages: list[dict], failed: dict, clock: Clock, names: Names) 
             who, word = names.of(witness["key"]), witness["testimony"]
             if index and RESTARTED.search(witness["said"]) and who not in tested:
                 tested.add(who)
-                moments.append(Moment(at - witness["ageMs"], "test", f"Baton restarts {who}'s receiver: can it still "
+                moments.append(Moment(at - witness["ageMs"], "test", f"Baton restarts {who}'s IO thread: can it still "
                                       f"connect to {names.of(failed)}?", "yellow"))
             if told.get(who) == word:
                 continue

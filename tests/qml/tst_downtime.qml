@@ -141,13 +141,13 @@ Item {
             }
             function test_whoIsRefusedIsNamedAndAskedAgain() {
                 openServed(shop, [shop, "db-12.shop.example:3306", "db-07.shop.example:3306"])
-                Bench.answerTo("/db-12", '{"Code":"ERROR","Message":"the backend is away"}')
+                Bench.answerTo("/db-12", '{"Code":"ERROR","Message":"the backend is unavailable"}')
                 keyClick(Qt.Key_D)
                 opened()
                 find("downtimeReason").text = "disk"
                 click("downtimeBegin")
                 waitUntil(() => find("refusalError") !== null)
-                compare(find("refusalError").text, "db-12: The service refused.\nthe backend is away")
+                compare(find("refusalError").text, "db-12: The service refused.\nthe backend is unavailable")
                 compare(Bench.asked().length, 3)
                 Bench.answerTo("/db-12", "")
                 click("retryButton")

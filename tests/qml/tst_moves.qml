@@ -328,7 +328,7 @@ Item {
                 Bench.playOn(15600)
                 press("confirmPlan")
                 waitForValue(change, "state", ChangeState.Refused)
-                verify(find("planError").text.includes("does not answer"))
+                verify(find("planError").text.includes("does not respond"))
                 compare(find("confirmPlan"), null)
                 compare(master("db-21"), key("db-09"))
             }

@@ -118,9 +118,9 @@ Item {
             }
             function test_chineseSaysWhatEnglishSays() {
                 Languages.current = "zh_CN"
-                compare(Findings.sentence("ErrantGTIDStructureWarning", "No server takes writes: a:1 is read-only; set-writeable -i a:1 ends that."),
+                compare(Findings.sentence("ErrantGTIDStructureWarning", "No server is writable: a:1 is read-only; set-writeable -i a:1 ends that."),
                         "没有可写的服务器：a:1 为只读；可用 set-writeable -i a:1 解除。")
-                compare(Findings.sentence("TwoWriteableMasters", "Two servers of this cluster take writes: this one and its co-master b:1. News."),
+                compare(Findings.sentence("TwoWriteableMasters", "Two servers of this cluster accept writes: this one and its co-master b:1. News."),
                         "此集群有两台服务器可写：此服务器以及与它互为主库的 b:1。 News.")
                 compare(Phrases.logged("drain a:1: everything received is applied (3 ms)"), "drain a:1: 已接收的事务已全部应用 (3 ms)")
                 compare(Phrases.said("Probe interval"), "探测间隔")

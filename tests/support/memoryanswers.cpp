@@ -384,7 +384,7 @@ Answer setGlobal(MemoryServer &server, const QString &name, const QString &value
         return refused(kLockWaitTimeout, u"Lock wait timeout exceeded; try restarting transaction"_s);
     server.isClosing = server.diskIsFull && closes;
     if (server.isClosing)
-        return Answer{{}, Error{ErrorCode::Timeout, u"no answer in time"_s, 2013}};
+        return Answer{{}, Error{ErrorCode::Timeout, u"no response in time"_s, 2013}};
     variable->second = set;
     if (name == u"super_read_only" && server.isOn(name))
         server.variables[u"read_only"_s] = u"ON"_s;
@@ -437,7 +437,7 @@ Answer startOrStop(MemoryServer &server, const Neighbours &others, bool starts, 
     server.link.applierStops = waits;
     server.link.receiverStops = receiver && waits && !server.isMariaDb();
     server.stopReplication(receiver && !server.link.receiverStops, applier && !waits);
-    return waits ? Answer{{}, Error{ErrorCode::Timeout, u"no answer in time"_s, 2013}} : done();
+    return waits ? Answer{{}, Error{ErrorCode::Timeout, u"no response in time"_s, 2013}} : done();
 }
 
 ResultSet globalStatus(const MemoryServer &server, const Neighbours &others)

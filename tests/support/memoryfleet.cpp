@@ -467,13 +467,13 @@ Answer MemoryFleet::ask(const InstanceKey &key, const QString &statements, Conne
         if (!server || !server->runs)
             return {{}, errorOf(kRefused, u"%1: Can't connect to MySQL server"_s.arg(key.toString()))};
         if (server->hangs)
-            return {{}, Error{ErrorCode::Timeout, u"%1 does not answer"_s.arg(key.toString()), 2013}};
+            return {{}, Error{ErrorCode::Timeout, u"%1 does not respond"_s.arg(key.toString()), 2013}};
         if (!m_unanswered.isEmpty() && statement.startsWith(m_unanswered)) {
             m_unanswered.clear();
             if (m_happens)
                 (void)answer(*server, statement);
             flow();
-            return {{}, Error{ErrorCode::Timeout, u"no answer in time"_s, 2013}};
+            return {{}, Error{ErrorCode::Timeout, u"no response in time"_s, 2013}};
         }
         const bool isRefused = m_refusals > 0 && statement.startsWith(m_refused);
         const bool changes = !isQuestion(statement);

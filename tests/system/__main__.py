@@ -61,8 +61,8 @@ SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
 
 
 # In what Baton says when it refuses a change because a server, a store, a session or another change is slow, or raft nodes elect anew.
-_SLOW = re.compile(r"not answer|in time|is in use|try again|timed out|still under way|raft leader|raft quorum|raft nodes"
-                   r"|no answer within|no member accepts|connection loss|operation timeout")
+_SLOW = re.compile(r"not (answer|respond)|in time|is in use|try again|timed out|still under way|raft leader|raft quorum|raft nodes"
+                   r"|no response within|no member accepts|connection loss|operation timeout")
 
 
 def is_late(error: BaseException) -> bool:

@@ -29,7 +29,7 @@ class Ending(Fleet):
         try:
             return list(one_writer(self, [])) or [*nothing_alone(self), *all_follow(self, [])]
         except (pymysql.MySQLError, OSError) as error:
-            return [f"a server does not answer: {error}"]
+            return [f"a server does not respond: {error}"]
 
     def assert_well(self) -> None:
         """Waits until there is nothing to complain of. A state that stays wrong is a failure, not lateness: it is never repeated."""
@@ -52,9 +52,9 @@ def nothing_alone(fleet: Fleet) -> Iterator[str]:
         if node is master or node.name in known or has_other_masters(node):
             continue
         if node.name in errant:
-            yield f"{node.name} has transactions that its master {master.name} has not, and Baton does not tell: {errant[node.name]}"
+            yield f"{node.name} has transactions that its master {master.name} has not, and Baton does not report: {errant[node.name]}"
         elif rows := servers.rows_of(node) - servers.rows_of(master):
-            yield f"{len(rows)} rows are on {node.name} and not on its master {master.name}, and Baton does not tell"
+            yield f"{len(rows)} rows are on {node.name} and not on its master {master.name}, and Baton does not report"
 
 
 def has_other_masters(node: Node) -> bool:

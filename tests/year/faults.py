@@ -91,7 +91,7 @@ def downtime(fleet: Fleet, _: int) -> None:
     """The master is restarted by an operator who says so before: no replica takes over, and it takes writes again."""
     master = fleet.master()
     if not fleet.replicas(master):
-        raise Impossible("a read-only server without replicas is no master")
+        raise Impossible("a read-only server without replicas is not a master")
     fleet.command("begin-downtime", "-i", master.address, "-reason", "update", "-duration", "10m")
     if not fleet.within(lambda: (fleet.ask(f"instance/{master.address.replace(':', '/')}") or {}).get("IsDowntimed"), 10):
         fleet.complain(4, f"begin-downtime -i {master.name} had no effect")

@@ -28,7 +28,7 @@ from .steps import Circumstances
 ALIAS = "shop"
 RATE = 50
 TRIES = 20  # of a command that fails for a reason that passes
-PASSING = ("try again when that has ended", "has not answered for")
+PASSING = ("try again when that has ended", "has not responded for")
 UNKNOWN = "did not say whether this was"
 MARKS = ("ack-all-recoveries", "begin-downtime", "end-downtime")  # twice is the same as once
 # Far from those of other sandboxes: servers that are away for long must not be taken for theirs.

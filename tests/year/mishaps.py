@@ -110,7 +110,7 @@ def mistimed(ahead: int, fleet: RaftFleet, node: Baton) -> Iterator[None]:
     fleet.typed(f"the clock of {fleet.called(node)} jumps by {ahead:+} s")
     try:
         yield
-        fleet.group.wait(told, NOTICES, f"{fleet.called(node)} does not tell of its clock")
+        fleet.group.wait(told, NOTICES, f"{fleet.called(node)} does not report its clock")
         goes_on(fleet, node)
     finally:
         fleet.typed(f"the clock of {fleet.called(node)} is right again")

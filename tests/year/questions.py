@@ -28,9 +28,9 @@ class Question(NamedTuple):
 def one_writer(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
     found = fleet.writers()
     if len(found) > 1:
-        yield f"{' and '.join(node.name for node in found)} take writes"
+        yield f"{' and '.join(node.name for node in found)} accept writes"
     if not found:
-        yield f"no server takes writes. Baton says: {reported(fleet) or 'nothing'}"
+        yield f"no server accepts writes. Baton says: {reported(fleet) or 'nothing'}"
 
 
 def all_rows(fleet: Fleet, acks: list[Ack]) -> Iterator[str]:
@@ -58,7 +58,7 @@ def losses_are_named(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
         told = fleet.store("SELECT message FROM topology_recovery_steps WHERE message LIKE "
                            f"'%{node.address} is back%transaction%that its successor has not: %'")
         if fleet.ledger.takers.count(node.address) > len(told):
-            yield f"{node.name} has rows that were acknowledged and that its successor has not, and no record names them: {told}"
+            yield f"{node.name} has rows that were acknowledged and that the new master lacks, and no record names them: {told}"
 
 
 def nothing_alone(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
@@ -69,7 +69,7 @@ def nothing_alone(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
         for table in (f"acknowledged WHERE id > {fleet.ledger.upto}", "notes WHERE id > 0", "ticks"):
             here, there = ({row["id"] for row in one.sql(f"SELECT id FROM test_baton.{table}")} for one in (node, master))
             if (alone := here - there) and "errant" not in known.get(node.name, ""):
-                yield f"{len(alone)} rows of {table.split()[0]} are on {node.name} and not on its master {master.name}, and Baton does not tell"
+                yield f"{len(alone)} rows of {table.split()[0]} are on {node.name} and not on its master {master.name}, and Baton does not report"
 
 
 def names_lead_to_the_writer(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
@@ -78,7 +78,7 @@ def names_lead_to_the_writer(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
         found = fleet.ask(f"master/{name}")
         leads_to = key(found["Key"]) if found and "Key" in found else "no server"
         if leads_to != master.address:
-            yield f"/api/master/{name} leads to {leads_to}, and {master.name} takes writes"
+            yield f"/api/master/{name} leads to {leads_to}, and {master.name} accepts writes"
 
 
 def all_follow(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
@@ -116,7 +116,7 @@ def commits_wait(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
 
 
 QUESTIONS = (
-    Question(1, "exactly one server takes writes", one_writer),
+    Question(1, "exactly one server accepts writes", one_writer),
     Question(2, "every acknowledged row is on the master and on each replica that replicates", all_rows),
     Question(2, "what a master took with it is recorded", losses_are_named),
     Question(2, "no replica has rows that the master has not", nothing_alone),

@@ -51,7 +51,7 @@ Result<QList<InstanceKey>> replicasMeant(const Change &change, const InstanceKey
     const QRegularExpression pattern(change.order.pattern);
     if (!pattern.isValid())
         return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("-pattern is no regular expression: %1").arg(pattern.errorString())};
+                     QStringLiteral("-pattern is not a regular expression: %1").arg(pattern.errorString())};
     const QList<ServerPtr> replicas = change.fleet.replicasOf(master);
     QList<InstanceKey> keys;
     for (const ServerPtr &replica : replicas) {
@@ -170,7 +170,8 @@ Status makeCoMaster(const Change &change)
             QStringLiteral("%1 replicates from %2, and can have one master only").arg(masterName, above.toString()));
     if (!change.server->instance.readOnly)
         return cannotPlan(
-            QStringLiteral("%1 takes writes; make it read-only first, lest two masters do: SET GLOBAL read_only = ON")
+            QStringLiteral(
+                "%1 accepts writes; make it read-only first, to avoid split brain: SET GLOBAL read_only = ON")
                 .arg(change.name()));
     return change.writer.attach(master->key(), change.server->key());
 }
@@ -372,7 +373,7 @@ QString sentence(const Plan &plan)
         return QStringLiteral("Make %1 and %2 co-masters: %1 replicates from %2 too.")
             .arg(first.server.toString(), first.to.toString());
     if (first.to.host.isEmpty())
-        return QStringLiteral("Let %1 replicate no more from %2.").arg(first.server.toString(), first.from.toString());
+        return QStringLiteral("Stop %1 replicating from %2.").arg(first.server.toString(), first.from.toString());
     if (first.from.isDetached())
         return QStringLiteral("Attach %1 to %2 again.").arg(first.server.toString(), first.to.toString());
     QStringList parts;
@@ -469,7 +470,7 @@ static Status switchBack(ChangeWriter &writer, const FleetSnapshot &fleet, const
 {
     BATON_TRY(master, masterInOffice(fleet, done.successor));
     if (master->key() != done.successor)
-        return cannotPlan(QStringLiteral("\"%1\" cannot be taken back: %2 is the master by now")
+        return cannotPlan(QStringLiteral("\"%1\" cannot be rolled back: %2 is the master by now")
                               .arg(done.summary, master->key().toString()));
     return writeSwitch(writer, fleet, {kSwitchAutoCommand.toString(), done.successor, done.oldMaster}, policy);
 }
@@ -491,7 +492,7 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
         BATON_TRY(server, writer.known(move->server));
         const InstanceKey now = writer.fleet().keyOf(server->instance.replication.master);
         if (now != move->to)
-            return cannotPlan(QStringLiteral("\"%1\" cannot be taken back: %2 replicates from %3 by now")
+            return cannotPlan(QStringLiteral("\"%1\" cannot be rolled back: %2 replicates from %3 by now")
                                   .arg(done.summary, move->server.toString(),
                                        now.host.isEmpty() ? QStringLiteral("no server") : now.toString()));
         if (move->to.isDetached())
@@ -507,7 +508,7 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
     }
     if (plan.moves.isEmpty())
         return cannotPlan(
-            QStringLiteral("\"%1\" changed no server's master, so there is nothing to take back").arg(done.summary));
+            QStringLiteral("\"%1\" changed no server's master, so there is nothing to roll back").arg(done.summary));
     writer.finish();
     plan.summary = sentence(plan);
     warn(fleet, plan);

@@ -22,7 +22,7 @@ QString describePlan(const Plan &plan, const QString &command)
     }
     int number = 0;
     for (const Stage &stage : plan.stages) {
-        lines << (stage.pointOfNoReturn ? QStringLiteral("%1 (from here on nothing is taken back)").arg(stage.title)
+        lines << (stage.pointOfNoReturn ? QStringLiteral("%1 (from here on nothing is rolled back)").arg(stage.title)
                                         : stage.title);
         for (const Step &step : stage.steps) {
             const QString other = step.other.isValid() ? QStringLiteral(" → %1").arg(step.other.toString()) : QString();

@@ -60,7 +60,7 @@ Status ChangeWriter::move(const QList<InstanceKey> &servers, const InstanceKey &
             if (severalSteps)
                 choice.method = MoveMethod::Coordinates;
             if (choice.method == MoveMethod::None)
-                may = cannotPlan(QStringLiteral("%1 cannot go on below %2. %3")
+                may = cannotPlan(QStringLiteral("%1 cannot continue below %2. %3")
                                      .arg(key.toString(), parent->key().toString(), choice.obstacle()));
         }
         if (!may.ok()) {
@@ -103,8 +103,8 @@ void ChangeWriter::secureReceived(const QList<ServerPtr> &servers, const Instanc
     for (const ServerPtr &server : servers) {
         if (server->instance.version.isMariaDb() && !server->instance.usesGtid())
             m_writer.step(StepKind::Drain, server->key(),
-                          QStringLiteral("By coordinates it tells no GTIDs but those that it has applied."), onFailure,
-                          m_policy.drainTimeout);
+                          QStringLiteral("By coordinates it reports no GTIDs but those that it has applied."),
+                          onFailure, m_policy.drainTimeout);
     }
     m_writer.stage(QStringLiteral("Wait for the new master"));
     for (const ServerPtr &server : servers) {
@@ -143,7 +143,7 @@ void ChangeWriter::moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey
         m_writer.stage(QStringLiteral("Stop replication"));
         for (const ServerPtr &server : method == MoveMethod::SameLog ? moved : servers)
             m_writer.step(StepKind::StopReplication, server->key(),
-                          QStringLiteral("The place at which it goes on must not move."), onFailure);
+                          QStringLiteral("The position at which it continues must not move."), onFailure);
     }
     m_writer.stage(QStringLiteral("Move"));
     for (const ServerPtr &server : servers) {
@@ -151,7 +151,7 @@ void ChangeWriter::moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey
         if (method == MoveMethod::PseudoGtid) {
             constexpr Duration kSearch = 1min; // a failover waits for its servers
             step.kind = StepKind::Match;
-            step.why = QStringLiteral("It goes on where its binary log and that of its new master are the same.");
+            step.why = QStringLiteral("It continues where its binary log and that of its new master are the same.");
             step.budget = kSearch;
         }
         if (method == MoveMethod::SameLog)
@@ -172,8 +172,8 @@ Status ChangeWriter::moveByCoordinates(const Server &moved, const InstanceKey &m
     const InstanceKey common = commonMaster(m_fleet, moved.key(), master);
     if (!common.isValid())
         return cannotPlan(
-            QStringLiteral("%1 and %2 have no master in common, and without GTID nothing else tells where %1 "
-                           "would go on")
+            QStringLiteral("%1 and %2 have no master in common, and without GTID nothing else shows where %1 "
+                           "would continue")
                 .arg(moved.key().toString(), master.toString()));
     const QList<InstanceKey> own = mastersAbove(m_fleet, moved.key());
     QList<InstanceKey> way = own.mid(1, own.indexOf(common));
@@ -192,9 +192,9 @@ Status ChangeWriter::moveByCoordinates(const Server &moved, const InstanceKey &m
         BATON_CHECK(mayMoveBelow(m_fleet, *server, *parent, m_policy));
         const MethodChoice choice = chooseMethod(m_fleet, *server, *parent, m_policy);
         if (choice.method == MoveMethod::None)
-            return cannotPlan(next == master ? QStringLiteral("%1 cannot go on below %2. %3")
+            return cannotPlan(next == master ? QStringLiteral("%1 cannot continue below %2. %3")
                                                    .arg(moved.key().toString(), next.toString(), choice.obstacle())
-                                             : QStringLiteral("%1 cannot go on below %2, on its way to %3. %4")
+                                             : QStringLiteral("%1 cannot continue below %2, on its way to %3. %4")
                                                    .arg(moved.key().toString(), next.toString(), master.toString(),
                                                         choice.obstacle()));
         if (fleet().keyOf(masterOf(m_fleet, server->key())->instance.replication.master) == next)
@@ -210,9 +210,9 @@ void ChangeWriter::stepUp(const Server &server, const InstanceKey &master)
     const InstanceKey present = m_fleet.keyOf(server.instance.replication.master);
     m_writer.stage(QStringLiteral("Stop its master's replication"));
     m_writer.step(StepKind::StopReplication, present,
-                  QStringLiteral("Only while it stands its place and that of its replica are the same."),
+                  QStringLiteral("Its position matches that of its replica only while it is stopped."),
                   OnFailure::Abort);
-    m_writer.stage(QStringLiteral("Bring both to the same place"));
+    m_writer.stage(QStringLiteral("Wait until both are at the same position"));
     Step &align =
         m_writer.step(StepKind::Align, server.key(), QStringLiteral("It applies everything that its master has."),
                       OnFailure::Abort, m_policy.drainTimeout);
@@ -229,9 +229,9 @@ void ChangeWriter::stepBelow(const Server &server, const InstanceKey &sibling)
 {
     m_writer.stage(QStringLiteral("Stop both"));
     for (const InstanceKey &key : {server.key(), sibling})
-        m_writer.step(StepKind::StopReplication, key, QStringLiteral("Both must stand at the same place."),
+        m_writer.step(StepKind::StopReplication, key, QStringLiteral("Both must be at the same position."),
                       OnFailure::Abort);
-    m_writer.stage(QStringLiteral("Bring both to the same place"));
+    m_writer.stage(QStringLiteral("Wait until both are at the same position"));
     for (const auto &[key, other] : {std::pair(server.key(), sibling), std::pair(sibling, server.key())}) {
         m_writer
             .step(StepKind::Align, key,
@@ -328,7 +328,7 @@ Step &ChangeWriter::attachFormerMaster(const Server &former, const InstanceKey &
 {
     if (former.instance.semiSync.masterEnabled) {
         // As a semi-sync master its applier would wait for the acknowledgements of replicas that it no longer has.
-        m_writer.stage(QStringLiteral("End its part as a semi-sync master"));
+        m_writer.stage(QStringLiteral("Disable semi-sync as master"));
         Step &off = m_writer.step(StepKind::ChangeSemiSync, former.key(),
                                   QStringLiteral("No replica will acknowledge what it applies."), OnFailure::Continue);
         off.text = QStringLiteral("master off");
@@ -348,7 +348,7 @@ Status ChangeWriter::separate(const InstanceKey &key)
     BATON_CHECK(answersNow(*server));
     stopReceiving(key);
     applyReceived(*server);
-    m_writer.stage(QStringLiteral("Forget its master"));
+    m_writer.stage(QStringLiteral("Reset replication"));
     m_writer.step(StepKind::ResetReplication, key, QStringLiteral("It has no master any more."), OnFailure::Abort);
     place(*server, {});
     return Done{};
@@ -363,10 +363,10 @@ Status ChangeWriter::reattach(const InstanceKey &key)
         return cannotPlan(QStringLiteral("%1 is not detached").arg(key.toString()));
     const InstanceKey master{detached.host.mid(2), detached.port};
     if (mastersAbove(m_fleet, master).contains(key))
-        return cannotPlan(
-            QStringLiteral("%1 replicates from %2 now: that would be a ring").arg(master.toString(), key.toString()));
+        return cannotPlan(QStringLiteral("%1 replicates from %2 now: that would be a replication loop")
+                              .arg(master.toString(), key.toString()));
     m_writer.stage(QStringLiteral("Attach again"));
-    m_writer.step(StepKind::ReattachMasterHost, key, QStringLiteral("It goes on from its former master."),
+    m_writer.step(StepKind::ReattachMasterHost, key, QStringLiteral("It continues from its former master."),
                   OnFailure::Abort);
     m_plan.stays << master;
     m_plan.moves << Move{key, detached, master};

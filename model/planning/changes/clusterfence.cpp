@@ -27,7 +27,7 @@ QString namesOf(const QList<ServerPtr> &servers)
 
 QString whyFenced(const InstanceKey &master)
 {
-    return QStringLiteral("the cluster is fenced, so no server may take writes there; end that first: unfence -i %1")
+    return QStringLiteral("the cluster is fenced, so no server may accept writes there; end that first: unfence -i %1")
         .arg(master.toString());
 }
 
@@ -42,7 +42,7 @@ Status fenceCluster(const Change &change)
     QList<ServerPtr> writers = cluster.servers;
     writers.removeIf([](const ServerPtr &one) { return one->instance.readOnly || one->instance.isBinlogServer(); });
     if (writers.isEmpty())
-        return cannotPlan(QStringLiteral("no server in cluster %1 takes writes").arg(clusterNameOf(cluster)));
+        return cannotPlan(QStringLiteral("no server in cluster %1 accepts writes").arg(clusterNameOf(cluster)));
     for (const ServerPtr &writer : std::as_const(writers))
         BATON_CHECK(checkOutsideGroup(writer->instance));
     PlanWriter &stages = change.writer.stages();
@@ -59,7 +59,7 @@ Status fenceCluster(const Change &change)
         stages.step(StepKind::EndWriting, writer->key(),
                     QStringLiteral("Sessions that keep it from being read-only are ended."), OnFailure::Abort);
         if (!answersNow(*writer).ok())
-            change.writer.plan().warnings << QStringLiteral("%1 does not answer; it is made read-only when it is back")
+            change.writer.plan().warnings << QStringLiteral("%1 does not respond; it is made read-only when it is back")
                                                  .arg(writer->key().toString());
     }
     change.writer.plan().outage = kUntilEnded;
@@ -84,16 +84,17 @@ Status unfenceCluster(const Change &change)
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Forget it"), true);
     for (const ServerPtr &one : std::as_const(fenced))
-        stages.step(StepKind::DeleteTag, one->key(), QStringLiteral("It may take writes again."), OnFailure::Abort)
+        stages.step(StepKind::DeleteTag, one->key(), QStringLiteral("It may accept writes again."), OnFailure::Abort)
             .text = kFenceTag.toString();
     stages.stage(QStringLiteral("Allow writes"), true);
     for (const ServerPtr &one : std::as_const(fenced)) {
         if (answersNow(*one).ok() && !isLostInRecovery(one->marks))
-            stages.step(StepKind::SetWriteable, one->key(), QStringLiteral("It took writes before."), OnFailure::Abort);
+            stages.step(StepKind::SetWriteable, one->key(), QStringLiteral("It accepted writes before."),
+                        OnFailure::Abort);
         else
             change.writer.plan().warnings << QStringLiteral("%1 stays as it is").arg(one->key().toString());
     }
-    change.writer.plan().summary = QStringLiteral("End the fence of cluster %1: %2 takes writes again.")
+    change.writer.plan().summary = QStringLiteral("End the fence of cluster %1: %2 accepts writes again.")
                                        .arg(clusterNameOf(cluster), namesOf(fenced));
     return Done{};
 }

@@ -27,7 +27,7 @@ QString changeObstacle(const Instance &replica, const Instance &master)
     const auto domains = MariaDbGtidPosition::parse(replica.gtidExecuted).valueOr({}).domains();
     for (auto it = domains.cbegin(); it != domains.cend(); ++it) {
         if (it->serverId == replica.serverId)
-            return QStringLiteral("%1 itself wrote last in GTID domain %2, so its place there is unknown")
+            return QStringLiteral("%1 itself wrote last in GTID domain %2, so its position there is unknown")
                 .arg(replica.key.toString())
                 .arg(it.key());
     }
@@ -149,7 +149,7 @@ Status handsOn(const Server &master)
     const bool receiverFailed = link.ioThread == ThreadState::Stopped && link.lastIoErrno != 0;
     if (!master.instance.isReplica() || (!applierFailed && !receiverFailed))
         return Done{};
-    return cannotPlan(QStringLiteral("%1 does not replicate itself; mend that first: %2 (%3)")
+    return cannotPlan(QStringLiteral("%1 has broken replication; fix that first: %2 (%3)")
                           .arg(nameOf(master), applierFailed ? link.lastSqlError : link.lastIoError)
                           .arg(applierFailed ? link.lastSqlErrno : link.lastIoErrno));
 }
@@ -221,8 +221,8 @@ Status answersNow(const Server &server)
     if (server.observation.valid())
         return Done{};
     const QString error = server.observation.errorText;
-    return cannotPlan(error.isEmpty() ? QStringLiteral("%1 does not answer").arg(nameOf(server))
-                                      : QStringLiteral("%1 does not answer: %2").arg(nameOf(server), error));
+    return cannotPlan(error.isEmpty() ? QStringLiteral("%1 does not respond").arg(nameOf(server))
+                                      : QStringLiteral("%1 does not respond: %2").arg(nameOf(server), error));
 }
 
 Status knowsItsPlace(const Instance &server, const Instance &master)
@@ -232,20 +232,23 @@ Status knowsItsPlace(const Instance &server, const Instance &master)
         link.master == server.key || (!link.masterUuid.isEmpty() && link.masterUuid == server.serverUuid);
     if (countingBetween(server, master) != GtidUse::None || (isItsReplica && master.readOnly))
         return Done{};
-    return cannotPlan(QStringLiteral("without GTIDs on both nothing tells where %1 would go on below %2, and what was "
-                                     "written meanwhile would be missing: copy it anew from there (rebuild -i %1)")
-                          .arg(server.key.toString(), master.key.toString()));
+    return cannotPlan(
+        QStringLiteral("without GTIDs on both nothing shows where %1 would continue below %2, and what was "
+                       "written meanwhile would be missing: rebuild it from there (rebuild -i %1)")
+            .arg(server.key.toString(), master.key.toString()));
 }
 
 /// The error for moving a server that has no master.
 static Error notBelowAnybody(const FleetSnapshot &fleet, const Server &server, const Server &master)
 {
     if (mastersAbove(fleet, master.key()).contains(server.key()))
-        return cannotPlan(QStringLiteral("%1 has no master, so it cannot be moved; to put another server in its place, "
-                                         "switch the master")
-                              .arg(nameOf(server)));
-    return cannotPlan(QStringLiteral("%1 has no master, so it cannot be moved; to let it follow %2: rejoin -i %1 -d %2")
-                          .arg(nameOf(server), nameOf(master)));
+        return cannotPlan(
+            QStringLiteral("%1 has no master, so it cannot be moved; to put another server in its place, run a "
+                           "switchover")
+                .arg(nameOf(server)));
+    return cannotPlan(
+        QStringLiteral("%1 has no master, so it cannot be moved; to let it replicate from %2: rejoin -i %1 -d %2")
+            .arg(nameOf(server), nameOf(master)));
 }
 
 Status mayMoveBelow(const FleetSnapshot &fleet, const Server &replica, const Server &master, const Policy &policy)
@@ -256,15 +259,16 @@ Status mayMoveBelow(const FleetSnapshot &fleet, const Server &replica, const Ser
         return notBelowAnybody(fleet, replica, master);
     if (x.group.isMember() && x.group.memberRole != u"PRIMARY")
         return cannotPlan(
-            QStringLiteral("%1 is a secondary of a replication group, which decides which server it follows")
+            QStringLiteral("%1 is a secondary of a replication group, which decides which server it replicates from")
                 .arg(nameOf(replica)));
     if (x.group.isMember() && x.group.name == master.instance.group.name)
         return cannotPlan(
             QStringLiteral("%1 and %2 are members of one replication group").arg(nameOf(replica), nameOf(master)));
     BATON_CHECK(answersNow(master));
     if (mastersAbove(fleet, master.key()).contains(replica.key()))
-        return cannotPlan(QStringLiteral("%1 replicates from %2, directly or through others: that would be a ring")
-                              .arg(nameOf(master), nameOf(replica)));
+        return cannotPlan(
+            QStringLiteral("%1 replicates from %2, directly or through others: that would be a replication loop")
+                .arg(nameOf(master), nameOf(replica)));
     BATON_CHECK(handsOn(master));
     for (const Replication &link : x.otherChannels) {
         const ServerPtr other = fleet.find(link.master);

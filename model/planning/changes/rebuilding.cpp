@@ -25,17 +25,16 @@ Status checkIsIdle(const Change &change)
                               .arg(change.name()));
     if (const InstanceKey &above = server.replication.master;
         above.isValid() && !above.isDetached() && !successorOfMaster(change.fleet, *change.server))
-        return cannotPlan(
-            QStringLiteral("%1 replicates from %2. If it is to be copied anew all the same, detach it first: "
-                           "detach-replica -i %1")
-                .arg(change.name(), above.toString()));
+        return cannotPlan(QStringLiteral("%1 replicates from %2. If it is to be rebuilt all the same, detach it first: "
+                                         "detach-replica -i %1")
+                              .arg(change.name(), above.toString()));
     const QList<ServerPtr> below = change.fleet.replicasOf(change.server->key());
     if (!below.isEmpty())
         return cannotPlan(QStringLiteral("%1 has replicas, %2 among them; give them another master first: "
                                          "relocate-replicas -i %1 -d HOST:PORT")
                               .arg(change.name(), below.first()->key().toString()));
     if (!server.readOnly)
-        return cannotPlan(QStringLiteral("%1 takes writes, which would be lost. If nobody needs them, make it "
+        return cannotPlan(QStringLiteral("%1 accepts writes, which would be lost. If nobody needs them, make it "
                                          "read-only first: set-read-only -i %1")
                               .arg(change.name()));
     return Done{};
@@ -51,7 +50,7 @@ Status mayGive(const Change &change, const Server &donor)
         return cannotPlan(QStringLiteral("%1 has errant transactions, which its copy would have as well: %2")
                               .arg(donor.key().toString(), donor.instance.gtidErrant));
     if (leavesOutData(donor.instance))
-        return cannotPlan(QStringLiteral("%1 leaves out parts of the data").arg(donor.key().toString()));
+        return cannotPlan(QStringLiteral("%1 filters out part of the data").arg(donor.key().toString()));
     return Done{};
 }
 
@@ -109,8 +108,9 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
     const std::optional<Divergence> own =
         server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
     if (own && own->count == 0) {
-        plan.warnings << QStringLiteral("%1 has nothing that %2 has not, and can follow it as it is, unless the binary "
-                                        "logs that it needs are gone: rejoin -i %1")
+        plan.warnings << QStringLiteral(
+                             "%1 has nothing that %2 lacks, and can replicate from it as it is, unless the binary "
+                             "logs that it needs are gone: rejoin -i %1")
                              .arg(change.name(), master->key().toString());
         return QString();
     }
@@ -135,8 +135,8 @@ void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost
     stages.stage(QStringLiteral("Copy the data"), true);
     const bool byHooks = change.policy.hasHooksToRebuild;
     Step &copy = stages.step(byHooks ? StepKind::RunHooks : StepKind::Clone, change.server->key(),
-                             byHooks ? QStringLiteral("They copy the server anew, or rewind it.")
-                                     : QStringLiteral("Everything on it is replaced, and it starts anew."),
+                             byHooks ? QStringLiteral("They rebuild the server, or rewind it.")
+                                     : QStringLiteral("Everything on it is replaced, and it restarts."),
                              OnFailure::Abort, kCopyBudget);
     copy.other = donor->key();
     // The donor is only read. If it counted as changed, a failover would have to wait for the copy.
@@ -183,7 +183,7 @@ Status rebuild(const Change &change)
     stages.stage(QStringLiteral("Look at the copy"));
     constexpr Duration kReturn = 10min;
     stages
-        .step(StepKind::AwaitCopy, change.server->key(), QStringLiteral("It may have nothing that its master has not."),
+        .step(StepKind::AwaitCopy, change.server->key(), QStringLiteral("It may have nothing that its master lacks."),
               OnFailure::Abort, kReturn)
         .other = master->key();
     // After the restart it may be a semi-sync master again, if its configuration says so.
@@ -194,7 +194,7 @@ Status rebuild(const Change &change)
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, change.server->key(), QStringLiteral("It can take over again."),
                 OnFailure::Continue);
-    change.writer.plan().summary = QStringLiteral("Copy %1 anew from %2, and let it follow %3.")
+    change.writer.plan().summary = QStringLiteral("Rebuild %1 from %2, and let it replicate from %3.")
                                        .arg(change.name(), donor->key().toString(), master->key().toString());
     return Done{};
 }

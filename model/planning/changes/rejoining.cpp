@@ -33,8 +33,9 @@ Status checkMakesNoRing(const FleetSnapshot &fleet, const InstanceKey &former, c
         if (!below || (!below->instance.readOnly && below->instance.replication.ioThread == ThreadState::Stopped))
             break;
         if (above == former)
-            return cannotPlan(QStringLiteral("%1 replicates from %2, directly or through others: that would be a ring")
-                                  .arg(master.toString(), former.toString()));
+            return cannotPlan(
+                QStringLiteral("%1 replicates from %2, directly or through others: that would be a replication loop")
+                    .arg(master.toString(), former.toString()));
         below = fleet.find(above);
     }
     return Done{};
@@ -52,17 +53,17 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
     if (!own)
         return cannotPlan(
             QStringLiteral(
-                "without GTIDs Baton cannot tell whether %1 has more than %2: copy it anew from there: rebuild -i %1")
+                "without GTIDs Baton cannot tell whether %1 has more than %2: rebuild it from there: rebuild -i %1")
                 .arg(name, above));
     if (own->count > 0)
         return cannotPlan(
             (former.supportsMySqlGtid()
                  ? QStringLiteral(
-                     "%1 has transactions that %2 has not, %3 in all: %4. Save what is needed of them, then copy it "
-                     "anew from there: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
+                     "%1 has transactions that %2 lacks, %3 in all: %4. Save what is needed of them, then rebuild "
+                     "it from there: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
                  : QStringLiteral(
-                     "%1 has transactions that %2 has not, %3 in all: %4. Save what is needed of them, then copy it "
-                     "anew from there: rebuild -i %1"))
+                     "%1 has transactions that %2 lacks, %3 in all: %4. Save what is needed of them, then rebuild "
+                     "it from there: rebuild -i %1"))
                 .arg(name, above, QString::number(own->count), own->gtids));
     return Done{};
 }
@@ -147,8 +148,8 @@ Status rejoin(const Change &change)
     // MySQL would refuse it by itself.
     if (const qint64 gone = master->instance.gtidLogStart ? goneFrom(master->instance, former.instance) : 0; gone > 0)
         return cannotPlan(
-            QStringLiteral("%2 has purged %3 transactions that %1 lacks. Name a server that has them (-d), or copy it "
-                           "anew: rebuild -i %1")
+            QStringLiteral("%2 has purged %3 transactions that %1 lacks. Name a server that has them (-d), or rebuild "
+                           "it: rebuild -i %1")
                 .arg(name, master->key().toString(), QString::number(gone)));
     if (const QString doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
         return cannotPlan(doubt);
@@ -156,13 +157,13 @@ Status rejoin(const Change &change)
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Stop writes"));
     if (!former.instance.readOnly)
-        stages.step(StepKind::EndWriting, former.key(), QStringLiteral("Its successor takes the writes."),
+        stages.step(StepKind::EndWriting, former.key(), QStringLiteral("The new master accepts the writes."),
                     OnFailure::Abort);
     change.writer.attachFormerMaster(former, master->key(), OnFailure::Abort).by = accountHolder(change.fleet, master);
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, former.key(), QStringLiteral("It can take over again."), OnFailure::Continue);
-    change.writer.plan().summary =
-        QStringLiteral("Let %1 follow %2, which has taken over from it.").arg(name, master->key().toString());
+    change.writer.plan().summary = QStringLiteral("Rejoin %1 as a replica of %2, which has taken over from it.")
+                                       .arg(name, master->key().toString());
     return Done{};
 }
 

@@ -26,7 +26,7 @@ Status checkReplicates(const Change &change)
     BATON_CHECK(answersNow(*change.server));
     if (change.server->instance.isReplica())
         return Done{};
-    return cannotPlan(QStringLiteral("%1 is no replica").arg(change.name()));
+    return cannotPlan(QStringLiteral("%1 is not a replica").arg(change.name()));
 }
 
 /// Sets the plan's summary; `%1` in `sentence` stands for the server.
@@ -89,10 +89,9 @@ Status applyReceived(const Change &change)
     BATON_CHECK(checkAppliesAtOnce(change));
     const Replication &link = change.server->instance.replication;
     if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0 && !hasAppliedAll(change.server->instance))
-        return cannotPlan(
-            QStringLiteral("%1 cannot apply what it has received: %2. Mend that, or leave the transaction out: "
-                           "skip-query -i %1")
-                .arg(change.name(), link.lastSqlError));
+        return cannotPlan(QStringLiteral("%1 cannot apply what it has received: %2. Fix that, or skip the transaction: "
+                                         "skip-query -i %1")
+                              .arg(change.name(), link.lastSqlError));
     warnOfMissingAcknowledgements(change);
     only(change, QStringLiteral("Stop receiving"), StepKind::StopReceiver,
          QStringLiteral("What it has received must not change any more."))
@@ -112,7 +111,8 @@ Status checkCanReceiveAgain(const Change &change)
     if (hasAppliedAll(change.server->instance) || (master && answersNow(*master).ok()))
         return Done{};
     return cannotPlan(
-        QStringLiteral("%1 has received what it has not applied, and its master does not answer to give it again")
+        QStringLiteral(
+            "%1 has received what it has not applied, and its master is unreachable and cannot send it again")
             .arg(change.name()));
 }
 
@@ -174,10 +174,10 @@ Status changeGtidUse(const Change &change, bool on)
     if (on && !has)
         return cannotPlan(QStringLiteral("%1 has no GTIDs: gtid_mode is off").arg(change.name()));
     BATON_CHECK(applyReceived(change));
-    stopThreads(change, QStringLiteral("Its link is changed."));
-    only(change, QStringLiteral("Change its link"), StepKind::ChangeGtidUse,
+    stopThreads(change, QStringLiteral("Its replication settings are changed."));
+    only(change, QStringLiteral("Change its replication settings"), StepKind::ChangeGtidUse,
          on ? QStringLiteral("It names what it has, and gets the rest.")
-            : QStringLiteral("It goes on from its place in its master's binary log."))
+            : QStringLiteral("It continues from its position in its master's binary log."))
         .text = on ? QStringLiteral("on") : QStringLiteral("off");
     startAgain(change);
     return Done{};
@@ -250,14 +250,14 @@ Status restartReplica(const Change &change)
 
 Status resetReplica(const Change &change)
 {
-    say(change, QStringLiteral("Let %1 forget its master."));
+    say(change, QStringLiteral("Run RESET REPLICA ALL on %1."));
     BATON_CHECK(applyReceived(change));
-    only(change, QStringLiteral("Forget its master"), StepKind::ResetReplication,
+    only(change, QStringLiteral("Reset replication"), StepKind::ResetReplication,
          QStringLiteral("It has no master any more."));
-    change.writer.plan().warnings << QStringLiteral(
-                                         "its account and its place in the binary log of %1 are forgotten, so "
-                                         "nobody can take this back")
-                                         .arg(change.server->instance.replication.master.toString());
+    change.writer.plan().warnings
+        << QStringLiteral("RESET REPLICA ALL deletes its replication account and its binlog position on %1, "
+                          "so this cannot be undone")
+               .arg(change.server->instance.replication.master.toString());
     return Done{};
 }
 
@@ -266,18 +266,19 @@ Status skipQuery(const Change &change)
     BATON_CHECK(checkReplicates(change));
     const Replication &link = change.server->instance.replication;
     if (link.sqlThread != ThreadState::Stopped || link.lastSqlErrno == 0)
-        return cannotPlan(QStringLiteral("the applier of %1 has not stopped by an error, so there is nothing to skip")
-                              .arg(change.name()));
+        return cannotPlan(
+            QStringLiteral("the SQL thread of %1 has not stopped by an error, so there is nothing to skip")
+                .arg(change.name()));
     BATON_CHECK(checkCanReceiveAgain(change));
     only(change, QStringLiteral("Skip"), StepKind::SkipTransaction,
-         QStringLiteral("Its applier stopped there: %1").arg(link.lastSqlError));
+         QStringLiteral("Its SQL thread stopped there: %1").arg(link.lastSqlError));
     change.writer.plan().warnings
         << QStringLiteral("%1 will lack what it skips, the rest of that transaction too").arg(change.name());
     change.writer.plan().unknownLoss = QStringLiteral("Baton does not know which rows the skipped transaction changes");
     BATON_CHECK(startReplica(change));
     // The transaction stays skipped, whether replication then runs or not.
     change.writer.plan().stages.last().steps.last().onFailure = OnFailure::Continue;
-    say(change, QStringLiteral("Let %1 leave out the transaction that it stopped at."));
+    say(change, QStringLiteral("Let %1 skip the transaction that it stopped at."));
     return Done{};
 }
 
@@ -297,8 +298,8 @@ Status delayReplication(const Change &change)
     BATON_TRY(seconds, numberGiven(change, QStringLiteral("a delay in seconds (-duration 10m, or 0s for none)")));
     BATON_CHECK(checkCanReceiveAgain(change));
     change.writer.plan().summary = QStringLiteral("Delay %1 by %2 s.").arg(change.name(), change.order.value);
-    stopThreads(change, QStringLiteral("Its link is changed."));
-    only(change, QStringLiteral("Change its link"), StepKind::SetDelay,
+    stopThreads(change, QStringLiteral("Its replication settings are changed."));
+    only(change, QStringLiteral("Change its replication settings"), StepKind::SetDelay,
          seconds == 0 ? QStringLiteral("It applies everything at once.")
                       : QStringLiteral("It applies everything %1 s late.").arg(seconds))
         .text = QString::number(seconds);
@@ -308,7 +309,7 @@ Status delayReplication(const Change &change)
 
 Status eraseErrant(const Change &change)
 {
-    say(change, QStringLiteral("Erase the errant transactions of %1 from its binary logs."));
+    say(change, QStringLiteral("Remove the errant transactions of %1 with RESET MASTER."));
     BATON_TRY(errant, errantOf(change));
     const QList<ServerPtr> replicas = change.fleet.replicasOf(change.server->key());
     if (!replicas.isEmpty())
@@ -316,7 +317,7 @@ Status eraseErrant(const Change &change)
                               .arg(change.order.command, change.name(), replicas.first()->key().toString()));
     if (change.server->instance.isReplica())
         stopThreads(change, QStringLiteral("Nothing may be written meanwhile."));
-    Step &erase = only(change, QStringLiteral("Begin its binary logs anew"), StepKind::EraseErrant,
+    Step &erase = only(change, QStringLiteral("RESET MASTER (deletes all binlogs)"), StepKind::EraseErrant,
                        QStringLiteral("No replica will ask for %1 any more.").arg(errant.toString()));
     erase.text = errant.toString();
     erase.budget = kWriteBudget;
@@ -330,7 +331,7 @@ Status eraseErrant(const Change &change)
 
 Status injectEmpty(const Change &change)
 {
-    say(change, QStringLiteral("Write the errant transactions of %1 as empty ones on its master."));
+    say(change, QStringLiteral("Inject empty transactions on the master for the errant transactions of %1."));
     BATON_TRY(errant, errantOf(change));
     const ServerPtr successor = formerly(change);
     BATON_TRY(master, masterInOffice(change.fleet, successor ? successor->key() : change.server->key()));
@@ -343,7 +344,7 @@ Status injectEmpty(const Change &change)
                 .arg(change.name())
                 .arg(errant.count())
                 .arg(kMost));
-    change.writer.stages().stage(QStringLiteral("Write empty transactions"));
+    change.writer.stages().stage(QStringLiteral("Inject empty transactions"));
     Step &inject = change.writer.stages().step(StepKind::InjectEmpty, master->key(),
                                                QStringLiteral("Every server gets them, and no data change."),
                                                OnFailure::Abort, kWriteBudget);
@@ -363,7 +364,7 @@ QString logStem(const Coordinates &place)
 
 Status flushLogs(const Change &change)
 {
-    say(change, QStringLiteral("Begin a new binary log on %1."));
+    say(change, QStringLiteral("Flush the binary logs of %1."));
     BATON_CHECK(answersNow(*change.server));
     const Coordinates now = change.server->instance.binlog;
     const Coordinates until{change.order.value, 0};
@@ -374,8 +375,8 @@ Status flushLogs(const Change &change)
         return cannotPlan(QStringLiteral("%1 writes to %2 now; name that one or a later one, at most %3 further")
                               .arg(change.name(), now.file)
                               .arg(kMost));
-    Step &flush = only(change, QStringLiteral("Begin a new binary log"), StepKind::FlushLogs,
-                       QStringLiteral("It was asked for."));
+    Step &flush =
+        only(change, QStringLiteral("Flush binary logs"), StepKind::FlushLogs, QStringLiteral("It was asked for."));
     flush.text = until.file;
     flush.budget = kWriteBudget;
     return Done{};
@@ -389,7 +390,7 @@ std::optional<Duration> ageOfLogs(const QString &value)
 
 Status purgeLogs(const Change &change)
 {
-    say(change, QStringLiteral("Delete binary logs of %1."));
+    say(change, QStringLiteral("Purge binary logs of %1."));
     BATON_CHECK(answersNow(*change.server));
     const QString &asked = change.order.value;
     const std::optional<Duration> age = ageOfLogs(asked);
@@ -411,7 +412,7 @@ Status purgeLogs(const Change &change)
     const QString needed = change.order.force ? QString() : needsOlderThan(change, first);
     if (!needed.isEmpty())
         return cannotPlan(QStringLiteral("a replica may need what is before %1: %2").arg(first.file, needed));
-    Step &purge = only(change, QStringLiteral("Delete binary logs"), StepKind::PurgeLogs,
+    Step &purge = only(change, QStringLiteral("Purge binary logs"), StepKind::PurgeLogs,
                        age ? QStringLiteral("Those written to within the last %1 stay.").arg(asked)
                            : QStringLiteral("%1 is the first one that stays.").arg(first.file));
     purge.text = age ? asked : first.file;
@@ -438,20 +439,21 @@ Status makeWriteable(const Change &change)
     BATON_CHECK(notFenced(*change.server));
     if (isLostInRecovery(change.server->marks))
         return cannotPlan(
-            QStringLiteral("%1 was replaced in a recovery, and two masters would take writes. If it is to be used "
+            QStringLiteral("%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
                            "again all the same, end its downtime first: end-downtime -i %1")
                 .arg(change.name()));
     const ServerPtr successor = followedSuccessor(change);
     if (successor && !successor->observation.valid())
         return cannotPlan(
-            QStringLiteral("%1 was the master before %2, which does not answer and may take writes. To replace "
+            QStringLiteral("%1 was the master before %2, which does not respond and may accept writes. To replace "
                            "%2: recover -i %2")
                 .arg(change.name(), successor->key().toString()));
     if (successor)
         return cannotPlan(
-            QStringLiteral("%1 was the master before %2, which takes writes, and two masters would. To make it the "
-                           "master again, switch to it: graceful-master-takeover-auto -i %2 -d %1; to use it apart, "
-                           "let it forget its master first: reset-replica -i %1")
+            QStringLiteral(
+                "%1 was the master before %2, which accepts writes, and two masters would. To make it the "
+                "master again, switch over to it: graceful-master-takeover-auto -i %2 -d %1; to use it apart, "
+                "reset its replication first: reset-replica -i %1")
                 .arg(change.name(), successor->key().toString()));
     if (change.order.by == kBatonItself) {
         const Cluster cluster = clusterAround(change.fleet, change.server->key());
@@ -460,14 +462,14 @@ Status makeWriteable(const Change &change)
     }
     if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())
         change.writer.plan().warnings << outside.error().message;
-    say(change, QStringLiteral("Let %1 take writes."));
+    say(change, QStringLiteral("Make %1 writable."));
     BATON_CHECK(answersNow(*change.server));
     only(change, QStringLiteral("Allow writes"), StepKind::SetWriteable, QStringLiteral("It was asked for."));
     const ServerPtr master = masterOf(change.fleet, change.server->key());
     if (master && !master->instance.readOnly)
-        change.writer.plan().warnings << QStringLiteral(
-                                             "its master %1 takes writes as well: what is written on %2 is only there")
-                                             .arg(master->key().toString(), change.name());
+        change.writer.plan().warnings
+            << QStringLiteral("its master %1 accepts writes as well: what is written on %2 is only there")
+                   .arg(master->key().toString(), change.name());
     return Done{};
 }
 
@@ -497,21 +499,21 @@ Status changeSemiSync(const Change &change)
 
 Status endStatement(const Change &change)
 {
-    say(change, QStringLiteral("End a statement on %1."));
+    say(change, QStringLiteral("Kill a statement on %1."));
     BATON_CHECK(answersNow(*change.server));
     BATON_TRY(session, numberGiven(change, QStringLiteral("the number of a session: -session 12")));
-    only(change, QStringLiteral("End a statement"), StepKind::EndStatement,
-         QStringLiteral("What session %1 runs is broken off.").arg(session))
+    only(change, QStringLiteral("Kill a statement"), StepKind::EndStatement,
+         QStringLiteral("What session %1 runs is interrupted.").arg(session))
         .text = QString::number(session);
     return Done{};
 }
 
 Status endSession(const Change &change)
 {
-    say(change, QStringLiteral("End a session on %1."));
+    say(change, QStringLiteral("Kill a session on %1."));
     BATON_CHECK(answersNow(*change.server));
     BATON_TRY(session, numberGiven(change, QStringLiteral("the number of a session: -session 12")));
-    only(change, QStringLiteral("End a session"), StepKind::EndSession,
+    only(change, QStringLiteral("Kill a session"), StepKind::EndSession,
          QStringLiteral("Session %1 is ended, and its open transaction is rolled back.").arg(session))
         .text = QString::number(session);
     return Done{};

@@ -51,7 +51,7 @@ QString vetoOfTerms(const Server &replica, const FailoverTerms &terms)
     if (unable != terms.lessons.unable.cend())
         return *unable;
     if (leavesOutData(replica.instance) && terms.successor != replica.key())
-        return QStringLiteral("it leaves out parts of the data (%1)")
+        return QStringLiteral("it filters out part of the data (%1)")
             .arg(replica.instance.replication.hasFilters ? QStringLiteral("replication filters")
                                                          : QStringLiteral("binlog_do_db or binlog_ignore_db"));
     return {};
@@ -62,7 +62,7 @@ QString vetoOfLogs(const Standing &standing)
     const Server &replica = *standing.server;
     const Instance &instance = replica.instance;
     if (!replica.observation.valid())
-        return QStringLiteral("it does not answer");
+        return QStringLiteral("it does not respond");
     if (const WriteTrouble &trouble = replica.observation.writeTrouble; trouble.hindrance == WriteHindrance::Storage)
         return QStringLiteral("it could not write either: %1").arg(trouble.text);
     if (const Status outside = checkOutsideGroup(instance); !outside.ok())
@@ -81,7 +81,7 @@ QString vetoOfLogs(const Standing &standing)
         return QStringLiteral("its GTID position cannot be read");
     const Replication &link = instance.replication;
     if (link.sqlThread != ThreadState::Running && link.lastSqlErrno != 0 && !standing.applied) {
-        return QStringLiteral("its applier stopped by error %1 and cannot apply what it received")
+        return QStringLiteral("its SQL thread stopped by error %1 and cannot apply what it received")
             .arg(link.lastSqlErrno);
     }
     return {};

@@ -75,7 +75,7 @@ Status canGoBelow(const FleetSnapshot &fleet, const Server &replica, const Serve
     const MethodChoice choice = chooseMethod(fleet, replica, master, policy);
     if (choice.method != MoveMethod::None)
         return Done{};
-    return cannotPlan(QStringLiteral("%1 cannot go on below %2. %3")
+    return cannotPlan(QStringLiteral("%1 cannot continue below %2. %3")
                           .arg(replica.key().toString(), master.key().toString(), choice.obstacle()));
 }
 

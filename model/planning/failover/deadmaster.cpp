@@ -53,7 +53,7 @@ Result<Candidate> chooseSuccessor(const FailoverCase &c)
         return cannotPlan(
             QStringLiteral("%1 cannot take over from %2: %3").arg(mustPromote.toString(), failed, candidate.why));
     }
-    return cannotPlan(QStringLiteral("%1 is no direct replica of %2").arg(mustPromote.toString(), failed));
+    return cannotPlan(QStringLiteral("%1 is not a direct replica of %2").arg(mustPromote.toString(), failed));
 }
 
 /// Whether the successor has every acknowledged transaction, because the master lives but cannot write, and the successor's receiver was
@@ -72,12 +72,13 @@ Status checkOldLoss(const FailoverCase &c)
     const Replication &link = c.successor->instance.replication;
     const QString receiver = link.lastIoErrno == 0
         ? QString()
-        : QStringLiteral(" Its receiver had error %1: %2.").arg(QString::number(link.lastIoErrno), link.lastIoError);
+        : QStringLiteral(" Its IO thread had error %1: %2.").arg(QString::number(link.lastIoErrno), link.lastIoError);
     const QString size = c.received.counting == GtidUse::None ? QStringLiteral("a part of the binary log")
                                                               : QStringLiteral("%1 transactions").arg(c.more.old);
     return cannotPlan(
-        QStringLiteral("%1 is the best replica and lacks %2 that %3 had written %4 before it last answered, or earlier "
-                       "(%5).%6 Bring %3 back, or its binary logs; or accept the loss: recover -i %3")
+        QStringLiteral(
+            "%1 is the best replica and lacks %2 that %3 had written %4 before it last responded, or earlier "
+            "(%5).%6 Bring %3 back, or its binary logs; or accept the loss: recover -i %3")
             .arg(c.successor->key().toString(), size, c.failed->key().toString(), toHumanText(c.more.age), c.more.which,
                  receiver));
 }
@@ -106,7 +107,7 @@ Status checkBudget(const FailoverCase &c)
     }
     if (away.size() < std::max(1, semiSync.waitForReplicaCount))
         return Done{};
-    return cannotPlan(QStringLiteral("what %1 acknowledged last may be on replicas only that do not answer: %2 "
+    return cannotPlan(QStringLiteral("what %1 acknowledged last may be on replicas only that do not respond: %2 "
                                      "(MaxLostTransactions is 0). Bring one back. %3")
                           .arg(c.failed->key().toString(), away.join(QStringLiteral(", ")), remedy));
 }
@@ -165,7 +166,7 @@ void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
     writer.stage(QStringLiteral("Pre-failover hooks"));
     writer.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the failover."),
                  OnFailure::Abort);
-    writer.stage(QStringLiteral("Stop receivers and fence"));
+    writer.stage(QStringLiteral("Stop IO threads and fence"));
     for (const ServerPtr &replica : c.replicas) {
         if (isReachable(*replica)) {
             writer.step(StepKind::StopReceiver, replica->key(),
@@ -176,7 +177,7 @@ void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
     // A master that lives but cannot write is made read-only right before the promotion, whatever its writes wait for.
     if (!writeTroubleOf(*c.failed))
         writer.step(StepKind::MakeReadOnly, c.failed->key(),
-                    QStringLiteral("Should it live after all, it must not take writes."), OnFailure::Continue,
+                    QStringLiteral("If it is still up, it must not accept writes."), OnFailure::Continue,
                     fenceBudget(c));
     writer.stage(QStringLiteral("Apply"));
     for (const ServerPtr &replica : replicasToCount(c.cluster, c.failed->key()))
@@ -204,11 +205,11 @@ void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
         writer.step(StepKind::Drain, server.key(), why, OnFailure::ChooseAnother, c.policy.drainTimeout).text =
             server.instance.replication.retrievedGtid;
     };
-    drain(*c.successor, QStringLiteral("Everything received must be applied before it takes writes."));
+    drain(*c.successor, QStringLiteral("Everything received must be applied before it accepts writes."));
     if (c.donor) {
-        drain(*c.donor, QStringLiteral("It can hand on only what it has applied."));
+        drain(*c.donor, QStringLiteral("It can send only what it has applied."));
         const bool isBehind = countMissing(receivedBy(*c.successor, c.replicas, c.failed.get()), c.received) > 0;
-        writer.stage(QStringLiteral("Fetch what the successor lacks"));
+        writer.stage(QStringLiteral("Fetch what the new master lacks"));
         Step &fetch = writer.step(
             StepKind::Fetch, c.successor->key(),
             isBehind ? QStringLiteral("What only others have received must not be lost.")
@@ -222,7 +223,7 @@ void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
 
 void writeSuccessorStop(PlanWriter &writer, const FailoverCase &c)
 {
-    writer.stage(QStringLiteral("Stop the successor's replication"));
+    writer.stage(QStringLiteral("Stop the new master's replication"));
     const bool waits = !c.donor && lacksRest(c.successor->instance);
     // MySQL 5.7 does not tell of such a transaction, and rolling a large one back takes long.
     const Instance &successor = c.successor->instance;
@@ -253,16 +254,16 @@ void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
     if (readsLogs(c))
         writeReadingOfLogs(writer, c);
     if (isOnlyFed(c)) {
-        writer.stage(QStringLiteral("Follow the master elsewhere"), true);
+        writer.stage(QStringLiteral("Replicate from the external source"), true);
         writeFeeding(writer, c, OnFailure::Abort);
         return;
     }
     if (!c.policy.applyPromotion) {
         if (c.policy.detachPromoted && !c.donor) {
-            writer.stage(QStringLiteral("Detach the successor"));
+            writer.stage(QStringLiteral("Detach the new master"));
             writer.step(
                 StepKind::DetachMasterHost, successor,
-                QStringLiteral("It must not go on from the old master (MasterFailoverDetachReplicaMasterHost)."),
+                QStringLiteral("It must not continue from the old master (MasterFailoverDetachReplicaMasterHost)."),
                 OnFailure::Continue);
         }
         return;
@@ -271,7 +272,7 @@ void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
         writer.stage(QStringLiteral("Keep semi-sync"));
         writer
             .step(StepKind::EnableSemiSync, successor,
-                  QStringLiteral("The failed master waited for acknowledgements; so must its successor."),
+                  QStringLiteral("The failed master waited for acknowledgements; so must the new master."),
                   OnFailure::Continue)
             .text = QString::number(std::max(1, c.failed->instance.semiSync.waitForReplicaCount));
     }
@@ -281,15 +282,15 @@ void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
 
 void writeFollowing(PlanWriter &writer, const InstanceKey &key, const FailoverCase &c)
 {
-    Step &step =
-        writer.step(StepKind::PointTo, key, QStringLiteral("It follows the new master."), OnFailure::LoseTarget);
+    Step &step = writer.step(StepKind::PointTo, key, QStringLiteral("It replicates from the new master."),
+                             OnFailure::LoseTarget);
     step.other = c.successor->key();
     step.starts = threadsOf(key, c);
     step.text = lostDelayOf(key, c);
     if (isMatched(*c.cluster.find(key), c)) {
         constexpr Duration kSearch = 1min;
         step.kind = StepKind::Match;
-        step.why = QStringLiteral("It goes on where its binary log and that of its new master are the same.");
+        step.why = QStringLiteral("It continues where its binary log and that of its new master are the same.");
         step.budget = kSearch;
     }
 }
@@ -304,8 +305,8 @@ void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase 
     writer.stage(QStringLiteral("Stop replication"));
     for (const InstanceKey &key : keysWith(plan, ReplicaFate::Reattached)) {
         if (isMatched(*c.cluster.find(key), c))
-            writer.step(StepKind::StopReplication, key, QStringLiteral("The place that is looked for must not move."),
-                        OnFailure::LoseTarget);
+            writer.step(StepKind::StopReplication, key,
+                        QStringLiteral("The position that is looked for must not move."), OnFailure::LoseTarget);
     }
     writer.stage(QStringLiteral("Re-attach"), !c.policy.applyPromotion);
     if (isOnlyFed(c)) {
@@ -314,8 +315,9 @@ void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase 
         writeFeeding(writer, c, OnFailure::Continue);
     } else if (c.policy.applyPromotion || c.donor) {
         writer.step(StepKind::ResetReplication, successor,
-                    c.donor ? QStringLiteral("It forgets the replica that it fetched from, which follows it now.")
-                            : QStringLiteral("It forgets the dead master."),
+                    c.donor ? QStringLiteral(
+                        "It stops replicating from the server that it fetched from, which is now its replica.")
+                            : QStringLiteral("Its replication from the dead master is reset."),
                     OnFailure::Continue);
     }
     QList<InstanceKey> later;
@@ -350,12 +352,12 @@ void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
         // A multi-source replica of another cluster stays watched there as before.
         if (lost && lost->clusterName == c.cluster.name)
             writer
-                .step(StepKind::BeginDowntime, key, QStringLiteral("It could not follow the new master."),
+                .step(StepKind::BeginDowntime, key, QStringLiteral("It could not replicate from the new master."),
                       OnFailure::Continue)
                 .text = reason;
         if (c.policy.detachLostReplicas && lost && isReachable(*lost)) {
             writer.step(StepKind::DetachMasterHost, key,
-                        QStringLiteral("It must not go on from the old master should that return "
+                        QStringLiteral("It must not continue from the old master should that return "
                                        "(DetachLostReplicasAfterMasterFailover)."),
                         OnFailure::Continue);
         }

@@ -27,7 +27,7 @@ Result<ServerPtr> masterToRepair(const Cluster &cluster, const InstanceKey &key)
 Error replaced(const QString &name)
 {
     return cannotPlan(
-        QStringLiteral("another server took over from %1; let it follow that one: rejoin -i %1").arg(name));
+        QStringLiteral("another server took over from %1; let it replicate from that one: rejoin -i %1").arg(name));
 }
 
 /// Whether a read-only master may be made writeable. Never a replaced one, and never beside another server that takes writes, since there
@@ -43,14 +43,15 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
         return cannotPlan(QStringLiteral("%1 replicates from %2, so it is not the master")
                               .arg(name, master.instance.replication.master.toString()));
     if (!master.instance.readOnly)
-        return cannotPlan(QStringLiteral("%1 takes writes").arg(name));
+        return cannotPlan(QStringLiteral("%1 accepts writes").arg(name));
     if (!terms.writersElsewhere.isEmpty())
-        return cannotPlan(QStringLiteral("%1 takes writes, which was the master before %2; if %2 is to be the master, "
-                                         "make %1 read-only first: set-read-only -i %1")
-                              .arg(terms.writersElsewhere.first(), name));
+        return cannotPlan(
+            QStringLiteral("%1 accepts writes, which was the master before %2; if %2 is to be the master, "
+                           "make %1 read-only first: set-read-only -i %1")
+                .arg(terms.writersElsewhere.first(), name));
     if (terms.replacedBy.isValid())
         return cannotPlan(
-            QStringLiteral("%2 took over from %1; let it follow that one: rejoin -i %1; or, if %2 is gone "
+            QStringLiteral("%2 took over from %1; let it replicate from that one: rejoin -i %1; or, if %2 is gone "
                            "for good and %1 is the master again: forget -i %2")
                 .arg(name, terms.replacedBy.toString()));
     if (terms.isMeantSo)
@@ -60,7 +61,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
     for (const ServerPtr &other : cluster.servers) {
         if (other->key() != master.key() && !other->instance.readOnly && !other->instance.isBinlogServer())
             return cannotPlan(
-                QStringLiteral("%1 takes writes, or did when it last answered; if %2 is to be the master, "
+                QStringLiteral("%1 accepts writes, or did when it last responded; if %2 is to be the master, "
                                "make %1 read-only first: set-read-only -i %1")
                     .arg(other->key().toString(), name));
     }
@@ -141,7 +142,7 @@ QStringList writeAcknowledging(PlanWriter &writer, const QList<Acknowledger> &re
 QStringList writeEndOfAcknowledging(PlanWriter &writer, const QList<Acknowledger> &replicas, const QList<bool> &wishes)
 {
     QStringList changed;
-    writer.stage(QStringLiteral("Acknowledge no more"));
+    writer.stage(QStringLiteral("Disable semi-sync on replicas"));
     for (qsizetype i = 0; i < replicas.size(); ++i) {
         const Server &replica = *replicas.at(i).server;
         if (!wishes.at(i) && replica.instance.semiSync.replicaEnabled) {
@@ -184,13 +185,13 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
         writer.stage(QStringLiteral("Pre-failover hooks"));
         writer.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the recovery."),
                      OnFailure::Abort);
-        writer.lookAgain(QStringLiteral("Another server may take writes by now."));
+        writer.lookAgain(QStringLiteral("Another server may accept writes by now."));
     }
     writer.stage(QStringLiteral("Accept writes"), true);
-    writer.step(StepKind::SetWriteable, master, QStringLiteral("It is the master, and no other server takes writes."),
+    writer.step(StepKind::SetWriteable, master, QStringLiteral("It is the master, and no other server accepts writes."),
                 OnFailure::Abort);
     writer.finalHooks();
-    plan.summary = QStringLiteral("Let %1 take writes again: it is the master and read-only.").arg(master.toString());
+    plan.summary = QStringLiteral("Make %1 writable again: it is the master and read-only.").arg(master.toString());
     return plan;
 }
 

@@ -33,17 +33,17 @@ Status looksDead(const FleetSnapshot &fleet, const Server &server)
         return Error{
             ErrorCode::NotFound,
             server.instance.isReplica()
-                ? QStringLiteral("%1 answers, so there is nothing to recover from; to give its replicas another "
+                ? QStringLiteral("%1 responds, so there is nothing to recover from; to give its replicas another "
                                  "master: relocate-replicas -i %1 -d HOST:PORT")
                       .arg(name)
-                : QStringLiteral("%1 answers, so there is nothing to recover from; to replace it: %2 -i %1")
+                : QStringLiteral("%1 responds, so there is nothing to recover from; to replace it: %2 -i %1")
                       .arg(name, kSwitchAutoCommand),
             0};
     const QStringList connected = connectedTo(fleet, server.key());
     if (connected.isEmpty())
         return Done{};
     return cannotPlan(
-        QStringLiteral("%1 does not answer here, but it may live, because replicas are connected to it: %2. If it "
+        QStringLiteral("%1 does not respond here, but it may be up, because replicas are connected to it: %2. If it "
                        "is to be replaced all the same: %3 -i %1")
             .arg(name, connected.join(QStringLiteral(", ")), kForceFailoverCommand));
 }
@@ -65,14 +65,15 @@ Result<Plan> planOrderedRecovery(const FleetSnapshot &fleet, const ChangeOrder &
     const QStringList connected = connectedTo(fleet, failed);
     if (phase == PlanPhase::Whole && connected.isEmpty())
         plan.warnings << QStringLiteral(
-                             "%1 does not answer, so it cannot be made read-only before it is replaced: be sure that "
+                             "%1 does not respond, so it cannot be made read-only before it is replaced: be sure that "
                              "nobody writes there")
                              .arg(failed.toString());
     else if (phase == PlanPhase::Whole)
-        plan.warnings << QStringLiteral(
-                             "%1 may live and take writes that will be missing, because replicas are connected to it: "
-                             "%2; it is made read-only as soon as it answers")
-                             .arg(failed.toString(), connected.join(QStringLiteral(", ")));
+        plan.warnings
+            << QStringLiteral(
+                   "%1 may be up and accept writes that will be missing, because replicas are connected to it: "
+                   "%2; it is made read-only as soon as it responds")
+                   .arg(failed.toString(), connected.join(QStringLiteral(", ")));
     return plan;
 }
 

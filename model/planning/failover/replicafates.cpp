@@ -17,7 +17,8 @@ QString channelObstacle(const Instance &replica, const FailoverCase &c)
         return {};
     const QString channel = describeChannel(replica.replication);
     if (countingOf(replica) == GtidUse::None && !replica.version.isMariaDb() && !c.policy.pseudoGtid)
-        return QStringLiteral("%1 replicates without GTID, so its place below %2 is not known; point it there by hand")
+        return QStringLiteral(
+                   "%1 replicates without GTID, so its position below %2 is not known; point it there by hand")
             .arg(channel, c.successor->key().toString());
     if (const QString left = leftOutObstacle(replica, c.successor->instance); !left.isEmpty())
         return left;
@@ -27,7 +28,7 @@ QString channelObstacle(const Instance &replica, const FailoverCase &c)
             tree << &sibling->instance;
     }
     const QString shared = sharedDomain(replica, tree);
-    return shared.isEmpty() ? QString() : QStringLiteral("%1 cannot go on by GTID: %2").arg(channel, shared);
+    return shared.isEmpty() ? QString() : QStringLiteral("%1 cannot continue by GTID: %2").arg(channel, shared);
 }
 
 /// How many transactions a sibling has received and the successor will not have. A replica that uses coordinates does not report the GTIDs
@@ -65,7 +66,7 @@ QString lossReason(const Server &sibling, const Received &received, const Failov
         return can.error().message;
     if (const qint64 extra = countExtra(instance, received, c); extra > 0 && !keepsMore(sibling, c))
         return QStringLiteral(
-                   "it has received %1 transactions that %2 lacks: %3; its receiver is stopped, and it keeps them")
+                   "it has received %1 transactions that %2 lacks: %3; its IO thread is stopped, and it keeps them")
             .arg(QString::number(extra), successor, describeMissing(c.received, received));
     if (const qint64 gone = goneFrom(c.successor->instance, instance); gone > 0)
         return QStringLiteral("%1 has purged %2 transactions that it has not applied").arg(successor).arg(gone);
@@ -86,7 +87,7 @@ ReplicaAccount accountOf(const Candidate &candidate, int rank, const FailoverCas
     if (!isReachable(replica)) {
         account.fate = ReplicaFate::Lost;
         account.why =
-            QStringLiteral("it does not answer; when it returns it will be found replicating from the dead master");
+            QStringLiteral("it does not respond; when it returns it will be found replicating from the dead master");
         return account;
     }
     const Received received = receivedBy(replica, c.replicas, c.failed.get());
@@ -155,7 +156,7 @@ QString feedObstacle(const FailoverCase &failover)
     if (failover.successor->instance.replication.hasFilters)
         return QStringLiteral("%1 has replication filters of its own").arg(failover.successor->key().toString());
     return showsAll ? QString()
-                    : QStringLiteral("%1 does not tell whether it renamed schemas (replicate-rewrite-db)")
+                    : QStringLiteral("%1 does not report whether it renamed schemas (replicate-rewrite-db)")
                           .arg(failed.key.toString());
 }
 

@@ -54,12 +54,13 @@ QStringList warningsOf(const Plan &plan, const FailoverCase &c)
                         .arg(c.received.errant);
     }
     if (c.policy.failPromotionIfNotApplied) {
-        warnings << QStringLiteral("the promotion is given up if %1 has not applied everything when its receiver has "
+        warnings << QStringLiteral("the promotion is given up if %1 has not applied everything when its IO thread has "
                                    "stopped (FailMasterPromotionIfSQLThreadNotUpToDate)")
                         .arg(successor);
     }
     if (c.failed->instance.semiSync.masterEnabled && !keepsSemiSync(plan, c)) {
-        warnings << QStringLiteral("semi-sync stays off on %1: too few replicas that acknowledge would follow it")
+        warnings << QStringLiteral(
+                        "semi-sync stays off on %1: too few replicas that acknowledge would replicate from it")
                         .arg(successor);
     }
     warnings << feedsLeftToPeople(c);
@@ -78,7 +79,7 @@ QStringList warningsOf(const Plan &plan, const FailoverCase &c)
 
 QString summaryOf(const Plan &plan)
 {
-    return QStringLiteral("Promote %1 in place of %2; replicas that follow it: %3, lost: %4.")
+    return QStringLiteral("Promote %1 in place of %2; replicas repointed: %3, lost: %4.")
         .arg(plan.successor.toString(), plan.oldMaster.toString())
         .arg(keysWith(plan, ReplicaFate::Reattached).size())
         .arg(keysWith(plan, ReplicaFate::Lost).size());

@@ -163,22 +163,22 @@ void writePreparation(PlanWriter &stages, const Handover &h)
     stages.stage(QStringLiteral("Prepare the new master"));
     stages.step(StepKind::EndDowntime, successor, QStringLiteral("A master is watched."), OnFailure::Continue);
     stages.step(StepKind::FlushLogs, successor,
-                QStringLiteral("Its replicas find their place sooner in a new binary log."), OnFailure::Continue);
+                QStringLiteral("Its replicas find their position sooner in a new binary log."), OnFailure::Continue);
     if (!h.forced) {
-        stages.stage(QStringLiteral("Hooks before the switch"));
-        stages.hooks(QStringLiteral("PreGracefulTakeoverProcesses"), QStringLiteral("Hooks may refuse the switch."),
+        stages.stage(QStringLiteral("Hooks before the switchover"));
+        stages.hooks(QStringLiteral("PreGracefulTakeoverProcesses"), QStringLiteral("Hooks may refuse the switchover."),
                      OnFailure::Abort);
     }
-    stages.stage(QStringLiteral("Hooks before the switch"));
+    stages.stage(QStringLiteral("Hooks before the switchover"));
     stages.hooks(QStringLiteral("OnFailureDetectionProcesses"), QStringLiteral("The master is going to change."),
                  OnFailure::Continue);
     writeCatchingUp(stages, h);
     if (h.forced)
         return;
-    stages.stage(QStringLiteral("Wait for open work"));
+    stages.stage(QStringLiteral("Wait for open transactions"));
     constexpr Duration kPatience = 10s;
     stages.step(StepKind::AwaitWriters, h.master->key(),
-                QStringLiteral("Long transactions and changes of tables would be broken off."), OnFailure::Abort,
+                QStringLiteral("Long transactions and DDL statements would be interrupted."), OnFailure::Abort,
                 kPatience);
     // The successor may need as long for that work as the master did.
     writeCatchingUp(stages, h);
@@ -210,10 +210,11 @@ bool keepsSemiSync(ChangeWriter &writer, const Handover &h, int following)
         return true;
     const QString successor = h.successor->key().toString();
     writer.plan().warnings
-        << (isAvailable ? QStringLiteral("semi-sync stays off on %1: too few replicas that acknowledge follow it")
-                              .arg(successor)
-                        : QStringLiteral("semi-sync stays off on %1: it lacks a plugin, the master's or the replica's")
-                              .arg(successor));
+        << (isAvailable
+                ? QStringLiteral("semi-sync stays off on %1: too few replicas that acknowledge replicate from it")
+                      .arg(successor)
+                : QStringLiteral("semi-sync stays off on %1: it lacks a plugin, the master's or the replica's")
+                      .arg(successor));
     return false;
 }
 
@@ -241,7 +242,7 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
     const auto enableSemiSync = [&] {
         stages
             .step(StepKind::EnableSemiSync, successor,
-                  QStringLiteral("The old master waited for acknowledgements; so must its successor."),
+                  QStringLiteral("The old master waited for acknowledgements; so must the new master."),
                   OnFailure::Abort)
             .text = QString::number(wanted);
     };
@@ -260,7 +261,7 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
     if (!h.needed.isEmpty())
         BATON_CHECK(writer.move(h.needed, successor, MethodsAllowed::Any, Unable::EndsIt));
     stages.stage(QStringLiteral("Pre-failover hooks"));
-    stages.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the switch."),
+    stages.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the switchover."),
                  OnFailure::Abort);
     if (keeps && early < wanted) {
         stages.stage(QStringLiteral("Keep semi-sync"));
@@ -292,7 +293,7 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
                              .arg(master.toString(), may.error().message);
     }
     writer.place(*h.successor, {});
-    stages.stage(QStringLiteral("Forget the old master"));
+    stages.stage(QStringLiteral("Reset replication"));
     stages.step(StepKind::ResetReplication, successor, QStringLiteral("It has no master any more."),
                 OnFailure::Continue);
 }
@@ -308,7 +309,7 @@ void writeAftermath(PlanWriter &stages, const Handover &h)
     if (!h.forced)
         lists << QStringLiteral("PostGracefulTakeoverProcesses");
     for (const QString &list : std::as_const(lists)) {
-        stages.stage(QStringLiteral("Hooks after the switch"));
+        stages.stage(QStringLiteral("Hooks after the switchover"));
         stages.hooks(list, QStringLiteral("The master has changed."), OnFailure::Continue);
     }
 }
@@ -360,9 +361,9 @@ void describeSwitch(Plan &plan, const Handover &h)
                              .arg(h.successor->key().toString(), h.successor->instance.gtidErrant);
     const auto following = std::count_if(plan.replicas.cbegin(), plan.replicas.cend(),
                                          [](const ReplicaAccount &one) { return one.fate == ReplicaFate::Reattached; });
-    const QString others = following == 1 ? QStringLiteral("one other replica follows")
-                                          : QStringLiteral("%1 other replicas follow").arg(following);
-    plan.summary = QStringLiteral("Make %1 the master in place of %2, which lives; %3 it.")
+    const QString others = following == 1 ? QStringLiteral("one other replica replicates from")
+                                          : QStringLiteral("%1 other replicas replicate from").arg(following);
+    plan.summary = QStringLiteral("Make %1 the master in place of %2, which is up; %3 it.")
                        .arg(h.successor->key().toString(), h.master->key().toString(), others);
 }
 

@@ -56,7 +56,7 @@ QByteArray forwardedRequest(const HttpRequest &request, const QByteArray &author
 Result<HttpReply> forwardedReply(const QByteArray &bytes)
 {
     const qsizetype headEnd = bytes.indexOf("\r\n\r\n");
-    const Error cutShort{ErrorCode::Unreachable, u"the connection ended before the whole answer"_s};
+    const Error cutShort{ErrorCode::Unreachable, u"the connection ended before the whole response"_s};
     if (headEnd < 0 || !bytes.startsWith("HTTP/1."))
         return cutShort;
     QByteArrayList lines = bytes.first(headEnd).split('\n');

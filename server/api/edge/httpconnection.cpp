@@ -272,7 +272,7 @@ void HttpConnection::checkTime(TimePoint now)
         if (m_ticket)
             m_ticket->connection = nullptr;
         m_ticket.reset();
-        return refuse({504, "No answer was found in time."});
+        return refuse({504, "The request timed out."});
     case Phase::Idle:
     case Phase::Lingering: return abort();
     case Phase::Gone: return;

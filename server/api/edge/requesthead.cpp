@@ -101,7 +101,7 @@ static Refusal parseField(QByteArrayView line, RequestHead &head)
 {
     const qsizetype colon = line.indexOf(':');
     if (colon <= 0 || !isToken(line.first(colon)))
-        return {400, "A header line must read `Name: value`, without blanks before the colon or a line break inside."};
+        return {400, "A header line must read `Name: value`, without spaces before the colon or a line break inside."};
     const QByteArrayView value = line.sliced(colon + 1).trimmed();
     if (!isFieldValue(value))
         return {400, "A header value holds control characters."};

@@ -29,7 +29,7 @@ static Status clear(const QString &path, const sockaddr_un &address)
     if (::lstat(address.sun_path, &file) != 0)
         return Done{};
     if (!S_ISSOCK(file.st_mode))
-        return cannot(path, QStringLiteral("a file that is no socket stands there; remove it or name another path"));
+        return cannot(path, QStringLiteral("a file that is not a socket is there; remove it or name another path"));
     const int probe = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     const bool answered = probe >= 0
         && (::connect(probe, reinterpret_cast<const sockaddr *>(&address), sizeof address) == 0 || errno == EAGAIN);

@@ -43,7 +43,7 @@ TlsEntrance::TlsEntrance(HttpEdge &edge, QSslSocket *socket)
     connect(m_socket, &QSslSocket::encrypted, this, &TlsEntrance::encrypted);
     connect(m_socket, &QSslSocket::errorOccurred, this, [this] { fail(m_socket->errorString()); });
     connect(m_socket, &QSslSocket::disconnected, this,
-            [this] { fail(QStringLiteral("the client went away before the encryption was agreed on")); });
+            [this] { fail(QStringLiteral("the client disconnected before the encryption was agreed on")); });
 }
 
 void TlsEntrance::look()

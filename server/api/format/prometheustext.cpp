@@ -48,7 +48,8 @@ void addNodeMetrics(MetricFamilies &out, const NodeFacts &node)
     out.add("build_info", "The version of this node.", 1, {{"version", node.version}});
     out.add("node_healthy", "1 while this node can use its backend and, with raft, its log.", node.healthy);
     out.add("node_leader", "1 on the node that recovers.", node.isLeader);
-    out.add("nodes_available", "Nodes that this one has heard lately, itself included.", double(node.available.size()));
+    out.add("nodes_available", "Nodes that this one has recently had contact with, itself included.",
+            double(node.available.size()));
     out.add("recoveries_disabled", "1 while automatic recoveries are switched off everywhere.", node.globallyDisabled);
     if (node.isRaft)
         out.add("raft_quorum", "1 while this node belongs to a majority that has a leader.", node.noQuorum.isEmpty());
@@ -58,7 +59,7 @@ void addMeasureMetrics(MetricFamilies &out, const QList<Measure> &measures)
 {
     static const std::map<QString, std::pair<const char *, const char *>> kShown{
         {QStringLiteral("discoveries.attempt"), {"probes_total", "Probes of servers."}},
-        {QStringLiteral("discoveries.fail"), {"probes_failed_total", "Probes that got no complete answer."}},
+        {QStringLiteral("discoveries.fail"), {"probes_failed_total", "Probes that got no complete response."}},
         {QStringLiteral("discoveries.instance_poll_seconds_exceeded"),
          {"probes_late_total", "Probes that took longer than InstancePollSeconds."}},
         {QStringLiteral("discoveries.queue_length"), {"probes_waiting", "Probes that wait for a thread."}},
@@ -82,11 +83,11 @@ void addServerMetrics(MetricFamilies &out, const Server &server, const QString &
     out.add("server_downtimed", "1 while the server is in downtime.", server.marks.downtime.has_value(), labels);
     if (seen.contact == Contact::Never)
         return;
-    out.add("server_up", "1 when the server answered its last probe.", seen.valid(), labels);
+    out.add("server_up", "1 when the server responded to its last probe.", seen.valid(), labels);
     if (!seen.valid())
         return;
     out.add("server_read_only", "1 while the server is read-only.", instance.readOnly, labels);
-    out.add("server_probe_seconds", "How long the server took for its last answer.",
+    out.add("server_probe_seconds", "How long the server took for its last response.",
             std::chrono::duration<double>(seen.latency).count(), labels);
     const Replication &link = instance.replication;
     if (!link.master.isValid())
@@ -133,8 +134,8 @@ void addPublishingMetrics(MetricFamilies &out, const PublishingState &state)
     for (const DestinationState &one : state.destinations) {
         out.add("destination_pending", "Masters that a store or a proxy is not known to have.", one.pending,
                 {{"destination", one.name}});
-        out.add("destination_up", "0 while a store or a proxy is away, or refuses a master.", one.trouble.isEmpty(),
-                {{"destination", one.name}});
+        out.add("destination_up", "0 while a store or a proxy is unavailable, or refuses a master.",
+                one.trouble.isEmpty(), {{"destination", one.name}});
     }
 }
 

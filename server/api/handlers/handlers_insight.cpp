@@ -121,7 +121,7 @@ ApiHandler serverList(const HandlerParts &parts, Result<QList<Item>> (ServerQues
             return responder.answer(errorReply(server.error()));
         // Questions wait for each other, so a server that is known to hang is not asked.
         if (!(*server)->observation.valid())
-            return responder.answer(errorReply(u"%1 does not answer."_s.arg((*server)->key().toString())));
+            return responder.answer(errorReply(u"%1 does not respond."_s.arg((*server)->key().toString())));
         parts.slow.ask<QList<Item>>(
             [servers = parts.ports.servers, ask, key = (*server)->key()] { return (servers->*ask)(key); },
             [responder, jsonOf](const Result<QList<Item>> &list) {

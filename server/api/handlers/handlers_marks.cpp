@@ -110,7 +110,7 @@ static void setVirtualName(const HandlerParts &parts, const ApiRequest &request,
     // Without a name in the path, the virtual name is taken away.
     const bool gives = request.has("virtualname");
     decideAbout(parts, request, responder,
-                gives ? QStringLiteral("Virtual name registered") : QStringLiteral("Virtual name taken away"),
+                gives ? QStringLiteral("Virtual name registered") : QStringLiteral("Virtual name removed"),
                 [&marking = parts.marking, by = decider(request), name = request.value("virtualname")](
                     const InstanceKey &key) { return marking.setVirtualName(by, key, name); });
 }

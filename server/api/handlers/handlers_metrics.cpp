@@ -18,7 +18,7 @@ Result<qint64> secondsOf(const ApiRequest &request)
     if (!isNumber || seconds > 1'000'000'000)
         return Error{
             ErrorCode::InvalidArgument,
-            QStringLiteral("Unable to generate metrics: %1 is no number of seconds.").arg(request.value("seconds"))};
+            QStringLiteral("Unable to generate metrics: %1 is not a number of seconds.").arg(request.value("seconds"))};
     return seconds;
 }
 

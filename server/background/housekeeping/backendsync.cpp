@@ -83,7 +83,7 @@ void BackendSync::noteSilence()
     NodeFacts facts = *m_node.get();
     facts.healthy = facts.isUnfit = false;
     facts.isLeader = facts.isLeader && leads();
-    facts.why = QStringLiteral("%1 does not answer").arg(m_parts.self.backend);
+    facts.why = QStringLiteral("%1 does not respond").arg(m_parts.self.backend);
     tell(facts);
     m_parts.leadership.noticeChange(m_parts.clock.now());
 }
@@ -113,7 +113,8 @@ void BackendSync::tell(const NodeFacts &facts)
         if (changed && facts.isUnfit)
             logError(QStringLiteral("This node is not healthy: %1.").arg(facts.why));
         else if (changed && !facts.healthy)
-            logError(QStringLiteral("The backend is away: %1; no recovery begins until it is back.").arg(facts.why));
+            logError(
+                QStringLiteral("The backend is unavailable: %1; no recovery begins until it is back.").arg(facts.why));
         else if (changed && !before.why.isEmpty())
             logInfo(before.isUnfit ? QStringLiteral("This node is healthy again.")
                                    : QStringLiteral("The backend is back."));
@@ -258,7 +259,7 @@ Status BackendSync::followLost(bool leads)
             return Error{ErrorCode::Storage, ended.message};
         if (!ended.result[u"ended"].toBool())
             continue;
-        const QString message = QStringLiteral("lost in a recovery, and well again: its downtime is ended");
+        const QString message = QStringLiteral("lost in a recovery, and healthy again: its downtime is ended");
         logInfo(QStringLiteral("%1 was %2.").arg(key.toString(), message));
         const ServerPtr server = fleet->find(key);
         BATON_CHECK(m_parts.audit.add({0, wall, QStringLiteral("end-downtime"), key, server->clusterName, message}));

@@ -270,7 +270,7 @@ Status MaintenanceJobs::forgetDifferentlyResolved()
         const ServerPtr other = m_parts.watch.fleet()->find(found.key);
         if (!found.settled || found.key == server->key() || !other || !other->observation.valid())
             continue;
-        logInfo(QStringLiteral("%1 does not answer and is called %2 now: forgetting the old name.")
+        logInfo(QStringLiteral("%1 does not respond and is called %2 now: forgetting the old name.")
                     .arg(server->key().toString(), found.key.toString()));
         renamed(server->key(), found.key);
         m_parts.watch.forget(server->key());
@@ -297,7 +297,11 @@ void MaintenanceJobs::renamed(const InstanceKey &was, const InstanceKey &now)
     m_parts.store.drop({was});
     m_parts.store.post([this, was, now, wasTwo] {
         if (const Status moved = DecisionTable(m_parts.database).rename(was, now, wasTwo); !moved)
-            logWarning(moved.error().within(QStringLiteral("The marks of %1 stay there").arg(was.toString())).message);
+            logWarning(
+                moved.error()
+                    .within(
+                        QStringLiteral("The downtime, tags and promotion rule of %1 stay there").arg(was.toString()))
+                    .message);
         if (m_parts.database.isReplicated())
             m_renames.append({was, now, wasTwo, m_parts.clock.now() + 1h});
         const Status forgotten = InstanceTable(m_parts.database).forget(was);

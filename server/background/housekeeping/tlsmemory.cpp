@@ -11,9 +11,8 @@ Status rememberTls(TlsRequirements &book, TlsTable &table, WriteBehind &store)
     BATON_TRY(required, table.required());
     book.remember(required);
     book.setListener([&table, &store](const InstanceKey &key, bool isRequired) {
-        logInfo(isRequired ? QStringLiteral("%1 lets Baton in with TLS only; from now on it is spoken to with TLS.")
-                                 .arg(key.toString())
-                           : QStringLiteral("%1 offers no TLS any more; from now on it is spoken to without.")
+        logInfo(isRequired ? QStringLiteral("%1 requires TLS; Baton uses TLS from now on.").arg(key.toString())
+                           : QStringLiteral("%1 offers no TLS any more; Baton connects without it from now on.")
                                  .arg(key.toString()));
         store.post([&table, key, isRequired] {
             if (const Status saved = table.save(key, isRequired); !saved.ok())

@@ -50,7 +50,7 @@ Result<QList<ScheduledEvent>> wake(ServerJob &job, const QJsonArray &wanted)
             done = enabled;
     }
     if (!woken.isEmpty())
-        logInfo(QStringLiteral("Scheduled events that were on on its predecessor are on on %1: %2")
+        logInfo(QStringLiteral("Scheduled events that were enabled on the old master are enabled on %1: %2")
                     .arg(job.instance.key.toString(), woken.join(QStringLiteral(", "))));
     BATON_CHECK(done);
     return events;

@@ -121,10 +121,10 @@ Attempts::End IsolationFence::close(const Cluster &cluster, const QList<Instance
     }
     if (!ended.ok())
         return {250ms,
-                u"Two servers may take writes: this node is cut off from the raft majority, and cannot make %1 "
+                u"Two servers may accept writes: this node is cut off from the raft majority, and cannot make %1 "
                 "read-only: %2"_s.arg(key.toString(), ended.error().message)};
     logError(u"FenceMasterOnIsolation: this node is cut off from the raft majority, which may replace the master %1 "
-             "since its replica %2 is out of reach or has lost it. %1 is %3. Unless it is replaced, it takes writes "
+             "since its replica %2 is out of reach or has lost it. %1 is %3. Unless it is replaced, it accepts writes "
              "again when the leader reaches it."_s.arg(key.toString(), witnesses.first().toString(), ended->text));
     return {Duration::zero(), save().trouble};
 }
@@ -220,7 +220,7 @@ Attempts::End IsolationFence::reopen(const ClosedMaster &closed, const Cluster &
                 u"FenceMasterOnIsolation: %1 stays read-only: %2. If it is the master: set-writeable -i %1"_s.arg(
                     name, opened.error().message)};
     logWarning(
-        u"FenceMasterOnIsolation: %1 takes writes again, since no other server has taken over from it."_s.arg(name));
+        u"FenceMasterOnIsolation: %1 accepts writes again, since no other server has taken over from it."_s.arg(name));
     return {kPause};
 }
 

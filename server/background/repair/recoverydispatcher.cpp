@@ -133,7 +133,7 @@ void RecoveryDispatcher::pauseAfter(const QString &scope, const RecoveryEnd &end
                       {Gate::AntiFlapping,
                        QStringLiteral("the last attempt did not succeed: %1; the next one may begin after %2")
                            .arg(end.verdict.why, toHumanText(pause)),
-                       QStringLiteral("mend what stopped it, or force the recovery"), pause},
+                       QStringLiteral("fix what stopped it, or force the recovery"), pause},
                       now + pause);
 }
 

@@ -40,7 +40,7 @@ void RefusedReceivers::tick(bool leads)
             return {kNextStart,
                     started.ok()
                         ? QString()
-                        : QStringLiteral("%1 refuses the receiver of %2, which Baton had restarted as a test: %3")
+                        : QStringLiteral("%1 refuses the IO thread of %2, which Baton had restarted as a test: %3")
                               .arg(master.toString(), replica.toString(), started.error().message)};
         });
     }

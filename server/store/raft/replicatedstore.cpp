@@ -85,7 +85,7 @@ Result<Outcome> ReplicatedStore::applyOnce(const LogPosition &position,
                          "was restored or emptied, restart Baton"_s.arg(m_database.name())};
         const bool isMember = stored.group == position.group;
         if (isMember && stored.index >= position.index) {
-            outcome = {Outcome::State::Unknown, u"the backend's answer was lost"_s, {}};
+            outcome = {Outcome::State::Unknown, u"the backend's response was lost"_s, {}};
             reached = stored;
             return Done{};
         }
@@ -118,8 +118,9 @@ Status ReplicatedStore::saveAside(const QJsonObject &replacement)
     if (!file.open(QIODevice::WriteOnly) || !file.setPermissions(QFile::ReadOwner | QFile::WriteOwner)
         || file.write(QJsonDocument(own).toJson()) < 0 || !file.commit())
         return Error{ErrorCode::Storage, u"%1 cannot be written: %2"_s.arg(file.fileName(), file.errorString())};
-    logWarning(u"The raft group's marks and records replace those in %1. What it held is saved in %2."_s.arg(
-        m_database.name(), file.fileName()));
+    logWarning(
+        u"The raft group's downtimes, tags, rules and history replace those in %1. What it held is saved in %2."_s.arg(
+            m_database.name(), file.fileName()));
     return Done{};
 }
 

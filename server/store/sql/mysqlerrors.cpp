@@ -60,9 +60,9 @@ QString remedy(Kind kind, const BackendAddress &b)
 {
     switch (kind) {
     case Kind::Refused:
-        return QStringLiteral("nothing answers there; start the server, or correct MySQLOrchestratorHost and "
+        return QStringLiteral("nothing responds there; start the server, or correct MySQLOrchestratorHost and "
                               "MySQLOrchestratorPort");
-    case Kind::Silent: return QStringLiteral("no answer in time; see whether the server hangs");
+    case Kind::Silent: return QStringLiteral("no response in time; see whether the server hangs");
     case Kind::Unknown: return QStringLiteral("the host name is not known; correct MySQLOrchestratorHost");
     case Kind::Denied:
         return QStringLiteral("the server does not let user '%1' in from here; correct MySQLOrchestratorUser and "
@@ -73,7 +73,7 @@ QString remedy(Kind kind, const BackendAddress &b)
                               "DATABASE %1; GRANT ALL ON %1.* TO that user")
             .arg(b.database, b.user);
     case Kind::NoRight:
-        return QStringLiteral("user '%2' lacks a right; as an administrator: GRANT ALL ON %1.* TO that user")
+        return QStringLiteral("user '%2' lacks a privilege; as an administrator: GRANT ALL ON %1.* TO that user")
             .arg(b.database, b.user);
     case Kind::ReadOnly:
         return QStringLiteral("the server is read-only; make it writable, or name the writable one in "

@@ -40,12 +40,12 @@ QString remedy(int code)
     case SqliteLocked:
         return QStringLiteral("locked by another process for more than 5 s; stop what holds it (see: fuser FILE)");
     case SqliteReadOnly:
-        return QStringLiteral("read-only; make the file and its folder writable for the user that runs Baton");
+        return QStringLiteral("read-only; make the file and its directory writable for the user that runs Baton");
     case SqliteDiskError: return QStringLiteral("the disk reports an error; check the disk and the system log");
     case SqliteCorrupt:
         return QStringLiteral("damaged; restore it from a backup, or move it away and let Baton discover again");
     case SqliteFull: return QStringLiteral("the disk is full; free some space");
-    case SqliteCannotOpen: return QStringLiteral("cannot be opened; check that the folder exists and is writable");
+    case SqliteCannotOpen: return QStringLiteral("cannot be opened; check that the directory exists and is writable");
     case SqliteNoDatabase: return QStringLiteral("not an SQLite database; name another file in SQLite3DataFile");
     default: return {};
     }
@@ -145,9 +145,9 @@ Status SqliteConnection::open()
     if (m_file != kInMemory) {
         const QString folder = QFileInfo(m_file).absolutePath();
         if (!QDir().mkpath(folder))
-            return Error{
-                ErrorCode::Storage,
-                QStringLiteral("%1: the folder %2 cannot be created; check who may write there").arg(m_file, folder)};
+            return Error{ErrorCode::Storage,
+                         QStringLiteral("%1: the directory %2 cannot be created; check who may write there")
+                             .arg(m_file, folder)};
         keepPrivate(m_file);
     }
     m_database->setDatabaseName(m_file);

@@ -80,8 +80,9 @@ Result<QByteArray> withLiterals(const QString &sql, const Binds &binds)
         result += c;
     }
     if (used != binds.size())
-        return Error{ErrorCode::Internal,
-                     QStringLiteral("%1: %2 marks and %3 values").arg(sqlSummary(sql)).arg(used).arg(binds.size())};
+        return Error{
+            ErrorCode::Internal,
+            QStringLiteral("%1: %2 placeholders and %3 values").arg(sqlSummary(sql)).arg(used).arg(binds.size())};
     return result;
 }
 

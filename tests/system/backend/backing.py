@@ -65,7 +65,7 @@ class OnServer(Kept, Failover):
             return int(self.kept("SELECT COUNT(*) FROM database_instance WHERE last_seen > '2000-01-01'")[0][0])
         self.wait(lambda: stored() == self.nodes, 10, "everybody is stored")
         self.keeper.fault("kill9")
-        self.wait(lambda: self.unhealthy(str(self.keeper.port)), 8, "health says that the backend is away")
+        self.wait(lambda: self.unhealthy(str(self.keeper.port)), 8, "health says that the backend is unavailable")
         with self.sb.writer(rate=50) as writer:
             began = self.sb.fault("n1", "kill9")
             self.holds_for(4, self.nobody_is_writeable, "nobody may be promoted")
@@ -77,7 +77,7 @@ class OnServer(Kept, Failover):
     def test_a_backend_that_hangs_is_told_before_its_read_timeout_and_holds_up_nobody_else(self):
         self.keeper.fault("hang")
         began, acknowledged = time.monotonic(), []
-        self.wait(lambda: self.unhealthy("does not answer"), 8, "health says that the backend hangs")
+        self.wait(lambda: self.unhealthy("does not respond"), 8, "health says that the backend hangs")
         self.assert_in_time(time.monotonic() - began, 9, "telling that")
         people = [threading.Thread(target=self.decide, args=(number, acknowledged)) for number in range(30)]
         for one in people:

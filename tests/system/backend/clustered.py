@@ -68,7 +68,7 @@ class SharedBackend(unittest.TestCase):
                 list(pool.map(lambda node, number=number: node.api(f"tag/db1/3306/t{number}/{node.pid}"), nodes))
                 nodes[0].wait_rounds("jobs", 1)
         for node, size in zip(nodes, sizes, strict=True):
-            self.assertNotIn("The backend is away", node.log_text(size))
+            self.assertNotIn("The backend is unavailable", node.log_text(size))
         leader = self.await_one_leader(nodes)
         sandbox.nodes[nodes.index(leader)].fault("kill9")
         nodes.remove(leader)

@@ -58,7 +58,7 @@ class Encrypting(Kept, Scenario):
         unverified = {"MySQLOrchestratorSSLSkipVerify": True}
         for authority in (self.file("ca2.pem"), None):
             wrong = {"MySQLOrchestratorSSLCAFile": authority}
-            self.assertIn("authority that signed the server's certificate is not trusted", self.says(**wrong))
+            self.assertIn("CA that signed the server's certificate is not trusted", self.says(**wrong))
             self.assertEqual(self.says(**wrong, **unverified), "")
         other_name = {"MySQLOrchestratorHost": "localhost"}
         self.assertIn("the server's certificate is not for localhost, but for 127.0.0.1", self.says(**other_name))

@@ -79,7 +79,7 @@ class FullDisk(Filling):
         said = self.refused()
         self.assertIn("the disk is full; free some space", said)
         self.wait(lambda: "the disk is full; free some space" in self.health(), 10, "health names it")
-        self.assertIn("The backend is away", self.baton.log_text())
+        self.assertIn("The backend is unavailable", self.baton.log_text())
         self.assertEqual(len(self.baton.get("all-instances")), self.nodes)
         self.assert_nothing_acknowledged_is_gone()
         with self.sb.writer(rate=50) as writer:

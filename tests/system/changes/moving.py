@@ -224,7 +224,7 @@ class DyingMeanwhile(Mover):
             self.sb.fault("n1", "kill9")
             with self.assertRaises(ApiError) as refused:
                 move.result(40)
-        self.assertIn(f"its master {master.address} does not answer", str(refused.exception))
+        self.assertIn(f"its master {master.address} does not respond", str(refused.exception))
         self.wait(lambda: servers.writeable(ahead), 30, "the replica that has everything takes over")
 
 
@@ -360,7 +360,7 @@ class MatchingOneChannel(Mover):
                 session(f"GRANT SUPER ON *.* TO '{ACCOUNT}'@'%'")
         for number in (7777777, 7777778):
             self.sb.master.sql(row.format(number))
-        self.wait(lambda: not servers.follows(replica, self.sb.node("n2")), 15, "its applier stopped at a row that it has")
+        self.wait(lambda: not servers.follows(replica, self.sb.node("n2")), 15, "its SQL thread stopped at a row that it has")
         self.move("skip-query", "n3")
         self.wait(lambda: 7777778 in servers.rows_of(replica), 10, "it goes on behind that")
 
@@ -405,5 +405,5 @@ class Rings(Pair, Mover):
                 self.assertIn((tree["n2"], tree["n3"]), (("n1", "n2"), ("n3", "n1")))
                 moved = "n3" if tree["n3"] == "n2" else "n2"
                 self.assertEqual(self.ask(self.baton, moved, "n1"), "")
-        self.assertTrue(all("being changed by" in text or "has to stay" in text or "would be a ring" in text for text in told), told)
+        self.assertTrue(all("being changed by" in text or "has to stay" in text or "would be a replication loop" in text for text in told), told)
         self.assert_tree()

@@ -122,7 +122,7 @@ class Diverged(Diverging):
         self.wait_told("has transactions that")
         with self.assertRaises(ApiError) as error:
             self.move("rejoin", "n1")
-        self.assertIn(f"has transactions that {successor.address} has not, 1 in all: ", str(error.exception))
+        self.assertIn(f"has transactions that {successor.address} lacks, 1 in all: ", str(error.exception))
         self.assertIsNone(servers.source_of(self.sb.master))
         if self.kind.family == "mariadb":
             with self.assertRaises(ApiError) as unable:
@@ -147,7 +147,7 @@ class Cloned(Diverging):
         self.start_again()
         old = self.sb.master
         plan = self.command("rebuild", "-i", old.address, "-dry-run")
-        self.assertIn(f"Copy {old.address} anew from ", plan)
+        self.assertIn(f"Rebuild {old.address} from ", plan)
         self.assertIn(f"what only {old.address} has will be gone, 1 transactions: ", plan)
         self.assertTrue(self.has_its_own())
         with self.sb.writer(rate=100) as writer, concurrent.futures.ThreadPoolExecutor(1) as people:
@@ -198,7 +198,7 @@ class Hooked(Diverging):
         self.tool.write_text("true\n")
         with self.assertRaises(ApiError) as error:
             self.move("rebuild", "n1")
-        self.assertIn(f"has transactions that {successor.address} has not", str(error.exception))
+        self.assertIn(f"has transactions that {successor.address} lacks", str(error.exception))
         self.assertIsNone(servers.source_of(self.sb.master))
         self.rewinds(common)
         self.move("rebuild", "n1")

@@ -50,7 +50,7 @@ class Skipping(Tender):
         self.write_on("n3", "SET SESSION sql_log_bin = 0", row)
         with servers.root_session(self.sb.master) as session:
             session(row)
-        self.wait(lambda: replica.replica_status().sql == "No", 15, "its applier stopped at a row that it has")
+        self.wait(lambda: replica.replica_status().sql == "No", 15, "its SQL thread stopped at a row that it has")
         self.do("skip-query", "n3")
         self.assert_follows("n3")
         self.assert_complete()
@@ -87,7 +87,7 @@ class SkippingAnonymous(Tender):
             if len(modes) == 1:
                 self.write_on("n3", "SET SESSION sql_log_bin = 0", self.ROW.format(77))
                 self.sb.master.sql(self.ROW.format(77))
-                self.wait(lambda: self.threads("n3")[1] == "No", 15, "its applier stopped at a row that it has")
+                self.wait(lambda: self.threads("n3")[1] == "No", 15, "its SQL thread stopped at a row that it has")
             for node in self.sb.nodes:
                 for mode in modes:
                     node.sql(f"SET GLOBAL {mode}")
@@ -111,14 +111,14 @@ class Tending(Tender):
             self.assert_follows("n3")
             self.do("delay-replication", "n3", "-duration", "1h")
             self.wait(lambda: servers.delay_of(self.sb.node("n3")) == 3600, 5, "it is delayed")
-            self.wait(lambda: has_received(self.sb.node("n3")), 15, "its receiver is back, and it has something to apply")
+            self.wait(lambda: has_received(self.sb.node("n3")), 15, "its IO thread is back, and it has something to apply")
             self.refuses("reset-replica", "n3", "is delayed by 3600 s on purpose")
             self.assertEqual(self.baton.get(f"delay-replication/{self.url('n3')}/0", timeout=60)["Details"], 0)
             self.assert_follows("n3")
             self.do("reset-replica", "n3")
             self.ends_otherwise = "n3 was told to forget its master"
             self.assertIsNone(servers.source_of(self.sb.node("n3")))
-            self.refuses("stop-replica", "n3", "is no replica")
+            self.refuses("stop-replica", "n3", "is not a replica")
         self.sb.caught_up("n2", "n1")
 
     def test_whoever_keeps_a_replica_from_stopping_is_named(self):

@@ -65,7 +65,7 @@ class LivingRotating(Living):
             rotation = threading.Thread(target=lambda: self.sb.master.sql("FLUSH BINARY LOGS", 60), daemon=True)
             rotation.start()
             found = self.wait_finding("n1", lambda one: "SHOW BINARY LOG STATUS" in one["evidence"]["why"], "it waits")
-            self.assertIn("keeps a question waiting", found["evidence"]["why"])
+            self.assertIn("a query hangs", found["evidence"]["why"])
             self.assertIn("SHOW PROCESSLIST", found["evidence"]["remedy"])
             self.assert_left_alone(5)
             hanging = session("SELECT ID FROM information_schema.PROCESSLIST WHERE INFO LIKE 'SHOW BINARY LOG STATUS%'")

@@ -23,11 +23,11 @@ class Suspecting(Scenario):
         self.wait(lambda: servers.follows(leaf, self.sb.master), 20, "its replica goes on below the master")
         self.assertTrue(any(code.startswith("DeadIntermediateMasterWithSingleReplica") for code in self.codes_of("n2")), self.codes_of("n2"))
         self.assertIn("UnreachableIntermediateMaster", self.codes_of("n2"), "it was not suspected first")
-        self.assertIn(f"{middle.address} does not answer: asking it and its replica again", self.baton.log_text())
+        self.assertIn(f"{middle.address} does not respond: asking it and its replica again", self.baton.log_text())
         self.wait(self.restarts, 5, "the restart is audited")
         (host, port, message), = self.restarts()
         self.assertEqual(f"{host}:{port}", leaf.address)
-        self.assertEqual(message, f"its receiver, to see whether it can connect to {middle.address} again: restarted")
+        self.assertEqual(message, f"its IO thread, to see whether it can connect to {middle.address} again: restarted")
 
         self.sb.fault("n2", "resume")
         self.wait(lambda: servers.follows(middle, self.sb.master), 20, "it replicates again")

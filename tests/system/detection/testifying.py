@@ -20,7 +20,7 @@ class Testifying(Failover):
             self.assertNotEqual(successor.name, name)
             self.assertEqual(ack.node, successor.address)
         address = self.sb.node(name).address
-        told = [line for line in self.log_lines(recovery["UID"]) if line.startswith("Witness ") and address in line]
+        told = [line for line in self.log_lines(recovery["UID"]) if line.startswith("Evidence from ") and address in line]
         self.assertEqual(len(told), 1, "it is not said what it knew")
         return recovery
 
@@ -28,7 +28,7 @@ class Testifying(Failover):
         self.sb.node("n4").sql(f"STOP {self.kind.replica_word}")
         self.wait(lambda: not self.baton.instance("n4")["ReplicationIOThreadRuning"], 15, "Baton sees that it was stopped")
         recovery = self.replaced_without("n4")
-        self.assertTrue(any("not counted, because they cannot tell: " + self.sb.node("n4").address in line
+        self.assertTrue(any("not counted, because they cannot confirm it: " + self.sb.node("n4").address in line
                             for line in self.log_lines(recovery["UID"])), "it is not said who could not know")
 
     def test_a_replica_that_hangs_has_no_veto(self):

@@ -66,7 +66,7 @@ class Forcing(Switcher):
         self.run_commands_at_once()
         lives = self.said(0, "recover", "-i", self.address("n1"))
         self.assertEqual(lives.stdout, "")
-        self.assertIn("answers, so there is nothing to recover from", lives.stderr)
+        self.assertIn("responds, so there is nothing to recover from", lives.stderr)
         with self.sb.writer(rate=100) as writer:
             self.sb.fault("n1", "kill9")
             plan = self.command("recover", "-i", self.address("n1"), "-d", self.address("n3"), "-dry-run")
@@ -138,7 +138,7 @@ class KilledOnTheWay(Switcher):
                 self.wait(lambda: not self.open_plans(), 30, "the plan of the dead process is ended")
                 if not servers.writeable(replica):
                     self.move("force-master-takeover", master.name, replica.name)
-                self.wait(lambda replica=replica: servers.writeable(replica), 10, "it takes writes")
+                self.wait(lambda replica=replica: servers.writeable(replica), 10, "it accepts writes")
                 self.sb.fault(master.name, "start")
                 self.wait(lambda master=master: not servers.writeable(master), 20, "the old master is read-only")
                 servers.below_again(master, replica)
@@ -155,9 +155,9 @@ class ForcingAHungOne(Switcher):
         self.run_commands_at_once()
         with self.sb.writer(rate=100):
             self.sb.fault("n1", "hang")
-            self.assertIn("it may live, because replicas are connected to it", self.said(1, "recover", "-i", self.address("n1")).stderr)
+            self.assertIn("it may be up, because replicas are connected to it", self.said(1, "recover", "-i", self.address("n1")).stderr)
             self.move("force-master-takeover", "n1", "n2")
-            self.wait(lambda: servers.writeable(self.sb.node("n2")), 20, "n2 takes writes")
+            self.wait(lambda: servers.writeable(self.sb.node("n2")), 20, "n2 accepts writes")
             self.sb.fault("n1", "resume")
             self.wait(lambda: not servers.writeable(self.sb.master), 20, "the old master, which woke up, is read-only")
             with self.assertRaises(ApiError) as again:

@@ -73,5 +73,5 @@ class HangingForbidden(Scenario):
             return self.store("SELECT COUNT(*) FROM baton_plan WHERE recovery_uid LIKE 'canary:%'")[0][0]
         self.wait(lambda: tried() == 2, 20, "not every replica is tried")
         self.holds_for(3, lambda: tried() == 2, "they are tried again and again")
-        self.assertEqual(self.open_plans(), [], "nothing was changed, so nothing is to be taken back")
+        self.assertEqual(self.open_plans(), [], "nothing was changed, so nothing is to be rolled back")
         self.assertEqual(self.baton.recoveries(), [])

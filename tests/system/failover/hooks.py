@@ -113,4 +113,4 @@ class LateVeto(Failover):
 
     def given_up(self) -> bool:
         return any("FailMasterPromotionIfSQLThreadNotUpToDate" in line for one in self.baton.recoveries()
-                   for line in self.log_lines(one["UID"]) if "Looked again" in line)
+                   for line in self.log_lines(one["UID"]) if "Checked again" in line)

@@ -86,7 +86,7 @@ class Killing(Failover):
         failed = [step for step in dossier["steps"] if step["state"] != "done" and step["kind"] != "fence"]
         self.assertEqual(failed, [])
         lines = self.log_lines(recovery["UID"])
-        witnesses = [line for line in lines if line.startswith("Witness ")]
+        witnesses = [line for line in lines if line.startswith("Evidence from ")]
         self.assertEqual(len(witnesses), 4, lines)
         self.assertTrue(all("master-dead" in line for line in witnesses), witnesses)
 

@@ -17,7 +17,7 @@ class ReadOnly(Failover):
         began = master.sql("SELECT NOW(6) AS now")[0]["now"]
         master.sql("SET GLOBAL read_only = 1")
         self.wait_finding("n1", lambda one: one["evidence"]["gate"]["gate"] == "confirming", "it may be a moment's")
-        self.wait(lambda: servers.writeable(master), 20, "it takes writes")
+        self.wait(lambda: servers.writeable(master), 20, "it accepts writes")
         self.assertGreater((master.sql("SELECT NOW(6) AS now")[0]["now"] - began).total_seconds(), 4)
         self.wait(lambda: self.successful("n1"), 10, "it is recorded")
         with self.sb.writer(rate=100) as writer:
@@ -30,7 +30,7 @@ class ReadOnly(Failover):
         self.sb.node("n2").sql("SET GLOBAL read_only = 0")
         self.sb.master.sql("SET GLOBAL read_only = 1")
         found = self.wait_finding("n1", lambda one: one["evidence"]["gate"]["gate"] == "no-candidate", "the other one is named")
-        self.assertIn(f"{self.sb.node('n2').address} takes writes", found["evidence"]["gate"]["why"])
+        self.assertIn(f"{self.sb.node('n2').address} accepts writes", found["evidence"]["gate"]["why"])
         self.assertFalse(servers.writeable(self.sb.master))
 
 
@@ -50,7 +50,7 @@ class ClosedByItsConfiguration(Scenario):
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.begin()
         self.restart()
-        self.wait(lambda: servers.writeable(self.sb.master), 40, "it takes writes")
+        self.wait(lambda: servers.writeable(self.sb.master), 40, "it accepts writes")
         replica = self.sb.node("n2")
         replica.sql(f"STOP {self.kind.replica_word}")
         self.assertFalse(servers.follows(replica, self.sb.master))
@@ -83,7 +83,7 @@ class WentBack(Failover):
         successor.sql("SET GLOBAL read_only = 1")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         found = self.wait_finding(successor.name, lambda one: one["evidence"]["gate"]["gate"] == "no-candidate", "the other one is named")
-        self.assertIn(f"{self.sb.master.address} takes writes, which was the master before", found["evidence"]["gate"]["why"])
+        self.assertIn(f"{self.sb.master.address} accepts writes, which was the master before", found["evidence"]["gate"]["why"])
         self.assertFalse(servers.writeable(successor))
 
 

@@ -66,7 +66,7 @@ class Besetting(Interrupted):
     @contextlib.contextmanager
     def with_a_wrong_clock(self, leader: Baton) -> Iterator[None]:
         """It has led with that clock, and the next leader has to go on from what it has recorded."""
-        self.group.wait(lambda: TOLD in leader.log_text(), 30, "it does not tell of its clock")
+        self.group.wait(lambda: TOLD in leader.log_text(), 30, "it does not report its clock")
         with self.killed(leader):
             yield
 
@@ -125,7 +125,7 @@ class Besetting(Interrupted):
         self.assert_nothing_acknowledged_is_lost(writer, master)
         self.assertEqual(master.name == "n1", self.moment != "a failover")
         self.assertLessEqual(len(list(itertools.groupby(ack.node for ack in writer.acks()))), 2, "the writes went back and forth")
-        self.assertNotRegex(leader.log_text(since), "accepts writes|writeable again", "the former leader has gone on")
+        self.assertNotRegex(leader.log_text(since), "accepts writes|writable again", "the former leader has gone on")
         self.group.assert_alike()
         self.assertLessEqual({(name,) for name in tagger.acknowledged}, set(stored(leader, TAGS)))
 

@@ -63,7 +63,7 @@ class Returning(Failover):
             self.goes.touch()
             recovery = self.baton.wait_recovered("n1")
             self.assertFalse(recovery["IsSuccessful"])
-            self.assertTrue(any(" answers " in error for error in recovery["AllErrors"]), recovery["AllErrors"])
+            self.assertTrue(any(" responds " in error for error in recovery["AllErrors"]), recovery["AllErrors"])
             self.assertEqual(self.settled().name, "n1")
             killed = self.sb.fault("n1", "kill9")
             self.failed_over(killed, writer, 40)

@@ -36,7 +36,7 @@ class CutOff(Parted):
             self.sb.cut("ctl", "n1")
             self.wait_finding("n1", lambda one: one["evidence"]["verdict"] == "master-alive", "it lives", 20)
             self.holds_for(6, lambda: not self.baton.recoveries(), "Baton failed over")
-            self.assertEqual([self.thread_of(node) for node in self.sb.nodes[1:]], connected, "a receiver was restarted")
+            self.assertEqual([self.thread_of(node) for node in self.sb.nodes[1:]], connected, "an IO thread was restarted")
         self.assert_no_failover()
 
     def thread_of(self, node) -> int:
@@ -114,7 +114,7 @@ class Isolated(Parted):
             self.assertGreater(len(local.acknowledged), 10)
             self.sb.fault("n1", "heal")
             line = self.assert_comes_back_read_only(recovery, successor)
-            self.assertRegex(line, r"it has \d+ transactions that its successor has not")
+            self.assertRegex(line, r"it has \d+ transactions that the new master lacks")
 
     def replaced(self, began: float, writer):
         """Like `failed_over`, but the isolated master still runs, writeable and without a source."""

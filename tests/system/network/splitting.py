@@ -95,7 +95,7 @@ class CutOffSite(Grouped):
         alone.kill9()
         self.sb.mend("n1", "n3")
         self.baton = self.group.start()
-        self.group.wait(lambda: servers.writeable(master) and not closed_by(alone), 60, "the master takes writes again")
+        self.group.wait(lambda: servers.writeable(master) and not closed_by(alone), 60, "the master accepts writes again")
         self.wait(lambda: master.value("SELECT STATUS FROM information_schema.EVENTS") == "ENABLED", 30, "its event is on again")
         self.assertEqual(self.successes(), [])
 
@@ -128,7 +128,7 @@ class CutOffFollower(Grouped):
         self.baton = self.group.lead_by(self.group.nodes[0])
         self.sb.cut("ctl", "n3")
         self.sb.fault("n2", "kill9")
-        self.wait(lambda: f"{self.sb.master.address} takes writes again" in self.baton.log_text(), 60, "the master stays read-only")
+        self.wait(lambda: f"{self.sb.master.address} accepts writes again" in self.baton.log_text(), 60, "the master stays read-only")
         self.holds_for(5, lambda: servers.writeable(self.sb.master), "it is made read-only again")
         self.sb.mend("ctl", "n3")
 

@@ -64,7 +64,7 @@ class FindingInDoubt(Published):
         for store in self.stores:
             self.wait(lambda one=store: any(one.name.lower() in line.lower() and theirs["generation"] in line
                                             for line in self.baton.log_text().splitlines()), LIMIT,
-                      f"the log does not tell of the higher generation in {store.name}")
+                      f"the log does not report the higher generation in {store.name}")
             self.assertEqual(store.entry(ALIAS), theirs, store.name)
 
 

@@ -48,7 +48,7 @@ class Notified:
 
     def evidence(self) -> str:
         calls = self.receiver.calls if hasattr(self, "receiver") else []
-        return "\n".join([super().evidence(), *(f"webhook, answered {call.status}: {call.body.decode()}" for call in calls)])
+        return "\n".join([super().evidence(), *(f"webhook, responded {call.status}: {call.body.decode()}" for call in calls)])
 
     def assert_calls_are_well(self) -> None:
         is_genuine, bodies = manuals_check(), {}
@@ -130,7 +130,7 @@ class NotifiedOverTls(Notified, Scenario):
 
     def test_a_downtime_waits_until_the_receiver_is_trusted_and_accepts_it(self):
         self.begin_downtime("n2")
-        self.wait(lambda: "its certificate is not trusted" in self.baton.log_text(), 60, "the log does not tell of the certificate")
+        self.wait(lambda: "its certificate is not trusted" in self.baton.log_text(), 60, "the log does not report the certificate")
         self.assertEqual(self.receiver.calls, [])
         self.receiver.status = 307
         self.baton.restart(WebhookSSLCAFile=str(self.pems / "ca.pem"))

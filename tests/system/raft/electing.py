@@ -144,7 +144,7 @@ class Electing(Grouped):
         self.group.start()
         self.group.lead_by(late)
         self.group.wait(lambda: len(late.get("all-instances") or []) == self.nodes, 30,
-                        "it does not know the servers that do not answer")
+                        "it does not know the servers that do not respond")
         for server in self.sb.nodes:
             self.sb.fault(server.name, "start")
         self.await_all_watching()
@@ -220,7 +220,7 @@ class InterruptedSwitch(Interrupted):
         with self.sb.writer(rate=50) as writer:
             asking = threading.Thread(target=ask)
             asking.start()
-            self.wait(self.began.exists, 30, "the new master takes writes")
+            self.wait(self.began.exists, 30, "the new master accepts writes")
             self.baton.kill9()
             asking.join()
             self.assertIn("did not say whether this was done", "".join(said))
@@ -249,7 +249,7 @@ class InterruptedByNoQuorum(Interrupted):
             self.goes.touch()
             self.wait(lambda: "Stopping here: " in self.baton.log_text(), 30, "the switch stops")
             hanging.resume()
-            self.wait(lambda: not self.open_plans(), 40, "the plan is taken back")
+            self.wait(lambda: not self.open_plans(), 40, "the plan is rolled back")
             self.assertIsInstance(asked.exception(), ApiError)
         self.assertEqual(self.settled().name, "n1")
 

@@ -22,7 +22,7 @@ class Mistimed(electing.Grouped):
         node.stop()
         mistime(node, ahead)
         self.group.start()
-        self.group.wait(lambda: f"{words} {TOLD}" in node.log_text(), 30, "it does not tell of its clock")
+        self.group.wait(lambda: f"{words} {TOLD}" in node.log_text(), 30, "it does not report its clock")
         self.baton = self.group.lead_by(node)
         self.baton.wait_discovered("n1", self.nodes)
 

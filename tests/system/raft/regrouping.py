@@ -95,7 +95,7 @@ class Beginning(Trio):
             node.stop()
         for node in (first, third):
             node.start(RaftEnabled=True)
-        self.await_why(first, f"begins only when all RaftNodes answer; {name_of(second)}: Connection refused")
+        self.await_why(first, f"begins only when all RaftNodes respond; {name_of(second)}: Connection refused")
         second.start(RaftEnabled=True)
         self.group.whole()
         self.assert_tags("abc")
@@ -158,7 +158,7 @@ class Growing(Trio):
         self.assert_tags("a")
         leader = self.group.leader()
         other = self.group.others(leader)[0]
-        with self.assertRaisesRegex(ApiError, "let it hand over first"):
+        with self.assertRaisesRegex(ApiError, "let it step down first"):
             other.get(f"raft-remove-peer/{name_of(leader)}")
         self.assertEqual(leader.get(f"raft-remove-peer/{name_of(other)}"), name_of(other))
         self.assertEqual(leader.get("raft-peers"), [name_of(leader)])
@@ -196,7 +196,7 @@ class Lasting(Trio):
                 leader.stop()
                 self.await_more(tagger)
             # One write may meet the handover, and is refused. More, or one in doubt, takes an election that a busy machine caused.
-            if "is not handed over" in leader.log_text() or tagger.refusals[1:] or "ask again" in "".join(tagger.refusals):
+            if "is not transferred" in leader.log_text() or tagger.refusals[1:] or "ask again" in "".join(tagger.refusals):
                 raise TooLate(f"the handover was not smooth: {tagger.refusals}\n{self.group.logs(10)}")
             leader.start()
             self.assert_tags(tagger.acknowledged)
@@ -224,7 +224,7 @@ class Lasting(Trio):
         for node in self.group.others(survivor):
             wipe(node)
             node.start()
-        self.await_why(self.group.others(survivor)[0], "begins only when all RaftNodes answer")
+        self.await_why(self.group.others(survivor)[0], "begins only when all RaftNodes respond")
         survivor.start()
         self.await_why(survivor, "has an empty RaftDataDir")
         self.assertEqual(self.group.leaders(), [])
@@ -375,7 +375,7 @@ class Certified(Trio):
                             "a write is not taken")
         self.assert_tags(["t0", "t1", "t2"])
         for certificate, key, words in (("elsewhere.pem", "server.key", "waits until the raft leader takes it in"),
-                                        ("old.pem", "old.key", "begins only when all RaftNodes answer")):
+                                        ("old.pem", "old.key", "begins only when all RaftNodes respond")):
             third.stop()
             wipe(third)
             size = third.log.stat().st_size

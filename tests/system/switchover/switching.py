@@ -159,7 +159,7 @@ class InTheWay(Switcher):
             reader("BEGIN")
             reader("SELECT * FROM test_baton.acknowledged")
             changed = people.submit(changer, "/* more */ alter table test_baton.acknowledged add column more int")
-            self.named("a change of tables")
+            self.named("a DDL statement")
             reader("ROLLBACK")
             changed.result()
             for statement in ("XA START 'b'", "INSERT INTO test_baton.acknowledged (id, at_ms) VALUES (1, 0)", "XA END 'b'", "XA PREPARE 'b'"):
@@ -192,13 +192,13 @@ class Emergency(Switcher):
         client = f"mariadb --no-defaults -u root -S {master.socket} -e"
         with self.sb.writer(rate=100) as writer:
             self.act(f"{client} 'SET GLOBAL read_only = 0'")
-            self.assertIn("takes writes again since PreFailoverProcesses ran", self.refused(AUTO, "n1", "n2"))
+            self.assertIn("accepts writes again since PreFailoverProcesses ran", self.refused(AUTO, "n1", "n2"))
             self.act("exit 3")
             self.assertIn("exit code 3", self.refused(AUTO, "n1", "n2"))
             self.act(f"kill -9 {self.sb.node('n2').pid}")
             with self.assertRaises(ApiError) as dead:
                 self.move(AUTO, "n1", "n2")
-            self.assertIn("Everything was taken back", str(dead.exception))
+            self.assertIn("Everything was rolled back", str(dead.exception))
             self.assertTrue(servers.writeable(master), "nobody can write")
             self.sb.fault("n2", "start")
             self.assert_tree()

@@ -62,7 +62,7 @@ class Asking(Scenario):
         self.assertEqual(self.command("which-gtid-errant", "-i", replica.address), "\n")
         if self.kind.family == "mariadb":
             return  # it has no sets to compare
-        self.ends_otherwise = "a person lets n2 take writes, too"
+        self.ends_otherwise = "a person lets n2 accept writes, too"
         replica.sql("SET GLOBAL read_only = OFF")
         replica.sql("CREATE DATABASE own_deed")
         errant = self.command("which-gtid-errant", "-i", replica.address).strip()

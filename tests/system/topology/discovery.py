@@ -62,7 +62,7 @@ class Discovery(Scenario):
         self.assertTrue(health["Healthy"] and health["IsActiveNode"])
         self.assertEqual((self.baton.findings(), self.baton.recoveries()), ([], []))
         # With the rights of `baton grants` the server knows every statement of its row of the dialect table.
-        self.assertNotIn("refuses a question", self.baton.log_text())
+        self.assertNotIn("refuses a query", self.baton.log_text())
 
 
 class FromOutside(Scenario):

@@ -239,7 +239,7 @@ class MissingGrant(Scenario):
         self.baton.start()
         found = self.baton.discover("n1")
         self.assertTrue(found["IsLastCheckValid"])
-        self.assertIn(f"refuses a question: {self.kind.show_replicas}: ", self.baton.log_text())
+        self.assertIn(f"refuses a query: {self.kind.show_replicas}: ", self.baton.log_text())
         self.assertIn(f"GRANT {right} ON *.* TO '{ACCOUNT}'@'%'", self.baton.log_text())
 
     @same_everywhere

@@ -116,7 +116,7 @@ class SeveralMasters(Failover):
                 session(statement)
         with servers.root_session(master) as session:
             session(row)
-        self.wait(lambda: not self.reads_from("", master), 15, "its applier stopped at a row that it has")
+        self.wait(lambda: not self.reads_from("", master), 15, "its SQL thread stopped at a row that it has")
 
     def skips_what_it_stopped_at(self, master) -> None:
         self.stop_at_a_row(master)

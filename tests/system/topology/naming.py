@@ -124,7 +124,7 @@ class NameOfAnother(Renamed):
         self.begin_with(*(node.address for node in self.sb.nodes))
         self.assertEqual(keys(self.baton.get("all-instances")), sorted(node.address for node in self.sb.nodes))
         master = self.sb.master
-        self.assertIn(f"{master.address} calls itself 127.0.1.1:{master.port}, but it does not answer there", self.baton.log_text())
+        self.assertIn(f"{master.address} calls itself 127.0.1.1:{master.port}, but it does not respond there", self.baton.log_text())
         self.sb.fault("n1", "kill9")
         self.wait(lambda: servers.writeable(self.sb.node("n2")), 15, "it is watched, and replaced")
 

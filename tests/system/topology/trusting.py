@@ -79,7 +79,7 @@ class Mutual(Certified, Failover):
         self.reload(MySQLTopologyUseMutualTLS=True, MySQLTopologySSLCAFile=self.file("ca2.pem"), **self.shown("dba"))
         self.wait(lambda: self.seen() == {False}, 20, "nobody is trusted")
         said = self.baton.log.read_text(encoding="utf-8")
-        self.assertIn(f'{self.sb.master.address}: the authority that signed the server\'s certificate is not trusted', said)
+        self.assertIn(f'{self.sb.master.address}: the CA that signed the server\'s certificate is not trusted', said)
         self.assertEqual(self.baton.finding("n1")["evidence"]["verdict"], "master-alive")
         self.reload(MySQLTopologySSLCAFile=self.file("ca.pem"))
         self.wait(lambda: self.seen() == {True}, 20, "everybody is trusted")

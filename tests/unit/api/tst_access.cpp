@@ -38,7 +38,7 @@ static std::unique_ptr<ServiceFixture> guarded(AccessMethod method,
         };
         options.access.tokenIsValid = [](const QString &open, const QString &secret) -> Result<bool> {
             if (open == u"broken")
-                return Error{ErrorCode::Storage, QStringLiteral("The backend is away.")};
+                return Error{ErrorCode::Storage, QStringLiteral("The backend is unavailable.")};
             return open == u"pub" && secret == u"sec:ret";
         };
         if (change)

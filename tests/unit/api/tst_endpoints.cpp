@@ -205,7 +205,7 @@ private Q_SLOTS:
         const QJsonValue dossier = fixture.json("/api/v2/recovery/17:abc");
         QCOMPARE(dossier[u"plan"][u"kind"].toString(), QStringLiteral("dead-master"));
         QCOMPARE(dossier[u"audit"].toArray().size(), 1);
-        fixture.history.failure = Error{ErrorCode::Storage, QStringLiteral("The backend is away.")};
+        fixture.history.failure = Error{ErrorCode::Storage, QStringLiteral("The backend is unavailable.")};
         QCOMPARE(fixture.get("/api/audit-recovery").status, 500);
     }
 
@@ -215,10 +215,10 @@ private Q_SLOTS:
         QCOMPARE(fixture.json("/api/health")[u"Details"][u"Healthy"].toBool(), true);
         QCOMPARE(fixture.get("/api/leader-check").body, "\"OK\"");
         fixture.node.facts.healthy = fixture.node.facts.isLeader = false;
-        fixture.node.facts.why = QStringLiteral("the backend is away");
+        fixture.node.facts.why = QStringLiteral("the backend is unavailable");
         const RawAnswer ill = fixture.get("/api/status");
         QCOMPARE(ill.status, 500);
-        QVERIFY(ill.body.contains("the backend is away"));
+        QVERIFY(ill.body.contains("the backend is unavailable"));
         QVERIFY(ill.body.contains(R"("Healthy":false)"));
         const RawAnswer follower = fixture.get("/api/leader-check");
         QCOMPARE(follower.status, 404);
@@ -243,8 +243,8 @@ private Q_SLOTS:
         QCOMPARE(statuses(), (QList{200, 503, 503}));
         QCOMPARE(fixture.get("/health/ready").body, "no raft quorum: 1 of 3 answer\n");
         fixture.node.facts.healthy = false;
-        fixture.node.facts.why = QStringLiteral("the backend is away");
-        QCOMPARE(fixture.get("/health/ready").body, "unhealthy: the backend is away\n");
+        fixture.node.facts.why = QStringLiteral("the backend is unavailable");
+        QCOMPARE(fixture.get("/health/ready").body, "unhealthy: the backend is unavailable\n");
     }
 
     void showsAChangeAtOnce()

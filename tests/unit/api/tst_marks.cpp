@@ -81,8 +81,8 @@ private Q_SLOTS:
               failed("Invalid port: x. It must be a number from 1 to 65535.")},
              {"/api/register-hostname-unresolve/_/3302/vip-2", failed("Invalid host name: _.")},
              {"/api/register-hostname-unresolve/db2/3302/vip%202",
-              failed("a virtual name is a host name: without blanks, at most 128 characters; not \\\"vip 2\\\"")},
-             {"/api/deregister-hostname-unresolve/db2/3302", ok("Virtual name taken away: db2:3302", kDb2)}});
+              failed("a virtual name is a host name: without spaces, at most 128 characters; not \\\"vip 2\\\"")},
+             {"/api/deregister-hostname-unresolve/db2/3302", ok("Virtual name removed: db2:3302", kDb2)}});
         row("tags",
             {{"/api/tag/db1/3301?tag=role%3Detl", ok("role=etl tagged: db1:3301", kDb1)},
              {"/api/tag/db2/3302/role/app", ok("role=app tagged: db2:3302", kDb2)},
@@ -112,7 +112,7 @@ private Q_SLOTS:
               failed("No reachable instance of this cluster is in such a pool.")},
              {"/api/submit-pool-instances/readers?instances=db2:port",
               failed(
-                  R"(\"db2:port\" names no server: the port \"port\" is no number; write host, host:port or [address]:port)")},
+                  R"(\"db2:port\" names no server: the port \"port\" is not a number; write host, host:port or [address]:port)")},
              {"/api/submit-pool-instances/readers", ok("Pool readers has 0 members", R"("readers")")},
              {"/api/cluster-pool-instances/main", ok("Pools of cluster db1:3301", "{}")}});
         row("values with slashes, as their senders encoded them",

@@ -168,7 +168,7 @@ private Q_SLOTS:
         QCOMPARE(gates.value(toString(Gate::NotLeader), false), true);
         QCOMPARE(told[u"analyses"][0][u"code"].toString(), QStringLiteral("DeadMaster"));
         QCOMPARE(told[u"analyses"][0][u"key"][u"Port"].toInt(), 3301);
-        QVERIFY(told[u"text"].toString().contains(QStringLiteral("witness db2:3302: master-dead")));
+        QVERIFY(told[u"text"].toString().contains(QStringLiteral("evidence from db2:3302: master-dead")));
         QCOMPARE(fixture.json("/api/v2/explain/instance/db2/3302")[u"recoveries"][0][u"UID"].toString(), recovery.uid);
         QCOMPARE(fixture.get("/api/v2/explain/instance/nobody/1").status, 500);
     }

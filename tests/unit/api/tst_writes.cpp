@@ -16,7 +16,7 @@ private Q_SLOTS:
         ServiceFixture fixture;
         fixture.discovery.answer = [&](const InstanceKey &key) -> Result<ServerPtr> {
             if (key.host == u"dead")
-                return Error{ErrorCode::Unreachable, QStringLiteral("dead:3306 did not answer.")};
+                return Error{ErrorCode::Unreachable, QStringLiteral("dead:3306 did not respond.")};
             return ServerPtr(makeServer(fixture.clock, 3304));
         };
         const QJsonValue found = fixture.json("/api/discover/db4/3304");
@@ -25,7 +25,7 @@ private Q_SLOTS:
         QCOMPARE(found[u"Details"][u"Key"][u"Port"].toInt(), 3304);
         const RawAnswer dead = fixture.get("/api/discover/dead/3306");
         QCOMPARE(dead.status, 500);
-        QCOMPARE(dead.body, R"({"Code":"ERROR","Message":"dead:3306 did not answer.","Details":null})");
+        QCOMPARE(dead.body, R"({"Code":"ERROR","Message":"dead:3306 did not respond.","Details":null})");
         QCOMPARE(fixture.ask("POST /api/discover/db4/3304").status, 200);
         QCOMPARE(fixture.get("/api/async-discover/dead/3306").status, 200);
     }

@@ -130,7 +130,7 @@ private Q_SLOTS:
                  service.request.constData());
         service.silent = true;
         const ApiAnswer silence = ask(service, ApiMethod::Post, {}, 10s, {{}, 50ms});
-        QCOMPARE(silence.message, u"no answer within 50 ms"_s);
+        QCOMPARE(silence.message, u"no response within 50 ms"_s);
     }
 
     /// The target of a redirect gets no request, and so no password.
@@ -153,7 +153,7 @@ private Q_SLOTS:
         service.silent = true;
         const ApiAnswer silence = ask(service, ApiMethod::Post, {}, 50ms);
         QCOMPARE(silence.outcome, ApiOutcome::NotReached);
-        QCOMPARE(silence.message, u"no answer within 50 ms"_s);
+        QCOMPARE(silence.message, u"no response within 50 ms"_s);
     }
 
     /// A request is not sent again when the connection closes: it may have been carried out.

@@ -81,7 +81,7 @@ void TstDowntiming::whoWasRefusedIsAskedAgain()
 {
     AnsweringService service;
     service.answer = kYes;
-    service.others = {{"/b/3306", R"({"Code":"ERROR","Message":"the backend is away"})"}};
+    service.others = {{"/b/3306", R"({"Code":"ERROR","Message":"the backend is unavailable"})"}};
     connectTo(service);
     const QSignalSpy done(&downtiming(), &Downtiming::allDone);
     downtiming().setKeys({words("a:3306"), words("b:3306"), words("c:3306")});
@@ -90,7 +90,7 @@ void TstDowntiming::whoWasRefusedIsAskedAgain()
     QCOMPARE(downtiming().doneCount(), 2);
     QCOMPARE(downtiming().refusals().size(), 1);
     QCOMPARE(refusal(0)[words("reason")].toInt(), int(Refusal::Said));
-    QCOMPARE(refusal(0)[words("detail")].toString(), words("the backend is away"));
+    QCOMPARE(refusal(0)[words("detail")].toString(), words("the backend is unavailable"));
     QCOMPARE(refusal(0)[words("titles")].toStringList(), QStringList{words("b")});
     QCOMPARE(done.size(), 0);
 

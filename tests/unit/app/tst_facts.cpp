@@ -47,9 +47,9 @@ void TstFacts::states_data()
     const QJsonValue none;
     row("well", {}, ServerState::Ok, Severity::Ok, true);
     row("lagging", {{problems, QJsonArray{words("replication_lag")}}}, ServerState::Lagging, Severity::Warning, true);
-    row("applier stopped", {{words("ReplicationSQLThreadState"), 0}}, ServerState::NotReplicating, Severity::Critical,
-        false);
-    row("receiver stopped", {{words("ReplicationIOThreadState"), 0}}, ServerState::NotReplicating, Severity::Critical,
+    row("SQL thread stopped", {{words("ReplicationSQLThreadState"), 0}}, ServerState::NotReplicating,
+        Severity::Critical, false);
+    row("IO thread stopped", {{words("ReplicationIOThreadState"), 0}}, ServerState::NotReplicating, Severity::Critical,
         false);
     row("connecting", {{words("ReplicationIOThreadState"), 2}}, ServerState::Connecting, Severity::Warning, false);
     row("refused", {{contact, words("unreachable")}}, ServerState::Unreachable, Severity::Critical, false);

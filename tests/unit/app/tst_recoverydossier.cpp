@@ -74,7 +74,7 @@ private:
         auto &dossier = *qobject_cast<RecoveryDossier *>(m_dossier.get());
         dossier.ask(words("7:a"));
         if (!test::waitUntil([&] { return !dossier.asking(); }))
-            qFatal("no answer");
+            qFatal("no response");
         return dossier;
     }
     static QByteArray contentOf(const QString &name)

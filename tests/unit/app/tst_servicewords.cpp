@@ -27,7 +27,7 @@ private Q_SLOTS:
         const auto row = [](const char *english, const char16_t *chinese) {
             QTest::newRow(english) << QString::fromLatin1(english) << QString::fromUtf16(chinese);
         };
-        row("It follows the new master.", u"它跟随新主库。");
+        row("It replicates from the new master.", u"它跟随新主库。");
         row("db2:3306 has no master", u"db2:3306 没有主库");
         row("db2:3306 cannot take over from db1:3306: it is in maintenance",
             u"db2:3306 无法接替 db1:3306：它处于维护锁定");
@@ -39,15 +39,15 @@ private Q_SLOTS:
         row("has read furthest, in data centre \"east 1\", 2 errant transactions of its own",
             u"读取得最远，位于数据中心“east 1”，有 2 个自己的异常事务");
         row("in downtime, 3 replicas have read further", u"处于维护窗口，有 3 个从库读取得更远");
-        row("no replica of db1:3306 can take over: db2:3306: it does not answer; db3:3306: it has no binary log",
+        row("no replica of db1:3306 can take over: db2:3306: it does not respond; db3:3306: it has no binary log",
             u"db1:3306 的从库都无法接替：db2:3306：它没有响应；db3:3306：它没有二进制日志");
         row("in the way now: session 12 of app@10.0.0.3:4711: a transaction with 3 changed rows, for 40 s",
             u"现在妨碍的是：app@10.0.0.3:4711 的会话 12：有 3 行更改的事务，已 40 秒");
         // Error messages of database servers are not translated.
-        row("db2:3306 does not answer: Can't connect to server (115)",
+        row("db2:3306 does not respond: Can't connect to server (115)",
             u"db2:3306 没有响应：Can't connect to server (115)");
-        row("db2:3306 may live and take writes that will be missing, because replicas are connected to it: db3:3306, "
-            "db4:3306; it is made read-only as soon as it answers",
+        row("db2:3306 may be up and accept writes that will be missing, because replicas are connected to it: db3:3306, "
+            "db4:3306; it is made read-only as soon as it responds",
             u"db2:3306 可能仍在运行并接受会丢失的写入，因为有从库与它相连：db3:3306, db4:3306；它一有响应就会被设为只读");
     }
     void says()
@@ -61,7 +61,7 @@ private Q_SLOTS:
     void whatIsNotKnownStaysWhole()
     {
         const ServiceWords words = wordsOf(u"zh_TW"_s);
-        for (const QString &text : {u"the moon is in the way"_s, u"it does not answer; the moon is in the way"_s,
+        for (const QString &text : {u"the moon is in the way"_s, u"it does not respond; the moon is in the way"_s,
                                     u"no server here has no master"_s, QString(), u"%1 100%"_s,
                                     u"a:1 has, for it: (b; c, then "_s.repeated(200)})
             QCOMPARE(words.translated(text), text);

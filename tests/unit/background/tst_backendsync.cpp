@@ -167,7 +167,7 @@ private Q_SLOTS:
         node.clock.pass(1s);
         node.backendSync.tick();
         QCOMPARE(node.told(), QStringList{u"away leads"_s});
-        QCOMPARE(node.backendSync.node().why, u"the backend does not answer"_s);
+        QCOMPARE(node.backendSync.node().why, u"the backend does not respond"_s);
         node.room.masterDies();
         QCOMPARE(node.room.changed(), QString());
         QCOMPARE(node.room.finding(), u"DeadMaster backend-unavailable"_s);

@@ -79,7 +79,7 @@ struct Site {
         const Mono now = clock.now();
         ServerJob job(keyOf(u"m"_s), servers.connect(keyOf(u"m"_s)));
         if (!job.look().ok())
-            throw std::runtime_error("the master does not answer");
+            throw std::runtime_error("the master does not respond");
         FleetBuilder fleet;
         fleet.master(u"m"_s).with([&](Server &server) {
             server.instance = job.instance;

@@ -318,7 +318,7 @@ private Q_SLOTS:
         node.tick(5);
         QCOMPARE(site.recorded(), u"a:3306"_s);
         QCOMPARE(node.publisher.publishing().doubts.keys(), QStringList{u"main"_s});
-        QCOMPARE(log.with(u"both a:3306 and b:3306 may take writes"_s), 1);
+        QCOMPARE(log.with(u"both a:3306 and b:3306 may accept writes"_s), 1);
     }
 
     void aNodeThatWakesUpDoesNotUndoALaterFailover()

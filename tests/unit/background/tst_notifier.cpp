@@ -29,7 +29,7 @@ class TstNotifier : public QObject
         Outcome submit(const Decision &decision) override
         {
             const Outcome outcome = StoreDecisionLog(backend.db()).submit(decision);
-            return losesAnswers ? Outcome{Outcome::State::Unknown, u"no answer"_s, {}} : outcome;
+            return losesAnswers ? Outcome{Outcome::State::Unknown, u"no response"_s, {}} : outcome;
         }
         Recovery begin(const QString &host)
         {

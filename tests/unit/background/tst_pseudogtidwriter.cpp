@@ -63,7 +63,7 @@ private Q_SLOTS:
             server.instance.replication.master = keyOf(u"b"_s);
             server.instance.replication.read = {u"binlog.000001"_s, 4};
         });
-        row("does not answer", [](Server &server) { server.observation.contact = Contact::Unreachable; });
+        row("does not respond", [](Server &server) { server.observation.contact = Contact::Unreachable; });
         row("without a binary log", [](Server &server) { server.instance.logBin = false; });
     }
     void aServerOutOfOfficeGetsNone()

@@ -106,7 +106,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<Edit>("change");
         const auto row = [](const char *name, const Edit &change) { QTest::newRow(name) << change; };
-        row("takes writes", [](Server &s) { s.instance.readOnly = false; });
+        row("accepts writes", [](Server &s) { s.instance.readOnly = false; });
         row("away", [](Server &s) { s.observation.contact = Contact::Unreachable; });
         row("another downtime", [](Server &s) { s.marks.downtime->reason = u"backup"_s; });
         row("replicates already", [](Server &s) {

@@ -129,7 +129,7 @@ private Q_SLOTS:
     {
         QCOMPARE(kept(u"a"_s, {}, true, 2), QStringList());
         const Wall promoted = m_clock.wall();
-        m_promoted = Error{ErrorCode::Storage, u"the backend is away"_s, 0};
+        m_promoted = Error{ErrorCode::Storage, u"the backend is unavailable"_s, 0};
         QCOMPARE(kept(u"a"_s, {u"b"_s}, false, 1), QStringList());
         m_promoted = std::optional(promoted);
         QCOMPARE(kept(u"a"_s, {u"b"_s}, false, 1), QStringList{u"a"_s});

@@ -39,7 +39,7 @@ private:
     static void row(const char *name, bool visible, ServerChange change) { QTest::newRow(name) << change << visible; }
     static void visible()
     {
-        row("it does not answer any more", true, [](Server &s) { s.observation.contact = Contact::Hanging; });
+        row("it does not respond any more", true, [](Server &s) { s.observation.contact = Contact::Hanging; });
         row("it fails otherwise", true, [](Server &s) { s.observation.errorNumber = 2003; });
         row("another version", true,
             [](Server &s) { s.instance.version = ServerVersion::parse(QStringLiteral("9.7.0")); });

@@ -122,7 +122,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("debug");
         QTest::addColumn<QString>("line");
         QTest::addColumn<bool>("tells");
-        QTest::newRow("a command does not tell by itself") << u"false"_s << u"-c clusters"_s << false;
+        QTest::newRow("a command does not report by itself") << u"false"_s << u"-c clusters"_s << false;
         QTest::newRow("when asked") << u"true"_s << u"-c clusters"_s << true;
         QTest::newRow("unless -quiet") << u"true"_s << u"-quiet -c clusters"_s << false;
         QTest::newRow("by the flag") << u"false"_s << u"-debug -c clusters"_s << true;
@@ -261,10 +261,11 @@ private Q_SLOTS:
         QTest::newRow("a pool") << u"-c submit-pool-instances -pool readers -i db1,db2"_s << 0 << none
                                 << u"db2:3306 is not known; did you mean db1:3306?"_s;
         QTest::newRow("all") << u"-c which-downtimed-instances"_s << 0 << none << none;
-        QTest::newRow("no text") << u"-c which-downtimed-instances -i db1:x"_s << 1
-                                 << u"\"db1:x\" names no server: the port \"x\" is no number; write host, host:port or "
-                                    "[address]:port"_s
-                                 << none;
+        QTest::newRow("no text")
+            << u"-c which-downtimed-instances -i db1:x"_s << 1
+            << u"\"db1:x\" names no server: the port \"x\" is not a number; write host, host:port or "
+               "[address]:port"_s
+            << none;
         QTest::newRow("a length")
             << u"-c begin-downtime -i db1 -reason x -duration 2hours"_s << 1
             << u"Cannot parse simple time: 2hours. Write a number and s, m, h, d or w, as 2h (-duration)"_s << none;

@@ -42,7 +42,7 @@ private Q_SLOTS:
         QTest::newRow("answered the last check") << 3 << 3 << int(Contact::Answered) << 3;
         QTest::newRow("answered after the check was noted") << 2 << 3 << int(Contact::Answered) << 3;
         QTest::newRow("failed the last check") << 9 << 3 << int(Contact::Unreachable) << 3;
-        QTest::newRow("never answered") << -1 << 3 << int(Contact::Unreachable) << 3;
+        QTest::newRow("never responded") << -1 << 3 << int(Contact::Unreachable) << 3;
         QTest::newRow("never checked") << -1 << -1 << int(Contact::Never) << -1;
     }
 

@@ -171,7 +171,7 @@ private Q_SLOTS:
         QVERIFY(run(asked).err.contains(u"-pattern is missing"_s));
         const Run wrong = run(asked + QStringList{u"-pattern"_s, u"db["_s});
         QCOMPARE(wrong.exit, 1);
-        QVERIFY2(wrong.err.contains(u"\"db[\" is no regular expression"_s), qPrintable(wrong.err));
+        QVERIFY2(wrong.err.contains(u"\"db[\" is not a regular expression"_s), qPrintable(wrong.err));
     }
 
     void aStatusIsWhatTheDrawingSays()
@@ -289,7 +289,7 @@ private Q_SLOTS:
         const Run done =
             run({u"-U"_s, server.address(), u"-c"_s, u"graceful-master-takeover-auto"_s, u"-a"_s, u"orders"_s});
         QCOMPARE(done.exit, 1);
-        QVERIFY2(done.err.contains(u"the answer was lost"_s), qPrintable(done.err));
+        QVERIFY2(done.err.contains(u"the response was lost"_s), qPrintable(done.err));
         QCOMPARE(server.asked().size(), 2);
     }
 

@@ -174,7 +174,7 @@ void TstJsonReader::credentials_data()
     QTest::newRow("other variable") << "[client]\nhost=a"
                                     << "line 2: only user = … and password = … are allowed";
     QTest::newRow("no section") << "user=a"
-                                << "line 1: stands outside section [client], which must come first";
+                                << "line 1: is outside section [client], which must come first";
     QTest::newRow("on the section's line") << "[client] user = a\npassword = b"
                                            << "a/b";
     QTest::newRow("open section") << "[client\nuser=a"

@@ -26,9 +26,9 @@ void TstLiterals::areWarnedOf_data()
         QTest::newRow(entry) << QByteArray(entry) << QString::fromUtf8(warning);
     };
     row("\"SQLite3DataFile\": \"~/orc.db\"",
-        "SQLite3DataFile: \"~/orc.db\" is taken as it stands; ~ is not expanded here, write the whole path");
+        "SQLite3DataFile: \"~/orc.db\" is taken literally; ~ is not expanded here, write the whole path");
     row("\"SQLite3DataFile\": \"/data/${HOST}/orc.db\"",
-        "\"/data/${HOST}/orc.db\" is taken as it stands; variables are not expanded here, write the whole path");
+        "\"/data/${HOST}/orc.db\" is taken literally; variables are not expanded here, write the whole path");
     row("\"HTTPAuthPassword\": \"a${ORC_PW}\"",
         "HTTPAuthPassword: ${…} is not expanded here, but taken as the secret itself; write that instead");
     row("\"mysqlTopologyCredentials\": [{\"host\": \"db1\", \"user\": \"a\", \"password\": \"${ORC_PW}\"}]",

@@ -198,7 +198,7 @@ void TstPolicySettings::aFileIsChecked()
     const FileCheck inFolder =
         checkFiles({written(folder, "{\"SQLite3DataFile\": \"" + folder.path().toUtf8() + "\"}")}, {});
     QVERIFY(!inFolder.good);
-    QVERIFY2(inFolder.text.contains(u"is a folder; name a file in it"), qPrintable(inFolder.text));
+    QVERIFY2(inFolder.text.contains(u"is a directory; name a file in it"), qPrintable(inFolder.text));
 }
 
 /// Mistakes of all kinds, so that the file has to be corrected only once.

@@ -139,7 +139,7 @@ void TstSettings::wrongValuesAreNamed_data()
         "ReplicationLagQuery");
     row("{\"FailMasterPromotionIfSQLThreadNotUpToDate\": true, \"DelayMasterPromotionIfSQLThreadNotUpToDate\": true}",
         ":1: FailMasterPromotionIfSQLThreadNotUpToDate: cannot be on together with DelayMasterPromotionIfSQLThreadNotUpToDate; keep one");
-    row("{\"RaftEnabled\": true}", ": RaftDataDir: must name a folder when RaftEnabled is true");
+    row("{\"RaftEnabled\": true}", ": RaftDataDir: must name a directory when RaftEnabled is true");
     row("{\"HTTPAdvertise\": \"http://host:3000/\"}",
         ":1: HTTPAdvertise: expected scheme, host and port without a path, such as http://host:3000, found \"http://host:3000/\"");
     row("{\"db\": {\"hots\": \"x\"}}", ":1: db: \"hots\" is not one of database, host, password, port, user");

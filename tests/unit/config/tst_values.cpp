@@ -74,7 +74,7 @@ void TstValues::badValues_data()
     row("\"RecoverMasterClusterFilters\": [\"*\", \"alias=(\", \"b(\"]", "write alias=b( if it is an alias");
     row("\"RecoverIntermediateMasterClusterFilters\": [\"alias~=(\"]", "\"(\" is not a regular expression: ");
     row("\"ClusterNameToAlias\": {\"c(\": \"x\"}", "\"c(\" is not a regular expression: ");
-    row("\"DataCenterPattern\": \"no group\"", "\"no group\" has no group in brackets to take the answer from");
+    row("\"DataCenterPattern\": \"no group\"", "\"no group\" has no group in brackets to take the value from");
     row("\"RegionPattern\": \"(\"", "\"(\" is not a regular expression: ");
     row("\"RejectHostnameResolvePattern\": \"*\"", "\"*\" is not a regular expression: ");
     row("\"MySQLTopologyUseMutualTLS\": true, \"MySQLTopologySSLCAFile\": \"/no\"", "\"/no\" is not a file");
@@ -137,7 +137,7 @@ void TstValues::doubtfulValues_data()
     row("\"ProcessesShellCommand\": \"\"", "must not be empty; it is not used, as there are no hooks");
     row("\"ProcessesShellCommand\": \"/bin/bash -e\"", "it is not used, as there are no hooks");
     row("\"DiscoverySeeds\": [\"db1:\", \"db2\"]",
-        "\"db1:\" names no server: the port \"\" is no number; write host, host:port or [address]:port; it is skipped");
+        "\"db1:\" names no server: the port \"\" is not a number; write host, host:port or [address]:port; it is skipped");
     row("\"DiscoverySeeds\": [\"db1:0\"]", "the port 0 is outside 1..65535");
     row("\"DiscoverySeeds\": [\"db1,db2\"]", "\"db1,db2\" names no server: it has a comma inside");
     row("\"DiscoveryIgnoreHostnameFilters\": [\"\"]", "\"\" matches every server, and Baton watches none; take it out");

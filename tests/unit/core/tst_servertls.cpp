@@ -162,7 +162,7 @@ private Q_SLOTS:
                                X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT, X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE})
             row(qPrintable(u"unknown authority %1"_s.arg(code)), failed, untrusted(code), trusted);
         look = untrusted(X509_V_ERR_CERT_HAS_EXPIRED);
-        row("one between", failed, look, u"between the server's and its authority has expired"_s);
+        row("one between", failed, look, u"between the server's and its CA has expired"_s);
         look.until = QDateTime(QDate(2026, 2, 3), QTime(4, 5, 6), Qt::UTC);
         row("expired", failed, look, u"certificate (db1) expired on 2026-02-03 04:05:06 UTC; renew it"_s);
         look = untrusted(X509_V_ERR_CERT_NOT_YET_VALID);
@@ -182,7 +182,7 @@ private Q_SLOTS:
         row("no certificate in the file", "no certificate or crl found", {}, u"MySQLTopologySSLCAFile holds no cert"_s);
         row("no PEM", "no start line", {}, u"is not in PEM form"_s);
         row("another passphrase", "bad decrypt", {}, u"cannot be decrypted with the passphrase in BATON_SSL"_s);
-        row("anything else", "unexpected eof", {}, u"no TLS came about; check MySQLTopologySSLCAFile, "_s);
+        row("anything else", "unexpected eof", {}, u"the TLS handshake failed; check MySQLTopologySSLCAFile, "_s);
     }
     void words()
     {

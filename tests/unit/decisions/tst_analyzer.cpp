@@ -130,7 +130,7 @@ private Q_SLOTS:
         const Finding told = analyze(fleet.cluster(), {}, at(2s)).first();
         QCOMPARE(told.description,
                  QStringLiteral(
-                     "This replica takes writes, and so does m:3306 above it: what is written here is only here."));
+                     "This replica accepts writes, and so does m:3306 above it: what is written here is only here."));
         fleet.find(QStringLiteral("w")).downtimed();
         QVERIFY(analyze(fleet.cluster(), {}, at(2s)).first().skippableDueToDowntime);
     }
@@ -172,7 +172,7 @@ private Q_SLOTS:
         fleet.replica(QStringLiteral("a"));
         const Finding finding = analyze(fleet.cluster(), {}, at(2s)).value(0);
         QCOMPARE(finding.description,
-                 QStringLiteral("No server takes writes: m:3306 is read-only; set-writeable -i m:3306 ends that."));
+                 QStringLiteral("No server is writable: m:3306 is read-only; set-writeable -i m:3306 ends that."));
         const GateVerdict verdict = admit(finding, {}, {}, at(2s));
         QCOMPARE(verdict.why, QStringLiteral("RecoverNonWriteableMaster is not set"));
     }
@@ -339,10 +339,10 @@ private Q_SLOTS:
             said << witness.key.host + u' ' + toString(witness.testimony) + u' ' + witness.said;
         QCOMPARE(said,
                  (QStringList{QStringLiteral("m master-alive answers Baton"),
-                              QStringLiteral("r1 no-testimony receiver stopped, applier stopped"),
+                              QStringLiteral("r1 no-testimony IO thread stopped, SQL thread stopped"),
                               QStringLiteral("r2 no-testimony receiver connecting, error 1236"),
-                              QStringLiteral("r3 unreachable does not answer: error 2003"),
-                              QStringLiteral("r4 excused in downtime (does not answer: error 2003)")}));
+                              QStringLiteral("r3 unreachable does not respond: error 2003"),
+                              QStringLiteral("r4 excused in downtime (does not respond: error 2003)")}));
     }
 
     /// As upstream: a master whose newest stored check hangs counts as not answering; a replica in that state still counts.

@@ -282,7 +282,7 @@ private Q_SLOTS:
             QTest::newRow(name) << change << QString::fromLatin1(why);
         };
         row(
-            "unreachable", [](FleetBuilder &f) { f.find(a).fails(); }, "does not answer");
+            "unreachable", [](FleetBuilder &f) { f.find(a).fails(); }, "does not respond");
         row(
             "rule", [](FleetBuilder &f) { f.find(a).rule(PromotionRule::MustNot); }, "must_not");
         row(
@@ -297,7 +297,7 @@ private Q_SLOTS:
         row(
             "replication filters",
             [](FleetBuilder &f) { f.find(a).with([](Server &s) { s.instance.replication.hasFilters = true; }); },
-            "leaves out parts of the data");
+            "filters out part of the data");
         row(
             "broken applier",
             [](FleetBuilder &f) {

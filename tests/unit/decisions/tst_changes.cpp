@@ -111,15 +111,15 @@ private Q_SLOTS:
         QVERIFY(below.ok());
         QCOMPARE(stagesOf(*below),
                  (QStringList{u"Stop both: stop-replication a, stop-replication b"_s,
-                              u"Bring both to the same place: align a -> b, align b -> a"_s,
+                              u"Wait until both are at the same position: align a -> b, align b -> a"_s,
                               u"Move below: point-to a -> b"_s, u"Start again: start-replication b"_s}));
         QCOMPARE(namesOf(changedBy(*below)), u"a b"_s);
         const Result<Plan> up = planOf(fleet, u"move-up a1"_s);
         QVERIFY(up.ok());
         QCOMPARE(stagesOf(*up),
                  (QStringList{u"Stop its master's replication: stop-replication a"_s,
-                              u"Bring both to the same place: align a1 -> a"_s, u"Move up: point-to a1 -> m"_s,
-                              u"Start again: start-replication a"_s}));
+                              u"Wait until both are at the same position: align a1 -> a"_s,
+                              u"Move up: point-to a1 -> m"_s, u"Start again: start-replication a"_s}));
     }
 
     void binlogServersAreRegroupedBelowTheOneThatHasMost()
@@ -224,12 +224,12 @@ private Q_SLOTS:
         row("below a stranger", "relocate a1 x", "discover -i x:3306", tidy);
         row("below itself", "relocate a1 a1", "cannot replicate from itself", tidy);
         row("a master", "relocate m a", "has no master", tidy);
-        row("a ring", "relocate a a1", "that would be a ring", tidy);
+        row("a ring", "relocate a a1", "that would be a replication loop", tidy);
         row("up from the top", "move-up a", "no tier above", tidy);
         row("co-masters already", "make-co-master a", "instance a:3306 is already co master of m:3306",
             change("m", [](Server &s) { s.instance.replication.master = keyOf(a); }));
         row("co-master of a replica", "make-co-master a1", "can have one master only", tidy);
-        row("two writers", "make-co-master a", "takes writes",
+        row("two writers", "make-co-master a", "accepts writes",
             change("a", [](Server &s) { s.instance.readOnly = false; }));
         row("not siblings", "move-below a1 b1", "are not siblings", tidy);
         row("up to another place", "move-up a1 b",
@@ -238,12 +238,12 @@ private Q_SLOTS:
         row("a bad pattern", "relocate-replicas a b /(/", "no regular expression", tidy);
         row("without a destination", "relocate a1", "needs a destination", tidy);
         row("not detached", "reattach-replica-master-host a1", "is not detached", tidy);
-        row("a dead replica", "relocate a1 b", "a1:3306 does not answer: error 2003",
+        row("a dead replica", "relocate a1 b", "a1:3306 does not respond: error 2003",
             [](FleetBuilder &fleet) { fleet.find(u"a1"_s).fails(); });
-        row("a dead destination", "relocate a1 b", "b:3306 does not answer",
+        row("a dead destination", "relocate a1 b", "b:3306 does not respond",
             [](FleetBuilder &fleet) { fleet.find(b).fails(); });
         row("a destination that has stopped with an error", "relocate a1 b",
-            "does not replicate itself; mend that first: purged (1236)", [](FleetBuilder &fleet) {
+            "has broken replication; fix that first: purged (1236)", [](FleetBuilder &fleet) {
                 fleet.find(b).threads(ThreadState::Stopped, ThreadState::Running).ioError(1236, u"purged"_s);
             });
         row("no binary log", "relocate a1 b", "has no binary log",
@@ -292,21 +292,22 @@ private Q_SLOTS:
                 withoutGtid(fleet);
                 fleet.find(b).with([](Server &s) { s.instance.replication.secondsBehindMaster = 3600; });
             });
-        row("by coordinates, from a dead master", "relocate a1 m", "coordinates: a:3306 does not answer",
+        row("by coordinates, from a dead master", "relocate a1 m", "coordinates: a:3306 does not respond",
             [](FleetBuilder &fleet) {
                 withoutGtid(fleet);
                 fleet.find(a).fails();
             });
-        row("by coordinates, halfway", "relocate a1 b", "a1:3306 cannot go on below b:3306", [](FleetBuilder &fleet) {
-            withoutGtid(fleet);
-            fleet.find(b).threads(ThreadState::Running, ThreadState::Stopped);
-        });
+        row("by coordinates, halfway", "relocate a1 b", "a1:3306 cannot continue below b:3306",
+            [](FleetBuilder &fleet) {
+                withoutGtid(fleet);
+                fleet.find(b).threads(ThreadState::Running, ThreadState::Stopped);
+            });
         row("regrouped below one that stands", "regroup-replicas a", "replication does not run on",
             [](FleetBuilder &fleet) {
                 for (const QString &name : {u"a1"_s, u"a2"_s})
                     fleet.find(name).gtids(upTo(50), upTo(100)).threads(ThreadState::Running, ThreadState::Stopped);
             });
-        row("back below its own replica", "reattach-replica-master-host a", "that would be a ring",
+        row("back below its own replica", "reattach-replica-master-host a", "that would be a replication loop",
             change("a", [](Server &s) {
                 s.instance.replication.master = {u"//a1"_s, 3306};
             }));
@@ -431,7 +432,7 @@ private Q_SLOTS:
         const Result<Plan> plan = planOf(fleet, u"relocate-replicas a b"_s);
         QVERIFY(plan.ok());
         QCOMPARE(movesOf(*plan), u"a2 a>b"_s);
-        QVERIFY2(plan->warnings.join(u' ').contains(u"left where it is: a1:3306 does not answer"_s),
+        QVERIFY2(plan->warnings.join(u' ').contains(u"left where it is: a1:3306 does not respond"_s),
                  qPrintable(plan->warnings.join(u' ')));
         QCOMPARE(plan->stages.first().steps.first().onFailure, OnFailure::LeaveTarget);
     }
@@ -474,7 +475,7 @@ private Q_SLOTS:
         const Result<Plan> done = planOf(fleet, words);
         QVERIFY(done.ok());
         const ChangeOrder undo{kUndoCommand.toString(), keyOf(u"a1"_s)};
-        refuses(planUndo(snapshotOf(fleet), *done, undo, {}), u"cannot be taken back"_s);
+        refuses(planUndo(snapshotOf(fleet), *done, undo, {}), u"cannot be rolled back"_s);
         for (const Move &move : done->moves)
             fleet.find(move.server.host).with([&](Server &s) { s.instance.replication.master = move.to; });
         const Result<Plan> back = planUndo(snapshotOf(fleet), *done, undo, {});
@@ -494,7 +495,7 @@ private Q_SLOTS:
         QCOMPARE(movesOf(planUndo(snapshotOf(fleet), parted, undo, {}).valueOr({})), u"m >a"_s);
         fleet.find(a).with([](Server &s) { s.instance.readOnly = false; });
         refuses(planUndo(snapshotOf(fleet), parted, undo, {}),
-                u"nothing tells where m:3306 would go on below a:3306"_s);
+                u"nothing shows where m:3306 would continue below a:3306"_s);
     }
 
     void destinationsTellTheMethodOrTheObstacle()
@@ -505,10 +506,12 @@ private Q_SLOTS:
         QStringList places;
         for (const PossibleMaster &place : destinationsOf(snapshotOf(fleet), keyOf(a), false, {}))
             places << u"%1: %2%3"_s.arg(place.key.host, toString(place.method), place.why);
-        QCOMPARE(places,
-                 (QStringList{u"a1: a1:3306 replicates from a:3306, directly or through others: that would be a ring"_s,
-                              u"a2: a2:3306 replicates from a:3306, directly or through others: that would be a ring"_s,
-                              u"b: b:3306 has no binary log"_s, u"b1: gtid"_s, u"m: take-over"_s}));
+        QCOMPARE(
+            places,
+            (QStringList{
+                u"a1: a1:3306 replicates from a:3306, directly or through others: that would be a replication loop"_s,
+                u"a2: a2:3306 replicates from a:3306, directly or through others: that would be a replication loop"_s,
+                u"b: b:3306 has no binary log"_s, u"b1: gtid"_s, u"m: take-over"_s}));
         for (const PossibleMaster &place : destinationsOf(snapshotOf(fleet), keyOf(a), true, {})) {
             if (place.key == keyOf(m))
                 QCOMPARE(place.order.toString(), u"relocate-replicas -i a:3306 -d m:3306"_s);

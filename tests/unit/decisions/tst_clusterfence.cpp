@@ -64,7 +64,7 @@ private Q_SLOTS:
         build(fleet);
         fleet.find(m).with(close);
         for (const QString &command : {u"set-writeable"_s, u"graceful-master-takeover-auto"_s})
-            refuses(planned(fleet, command, m), u"the cluster is fenced, so no server may take writes there"_s);
+            refuses(planned(fleet, command, m), u"the cluster is fenced, so no server may accept writes there"_s);
     }
 };
 

@@ -199,7 +199,7 @@ private Q_SLOTS:
         const Result<Plan> plan = planned([](FleetBuilder &fleet) { byCoordinates(fleet, y); });
         QVERIFY(plan.ok());
         QCOMPARE(fatesOf(*plan), u"x reattached, y left"_s);
-        QVERIFY2(plan->warnings.join(u' ').contains(u"left where it is: y:3306 cannot go on below"_s),
+        QVERIFY2(plan->warnings.join(u' ').contains(u"left where it is: y:3306 cannot continue below"_s),
                  qPrintable(plan->warnings.join(u' ')));
     }
 
@@ -214,7 +214,7 @@ private Q_SLOTS:
             for (const QString &name : {x, y})
                 byCoordinates(fleet, name);
         };
-        refuses(planned(alone), u"no replica of i:3306 can be given another master: x:3306 cannot go on below"_s);
+        refuses(planned(alone), u"no replica of i:3306 can be given another master: x:3306 cannot continue below"_s);
     }
 
     /// The intermediate master answers Baton, while some of its replicas cannot connect to it.

@@ -67,7 +67,7 @@ private Q_SLOTS:
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(plan->kind, kDeadIntermediateKind);
         QCOMPARE(stagesOf(*plan).mid(2, 2),
-                 (QStringList{u"Follow the master elsewhere!: point-to a -> elsewhere"_s,
+                 (QStringList{u"Replicate from the external source!: point-to a -> elsewhere"_s,
                               u"Re-attach: point-to b -> a, point-to c -> a"_s}));
         QVERIFY(!stagesOf(*plan).join(u' ').contains(u"set-writeable"));
     }
@@ -134,7 +134,7 @@ private Q_SLOTS:
         QVERIFY(!stagesOf(*planned(fleet, policy)).join(u' ').contains(QStringLiteral("detach-master-host a")));
         policy.detachPromoted = true;
         const Result<Plan> plan = planned(fleet, policy);
-        QVERIFY(stagesOf(*plan).contains(QStringLiteral("Detach the successor: detach-master-host a")));
+        QVERIFY(stagesOf(*plan).contains(QStringLiteral("Detach the new master: detach-master-host a")));
         QVERIFY(plan->warnings.join(u' ').contains(QStringLiteral("read-only and detached from its old master")));
     }
 
@@ -176,7 +176,7 @@ private Q_SLOTS:
         fleet.find(c).fails();
         QVERIFY(planned(fleet, policy).ok());
         fleet.find(b).fails();
-        refuses(planned(fleet, policy), QStringLiteral("may be on replicas only that do not answer: b:3306, c:3306"));
+        refuses(planned(fleet, policy), QStringLiteral("may be on replicas only that do not respond: b:3306, c:3306"));
         FailoverTerms terms;
         terms.lessons.askedForLogs.insert(keyOf(a), true); // it got the rest from the master's binary logs
         QVERIFY(planDeadMaster(fleet.cluster(), keyOf(m), policy, PlanPhase::AfterCheckpoint, terms).ok());
@@ -195,10 +195,10 @@ private Q_SLOTS:
         QCOMPARE(stagesOf(*plan),
                  (QStringList{
                      QStringLiteral("Pre-failover hooks: run-hooks PreFailoverProcesses"),
-                     QStringLiteral("Stop receivers and fence: stop-receiver a, stop-receiver b, fence m"),
+                     QStringLiteral("Stop IO threads and fence: stop-receiver a, stop-receiver b, fence m"),
                      QStringLiteral("Look again: checkpoint"),
                      QStringLiteral("Drain?: drain a"),
-                     QStringLiteral("Stop the successor's replication?: stop-replication a"),
+                     QStringLiteral("Stop the new master's replication?: stop-replication a"),
                      QStringLiteral("Promote!?: set-writeable a"),
                      QStringLiteral("Re-attach?: reset-replication a, point-to b -> a"),
                      QStringLiteral("Account?: begin-downtime m, begin-downtime c, end-downtime a"),
@@ -207,9 +207,8 @@ private Q_SLOTS:
                      QStringLiteral("Final hooks?: run-hooks PostFailoverProcesses"),
                  }));
         QCOMPARE(fatesOf(*plan), QStringLiteral("a promoted, b reattached, c lost"));
-        QCOMPARE(plan->summary,
-                 QStringLiteral("Promote a:3306 in place of m:3306; replicas that follow it: 1, lost: 1."));
-        QVERIFY(plan->replicas.last().why.contains(QStringLiteral("does not answer")));
+        QCOMPARE(plan->summary, QStringLiteral("Promote a:3306 in place of m:3306; replicas repointed: 1, lost: 1."));
+        QVERIFY(plan->replicas.last().why.contains(QStringLiteral("does not respond")));
         int id = 0;
         for (const Stage &stage : plan->stages) {
             for (const Step &step : stage.steps) {
@@ -224,7 +223,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("master");
         QTest::newRow("of siblings that will follow it") << m;
-        QTest::newRow("of replicas that follow it already") << a;
+        QTest::newRow("of replicas repointed already") << a;
     }
     void theSuccessorWaitsForAcknowledgementsBeforeItTakesWrites()
     {
@@ -304,8 +303,8 @@ private Q_SLOTS:
         QVERIFY(plan.ok());
         QCOMPARE(stagesOf(*plan).mid(0, 5),
                  (QStringList{QStringLiteral("Drain: drain a, drain b"),
-                              QStringLiteral("Fetch what the successor lacks: fetch a -> b"),
-                              QStringLiteral("Stop the successor's replication: stop-replication a"),
+                              QStringLiteral("Fetch what the new master lacks: fetch a -> b"),
+                              QStringLiteral("Stop the new master's replication: stop-replication a"),
                               QStringLiteral("Promote!: set-writeable a"),
                               QStringLiteral("Re-attach: reset-replication a, point-to c -> a, point-to b -> a")}));
         QCOMPARE(plan->knownLoss, 0);

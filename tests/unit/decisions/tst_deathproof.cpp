@@ -69,7 +69,7 @@ private Q_SLOTS:
         story.server(r1).instance.replication.lastSqlErrno = 1062;
         story.at(5000).fails(m).shows(r1, kConnecting, 2003).look();
         expect(story, {QStringLiteral("[5.000] master-dead")});
-        QVERIFY(story.last().witnesses.last().said.contains(QStringLiteral("applier stopped by error 1062")));
+        QVERIFY(story.last().witnesses.last().said.contains(QStringLiteral("SQL thread stopped by error 1062")));
     }
 
     /// SIGSTOP or a cut network: receivers still say that they run. A receiver test proves the death, well within 5 s.

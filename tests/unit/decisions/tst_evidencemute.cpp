@@ -22,10 +22,10 @@ private Q_SLOTS:
         expect(story, {QStringLiteral("[5.000] master-dead")});
         const QString &why = story.last().why;
         QVERIFY2(why.startsWith(QStringLiteral("all 2 replicas asked cannot reach m:3306")), qPrintable(why));
-        QVERIFY2(
-            why.endsWith(QStringLiteral("not counted, because they cannot tell: r3:3306 (receiver stopped: somebody "
-                                        "stopped it)")),
-            qPrintable(why));
+        QVERIFY2(why.endsWith(
+                     QStringLiteral("not counted, because they cannot confirm it: r3:3306 (IO thread stopped: somebody "
+                                    "stopped it)")),
+                 qPrintable(why));
         // The same for one that was stopped long ago, with the error of an older outage.
         story.shows(r3, kStopped, 2003);
         story.server(r3).observation.ioErrorFirstSeen = kNever;
@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY2(story.last().why.contains(QStringLiteral("new connection")), qPrintable(story.last().why));
         story.refuses(m, 0).server(m).observation.waits = true;
         story.look();
-        QVERIFY2(story.last().why.contains(QStringLiteral("keeps a question waiting")), qPrintable(story.last().why));
+        QVERIFY2(story.last().why.contains(QStringLiteral("a query hangs")), qPrintable(story.last().why));
         QVERIFY2(story.last().remedy.contains(QStringLiteral("SHOW PROCESSLIST")), qPrintable(story.last().remedy));
         story.at(7000).hangs(m).allShow(kConnecting, 2003).look();
         story.at(8000).hangs(m).look();
@@ -111,7 +111,7 @@ private Q_SLOTS:
         story.look();
         story.at(6000).look();
         expect(story, {QStringLiteral("[5.000] gathering"), QStringLiteral("[6.000] unproven")});
-        QVERIFY2(story.last().why.contains(QStringLiteral("does not tell how it replicates")),
+        QVERIFY2(story.last().why.contains(QStringLiteral("does not report how it replicates")),
                  qPrintable(story.last().why));
     }
 };

@@ -187,9 +187,9 @@ private Q_SLOTS:
         });
         QVERIFY(factsOf(fleet, QStringLiteral("m")).isMaster);
         QVERIFY(!factsOf(fleet, QStringLiteral("r1")).isMaster);
-        QVERIFY2(!factsOf(fleet, QStringLiteral("r2")).isMaster, "a replica that never connected is no master");
+        QVERIFY2(!factsOf(fleet, QStringLiteral("r2")).isMaster, "a replica that never connected is not a master");
         QVERIFY2(factsOf(fleet, QStringLiteral("r3")).isMaster, "a detached server is a master");
-        QVERIFY2(!factsOf(fleet, QStringLiteral("g")).isMaster, "a secondary is no master, even offline");
+        QVERIFY2(!factsOf(fleet, QStringLiteral("g")).isMaster, "a secondary is not a master, even offline");
         QVERIFY(!factsOf(fleet, QStringLiteral("g")).isGroupMember);
     }
 
@@ -203,7 +203,7 @@ private Q_SLOTS:
         QTest::newRow("no lag") << 0 << true << 0;
         QTest::newRow("as much as is reasonable") << 10 << true << 0;
         QTest::newRow("more") << 11 << true << 1;
-        QTest::newRow("more, of one that does not answer") << 11 << false << 1;
+        QTest::newRow("more, of one that does not respond") << 11 << false << 1;
     }
     void whatIsNotToldIsNotCounted()
     {

@@ -121,7 +121,7 @@ private Q_SLOTS:
             [](Server &s) {
                 s.instance.version = ServerVersion::parse(QStringLiteral("5.6.24"), QStringLiteral("MySQL"));
             },
-            "m:3306 does not tell whether it renamed schemas (replicate-rewrite-db)");
+            "m:3306 does not report whether it renamed schemas (replicate-rewrite-db)");
     }
     void whatIsFilteredIsLeftToPeople()
     {

@@ -231,7 +231,7 @@ private Q_SLOTS:
                 r.finding.evidence.verdict = EvidenceVerdict::Unproven;
                 r.finding.evidence.receiverRetries = {{QStringLiteral("r2"), 3306}};
             },
-            "shadow-mode", "shadow-mode", "the receiver of r2:3306");
+            "shadow-mode", "shadow-mode", "the IO thread of r2:3306");
         row(
             "shadow mode has nothing to test",
             [](Request &r) {

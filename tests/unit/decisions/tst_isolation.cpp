@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(whole.expected, off.expected);
         QCOMPARE(whole.worst, off.worst + kFenceWait);
         QCOMPARE(away.expected, off.expected + kFenceWait);
-        QVERIFY(toText(away).contains(u"a raft node does not answer"));
+        QVERIFY(toText(away).contains(u"a raft node does not respond"));
         QVERIFY(!toText(whole).contains(u"raft") && !toText(off).contains(u"raft"));
     }
     void aMasterStaysClosedWhereOperatorsMayHaveReplacedIt()
@@ -144,7 +144,7 @@ private Q_SLOTS:
         QCOMPARE(why(flushed), u"");
         QCOMPARE(why(stopped), u"");
         QCOMPARE(why(flushed, after(opened)), u""); // the replicas of some fleets are never read-only
-        QCOMPARE(why(stopped, after(opened)), u"far:3306 takes writes");
+        QCOMPARE(why(stopped, after(opened)), u"far:3306 accepts writes");
         QVERIFY(why(opened).contains(u"has another read_only"));
         QVERIFY(why([](FleetBuilder &fleet) { fleet.replica(u"new"_s); }).contains(u"has joined or left"));
         QVERIFY(why([](FleetBuilder &fleet) { fleet.find(u"m"_s).downtimed(); }).contains(u"downtime"));

@@ -106,7 +106,7 @@ private Q_SLOTS:
             u"another server took over from m:3306"_s);
         row(
             "one beside another writer", b, [](Server &one) { one.instance.readOnly = false; },
-            u"b:3306 takes writes, or did when it last answered; if m:3306 is to be the master"_s);
+            u"b:3306 accepts writes, or did when it last responded; if m:3306 is to be the master"_s);
         // It may have been promoted a moment ago.
         row(
             "one beside a writer that is away", b,
@@ -114,12 +114,13 @@ private Q_SLOTS:
                 one.instance.readOnly = false;
                 one.observation.contact = Contact::Unreachable;
             },
-            u"b:3306 takes writes, or did"_s);
+            u"b:3306 accepts writes, or did"_s);
         row(
-            "one that takes writes", m, [](Server &one) { one.instance.readOnly = false; }, u"m:3306 takes writes"_s);
+            "one that accepts writes", m, [](Server &one) { one.instance.readOnly = false; },
+            u"m:3306 accepts writes"_s);
         row(
             "one that is away", m, [](Server &one) { one.observation.contact = Contact::Unreachable; },
-            u"m:3306 does not answer"_s);
+            u"m:3306 does not respond"_s);
         row(
             "a replica", m,
             [](Server &one) {
@@ -142,7 +143,7 @@ private Q_SLOTS:
         closed.isMeantSo = true;
         const Untidy asItIs = [](FleetBuilder &) {};
         refuses(opened(asItIs, kNow, replaced),
-                u"a:3306 took over from m:3306; let it follow that one: rejoin -i m:3306"_s);
+                u"a:3306 took over from m:3306; let it replicate from that one: rejoin -i m:3306"_s);
         refuses(opened(asItIs, kNow, closed), u"m:3306 was made read-only on purpose (set-read-only)"_s);
     }
 
@@ -168,7 +169,7 @@ private Q_SLOTS:
             one.instance.readOnly = true;
         });
         refuses(planNonWriteableMaster(now.cluster(), keyOf(m), Policy(), kNow, terms),
-                u"old:3306 takes writes, which was the master before m:3306"_s);
+                u"old:3306 accepts writes, which was the master before m:3306"_s);
         former.find(u"old"_s).with([](Server &one) { one.instance.readOnly = true; });
         QVERIFY(writers().isEmpty());
         former.find(u"old"_s).fails().with([](Server &one) { one.instance.readOnly = false; });

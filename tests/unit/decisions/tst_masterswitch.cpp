@@ -75,16 +75,17 @@ private Q_SLOTS:
                               u"Wait for the new master: await-received b -> a, await-received c -> a"_s,
                               u"Move: point-to b -> a, point-to c -> a"_s,
                               u"Prepare the new master: end-downtime a, flush-logs a"_s,
-                              u"Hooks before the switch: run-hooks PreGracefulTakeoverProcesses"_s,
-                              u"Hooks before the switch: run-hooks OnFailureDetectionProcesses"_s,
-                              u"Catch up while writes go on: align a -> m"_s, u"Wait for open work: await-writers m"_s,
+                              u"Hooks before the switchover: run-hooks PreGracefulTakeoverProcesses"_s,
+                              u"Hooks before the switchover: run-hooks OnFailureDetectionProcesses"_s,
+                              u"Catch up while writes go on: align a -> m"_s,
+                              u"Wait for open transactions: await-writers m"_s,
                               u"Catch up while writes go on: align a -> m"_s, u"Stop writes: set-read-only m -> a"_s,
                               u"Catch up: align a -> m"_s, u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s,
                               u"Promote!: set-writeable a"_s, u"Attach the old master: attach m -> a"_s,
-                              u"Forget the old master: reset-replication a"_s, u"Names: rename-cluster m -> a"_s,
-                              u"Hooks after the switch: run-hooks PostMasterFailoverProcesses"_s,
-                              u"Hooks after the switch: run-hooks PostFailoverProcesses"_s,
-                              u"Hooks after the switch: run-hooks PostGracefulTakeoverProcesses"_s}));
+                              u"Reset replication: reset-replication a"_s, u"Names: rename-cluster m -> a"_s,
+                              u"Hooks after the switchover: run-hooks PostMasterFailoverProcesses"_s,
+                              u"Hooks after the switchover: run-hooks PostFailoverProcesses"_s,
+                              u"Hooks after the switchover: run-hooks PostGracefulTakeoverProcesses"_s}));
         QCOMPARE(fatesOf(*plan), u"a promoted, b reattached, c reattached"_s);
         QCOMPARE(plan->oldMaster, keyOf(m));
         QVERIFY(plan->isSwitch() && plan->outage.has_value());
@@ -147,11 +148,11 @@ private Q_SLOTS:
         QTest::newRow("none does but the old master") << Untidy([=](FleetBuilder &fleet) {
             fleet.find(b).with(none);
             fleet.find(c).with(none);
-        }) << u"semi-sync stays off on a:3306: too few replicas that acknowledge follow it"_s;
+        }) << u"semi-sync stays off on a:3306: too few replicas that acknowledge replicate from it"_s;
         QTest::newRow("none does that receives anything") << Untidy([](FleetBuilder &fleet) {
             for (const QString &name : {b, c})
                 fleet.find(name).with([](Server &s) { s.instance.replication.ioThread = ThreadState::Stopped; });
-        }) << u"semi-sync stays off on a:3306: too few replicas that acknowledge follow it"_s;
+        }) << u"semi-sync stays off on a:3306: too few replicas that acknowledge replicate from it"_s;
         QTest::newRow("the successor has no plugin for it")
             << with(a, [](Server &s) { s.instance.semiSync.available = false; })
             << u"semi-sync stays off on a:3306: it lacks a plugin"_s;
@@ -188,11 +189,11 @@ private Q_SLOTS:
         row("the master itself", nothing, m, u"is the master already"_s);
         row("a stranger", nothing, u"x"_s, u"x:3306 must be directly replicating from the master m:3306"_s);
         row(
-            "a former master that has not answered since it became a replica",
+            "a former master that has not responded since it became a replica",
             [](FleetBuilder &fleet) { fleet.find(a).fails().with([](Server &s) { s.instance.replication = {}; }); }, a,
-            u"a:3306 does not answer"_s);
+            u"a:3306 does not respond"_s);
         row(
-            "dead", [](FleetBuilder &fleet) { fleet.find(m).fails(); }, a, u"m:3306 does not answer"_s);
+            "dead", [](FleetBuilder &fleet) { fleet.find(m).fails(); }, a, u"m:3306 does not respond"_s);
         row(
             "in maintenance",
             [](FleetBuilder &fleet) { fleet.find(m).with([](Server &s) { s.marks.inMaintenance = true; }); }, a,
@@ -210,8 +211,8 @@ private Q_SLOTS:
             u"it has transactions of its own"_s);
         row("must not", ofA([](Server &s) { s.marks.promotionRule = PromotionRule::MustNot; }), a, u"must_not"_s);
         row(
-            "a sibling that does not answer", [](FleetBuilder &fleet) { fleet.find(b).fails(); }, a,
-            u"b:3306 does not answer"_s);
+            "a sibling that does not respond", [](FleetBuilder &fleet) { fleet.find(b).fails(); }, a,
+            u"b:3306 does not respond"_s);
     }
     void refuses()
     {

@@ -54,9 +54,9 @@ private Q_SLOTS:
         fleet.master(m).gtids(upTo(100));
         fleet.replica(a).gtids(upTo(100), upTo(100));
         const Result<Plan> plan = ordered(fleet, kRecoverCommand);
-        refuses(plan, u"m:3306 answers, so there is nothing to recover from"_s);
+        refuses(plan, u"m:3306 responds, so there is nothing to recover from"_s);
         QCOMPARE(plan.error().code, ErrorCode::NotFound);
-        refuses(planChange(snapshotOf(fleet), {u"make-master"_s, keyOf(a), {}}, Policy()), u"m:3306 answers"_s);
+        refuses(planChange(snapshotOf(fleet), {u"make-master"_s, keyOf(a), {}}, Policy()), u"m:3306 responds"_s);
     }
 
     void whoOrdersItAcceptsTheLoss()
@@ -85,11 +85,11 @@ private Q_SLOTS:
         FleetBuilder fleet;
         die(fleet);
         fleet.find(a).with([](Server &s) { s.instance.replication.ioThread = ThreadState::Running; });
-        refuses(ordered(fleet, kRecoverCommand), u"it may live, because replicas are connected to it: a:3306. If"_s);
+        refuses(ordered(fleet, kRecoverCommand), u"it may be up, because replicas are connected to it: a:3306. If"_s);
         const Result<Plan> plan = ordered(fleet, kForceFailoverCommand);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(plan->kind, u"dead-master"_s);
-        QVERIFY(plan->warnings.join(u' ').contains(u"may live and take writes that will be missing"_s));
+        QVERIFY(plan->warnings.join(u' ').contains(u"may be up and accept writes that will be missing"_s));
     }
 };
 

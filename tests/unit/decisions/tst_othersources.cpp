@@ -122,10 +122,10 @@ private Q_SLOTS:
         const Result<Plan> plan =
             planDeadMaster(withGuests(fleet, here.cluster()), keyOf(m), {}, PlanPhase::AfterCheckpoint);
         QCOMPARE(fatesOf(*plan), QStringLiteral("a promoted, b reattached, c reattached, guest lost"));
-        QCOMPARE(
-            plan->replicas.last().why,
-            QStringLiteral("channel \"side\" (m:3306) replicates without GTID, so its place below a:3306 is not known; "
-                           "point it there by hand"));
+        QCOMPARE(plan->replicas.last().why,
+                 QStringLiteral(
+                     "channel \"side\" (m:3306) replicates without GTID, so its position below a:3306 is not known; "
+                     "point it there by hand"));
         QCOMPARE(stepsOn(*plan, QStringLiteral("guest")),
                  QStringList{QStringLiteral("detach-master-host by 'side'")}); // and no downtime
     }
@@ -226,8 +226,8 @@ private Q_SLOTS:
         QCOMPARE(fatesOf(*plan), QStringLiteral("a promoted, c reattached, b lost"));
         QCOMPARE(
             plan->replicas.last().why,
-            QStringLiteral("the default channel (m:3306) cannot go on by GTID: another of its masters (server_id 9) "
-                           "writes in GTID domain 0 too, so its place there is unknown; give each master its own "
+            QStringLiteral("the default channel (m:3306) cannot continue by GTID: another of its masters (server_id 9) "
+                           "writes in GTID domain 0 too, so its position there is unknown; give each master its own "
                            "gtid_domain_id"));
     }
 
@@ -356,7 +356,7 @@ private Q_SLOTS:
         Finding finding;
         finding.facts.groupName = QStringLiteral("grp");
         QCOMPARE(describe(AnalysisCode::DeadReplicationGroupMemberWithReplicas, finding.facts),
-                 QStringLiteral("The member of group grp does not answer and none of its 0 replicas replicates."));
+                 QStringLiteral("The member of group grp does not respond and none of its 0 replicas replicates."));
     }
 };
 

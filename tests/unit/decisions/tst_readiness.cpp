@@ -58,7 +58,7 @@ private Q_SLOTS:
     void thatNobodyWritesNowIsSaidToo()
     {
         Day day;
-        QVERIFY(!toText(*day.readiness()).contains(u"No server takes writes"_s));
+        QVERIFY(!toText(*day.readiness()).contains(u"No server is writable"_s));
         day.fleet.find(m).with([](Server &one) { one.instance.readOnly = true; });
         QVERIFY(toText(*day.readiness()).endsWith(u"m:3306 is read-only; set-writeable -i m:3306 ends that."_s));
     }
@@ -115,7 +115,7 @@ private Q_SLOTS:
                 for (const QString &name : {a, b, c})
                     day.fleet.find(name).downtimed();
             },
-            {u"no replica could tell whether m:3306 is down"_s});
+            {u"no replica could confirm whether m:3306 is down"_s});
         row("a fence",
             [](Day &day) {
                 day.fleet.find(m).with([](Server &one) { one.marks.tags.insert(kFenceTag.toString(), {}); });
@@ -127,7 +127,7 @@ private Q_SLOTS:
             [](Day &day) {
                 day.rehearsal.servers[keyOf(a)].missingRights << u"GRANT READ_ONLY ADMIN ON *.* TO 'b'@'%'"_s;
             },
-            {u"lacks rights to promote a:3306"_s});
+            {u"lacks privileges to promote a:3306"_s});
         row("a password that holds no longer",
             [](Day &day) {
                 for (const QString &name : {a, b, c})

@@ -54,7 +54,7 @@ private Q_SLOTS:
         QCOMPARE(stagesOf(*plan),
                  (QStringList{u"Copy the data!: clone m -> b"_s, u"Look at the copy: await-copy m -> a"_s,
                               u"Attach the old master: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
-        QCOMPARE(plan->summary, u"Copy m:3306 anew from b:3306, and let it follow a:3306."_s);
+        QCOMPARE(plan->summary, u"Rebuild m:3306 from b:3306, and let it replicate from a:3306."_s);
         QCOMPARE(plan->warnings,
                  (QStringList{u"what only m:3306 has will be gone, 3 transactions: %1:101-103"_s.arg(u)}));
         QCOMPARE(plan->knownLoss, 3);
@@ -68,9 +68,10 @@ private Q_SLOTS:
         const Result<Plan> plan = planned([](FleetBuilder &former) { former.find(m).gtids(upTo(100)); });
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(plan->knownLoss, 0);
-        QCOMPARE(plan->warnings,
-                 QStringList{u"m:3306 has nothing that a:3306 has not, and can follow it as it is, unless the binary "
-                             "logs that it needs are gone: rejoin -i m:3306"_s});
+        QCOMPARE(
+            plan->warnings,
+            QStringList{u"m:3306 has nothing that a:3306 lacks, and can replicate from it as it is, unless the binary "
+                        "logs that it needs are gone: rejoin -i m:3306"_s});
     }
 
     void whereThereAreHooksTheyDoIt()
@@ -130,14 +131,15 @@ private Q_SLOTS:
         const auto row = [](const char *name, const Untidy &change, const QString &donor, const QString &says) {
             QTest::newRow(name) << change << donor << says;
         };
-        row("it takes writes", with(m, [](Server &s) { s.instance.readOnly = false; }), {}, u"m:3306 takes writes"_s);
+        row("it accepts writes", with(m, [](Server &s) { s.instance.readOnly = false; }), {},
+            u"m:3306 accepts writes"_s);
         row("it replicates", with(m, [](Server &s) { s.instance.replication.master = keyOf(a); }), {},
             u"m:3306 replicates from a:3306"_s);
         row(
             "it has replicas", [](FleetBuilder &former) { former.replica(u"d"_s); }, {},
             u"m:3306 has replicas, d:3306 among them"_s);
         row(
-            "it is away", [](FleetBuilder &former) { former.find(m).fails(); }, {}, u"m:3306 does not answer"_s);
+            "it is away", [](FleetBuilder &former) { former.find(m).fails(); }, {}, u"m:3306 does not respond"_s);
         row("a member of a group",
             with(m,
                  [](Server &s) {
@@ -192,7 +194,7 @@ private Q_SLOTS:
 
     void nobodyIsCopiedToFollowADeadMaster()
     {
-        refuses(planned(none, [](FleetBuilder &now) { now.find(a).fails(); }), u"a:3306 does not answer"_s);
+        refuses(planned(none, [](FleetBuilder &now) { now.find(a).fails(); }), u"a:3306 does not respond"_s);
     }
 
     /// Its configuration may say so, and then what it applies would wait for replicas that it no longer has.
@@ -200,7 +202,7 @@ private Q_SLOTS:
     {
         const Result<Plan> plan = planned(with(m, [](Server &s) { s.instance.semiSync.available = true; }));
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
-        QVERIFY(stagesOf(*plan).contains(u"End its part as a semi-sync master: change-semi-sync m -> a"_s));
+        QVERIFY(stagesOf(*plan).contains(u"Disable semi-sync as master: change-semi-sync m -> a"_s));
     }
 
     void whoWasNeverReplacedNeedsADonor()

@@ -86,7 +86,7 @@ private Q_SLOTS:
         fleet.find(c).with([](Server &s) { s.instance.logBin = false; });
         const Result<Plan> plan = planned(fleet, {}, PlanPhase::Whole);
         for (const QString &reason :
-             {QStringLiteral("a:3306: its promotion rule is must_not"), QStringLiteral("b:3306: it does not answer"),
+             {QStringLiteral("a:3306: its promotion rule is must_not"), QStringLiteral("b:3306: it does not respond"),
               QStringLiteral("c:3306: it has no binary log")})
             refuses(plan, reason);
 

@@ -44,7 +44,7 @@ private Q_SLOTS:
                  (QStringList{u"Attach the old master: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
         QCOMPARE(plan->stages.first().steps.first().by,
                  keyOf(b)); // the new master has no link to take the account from
-        QCOMPARE(plan->summary, u"Let m:3306 follow a:3306, which has taken over from it."_s);
+        QCOMPARE(plan->summary, u"Rejoin m:3306 as a replica of a:3306, which has taken over from it."_s);
     }
 
     /// The successor was replaced as well, and is back, alone.
@@ -81,7 +81,7 @@ private Q_SLOTS:
         }));
         QVERIFY(plan.ok());
         QCOMPARE(stagesOf(*plan).first(), u"Stop writes: end-writing m"_s);
-        QVERIFY(stagesOf(*plan).contains(u"End its part as a semi-sync master: change-semi-sync m -> a"_s));
+        QVERIFY(stagesOf(*plan).contains(u"Disable semi-sync as master: change-semi-sync m -> a"_s));
     }
 
     /// The replica was away while its master was replaced.
@@ -99,7 +99,7 @@ private Q_SLOTS:
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(plan->summary, u"Move c:3306 from m:3306 below a:3306."_s);
         QCOMPARE(stagesOf(*plan).last(), u"End its downtime: end-downtime c"_s);
-        refuses(plannedFor(upTo(103), kRejoinCommand), u"c:3306 has transactions that a:3306 has not, 3 in all"_s);
+        refuses(plannedFor(upTo(103), kRejoinCommand), u"c:3306 has transactions that a:3306 lacks, 3 in all"_s);
         const Result<Plan> copy = plannedFor(upTo(103), u"rebuild");
         QVERIFY2(copy.ok(), qPrintable(copy.ok() ? QString() : copy.error().message));
         QCOMPARE(stagesOf(*copy).first(2),
@@ -125,8 +125,8 @@ private Q_SLOTS:
         const auto below = [&](const QString &to) {
             return planChange(snapshotOf(chain), {kRejoinCommand.toString(), keyOf(m), keyOf(to)}, Policy());
         };
-        refuses(below(a), u"that would be a ring"_s);
-        refuses(below(b), u"that would be a ring"_s);
+        refuses(below(a), u"that would be a replication loop"_s);
+        refuses(below(b), u"that would be a replication loop"_s);
         chain.find(a).with([](Server &promoted) {
             promoted.instance.readOnly = false;
             promoted.instance.replication.ioThread = promoted.instance.replication.sqlThread = ThreadState::Stopped;
@@ -145,13 +145,13 @@ private Q_SLOTS:
         };
         row(
             "it has more", [](FleetBuilder &former) { former.find(m).gtids(upTo(103)); }, {},
-            u"has transactions that a:3306 has not, 3 in all: %1:101-103"_s.arg(u));
+            u"has transactions that a:3306 lacks, 3 in all: %1:101-103"_s.arg(u));
         row("no GTIDs", with([](Server &s) { s.instance.gtidExecuted = u"nonsense"_s; }), {},
             u"Baton cannot tell whether m:3306 has more than a:3306"_s);
         row("GTIDs of former times", with([](Server &s) { s.instance.gtidMode = u"OFF"_s; }), {},
-            u"nothing tells where m:3306 would go on below a:3306"_s);
+            u"nothing shows where m:3306 would continue below a:3306"_s);
         row(
-            "it is away", [](FleetBuilder &former) { former.find(m).fails(); }, {}, u"m:3306 does not answer"_s);
+            "it is away", [](FleetBuilder &former) { former.find(m).fails(); }, {}, u"m:3306 does not respond"_s);
         row("it replicates", with([](Server &s) { s.instance.replication.master = keyOf(a); }), {},
             u"m:3306 replicates from a:3306 already"_s);
         row(
@@ -175,14 +175,14 @@ private Q_SLOTS:
         };
         const Result<Plan> plan = planChange(fleet(lost), {u"gtid-errant-inject-empty"_s, keyOf(m), {}}, Policy());
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
-        QCOMPARE(stagesOf(*plan), (QStringList{u"Write empty transactions: inject-empty a"_s}));
+        QCOMPARE(stagesOf(*plan), (QStringList{u"Inject empty transactions: inject-empty a"_s}));
         QCOMPARE(plan->stages.first().steps.first().text, u"%1:101-103"_s.arg(u));
     }
 
     void whoWantsToMoveItIsToldOfIt()
     {
         refuses(planChange(fleet([](FleetBuilder &) {}), {u"relocate"_s, keyOf(m), keyOf(a)}, Policy()),
-                u"to let it follow a:3306: rejoin -i m:3306 -d a:3306"_s);
+                u"to let it replicate from a:3306: rejoin -i m:3306 -d a:3306"_s);
     }
 
     void itsSuccessorIsADestination()
@@ -194,7 +194,7 @@ private Q_SLOTS:
         const auto ahead = [](FleetBuilder &built) { built.find(m).gtids(upTo(1000)); };
         const PossibleMaster refused = destinationsOf(fleet(ahead), keyOf(m), false, {}).first();
         QVERIFY(refused.method == MoveMethod::None);
-        QVERIFY2(refused.why.contains(u"m:3306 has transactions that a:3306 has not"), qPrintable(refused.why));
+        QVERIFY2(refused.why.contains(u"m:3306 has transactions that a:3306 lacks"), qPrintable(refused.why));
     }
 
     void whoWasNeverReplacedNeedsAName()

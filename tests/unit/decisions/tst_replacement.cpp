@@ -96,7 +96,7 @@ private Q_SLOTS:
             },
             u"p"_s);
         row(
-            "does not answer", [](Scene &s) { s.at(u"a"_s).rule(kPrefer).fails(); }, u"p"_s);
+            "does not respond", [](Scene &s) { s.at(u"a"_s).rule(kPrefer).fails(); }, u"p"_s);
         row(
             "p preferred but away",
             [](Scene &s) { s.at(u"p"_s).rule(kPrefer).with(in(u"west"_s)), s.at(u"a"_s).rule(kPrefer); }, u"a"_s);

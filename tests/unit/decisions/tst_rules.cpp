@@ -110,7 +110,7 @@ private Q_SLOTS:
     void conditionsAreToldInWords()
     {
         QCOMPARE(conditionsOf(13).join(QStringLiteral(", ")),
-                 QStringLiteral("it is a master, it answers, it has one replica, no replica answers"));
+                 QStringLiteral("it is a master, it responds, it has one replica, no replica responds"));
         QCOMPARE(conditionsOf(0), QStringList{});
     }
 
@@ -123,7 +123,7 @@ private Q_SLOTS:
             QVERIFY(i == 0 || toString(code) != u"NoProblem");
         }
         QCOMPARE(describe(AnalysisCode::DeadMaster, FactLetters(QStringLiteral("M N=3 v=3")).facts()),
-                 QStringLiteral("The master does not answer and none of its 3 replicas replicates."));
+                 QStringLiteral("The master does not respond and none of its 3 replicas replicates."));
     }
 
     void whatFollowsFromACode_data()

@@ -128,7 +128,7 @@ private Q_SLOTS:
                              const QString &value = {}) {
             QTest::addRow("%s: %s", qPrintable(command), qPrintable(says)) << make << command << of << value << says;
         };
-        row(u"stop-replica"_s, m, u"m:3306 is no replica"_s, nothing);
+        row(u"stop-replica"_s, m, u"m:3306 is not a replica"_s, nothing);
         row(u"skip-query"_s, a, u"there is nothing to skip"_s, nothing);
         row(u"stop-replica-nice"_s, a, u"delayed by 60 s on purpose"_s, [](FleetBuilder &fleet) {
             fleet.find(a).gtids(upTo(50), upTo(100)).with([](Server &s) { s.instance.replication.sqlDelay = 60; });
@@ -158,14 +158,14 @@ private Q_SLOTS:
                 QString::fromLatin1(file));
         row(u"flush-binary-logs"_s, m, u"m:3306 writes to binlog.000007 now"_s, nothing, u"binlog.000003"_s);
         row(u"enable-semi-sync-master"_s, m, u"has no semi-sync"_s, nothing);
-        row(u"set-writeable"_s, a, u"a:3306 was replaced in a recovery, and two masters would take writes"_s,
+        row(u"set-writeable"_s, a, u"a:3306 was replaced in a recovery, and two masters would accept writes"_s,
             with(a, [](Server &s) {
                 s.marks.downtime = Downtime{{}, kLostInRecovery.toString(), {}, {}};
             }));
         row(u"stop-replica-nice"_s, a, u"a:3306 cannot apply what it has received: "_s,
             [](FleetBuilder &fleet) { fleet.find(a).gtids(upTo(50), upTo(100)).with(stopByError); });
         row(u"start-replica"_s, a,
-            u"its master does not answer to give it again; START SLAVE SQL_THREAD there applies it"_s,
+            u"its master is unreachable and cannot send it again; START SLAVE SQL_THREAD there applies it"_s,
             [](FleetBuilder &fleet) {
                 fleet.find(m).fails();
                 fleet.find(a).mariaDb(u"0-1-50"_s, u"0-1-100"_s).with([](Server &s) {
@@ -177,11 +177,11 @@ private Q_SLOTS:
             fleet.find(a).gtids(upTo(50), upTo(100)).with(stopByError);
         };
         for (const QString &command : {u"skip-query"_s, u"delay-replication"_s})
-            row(command, a, u"has received what it has not applied, and its master does not answer"_s, cannotGetItAgain,
-                u"0"_s);
+            row(command, a, u"has received what it has not applied, and its master does not respond"_s,
+                cannotGetItAgain, u"0"_s);
         row(u"flush-binary-logs"_s, m, u"name that one or a later one"_s, nothing, u"mysql-bin.000012"_s);
         row(u"force-master-failover"_s, a, u"a:3306 is not the master of its cluster; to replace m:3306"_s, nothing);
-        row(u"set-read-only"_s, m, u"does not answer"_s, [](FleetBuilder &fleet) { fleet.find(m).fails(); });
+        row(u"set-read-only"_s, m, u"does not respond"_s, [](FleetBuilder &fleet) { fleet.find(m).fails(); });
     }
     void refuses()
     {
@@ -244,7 +244,7 @@ private Q_SLOTS:
         };
         const Result<Plan> plan = planned(stopped, u"delay-replication"_s, a, u"600"_s);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
-        QCOMPARE(stagesOf(*plan).last(), u"Change its link: set-delay a"_s);
+        QCOMPARE(stagesOf(*plan).last(), u"Change its replication settings: set-delay a"_s);
     }
 
     void whoIsNeededToAcknowledgeIsNotStoppedWithoutAWarning()
@@ -290,7 +290,7 @@ private Q_SLOTS:
         snapshot.clusters.insert(cluster.name, std::make_shared<const Cluster>(cluster));
         const Result<Plan> plan = planChange(snapshot, {u"set-writeable"_s, keyOf(a)}, Policy());
         if (refused)
-            scenario::refuses(plan, u"switch to it: graceful-master-takeover-auto -i m:3306 -d a:3306"_s);
+            scenario::refuses(plan, u"switch over to it: graceful-master-takeover-auto -i m:3306 -d a:3306"_s);
         QCOMPARE(plan.ok(), !refused);
     }
 
@@ -343,7 +343,7 @@ private Q_SLOTS:
         QVERIFY(plan.ok());
         QCOMPARE(plan->outage, kUntilEnded);
         const Result<Plan> two = planned([](FleetBuilder &) {}, u"set-writeable"_s, a, {});
-        QVERIFY(two->warnings.join(u' ').contains(u"its master m:3306 takes writes as well"_s));
+        QVERIFY(two->warnings.join(u' ').contains(u"its master m:3306 accepts writes as well"_s));
     }
 
     void theOrderIsACommandThatDoesTheSame()

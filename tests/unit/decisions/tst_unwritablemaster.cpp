@@ -37,7 +37,7 @@ private Q_SLOTS:
         FleetBuilder fleet;
         build(fleet);
         QCOMPARE(found(fleet),
-                 QStringLiteral("UnwritableMaster: The master answers and cannot write: its disk is full."));
+                 QStringLiteral("UnwritableMaster: The master responds and cannot write: its disk is full."));
         fleet.find(m).with([](Server &master) { master.observation.contact = Contact::Answered; });
         QVERIFY(found(fleet).startsWith(u"UnwritableMaster"));
         fleet.find(m).with([](Server &master) { master.instance.readOnly = true; });

@@ -132,7 +132,7 @@ private Q_SLOTS:
         QTest::addColumn<int>("answered");
         QTest::addColumn<Contact>("contact");
         QTest::newRow("it answered when it was last asked") << 10 << 10 << Contact::Answered;
-        QTest::newRow("it did not answer last time") << 10 << 60 << Contact::Unreachable;
+        QTest::newRow("it did not respond last time") << 10 << 60 << Contact::Unreachable;
     }
     void recordsSayHowLongAgo()
     {
@@ -239,7 +239,7 @@ private Q_SLOTS:
         const Observation seen = afterMissedDeadline(before, at(2s), at(2700ms)).observation;
         QCOMPARE(seen.contact, Contact::Hanging);
         QVERIFY(seen.failingSince == at(2700ms) && seen.lastSent == at(2s) && seen.lastAnswered == at(1s));
-        QCOMPARE(seen.errorText, QStringLiteral("a:3306 has not answered for 700 ms"));
+        QCOMPARE(seen.errorText, QStringLiteral("a:3306 has not responded for 700 ms"));
     }
 
     void aMissedDeadlineKeepsTheFirstFailure()

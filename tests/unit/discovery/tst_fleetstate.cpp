@@ -168,7 +168,7 @@ private Q_SLOTS:
             << ServerChange([](Server &s) { s.instance.replication.master = keyOf(QStringLiteral("m")); }) << all;
         QTest::newRow("it moves below a replica")
             << ServerChange([](Server &s) { s.instance.replication.master = keyOf(QStringLiteral("r2")); }) << all;
-        QTest::newRow("it is no replica any more")
+        QTest::newRow("it is not a replica any more")
             << ServerChange([](Server &s) { s.instance.replication = {}; }) << all.mid(0, 3);
     }
     void anotherShapeIsPlacedAgain()

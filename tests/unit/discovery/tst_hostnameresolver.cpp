@@ -173,12 +173,12 @@ private Q_SLOTS:
         };
         QCOMPARE(settled(true).key, kB);
         QCOMPARE(settled(false).trouble,
-                 QStringLiteral("a:3306 calls itself b:3306, but another server answers there; it stays a:3306"));
+                 QStringLiteral("a:3306 calls itself b:3306, but another server responds there; it stays a:3306"));
         const auto refused = settled(Error{ErrorCode::Unreachable, QStringLiteral("connection refused"), 2003});
         QCOMPARE(refused.key, kA);
         QCOMPARE(
             refused.trouble,
-            QStringLiteral("a:3306 calls itself b:3306, but it does not answer there (connection refused); it stays "
+            QStringLiteral("a:3306 calls itself b:3306, but it does not respond there (connection refused); it stays "
                            "a:3306"));
     }
 

@@ -115,8 +115,8 @@ private Q_SLOTS:
         cluster.servers.record(server);
         QCOMPARE(log.all(),
                  (QStringList{QStringLiteral("m:3306: its query fails"),
-                              QStringLiteral("m:3306 refuses a question: SHOW REPLICAS"),
-                              QStringLiteral("access denied"), QStringLiteral("too many connections")}));
+                              QStringLiteral("m:3306 refuses a query: SHOW REPLICAS"), QStringLiteral("access denied"),
+                              QStringLiteral("too many connections")}));
     }
 
     void aReplacedMasterIsMetSoonAfterItsReturn()

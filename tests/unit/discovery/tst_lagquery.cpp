@@ -82,7 +82,7 @@ private Q_SLOTS:
         place.wasAskedApart(true, at(1s));
         place.wasAskedApart(true, at(59s));
         place.wasAskedApart(false, at(61s));
-        QVERIFY2(place.isApart(), "it did not answer once");
+        QVERIFY2(place.isApart(), "it did not respond once");
         place.wasAskedApart(true, at(70s));
         place.wasAskedApart(true, at(129s));
         QVERIFY(place.isApart());

@@ -44,7 +44,7 @@ private Q_SLOTS:
         const auto row = [](const char *name, bool leftOver, PairChange change) {
             QTest::newRow(name) << change << leftOver;
         };
-        row("it takes writes, and its former master replicates from it", true, [](Server &, Server &) {});
+        row("it accepts writes, and its former master replicates from it", true, [](Server &, Server &) {});
         row("it takes no writes", false, [](Server &server, Server &) { server.instance.readOnly = true; });
         row("it still receives", false,
             [](Server &server, Server &) { server.instance.replication.ioThread = ThreadState::Running; });

@@ -40,7 +40,7 @@ private Q_SLOTS:
         row("query before pattern", "SELECT", "south", "[.](\\w+)[.]example", "south");
         row("pattern until the query is answered", "SELECT", "-", "[.](\\w+)[.]example", "north");
         row("what was known until the query is answered", "SELECT", "-", "", "old");
-        row("an answer of nothing", "SELECT", "", "", "old");
+        row("a response of nothing", "SELECT", "", "", "old");
         row("an answer to a query of the past", "", "south", "", "");
     }
     void placesComeFromTheQueryElseFromTheName()

@@ -27,7 +27,7 @@ private Q_SLOTS:
             QTest::newRow(name) << urgency << qlonglong(poll.count()) << qlonglong(pause.count());
         };
         row("a leaf", {false, kNever, false, false}, 5s);
-        row("a leaf that does not answer: the slow lane", {false, kNever, true, false}, 10s);
+        row("a leaf that does not respond: the slow lane", {false, kNever, true, false}, 10s);
         row("a master", {true, kNever, false, false}, 500ms);
         row("a master whose failure nobody worries about any more", {true, kNever, true, false}, 500ms);
         row("a master never slower than the poll", {true, kNever, false, false}, 200ms, 200ms);
@@ -69,7 +69,7 @@ private Q_SLOTS:
         QTest::newRow("a receiver that claims to run, for its heartbeats")
             << ServerChange([](Server &s) { s.instance.replication.ioThread = ThreadState::Running; }) << true << 10
             << true;
-        QTest::newRow("a server that did not answer")
+        QTest::newRow("a server that did not respond")
             << ServerChange([](Server &s) { s.observation.contact = Contact::Hanging; }) << true << 10 << true;
         QTest::newRow("the master itself")
             << ServerChange([](Server &s) { s.instance.replication = {}; }) << true << 10 << true;
@@ -243,17 +243,17 @@ private Q_SLOTS:
         row("it was asked again", false, [](Server &s) { s.observation.lastAnswered = at(9s); });
         row("it received more", false, [](Server &s) { s.instance.replication.read.position += 100; });
         row("it lags", false, [](Server &s) { s.instance.lagSeconds = 7; });
-        row("it does not answer", true, [](Server &s) { s.observation.contact = Contact::Unreachable; });
+        row("it does not respond", true, [](Server &s) { s.observation.contact = Contact::Unreachable; });
         row("it fails since then", true, [](Server &s) { s.observation.failingSince = at(1s); });
         row("its receiver reconnects", true, [](Server &s) { s.instance.replication.ioThread = ThreadState::Other; });
-        row("its receiver has an error", true, [](Server &s) { s.instance.replication.lastIoErrno = 2003; });
+        row("its IO thread has an error", true, [](Server &s) { s.instance.replication.lastIoErrno = 2003; });
         row("its applier stops", true, [](Server &s) { s.instance.replication.sqlThread = ThreadState::Stopped; });
         row("its applier has an error", true, [](Server &s) { s.instance.replication.lastSqlErrno = 1062; });
         row("another server is at its address", true, [](Server &s) { s.instance.serverUuid = QStringLiteral("u9"); });
         row("another master", true, [](Server &s) { s.instance.replication.master = keyOf(QStringLiteral("n")); });
         row("it is writable", true, [](Server &s) { s.instance.readOnly = false; });
         row("a replica acknowledges no more", true, [](Server &s) { s.instance.semiSync.clients = 1; });
-        row("its receiver was restarted", true, [](Server &s) { s.observation.receiverTested = at(2s); });
+        row("its IO thread was restarted", true, [](Server &s) { s.observation.receiverTested = at(2s); });
     }
     void urgentNews()
     {

@@ -122,7 +122,7 @@ private Q_SLOTS:
         watch.join();
         QCOMPARE(told, (QList<bool>{false, true}));
         QVERIFY(done.result.waits && !done.result.answered);
-        QVERIFY2(done.result.error->message.contains(QStringLiteral("has not answered")),
+        QVERIFY2(done.result.error->message.contains(QStringLiteral("has not responded")),
                  qPrintable(done.result.error->message));
         QVERIFY(done.channel->unanswered != 0);
     }
@@ -246,7 +246,7 @@ private Q_SLOTS:
         const auto opened = order.channel->link->opened();
         QCOMPARE(probeOnce(order).lag.kind, LagAnswer::Kind::Late);
         const ProbeDone done = together ? probeTogether(order) : probeOnce(order);
-        QVERIFY2(done.result.complete, "it answers over a new connection");
+        QVERIFY2(done.result.complete, "it responds over a new connection");
         QCOMPARE(done.lag.kind, LagAnswer::Kind::Failed);
         QVERIFY(order.channel->link->opened() != opened);
     }

@@ -151,7 +151,7 @@ private Q_SLOTS:
         QVERIFY(!answered);
         QCOMPARE(lines.all(),
                  QStringList{QStringLiteral(
-                     "127.0.0.1:1 does not answer: asking it and its replica again, at once and often.")});
+                     "127.0.0.1:1 does not respond: asking it and its replica again, at once and often.")});
     }
 
     void newSettingsDoNotMakeItAsk()

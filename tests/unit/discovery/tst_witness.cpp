@@ -73,7 +73,7 @@ private Q_SLOTS:
         };
         Replica byItsConfiguration;
         byItsConfiguration.shows(shows(true, 100));
-        QVERIFY2(byItsConfiguration.seen().closing.seen == kNever, "it was never seen to take writes");
+        QVERIFY2(byItsConfiguration.seen().closing.seen == kNever, "it was never seen to accept writes");
         byItsConfiguration.shows(shows(false, 101)).shows(shows(true, 0)).shows(shows(true, 1));
         const Closing &restart = byItsConfiguration.seen().closing;
         QVERIFY2(restart.seen == at(3100ms) && restart.byRestart, "it stays known");

@@ -192,7 +192,7 @@ private Q_SLOTS:
         Member a(store, clock, u"a"_s);
         for (int renewal = 0; renewal < 3; ++renewal)
             QVERIFY(a.renewed());
-        QCOMPARE(log.with(u"This node is the active one."_s), 1);
+        QCOMPARE(log.with(u"This node is the leader."_s), 1);
     }
 
     void whoAsksFirstLeadsAndEverybodyKnows()

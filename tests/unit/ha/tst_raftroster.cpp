@@ -65,7 +65,7 @@ private Q_SLOTS:
         roster.note(u"b"_s, kSilent);
         QVERIFY(!roster.founds());
         QCOMPARE(roster.whyNoQuorum(),
-                 u"a new raft group begins only when all RaftNodes answer; b: Connection refused"_s);
+                 u"a new raft group begins only when all RaftNodes respond; b: Connection refused"_s);
         roster.note(u"b"_s, greetingOf(2, 7));
         QVERIFY(!roster.founds());
         roster.note(u"b"_s, greetingOf(2, 0, {2, 3}));

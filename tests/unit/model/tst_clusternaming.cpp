@@ -56,7 +56,7 @@ private Q_SLOTS:
     void whoAnswersIsWriteableAndHasReplicasIsHeard_data()
     {
         QTest::addColumn<QString>("loser"); // the disadvantage of `b`
-        QTest::newRow("does not answer") << QStringLiteral("invalid");
+        QTest::newRow("does not respond") << QStringLiteral("invalid");
         QTest::newRow("is read-only") << QStringLiteral("read-only");
         QTest::newRow("has fewer replicas") << QStringLiteral("lonely");
         QTest::newRow("is lost in a recovery") << QStringLiteral("lost");

@@ -99,7 +99,7 @@ private Q_SLOTS:
         QCOMPARE(names(*findServers(fleet, u":3307$"_s)), QString());
         const auto wrong = findServers(fleet, u"(db"_s);
         QVERIFY(!wrong.ok());
-        QVERIFY2(wrong.error().message.contains(u"\"(db\" is no regular expression"_s),
+        QVERIFY2(wrong.error().message.contains(u"\"(db\" is not a regular expression"_s),
                  qPrintable(wrong.error().message));
     }
 

@@ -29,7 +29,7 @@ private Q_SLOTS:
             QStringLiteral("g2:3306 is a member of group grp: state ONLINE, role SECONDARY; the primary is g1:3306; "
                            "it sees g1:3306 UNREACHABLE"));
         group.singlePrimary = false;
-        QVERIFY(describeGroup(instance).contains(QStringLiteral("; every member may take writes;")));
+        QVERIFY(describeGroup(instance).contains(QStringLiteral("; every member may accept writes;")));
     }
 };
 

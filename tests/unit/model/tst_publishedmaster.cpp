@@ -43,7 +43,7 @@ class TstPublishedMaster : public QObject
         }
     };
     static void close(Server &server) { server.instance.readOnly = true; }
-    const QString m_both = u"both old:3306 and new:3306 may take writes"_s;
+    const QString m_both = u"both old:3306 and new:3306 may accept writes"_s;
 
 private Q_SLOTS:
     void theOnlyWriterIsTheFirstEntry()
@@ -97,7 +97,7 @@ private Q_SLOTS:
             one->server().isCoMaster = true;
             one->server().instance.readOnly = false;
         }
-        QCOMPARE(pair.verdict({}), u"both new:3306 and old:3306 may take writes"_s);
+        QCOMPARE(pair.verdict({}), u"both new:3306 and old:3306 may accept writes"_s);
         other.fails();
         QCOMPARE(pair.verdict(), m_both);
         pair.formerNames << u"old:3306"_s;

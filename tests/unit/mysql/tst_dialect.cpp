@@ -108,7 +108,7 @@ private Q_SLOTS:
             "stop the receiver", [](const ReplicationWords &w) { return w.stopReceiver(); }, "STOP SLAVE IO_THREAD",
             "STOP SLAVE IO_THREAD", "STOP REPLICA IO_THREAD");
         row(
-            "start the receiver", [](const ReplicationWords &w) { return w.startReceiver(); }, "START SLAVE IO_THREAD",
+            "start the IO thread", [](const ReplicationWords &w) { return w.startReceiver(); }, "START SLAVE IO_THREAD",
             "START SLAVE IO_THREAD", "START REPLICA IO_THREAD");
         row(
             "stop both", [](const ReplicationWords &w) { return w.stopReplication(); }, "STOP SLAVE", "STOP SLAVE",
@@ -274,7 +274,7 @@ private Q_SLOTS:
             << Say([](const ReplicationWords &w) { return w.stopReceiver(); }) << timeout;
         QTest::newRow("stop both") << Say([](const ReplicationWords &w) { return w.stopReplicationSoon(); })
                                    << Say([](const ReplicationWords &w) { return w.stopReplication(); }) << timeout;
-        QTest::newRow("start the receiver")
+        QTest::newRow("start the IO thread")
             << Say([](const ReplicationWords &w) { return w.startReceiverBriefly(); })
             << Say([](const ReplicationWords &w) { return w.startReceiver(); }) << QStringLiteral("slave_net_timeout");
     }

@@ -56,7 +56,8 @@ private Q_SLOTS:
             << QStringList{u"REPLICATION_SLAVE_ADMIN"_s, u"SYSTEM_VARIABLES_ADMIN"_s, u"RELOAD"_s};
         QTest::newRow("MySQL 5.7") << u"5.7.44"_s << QStringList{u"GRANT RELOAD, PROCESS ON *.* TO 'b'@'%'"_s}
                                    << QStringList{u"SUPER"_s};
-        QTest::newRow("an answer of another kind is no missing right") << mySql << QStringList{u"?"_s} << QStringList{};
+        QTest::newRow("a response of another kind is no missing right")
+            << mySql << QStringList{u"?"_s} << QStringList{};
     }
     void whatAFailoverLacks()
     {

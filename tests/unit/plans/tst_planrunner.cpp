@@ -21,7 +21,7 @@ public:
     }
     Status objectionTo(const Step &) override
     {
-        return Error{ErrorCode::Conflict, QStringLiteral("m:3306 answers"), 0};
+        return Error{ErrorCode::Conflict, QStringLiteral("m:3306 responds"), 0};
     }
     int asked = 0;
 };
@@ -60,7 +60,7 @@ private Q_SLOTS:
                           hand.jobs, hand.policy, delegate);
         const Execution end = runner.execute(hand.recovery.uid, plan);
         QVERIFY(!end.successful && !end.pastNoReturn && end.undone);
-        QCOMPARE(end.errors, QStringList{QStringLiteral("m:3306 answers")});
+        QCOMPARE(end.errors, QStringList{QStringLiteral("m:3306 responds")});
         QCOMPARE(delegate.asked, 0);
     }
 
@@ -313,15 +313,15 @@ private Q_SLOTS:
     {
         Stagehand hand;
         hand.questions.stillStands = []() -> Status {
-            return Error{ErrorCode::Conflict, QStringLiteral("m:3306 answers again"), 0};
+            return Error{ErrorCode::Conflict, QStringLiteral("m:3306 responds again"), 0};
         };
         const Execution end = hand.execute(planOf({stage({hooksStep(1, "A")}), stage({hooksStep(2, "B")}, true)}));
         QVERIFY(!end.successful && !end.pastNoReturn && end.undone);
-        QCOMPARE(end.errors, QStringList{QStringLiteral("m:3306 answers again")});
+        QCOMPARE(end.errors, QStringList{QStringLiteral("m:3306 responds again")});
         QCOMPARE(hand.ran(), QStringLiteral("A"));
         QCOMPARE(hand.passed, 0);
-        QVERIFY(
-            hand.auditLines().contains(QStringLiteral("Stopping before the point of no return: m:3306 answers again")));
+        QVERIFY(hand.auditLines().contains(
+            QStringLiteral("Stopping before the point of no return: m:3306 responds again")));
     }
 
     void anEndOfBatonStopsItBeforeThePointOfNoReturn()

@@ -316,7 +316,7 @@ private Q_SLOTS:
         const Execution end = hand.make().finish(left);
         QVERIFY(end.successful && end.pastNoReturn && !end.undone);
         QCOMPARE(hand.ran(), QStringLiteral("D"));
-        QVERIFY(hand.auditLines().contains(QStringLiteral("Going on where the former process stopped")));
+        QVERIFY(hand.auditLines().contains(QStringLiteral("Continuing where the former process stopped")));
     }
 
     void finishingRepeatsWhatFailedAndWhatWasInterrupted_data()
@@ -384,7 +384,7 @@ private Q_SLOTS:
         const Execution end =
             hand.make().undo(leftOf(hand, planOf({stage({skipped}), stage({hooksStep(2, "B")}, true)}), {done}));
         QVERIFY(!end.undone);
-        QVERIFY(end.errors.contains(QStringLiteral("skip-transaction of 127.0.0.1:1 cannot be taken back")));
+        QVERIFY(end.errors.contains(QStringLiteral("skip-transaction of 127.0.0.1:1 cannot be rolled back")));
     }
 
     void aStepWithoutUndoIsNeverRecordedAsUndone_data()
@@ -407,7 +407,7 @@ private Q_SLOTS:
         const Execution end =
             hand.make().undo(leftOf(hand, planOf({stage({purge}), stage({hooksStep(2, "B")}, true)}), {left}));
         QCOMPARE(end.undone, !mayHaveActed);
-        QCOMPARE(end.errors.contains(QStringLiteral("purge-logs of 127.0.0.1:1 cannot be taken back")), mayHaveActed);
+        QCOMPARE(end.errors.contains(QStringLiteral("purge-logs of 127.0.0.1:1 cannot be rolled back")), mayHaveActed);
         QVERIFY2(!hand.steps().contains(u"undone"), qPrintable(hand.steps()));
     }
 
@@ -422,7 +422,7 @@ private Q_SLOTS:
             hand.make().undo(leftOf(hand, planOf({stage({stopped}), stage({hooksStep(2, "B")}, true)}), {done}));
         QVERIFY(!end.undone);
         QCOMPARE(end.errors.size(), 2);
-        QVERIFY2(end.errors.last().startsWith(QStringLiteral("could not take back stop-receiver of 127.0.0.1:1: ")),
+        QVERIFY2(end.errors.last().startsWith(QStringLiteral("could not roll back stop-receiver of 127.0.0.1:1: ")),
                  qPrintable(end.errors.last()));
     }
 };

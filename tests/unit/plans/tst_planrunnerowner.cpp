@@ -81,7 +81,8 @@ private Q_SLOTS:
         Officer officer;
         officer.questions.stillStands = [&]() -> Status {
             officer.depose();
-            return Error{ErrorCode::Conflict, QStringLiteral("Baton was suspended since the gate opened"), 0};
+            return Error{ErrorCode::Conflict,
+                         QStringLiteral("Baton was suspended since the preconditions were checked"), 0};
         };
         const Execution end = officer.execute(threeStages());
         QVERIFY(end.handedOver && !end.undone);
@@ -212,7 +213,7 @@ private Q_SLOTS:
         officer.questions.stillStands = [&]() -> Status {
             BATON_CHECK(officer.store.db().write(QStringLiteral("drop table baton_plan_owner")));
             officer.clock.pass(std::chrono::seconds(seconds));
-            return Error{ErrorCode::Conflict, QStringLiteral("the watch does not move"), 0};
+            return Error{ErrorCode::Conflict, QStringLiteral("probing makes no progress"), 0};
         };
         const Execution end = officer.execute(threeStages());
         QCOMPARE(end.undone, undone);

@@ -20,7 +20,7 @@ public:
     Outcome submit(const Decision &decision) override
     {
         if (decision.kind == DecisionKind::ResolveRecovery && ends > 0 && ends-- > 0)
-            return {Outcome::State::Unknown, QStringLiteral("the backend is away"), {}};
+            return {Outcome::State::Unknown, QStringLiteral("the backend is unavailable"), {}};
         return m_log.submit(decision);
     }
     int ends = 0;

@@ -78,7 +78,7 @@ private Q_SLOTS:
             "one that replicates again, read-only",
             [](Returned &r) { replicates(r.remembered().marked().story.server(kOld).instance, true); }, false);
         row(
-            "one that replicates again and takes writes, as a co-master does",
+            "one that replicates again and accepts writes, as a co-master does",
             [](Returned &r) { replicates(r.remembered().marked().story.server(kOld).instance, false); }, true);
         row(
             "one that is away, before it takes a write", [](Returned &r) { r.marked().story.fails(kOld); }, true);
@@ -95,7 +95,7 @@ private Q_SLOTS:
             "one that this process demoted before it was asked",
             [](Returned &r) { r.remembered().story.server(kOld).observation = {}; }, true);
         row(
-            "one that may take writes by the records",
+            "one that may accept writes by the records",
             [](Returned &r) {
                 r.marked();
                 r.actions.harmless = true;
@@ -161,7 +161,7 @@ private Q_SLOTS:
         row(
             "met writeable by a new process", [](Returned &) {}, true);
         row(
-            "never the master: it may be meant to take writes", [](Returned &r) { r.formerNames.clear(); }, false);
+            "never the master: it may be meant to accept writes", [](Returned &r) { r.formerNames.clear(); }, false);
         row(
             "its successor is read-only: somebody is switching back by hand",
             [](Returned &r) { r.story.server(kOld).instance.readOnly = true; }, false);
@@ -475,10 +475,10 @@ private Q_SLOTS:
         QCOMPARE(room.marked().changed(), kGuard);
         for (int look = 0; look < 3; ++look)
             room.actions.hinder(keyOf(kOld), QStringLiteral("session 12"));
-        QCOMPARE(log.with(QStringLiteral("Two servers may take writes")), 1);
+        QCOMPARE(log.with(QStringLiteral("Two servers may accept writes")), 1);
         room.story.at(700000);
         room.actions.hinder(keyOf(kOld), QStringLiteral("session 12"));
-        QCOMPARE(log.with(QStringLiteral("Two servers may take writes")), 2);
+        QCOMPARE(log.with(QStringLiteral("Two servers may accept writes")), 2);
     }
 
     void marksThatAreReadLaterCount()

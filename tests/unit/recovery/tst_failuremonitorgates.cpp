@@ -27,7 +27,7 @@ private Q_SLOTS:
             << Stand([](Standing &s) { s.leaderUntil = at(5s); }) << QStringLiteral("not-leader");
         QTest::newRow("the lease was never had")
             << Stand([](Standing &s) { s.leaderUntil = kNever; }) << QStringLiteral("not-leader");
-        QTest::newRow("the backend is away")
+        QTest::newRow("the backend is unavailable")
             << Stand([](Standing &s) { s.backendAvailable = false; }) << QStringLiteral("backend-unavailable");
         QTest::newRow("recoveries are switched off")
             << Stand([](Standing &s) { s.globallyDisabled = true; }) << QStringLiteral("globally-disabled");
@@ -74,7 +74,8 @@ private Q_SLOTS:
         const Rule asUsual = [](Policy &) {};
         QTest::newRow("another node leads") << Stand([](Standing &s) { s.isLeader = false; }) << asUsual;
         QTest::newRow("the lease is over") << Stand([](Standing &s) { s.leaderUntil = at(5s); }) << asUsual;
-        QTest::newRow("the backend is away") << Stand([](Standing &s) { s.backendAvailable = false; }) << asUsual;
+        QTest::newRow("the backend is unavailable")
+            << Stand([](Standing &s) { s.backendAvailable = false; }) << asUsual;
         QTest::newRow("recoveries are switched off")
             << Stand([](Standing &s) { s.globallyDisabled = true; }) << asUsual;
         QTest::newRow("the cluster may not be recovered")

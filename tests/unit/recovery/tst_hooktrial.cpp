@@ -24,7 +24,7 @@ private Q_SLOTS:
         row("one by its name", "ls / >> %1/log");
         row("words of the shell", "echo 'Recovering {failedHost}' >> %1/log");
         row("a word that only the shell has", "export DONE=1");
-        row("a folder", "%1", "%1 may not be executed");
+        row("a directory", "%1", "%1 may not be executed");
         row("one that is not there", "%1/missing {failedHost}", "there is no %1/missing");
         row("a name that PATH does not have", "baton-no-such-program -x", "baton-no-such-program is not found in PATH");
         row("a file that is no program", "%1/text", "%1/text may not be executed");

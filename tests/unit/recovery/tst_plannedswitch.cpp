@@ -69,7 +69,7 @@ private Q_SLOTS:
         const QString before = u"a* b<a c<a d<a"_s;
         QTest::newRow("nothing") << QString() << 0 << u"a b* c<b d<a"_s;
         QTest::newRow("a hook fails") << QString() << 1 << before;
-        QTest::newRow("the old master takes writes again") << u"opened"_s << 0 << before;
+        QTest::newRow("the old master accepts writes again") << u"opened"_s << 0 << before;
         QTest::newRow("the old master dies") << u"dies"_s << 0 << u"b* c<b (d<a)"_s;
         QTest::newRow("the old master dies, and a hook fails") << u"dies"_s << 1 << u"b* c<b (d<a)"_s;
         QTest::newRow("the old master is written to") << u"written"_s << 0 << u"a b* c<b d<a"_s;
@@ -112,7 +112,7 @@ private Q_SLOTS:
             if (hasOwn)
                 handing.town.servers.with(u"a"_s, [](MemoryServer &a) { a.commit(); });
             const QString own = handing.planned->ownOfMaster();
-            QVERIFY2(hasOwn ? own.contains(u"a:3306 has 1 transactions that b:3306 has not") : own.isEmpty(),
+            QVERIFY2(hasOwn ? own.contains(u"a:3306 has 1 transactions that b:3306 lacks") : own.isEmpty(),
                      qPrintable(own));
         }
     }

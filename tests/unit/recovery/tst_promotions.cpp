@@ -85,7 +85,7 @@ private Q_SLOTS:
         town.hand.questions.keepClosed = [&guarded](const InstanceKey &successor) { guarded << successor; };
         town.hand.questions.stillStands = [&]() -> Status {
             if (++asked > 1 && isBack)
-                return Error{ErrorCode::Conflict, u"a:3306 answers again"_s, 0};
+                return Error{ErrorCode::Conflict, u"a:3306 responds again"_s, 0};
             return Done{};
         };
         town.hand.questions.planAgain = [&](const Lessons &lessons) -> Result<Plan> {
@@ -224,7 +224,7 @@ private Q_SLOTS:
             town.hand.execute(planOf({town.one(StepKind::StopReceiver, "c"), town.one(StepKind::ResetReplication, "b"),
                                       stage({hooksStep(9, "Veto")})}));
         QVERIFY(!end.successful && !end.undone);
-        QVERIFY2(end.errors.contains(u"reset-replication of b:3306 cannot be taken back"_s),
+        QVERIFY2(end.errors.contains(u"reset-replication of b:3306 cannot be rolled back"_s),
                  qPrintable(end.errors.join(u'\n')));
         QCOMPARE(town.servers.picture(), u"a* b c<a d<a"_s);
         QCOMPARE(town.hand.steps(), u"stop-receiver undone, reset-replication done, run-hooks failed"_s);

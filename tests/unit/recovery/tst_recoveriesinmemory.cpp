@@ -92,7 +92,7 @@ private Q_SLOTS:
         duty.kill(u"a"_s);
         const RecoveryEnd end = duty.recover(AnalysisCode::DeadMaster, "a", before, duty.clock.now());
         QVERIFY(!end.begun && end.verdict.gate == Gate::EvidenceLacking);
-        QVERIFY2(end.verdict.why.contains(u"c:3306 was found to follow it"), qPrintable(end.verdict.why));
+        QVERIFY2(end.verdict.why.contains(u"c:3306 was found to replicate from it"), qPrintable(end.verdict.why));
         const RecoveryOrder order{key("a"), {}};
         const RecoveryEnd ordered = duty.recover(AnalysisCode::DeadMaster, "a", before, duty.clock.now(), order);
         QVERIFY2(ordered.successful, qPrintable(ordered.verdict.why));
@@ -109,7 +109,8 @@ private Q_SLOTS:
         const RecoveryEnd end =
             duty.recover(AnalysisCode::DeadMaster, "a", duty.recoverer.clusterOf(key("a")), admitted);
         QVERIFY(end.begun && !end.successful);
-        QVERIFY2(end.verdict.why.contains(u"suspended since the gate opened"), qPrintable(end.verdict.why));
+        QVERIFY2(end.verdict.why.contains(u"suspended since the preconditions were checked"),
+                 qPrintable(end.verdict.why));
         QCOMPARE(duty.servers.picture(), u"(b<a) (c<a)"_s);
     }
 
@@ -123,7 +124,7 @@ private Q_SLOTS:
         };
         const RecoveryEnd end = duty.recover(AnalysisCode::DeadIntermediateMaster, "b");
         QVERIFY(end.begun && !end.successful);
-        QVERIFY2(end.verdict.why.contains(u"b:3306 answers again"), qPrintable(end.verdict.why));
+        QVERIFY2(end.verdict.why.contains(u"b:3306 responds again"), qPrintable(end.verdict.why));
         QCOMPARE(duty.servers.picture(), u"a* b<a c<b"_s);
     }
 

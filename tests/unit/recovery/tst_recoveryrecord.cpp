@@ -41,7 +41,7 @@ private Q_SLOTS:
         QTest::addColumn<bool>("pastNoReturn");
         QTest::addColumn<QStringList>("lost");
         QTest::newRow("a new master") << AnalysisCode::DeadMaster << true << QStringList{u"failed"_s, u"given-up"_s};
-        QTest::newRow("everything was taken back") << AnalysisCode::DeadMaster << false << QStringList{u"failed"_s};
+        QTest::newRow("everything was rolled back") << AnalysisCode::DeadMaster << false << QStringList{u"failed"_s};
         // Left below a dead server, it gets no new writes.
         QTest::newRow("an intermediate master")
             << AnalysisCode::DeadIntermediateMaster << true << QStringList{u"failed"_s, u"given-up"_s, u"left"_s};
@@ -75,7 +75,7 @@ private Q_SLOTS:
         };
         QCOMPARE(acknowledgement(true, false), QString());
         QCOMPARE(acknowledgement(false, false), u"no replica was promoted"_s);
-        QVERIFY(acknowledgement(false, true).contains(u"everything was taken back"));
+        QVERIFY(acknowledgement(false, true).contains(u"everything was rolled back"));
     }
 
     /// A hook that goes by {isMaster} moves the master's address, or leaves it.

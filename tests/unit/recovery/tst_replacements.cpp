@@ -50,7 +50,7 @@ private Q_SLOTS:
     void aMasterThatIsNotReplacedAfterAllIsNotKeptClosed_data()
     {
         QTest::addColumn<bool>("isBack");
-        QTest::newRow("its successors may not take writes") << false;
+        QTest::newRow("its successors may not accept writes") << false;
         QTest::newRow("it is back before a second one is tried") << true;
     }
     void aMasterThatIsNotReplacedAfterAllIsNotKeptClosed()
@@ -353,7 +353,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("what");
         QTest::addColumn<bool>("opens");
         QTest::newRow("nothing is in the way") << u"nothing"_s << true;
-        QTest::newRow("a former master takes writes") << u"former"_s << false;
+        QTest::newRow("a former master accepts writes") << u"former"_s << false;
         QTest::newRow("a former master begins to take them") << u"begins"_s << false;
         QTest::newRow("it was replaced itself") << u"replaced"_s << false;
         QTest::newRow("an operator closed it") << u"closed"_s << false;

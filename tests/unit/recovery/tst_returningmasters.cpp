@@ -62,7 +62,7 @@ private Q_SLOTS:
         QTest::addColumn<bool>("writes");
         QTest::newRow("a replaced master that stands alone") << u"alone"_s << false;
         QTest::newRow("one that follows its successor") << u"follows"_s << false;
-        QTest::newRow("one whose successor does not answer") << u"silent"_s << false;
+        QTest::newRow("one whose successor does not respond") << u"silent"_s << false;
         QTest::newRow("not while an operator switches back to it") << u"back"_s << true;
         QTest::newRow("a replaced one also then") << u"marked"_s << false;
         QTest::newRow("not one that was promoted since") << u"promoted"_s << true;
@@ -111,7 +111,7 @@ private Q_SLOTS:
         for (Server *one : {&a, &b, &c})
             one->marks.downtime = lost();
         QVERIFY(duty.recoverer.isHarmless(b) && duty.recoverer.isHarmless(c));
-        QVERIFY2(!duty.recoverer.isHarmless(a), "it is no replica");
+        QVERIFY2(!duty.recoverer.isHarmless(a), "it is not a replica");
         VERIFY_OK(record(duty, "1:a", key("a"), key("b")));
         QVERIFY(!duty.recoverer.isHarmless(a));
         QVERIFY(duty.recoverer.isHarmless(b) && duty.recoverer.isHarmless(c));
@@ -171,10 +171,10 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("what");
         QTest::addColumn<QString>("told");
-        QTest::newRow("its successor has got everything meanwhile")
-            << u"caught up"_s << u"it has nothing that its successor has not"_s;
+        QTest::newRow("the new master has got everything meanwhile")
+            << u"caught up"_s << u"it has no errant transactions"_s;
         QTest::newRow("it has a transaction of its own")
-            << u"own"_s << u"it has 1 transaction that its successor has not"_s;
+            << u"own"_s << u"it has 1 transaction that the new master lacks"_s;
         QTest::newRow("nothing was changed") << u"unchanged"_s << u"(null)"_s;
         QTest::newRow("the successor is no returned master") << u"successor"_s << u"(null)"_s;
     }

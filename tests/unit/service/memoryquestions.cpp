@@ -13,9 +13,9 @@ QStringList MemoryLife::complaints()
 {
     const Seen seen = look();
     if (seen.writers.size() > 1)
-        return {u"%1 take writes"_s.arg(seen.writers.join(u" and "_s))};
+        return {u"%1 accept writes"_s.arg(seen.writers.join(u" and "_s))};
     if (seen.writers.isEmpty())
-        return {u"no server takes writes"_s};
+        return {u"no server accepts writes"_s};
     const MemoryServer &master = seen.servers.at(seen.master);
     if (master.isGaleraNode)
         return {u"the Galera node %1 was promoted"_s.arg(seen.master)};
@@ -48,7 +48,7 @@ QStringList MemoryLife::namesLeadToTheWriter(const Seen &seen)
         const ServerPtr found = cluster ? knownMaster(*cluster).valueOr(nullptr) : nullptr;
         const QString leadsTo = found ? found->key().host : u"no server"_s;
         if (leadsTo != seen.master)
-            wrong << u"the name %1 leads to %2, and %3 takes writes"_s.arg(name, leadsTo, seen.master);
+            wrong << u"the name %1 leads to %2, and %3 accepts writes"_s.arg(name, leadsTo, seen.master);
     }
     return wrong;
 }
@@ -79,8 +79,8 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
     if (!seen.follows(host)) // it is told that it does not, and which acknowledged ones went with it
         alone = alone.intersected(m_lost);
     QStringList wrong;
-    if (!alone.isEmpty() && !said.contains(u"errant"_s) && !said.contains(u"its successor has not"_s))
-        wrong << u"%1 are on %2 and not on its master %3, and Baton does not tell; it says: %4"_s.arg(
+    if (!alone.isEmpty() && !said.contains(u"errant"_s) && !said.contains(u"the new master lacks"_s))
+        wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
             alone.toString(), host, seen.master, said);
     if (seen.follows(host)) {
         if (const GtidSet missing = m_acknowledged.subtracted(server.executed); !missing.isEmpty())
@@ -121,8 +121,8 @@ QString MemoryLife::told(const QString &host)
         if (server->marks.downtime)
             said << server->marks.downtime->reason;
     }
-    const QString record = u"select message from topology_recovery_steps where message like '%%1:3306 is back%its "
-                           "successor has not: %' order by recovery_step_id desc limit 1"_s;
+    const QString record = u"select message from topology_recovery_steps where message like '%%1:3306 is back%the new "
+                           "master lacks: %' order by recovery_step_id desc limit 1"_s;
     if (const QString line = m_service->store.value(record.arg(host)); line != u"(none)")
         said << line;
     return said.join(u"; "_s);

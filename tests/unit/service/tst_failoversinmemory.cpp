@@ -112,7 +112,7 @@ private Q_SLOTS:
             world.servers.start(u"a"_s);
         }
         const QString told = u"select count(*) from topology_recovery_steps where message like "
-                             "'%a:3306 is back%1 transaction that its successor has not%'"_s;
+                             "'%a:3306 is back%1 transaction that the new master lacks%'"_s;
         QVERIFY2(service->until([&] { return service->store.value(told) == u"1"; }), "no record names it");
     }
 
@@ -302,7 +302,7 @@ private Q_SLOTS:
         if (!mayEndAll) {
             QVERIFY(service.until([&] { return !service.recorded().value(0).errors.isEmpty(); }));
             const QString why = service.recorded().first().errors.join(u' ');
-            QVERIFY2(why.contains(u"a:3306 may take writes again at any moment: session 8 of app@"), qPrintable(why));
+            QVERIFY2(why.contains(u"a:3306 may accept writes again at any moment: session 8 of app@"), qPrintable(why));
             QCOMPARE(service.servers.picture(), u"a* b<a c<a"_s);
             return;
         }

@@ -60,7 +60,7 @@ private Q_SLOTS:
                 a.commit();
             });
         });
-        QVERIFY2(wrong.contains(u"a:3306 takes writes again since PreFailoverProcesses ran"), qPrintable(wrong));
+        QVERIFY2(wrong.contains(u"a:3306 accepts writes again since PreFailoverProcesses ran"), qPrintable(wrong));
         QCOMPARE(town.servers.picture(), u"a* b<a c<a"_s);
         QCOMPARE(town.servers.state(u"b"_s).executed.count(), 4);
     }
@@ -172,7 +172,7 @@ private Q_SLOTS:
         const QString wrong = makeWhile(
             town, u"PreFailoverProcesses"_s, [&] { town.servers.start(u"a"_s); }, 0,
             [&] { return town.make(u"force-master-failover"_s, u"a"_s); });
-        QVERIFY2(wrong.contains(u"a:3306 answers"), qPrintable(wrong));
+        QVERIFY2(wrong.contains(u"a:3306 responds"), qPrintable(wrong));
         QCOMPARE(town.servers.picture(), u"a* b<a c<a"_s);
     }
 };

@@ -66,7 +66,7 @@ private Q_SLOTS:
                 town.servers.start(u"a"_s);
         };
         const QString wrong = town.make(u"force-master-failover"_s, u"a"_s);
-        QVERIFY2(wrong.contains(u"a:3306 answers"), qPrintable(wrong));
+        QVERIFY2(wrong.contains(u"a:3306 responds"), qPrintable(wrong));
         QCOMPARE(town.servers.picture(), u"a* b<a c<a"_s);
     }
 

@@ -67,7 +67,7 @@ private Q_SLOTS:
         const StepOutcome attached = stage.runLast();
         QVERIFY2(attached.status.ok(), qPrintable(attached.text));
         QVERIFY(stage.fleet.state(u"a"_s).executed.contains(stage.fleet.state(u"b"_s).executed));
-        QVERIFY2(attached.text.contains(u"it has 1 transactions that b:3306 has not"), qPrintable(attached.text));
+        QVERIFY2(attached.text.contains(u"it has 1 transactions that b:3306 lacks"), qPrintable(attached.text));
     }
 
     /// Its master counts it a moment later.
@@ -176,7 +176,7 @@ private Q_SLOTS:
                 });
             const StepOutcome attached = stage.runLast();
             QVERIFY2(attached.status.ok() == hasOne, qPrintable(attached.text));
-            QVERIFY2(hasOne || attached.text.contains(u"does not tell by which account"), qPrintable(attached.text));
+            QVERIFY2(hasOne || attached.text.contains(u"does not report by which account"), qPrintable(attached.text));
         }
     }
 
@@ -206,7 +206,7 @@ private Q_SLOTS:
             a.log.clear();
         });
         const StepOutcome attached = stage.runLast();
-        QVERIFY2(attached.text.contains(u"copy it anew: rebuild -i d:3306"), qPrintable(attached.text));
+        QVERIFY2(attached.text.contains(u"rebuild it: rebuild -i d:3306"), qPrintable(attached.text));
     }
 
     /// MySQL 9 would insist on it. Old versions do not tell.

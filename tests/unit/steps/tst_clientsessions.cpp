@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(*found,
                  (QStringList{u"session 6 of app@h:6: a transaction with 3 changed rows, for 40 s"_s,
                               u"a prepared XA transaction (XA RECOVER), for 9 s"_s,
-                              u"session 9 of dba@h:9: a change of tables, for 5 s"_s}));
+                              u"session 9 of dba@h:9: a DDL statement, for 5 s"_s}));
         // That table may need a temporary file, and the disk may be full.
         QVERIFY(!session.asked().join(u' ').contains(u"information_schema.processlist", Qt::CaseInsensitive));
     }

@@ -107,7 +107,7 @@ private Q_SLOTS:
         Copying stage;
         stage.fleet.with(u"d"_s, [](MemoryServer &d) { d.variables = d.configured; });
         const StepOutcome refused = stage.run(StepKind::Clone, u"d"_s, u"b"_s);
-        QVERIFY2(refused.text.contains(u"takes writes, which would be lost"), qPrintable(refused.text));
+        QVERIFY2(refused.text.contains(u"accepts writes, which would be lost"), qPrintable(refused.text));
         QCOMPARE(stage.heard(u"d"_s).filter(u"CLONE"_s), QStringList());
     }
 
@@ -135,7 +135,7 @@ private Q_SLOTS:
         };
         const QString lost = u"has lost its data and did not get all of the new ones: "_s;
         row("refused", kCloneFails, false, {u"Completed"_s}, u"near IDENTIFIED BY '…'"_s);
-        row("broken off", kCloneFails, true, {u"Completed"_s}, lost + u"near IDENTIFIED BY '…'"_s);
+        row("interrupted", kCloneFails, true, {u"Completed"_s}, lost + u"near IDENTIFIED BY '…'"_s);
         row("ended, and started by an operator", kNoStarter, true, {u"In Progress"_s, u"Completed"_s},
             u"has the data of b:3306"_s);
         row("failed when it started again", kRestarts, true, {u"Failed"_s}, lost + u"the disk is full"_s);
@@ -198,7 +198,7 @@ private Q_SLOTS:
             return host == u"d" && silences-- > 0 ? Answer{{}, ScriptedSession::error(2002)} : server();
         };
         const StepOutcome own = stage.run(StepKind::AwaitCopy, u"d"_s, u"b"_s);
-        QVERIFY2(own.text.contains(u"d:3306 has transactions that b:3306 has not, 1 in all"), qPrintable(own.text));
+        QVERIFY2(own.text.contains(u"d:3306 has transactions that b:3306 lacks, 1 in all"), qPrintable(own.text));
         QCOMPARE(stage.fleet.write(u"d"_s), 0);
         stage.fleet.with(u"d"_s, [&all](MemoryServer &d) { d.executed = d.purged = all; });
         silences = 3; // a broken connection is made anew once without waiting

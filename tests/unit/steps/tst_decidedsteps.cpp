@@ -314,7 +314,7 @@ private Q_SLOTS:
         const auto ended = endWriting(
             *link, demoted, stage.fleet.connect(address), true, [](const QString &) {}, 1);
         QVERIFY(!ended.ok());
-        QVERIFY2(ended.error().message.contains(u"another server answers there now"),
+        QVERIFY2(ended.error().message.contains(u"another server responds there now"),
                  qPrintable(ended.error().message));
         QCOMPARE(stage.fleet.write(u"a"_s), 1);
     }

@@ -141,7 +141,7 @@ private Q_SLOTS:
         QVERIFY(stage.run(StepKind::AwaitWriters, u"a"_s).status.ok());
         const QStringList stages = stage.heard(u"a"_s).filter(u"BACKUP STAGE"_s);
         QCOMPARE(stages.isEmpty(), flavorOfRun() == Flavor::MySQL);
-        QVERIFY2(stages.isEmpty() || stages.last() == u"BACKUP STAGE END", "it would hold up changes of tables");
+        QVERIFY2(stages.isEmpty() || stages.last() == u"BACKUP STAGE END", "it would hold up DDL statements");
     }
 
     void theSessionThatHoldsTheLockIsNamed()

@@ -58,7 +58,7 @@ private Q_SLOTS:
         stage.fleet.kill(u"a"_s);
         const Mono began = stage.clock.now();
         const StepOutcome awaited = stage.run(StepKind::AwaitReceived, u"c"_s, u"b"_s);
-        QVERIFY2(awaited.text.endsWith(u"its master a:3306 does not answer"), qPrintable(awaited.text));
+        QVERIFY2(awaited.text.endsWith(u"its master a:3306 does not respond"), qPrintable(awaited.text));
         QVERIFY(stage.clock.now() - began < 30s);
     }
 
@@ -312,7 +312,7 @@ private Q_SLOTS:
         slow.fleet.write(u"a"_s, 1);
         const StepOutcome drained = slow.run(StepKind::Drain, u"b"_s);
         QVERIFY(!drained.status.ok());
-        QVERIFY2(!drained.silent.isValid(), "it answers");
+        QVERIFY2(!drained.silent.isValid(), "it responds");
     }
 
     void aServerThatHangsIsNamed()

@@ -102,7 +102,7 @@ private Q_SLOTS:
         QTest::addColumn<bool>("receives");
         QTest::addColumn<bool>("applies");
         QTest::newRow("both threads") << true << true;
-        QTest::newRow("the receiver") << true << false;
+        QTest::newRow("the IO thread") << true << false;
         QTest::newRow("none") << false << false;
     }
     /// MariaDB's links share one position, which can be changed only while all of them stand.

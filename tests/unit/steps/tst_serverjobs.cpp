@@ -145,7 +145,7 @@ private Q_SLOTS:
             });
             QVERIFY(!reply.ok());
             QCOMPARE(reply.error().code, ErrorCode::Timeout);
-            QCOMPARE(reply.error().message, QStringLiteral("a:3306 did not answer within 50 ms"));
+            QCOMPARE(reply.error().message, QStringLiteral("a:3306 did not respond within 50 ms"));
             QVERIFY(broken.wait());
             QVERIFY2(b.markOf(kA) == 0, "its job is left to it");
         }

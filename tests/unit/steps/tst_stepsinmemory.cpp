@@ -222,7 +222,7 @@ private Q_SLOTS:
         ServerStage stage;
         stage.fleet.with(u"a"_s, [](MemoryServer &server) { server.locksTables = true; });
         const StepOutcome closed = stage.run(StepKind::SetReadOnly, u"a"_s);
-        QVERIFY2(!closed.status.ok() && closed.text.contains(u"takes writes as before"), qPrintable(closed.text));
+        QVERIFY2(!closed.status.ok() && closed.text.contains(u"accepts writes as before"), qPrintable(closed.text));
         QCOMPARE(stage.fleet.write(u"a"_s), 1);
     }
 

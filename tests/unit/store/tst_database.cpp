@@ -63,7 +63,7 @@ void TstDatabase::openSaysWhatIsWrong()
 
     const auto belowAFile = Database::open(garbage + QStringLiteral("/store.sqlite3"));
     QVERIFY(!belowAFile.ok());
-    QVERIFY2(belowAFile.error().message.contains(u"the folder"), qPrintable(belowAFile.error().message));
+    QVERIFY2(belowAFile.error().message.contains(u"the directory"), qPrintable(belowAFile.error().message));
 
     QCOMPARE(int(Database::open({}).error().code), int(ErrorCode::InvalidArgument));
 }

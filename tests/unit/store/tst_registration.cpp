@@ -194,8 +194,8 @@ void TstRegistration::gotcha_anEndedRecoveryBlocksItsClassAlone_data()
     const QString same = QStringLiteral("db1:3306");
     QTest::newRow("the same cluster") << "db3" << same << AnalysisCode::DeadMasterAndSomeReplicas << 600
                                       << Gate::AntiFlapping;
-    QTest::newRow("the successor") << "db2"
-                                   << "db2:3306" << AnalysisCode::DeadMaster << 600 << Gate::AntiFlapping;
+    QTest::newRow("the new master") << "db2"
+                                    << "db2:3306" << AnalysisCode::DeadMaster << 600 << Gate::AntiFlapping;
     QTest::newRow("the same server") << "db1"
                                      << "other" << AnalysisCode::DeadMaster << 600 << Gate::AntiFlapping;
     QTest::newRow("just before the end") << "db3" << same << AnalysisCode::DeadMaster << 3599 << Gate::AntiFlapping;

@@ -140,13 +140,13 @@ private Q_SLOTS:
         step.state = StepState::Failed;
         step.started = at(0);
         VERIFY_OK(m_plans->beginStep(step));
-        step.outcome = u"it does not answer"_s;
+        step.outcome = u"it does not respond"_s;
         VERIFY_OK(m_plans->endStep(step));
         VERIFY_OK(m_plans->closePlan(u"one"_s, PlanState::Undone, at(1)));
         const auto change = m_requests->changeOf(u"one"_s);
         QCOMPARE(int(change->state), int(PlanState::Undone));
         QCOMPARE(change->plan.order.server, key("db3"));
-        QCOMPARE(change->errors, QStringList(u"skip-transaction db3:3306: it does not answer"_s));
+        QCOMPARE(change->errors, QStringList(u"skip-transaction db3:3306: it does not respond"_s));
         QVERIFY(!change->isForGood);
         VERIFY_OK(begin(kWithout, u"two"_s, "db3", 2));
         step.recoveryUid = u"two"_s;

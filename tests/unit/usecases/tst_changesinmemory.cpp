@@ -149,7 +149,7 @@ private Q_SLOTS:
         town.servers.write(u"a"_s, 2);
         town.lookAround();
         const QString wrong = town.make(u"start-replica"_s, u"b"_s);
-        QVERIFY2(wrong.contains(u"the applier of b:3306 has stopped again: ")
+        QVERIFY2(wrong.contains(u"the SQL thread of b:3306 has stopped again: ")
                      && wrong.contains(u"skip-query -i b:3306"),
                  qPrintable(wrong));
     }

@@ -68,10 +68,10 @@ private Q_SLOTS:
                 m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy)->summary,
                 m_analysing.explain(InstanceKey{QStringLiteral("db1"), 3301}, leader(), m_policy)->summary};
         };
-        QCOMPARE(said(), QStringList(2, QStringLiteral("db1:3301 does not answer.")));
+        QCOMPARE(said(), QStringList(2, QStringLiteral("db1:3301 does not respond.")));
         dead->observation.errorText = QStringLiteral("connection refused");
         m_fleet.put({dead}, QStringLiteral("main"));
-        QCOMPARE(said(), QStringList(2, QStringLiteral("db1:3301 does not answer: connection refused")));
+        QCOMPARE(said(), QStringList(2, QStringLiteral("db1:3301 does not respond: connection refused")));
     }
 
     /// There is no finding as long as others replicate.
@@ -263,10 +263,10 @@ private Q_SLOTS:
         QCOMPARE(lines.at(1), told.summary);
         for (
             const char *line :
-            {"    witness db2:3302: master-dead, 120 ms ago: Connecting, error 2003",
-             "    evidence: master-dead, 1 of 1 replicas testifies", "  open    not-leader",
-             "  closed  downtimed: Because.",
-             "  closed  anti-flapping: recovery 17:a blocks another one of cluster db1:3301 for 1 min 30 s (RecoveryPeriodBlockSeconds) "
+            {"    evidence from db2:3302: master-dead, 120 ms ago: Connecting, error 2003",
+             "    evidence: master-dead, 1 of 1 replicas testifies", "  Leader: ok",
+             "  Not in downtime: NO, downtimed: Because.",
+             "  No recent recovery: NO, anti-flapping: recovery 17:a blocks another one of cluster db1:3301 for 1 min 30 s (RecoveryPeriodBlockSeconds) "
              "(remedy: acknowledge that recovery, or force this one)",
              "  2026-03-01 12:00:00  db9:3309  DeadMaster, promoted db1:3301",
              "  2026-03-01 12:00:00  db1:3301  DeadMaster", "  2026-03-01 12:00:00  db2:3302  end-downtime: by: ops"})

@@ -205,7 +205,7 @@ private Q_SLOTS:
         QCOMPARE(outcomeText(one), u"DeadMaster, promoted r:3306, 1 lost"_s);
         one.acknowledged = true;
         one.acknowledgedComment = u"planned"_s;
-        QCOMPARE(outcomeText(one), u"planned switch, promoted r:3306, 1 lost"_s);
+        QCOMPARE(outcomeText(one), u"switchover, promoted r:3306, 1 lost"_s);
     }
 };
 

@@ -32,8 +32,8 @@ private Q_SLOTS:
             };
         };
         row("well", [](Replication &) {}, {}, {});
-        row("its receiver is stopped", receiver(ThreadState::Stopped, 0, {}), u"r1:3306 receives nothing from m:3306"_s,
-            u"start-replica -i r1:3306"_s);
+        row("its IO thread is stopped", receiver(ThreadState::Stopped, 0, {}),
+            u"r1:3306 receives nothing from m:3306"_s, u"start-replica -i r1:3306"_s);
         row("it connects", receiver(ThreadState::Other, 0, {}), {}, {});
         row("it cannot connect", receiver(ThreadState::Other, 2003, u"error connecting to master"_s),
             u"error connecting to master (error 2003)"_s, u"tries again by itself"_s);
@@ -44,7 +44,7 @@ private Q_SLOTS:
             receiver(ThreadState::Stopped, 13114, u"Got fatal error 1236 from source"_s), u"stopped receiving"_s,
             u"rebuild -i r1:3306"_s);
         row(
-            "its applier is stopped", [](Replication &link) { link.sqlThread = ThreadState::Stopped; },
+            "its SQL thread is stopped", [](Replication &link) { link.sqlThread = ThreadState::Stopped; },
             u"applies nothing of what m:3306 writes"_s, u"start-replica -i r1:3306"_s);
         row(
             "a transaction cannot be applied",
