@@ -34,6 +34,7 @@ class Reader:
         self.test.assertEqual(self.output_of("which-cluster-master").strip(), master.address)
         self.test.assertEqual([(one["IsSuccessful"], one["Acknowledged"]) for one in self.baton.recoveries()], [(True, True)])
         self.test.assertIn("is up to date", self.output_of("-yes"))
+        self.test.assertIn("SET GLOBAL sync_binlog", self.printed["sudo baton init"].replace("PERSIST", "GLOBAL"))  # the doctor
         path = re.search(r"<http://127.0.0.1:3000(.*)>", self.page)[1]
         self.test.assertTrue(self.printed["sudo baton init"].endswith(f"http://{self.baton.settings['ListenAddress']}{path}\n"))
         self.test.assertEqual(self.baton.client.raw(path)[0], 200)
