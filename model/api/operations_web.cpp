@@ -19,6 +19,7 @@ std::vector<Operation> webRows()
          "To the page of clusters"},
         {OperationId::WebPage, "web-page", Right::Read, Where::Here,
          {
+          "/web/static/:file",
           "/web/home",
           "/web/about",
           "/web/keep-calm",
@@ -56,7 +57,7 @@ std::vector<Operation> webRows()
           "/web/seed-details/:seedId",
           "/web/seeds"},
          {}, Packing::Bare, "html",
-         "Where the pages of orchestrator are now"},
+         "The web page and its files"},
         {OperationId::Agents, "agents", Right::Write, Where::Leader,
          {
           "/api/agents",

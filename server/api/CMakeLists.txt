@@ -40,5 +40,19 @@ baton_add_library(baton_api
     router.cpp
     auth/sites.cpp
   LINK baton_edge baton_ha baton_usecases)
+
+# The web page, under :/web/. It shares the console's texts and translations of what the service reports.
+file(GLOB web_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/web/*.js)
+foreach(file resources/web/index.html resources/web/style.css resources/web/icon.svg
+    qml/texts/Findings.qml qml/texts/Phrases.qml qml/texts/Plans.qml
+    translations/web.tsv translations/service.tsv translations/baton_zh_CN.ts translations/baton_zh_TW.ts)
+  list(APPEND web_files ${PROJECT_SOURCE_DIR}/${file})
+endforeach()
+foreach(file ${web_files})
+  cmake_path(GET file FILENAME name)
+  set_source_files_properties(${file} PROPERTIES QT_RESOURCE_ALIAS ${name})
+endforeach()
+qt_add_resources(baton_api baton_web PREFIX /web FILES ${web_files})
+
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 target_link_libraries(baton_api PRIVATE PkgConfig::PROMETHEUS)

@@ -3,6 +3,9 @@
 #include "server/api/format/openapi.h"
 #include "server/api/handlers/handlers.h"
 
+#include <QDir>
+#include <QFile>
+
 namespace baton {
 
 namespace {
@@ -15,19 +18,31 @@ HttpReply redirect(const QString &where, QList<std::pair<QByteArray, QByteArray>
     return reply;
 }
 
-HttpReply page(const QString &prefix)
+/// The page, or the file of it that the path names. Both are compiled in from resources/web.
+HttpReply webFile(const ApiRequest &request, const QString &prefix)
 {
+    static const QHash<QString, QByteArray> kTypes{{QStringLiteral("html"), "text/html"},
+                                                   {QStringLiteral("js"), "text/javascript"},
+                                                   {QStringLiteral("css"), "text/css"},
+                                                   {QStringLiteral("svg"), "image/svg+xml"}};
+    static const QStringList kFiles = QDir(QStringLiteral(":/web")).entryList(QDir::Files);
+    const bool isPage = !request.has("file");
+    const QString name = isPage ? QStringLiteral("index.html") : request.value("file");
+    QFile file(QStringLiteral(":/web/") + name);
+    if (!kFiles.contains(name) || isPage != name.endsWith(u".html") || !file.open(QIODevice::ReadOnly))
+        return textReply(404, "404 page not found");
+    QByteArray body = file.readAll();
+    if (isPage)
+        body.replace("@PREFIX@", prefix.toHtmlEscaped().toUtf8());
     return {200,
-            "text/html; charset=utf-8",
-            QStringLiteral(
-                "<!DOCTYPE html>\n<html lang=\"en\"><head><title>Baton</title></head><body><h1>Baton</h1>\n"
-                "<p>There are no pages here. <code>baton-console</code> shows the topology on your desktop: give "
-                "it this service's address. <code>baton -c topology</code> draws it in a terminal.</p>\n"
-                "<p>Programs find the API in <a href=\"%1/api/openapi.json\">%1/api/openapi.json</a>.</p>\n"
-                "</body></html>\n")
-                .arg(prefix.toHtmlEscaped())
-                .toUtf8(),
-            {}};
+            kTypes.value(name.section(u'.', -1), "text/plain") + "; charset=utf-8",
+            body,
+            {{"Content-Security-Policy",
+              "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+              "base-uri 'self'; form-action 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'"},
+             {"X-Content-Type-Options", "nosniff"},
+             {"Referrer-Policy", "same-origin"},
+             {"Cache-Control", "no-cache"}}};
 }
 
 /// Upstream answers errors of these routes with status 200.
@@ -70,7 +85,8 @@ void bindWebHandlers(Api &api, const HandlerParts &parts)
     api.bind(OperationId::WebRoot, atOnce([prefix = parts.prefix](const ApiRequest &) {
                  return redirect(prefix + QStringLiteral("/web/clusters"));
              }));
-    api.bind(OperationId::WebPage, atOnce([prefix = parts.prefix](const ApiRequest &) { return page(prefix); }));
+    api.bind(OperationId::WebPage,
+             atOnce([prefix = parts.prefix](const ApiRequest &request) { return webFile(request, prefix); }));
     api.bind(OperationId::AccessToken, later(parts, accessToken));
     api.bind(OperationId::OpenApi,
              atOnce([json = openApi(operations(), parts.prefix)](const ApiRequest &) { return jsonReply(json); }));

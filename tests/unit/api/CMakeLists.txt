@@ -23,6 +23,7 @@ baton_add_test(unit/api
     tst_service.cpp
     tst_tlsedge.cpp
     tst_tlsservice.cpp
+    tst_webpage.cpp
     tst_writes.cpp
   LINK baton_api)
 target_compile_definitions(tst_unit_api PRIVATE BATON_TEST_DATA="tests/data")

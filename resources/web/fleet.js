@@ -1,0 +1,42 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Joins the API's lists into one state for each cluster.
+import { rankClusters } from './health.js';
+import { path } from './routes.js';
+
+/**
+ * Without `clusters.value` there are no states; `failed` is any other source that could not be loaded.
+ * @param {Context} context
+ */
+export function readFleet({ read, trusted, fromStandby }) {
+  const clusters = /** @type {Resource<Cluster[]>} */ (read('clusters-info'));
+  const problems = /** @type {Resource<Instance[]>} */ (read('problems'));
+  const downtimed = /** @type {Resource<Instance[]>} */ (read('downtimed'));
+  const findings = /** @type {Resource<Finding[]>} */ (read('v2/findings'));
+  const readiness = /** @type {Resource<Readiness[]>} */ (read('v2/readiness'));
+  const sources = [problems, downtimed, findings, readiness];
+  const complete = trusted && clusters.fresh && sources.every(source => source.fresh);
+  /** @type {Map<string, ClusterState>} */
+  const states = new Map(clusters.value?.map(cluster => [cluster.ClusterName,
+    { cluster, servers: [], findings: [], readiness: [], isGroup: false, complete, fromStandby }]));
+  for (const server of [...problems.value ?? [], ...downtimed.value ?? []]) states.get(server.ClusterName)?.servers.push(server);
+  for (const finding of findings.value ?? []) states.get(finding.analysis.ClusterDetails.ClusterName)?.findings.push(finding);
+  for (const one of (clusters.value && readiness.value) ?? []) {
+    // A tree within a cluster can have a master, and so a readiness, of its own.
+    const name = states.has(one.cluster) ? one.cluster : read(path('instance', one.master.Hostname, one.master.Port)).value?.ClusterName;
+    states.get(name)?.readiness.push(one);
+  }
+  if (readiness.value && [...states.values()].some(state => !state.readiness.length)) {
+    for (const master of /** @type {Instance[]} */ (read('masters').value ?? [])) {
+      const state = states.get(master.ClusterName);
+      if (state) state.isGroup = Boolean(master.ReplicationGroupName);
+    }
+  }
+  return {
+    clusters,
+    complete,
+    findings: findings.value ?? [],
+    failed: sources.find(source => source.error && !source.value),
+    states: rankClusters([...states.values()]),
+  };
+}

@@ -1,0 +1,132 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The page's own texts are in translations/web.tsv. Those of the service are translated with the console's files.
+
+/** @typedef {{pattern: RegExp, places: string[], text: string}} Template */
+let catalog = {
+  language: 'en',
+  texts: /** @type {Map<string, string>} */ (new Map()),
+  codes: /** @type {Map<string, string>} */ (new Map()),
+  steps: /** @type {Map<string, string>} */ (new Map()),
+  templates: /** @type {Template[]} */ ([]),
+};
+
+/** @param {readonly string[]} preferred BCP 47 tags, the best first */
+export function chooseLanguage(preferred) {
+  const tag = preferred.find(one => /^(en|zh)\b/i.test(one)) ?? 'en';
+  if (!/^zh/i.test(tag)) return 'en';
+  return /-(hant|tw|hk|mo)/i.test(tag) && !/-hans/i.test(tag) ? 'zh-TW' : 'zh-CN';
+}
+
+/** @param {string} table @param {string} locale @returns {[string, string][]} */
+function readTable(table, locale) {
+  const [head, ...rows] = table.trimEnd().split('\n').map(line => line.split('\t'));
+  return rows.map(row => [row[0], row[head.indexOf(locale)]]);
+}
+
+/**
+ * Reads `case "code": return qsTr("…")`, translated by a Qt Linguist file.
+ * @param {string} qml @param {string} linguist
+ */
+function readCodes(qml, linguist) {
+  /** @type {Record<string, string>} */
+  const entities = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
+  /** @param {string} text */
+  const plain = text => text.replace(/&(\w+);/g, (all, name) => entities[name] ?? all);
+  const messages = linguist.matchAll(/<source>([^<]*)<\/source>\s*<translation>([^<]+)</g);
+  const translated = new Map([...messages].map(found => [plain(found[1]), plain(found[2])]));
+  return new Map([...qml.matchAll(/((?:case "[\w-]+":\s*)+)return (?:other === "" \? )?qsTr\("(.*?)"\)(\.arg\(other\))?/g)].flatMap(found => {
+    const english = found[2].replace(/\\(.)/g, '$1');
+    let text = translated.get(english) ?? english;
+    if (found[3]) text = fill(text, ['%2', '%1']); // a step that names its other server first
+    return [...found[1].matchAll(/"(.+?)"/g)].map(code => [code[1], text]);
+  }));
+}
+
+/** @param {[string, string]} row @returns {Template} */
+function templateOf([english, text]) {
+  // Free text is accepted only where a sentence quotes it; elsewhere a placeholder is a list of names or a quantity.
+  const source = english.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/([:;("] ?)?%\d/g,
+    (_, before) => (before ? `${before}(.*?)` : '([^\\s,]+(?:, ?[^\\s,]+)*|\\d\\S* \\S{1,3}(?: \\d+ \\S{1,3})*)'));
+  return { pattern: new RegExp(`^${source}$`), places: english.match(/%\d/g) ?? [], text };
+}
+
+/** @param {string} language @param {(file: string) => Promise<string>} load */
+export async function setLanguage(language, load) {
+  const locale = language.replace('-', '_');
+  const files = ['Findings.qml', 'Phrases.qml', 'Plans.qml', ...(language === 'en' ? [] : ['web.tsv', 'service.tsv', `baton_${locale}.ts`])];
+  const [findings, phrases, plans, web = '', service = '', linguist = ''] = await Promise.all(files.map(load));
+  const rows = readTable(service, locale);
+  catalog = {
+    language,
+    texts: new Map([...rows, ...readTable(web, locale)]),
+    codes: readCodes(findings + phrases, linguist),
+    steps: readCodes(plans.split('function ').find(body => body.startsWith('step(')) ?? '', linguist),
+    templates: rows.filter(row => row[0].includes('%')).sort((a, b) => b[0].length - a[0].length).map(templateOf),
+  };
+}
+
+/** @param {string} text @param {(string | number)[]} args */
+const fill = (text, args) => text.replace(/%(\d)/g, (place, number) => String(args[number - 1] ?? place));
+
+/** @param {string} english @param {(string | number)[]} args */
+export const t = (english, ...args) => fill(catalog.texts.get(english) ?? english, args);
+
+/** @param {string} english @returns {string | undefined} */
+function sentence(english) {
+  if (catalog.texts.has(english)) return catalog.texts.get(english);
+  for (const { pattern, places, text } of catalog.templates) {
+    const found = pattern.exec(english);
+    if (!found) continue;
+    const args = found.slice(1).map(arg => (arg.includes(' ') && arg !== english ? serviceText(arg) : arg));
+    return text.replace(/%\d/g, place => args[places.indexOf(place)]);
+  }
+  const named = /^(\S+:\d+): (.+)$/.exec(english);
+  return named ? `${named[1]}: ${serviceText(named[2])}` : undefined;
+}
+
+/**
+ * Translates a text of the service. Unknown sentences stay in English.
+ * @param {string} english @returns {string}
+ */
+export function serviceText(english) {
+  if (catalog.language === 'en') return english;
+  return sentence(english) ?? english.replace(/(.+?)(; |$|\. (?=[A-Z]))/g,
+    (all, part, end) => (end === '. ' ? sentence(`${part}.`) : sentence(part)?.concat(end && '；')) ?? all);
+}
+
+/**
+ * Text of coded phrases, with a recovery's long UID shortened.
+ * @param {Phrase[] | undefined} phrases @param {string} english
+ */
+export function phraseText(phrases, english) {
+  const parts = (phrases ?? []).map(({ code, args }) => fill(catalog.codes.get(code) ?? '', args));
+  const text = parts.length && parts.every(Boolean) ? parts.join(' ') : serviceText(english);
+  return text.replace(/\b\d{15,}:([0-9a-f]{6})[0-9a-f]{58}\b/g, '$1…');
+}
+
+/** @param {string} kind @param {string} target @param {string} other */
+export const stepText = (kind, target, other) => fill(catalog.steps.get(kind) ?? `${kind} %1 %2`, [target, other]);
+
+/**
+ * The API's times are UTC, with or without a zone.
+ * @param {string} text
+ */
+export const parseTime = text => Date.parse(text.replace(' ', 'T').replace(/Z?$/, 'Z'));
+
+/**
+ * In the browser's time zone, which is named.
+ * @param {string | number} time
+ */
+export function timeText(time) {
+  const date = new Date(typeof time === 'string' ? parseTime(time) : time);
+  if (Number.isNaN(date.getTime())) return t('Unknown');
+  return date.toLocaleString(catalog.language === 'en' ? 'en-GB' : catalog.language, { dateStyle: 'medium', timeStyle: 'long', hourCycle: 'h23' });
+}
+
+/** @param {number} ms */
+export function durationText(ms) {
+  if (ms > 0 && ms < 1_000) return t('%1 ms', Math.ceil(ms));
+  if (ms < 120_000) return t('%1 s', Math.round(ms / 1_000));
+  return ms < 7_200_000 ? t('%1 min', Math.round(ms / 60_000)) : t('%1 h', Math.round(ms / 3_600_000));
+}

@@ -1,0 +1,125 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Connects the page to the browser: history, events, timers, preferences.
+import { openDialog } from './actions.js';
+import { Poller, request } from './api.js';
+import { byId, h, patch } from './dom.js';
+import { chooseLanguage, setLanguage, t } from './i18n.js';
+import { renderPage } from './page.js';
+import { parseRoute } from './routes.js';
+
+const base = new URL(document.baseURI).pathname;
+const api = new URL('../api/', location.origin + base).href; // fetch() refuses a URL that has credentials
+const search = /** @type {HTMLInputElement} */ (byId('search'));
+const languages = /** @type {HTMLSelectElement} */ (byId('language'));
+const poller = new Poller(path => request(api + path), drawSoon, Date.now);
+let showAll = false;
+let user = '';
+let timer = 0;
+
+/** Responses that arrive together are drawn together. */
+function drawSoon() {
+  timer ||= window.setTimeout(() => {
+    timer = 0;
+    draw();
+  }, 50);
+}
+
+/**
+ * Rows move when their health changes; the focus follows its link.
+ * @param {() => void} update
+ */
+function keepingFocus(update) {
+  const href = document.activeElement?.getAttribute('href');
+  update();
+  if (!href || document.activeElement?.getAttribute('href') === href) return;
+  [...byId('main').querySelectorAll('a')].find(link => link.getAttribute('href') === href)?.focus({ preventScroll: true });
+}
+
+function draw() {
+  try {
+    const page = renderPage(poller, parseRoute(location.pathname.slice(base.length), location.search), showAll);
+    user = page.user;
+    keepingFocus(() => Object.entries(page.regions).forEach(([id, children]) => patch(byId(id), children)));
+    document.body.classList.toggle('stale', page.stale);
+    document.title = `${document.querySelector('h1')?.textContent} · Baton`;
+  } catch (error) {
+    // The previous picture must not stay as if it were current.
+    for (const id of ['main', 'connection']) patch(byId(id), []);
+    patch(byId('alert'), [h('p', t('This view cannot be shown (%1). Reload the page.', String(error)))]);
+  }
+  if (!document.hidden) poller.poll();
+}
+
+/** @param {string} href */
+function navigate(href) {
+  history.pushState(null, '', href);
+  showAll = false;
+  draw();
+  byId('main').focus({ preventScroll: true });
+  scrollTo(0, 0);
+}
+
+/** @param {MouseEvent} event */
+function onClick(event) {
+  const target = /** @type {Element} */ (event.target).closest('a, button');
+  const action = target?.getAttribute('data-action');
+  if (action) {
+    openDialog(JSON.parse(action), user, path => request(api + path, 'POST').finally(() => poller.refresh()));
+  } else if (target?.hasAttribute('data-show-all')) {
+    showAll = true;
+    draw();
+  } else if (target instanceof HTMLAnchorElement && target.pathname.startsWith(base) && !(event.ctrlKey || event.metaKey || event.shiftKey)) {
+    event.preventDefault();
+    navigate(target.href);
+  }
+}
+
+/**
+ * Stores the choice, if one is given, and returns the stored one.
+ * @param {string} [choice]
+ */
+function storedLanguage(choice) {
+  try {
+    if (choice) localStorage.setItem('baton-language', choice);
+    return localStorage.getItem('baton-language');
+  } catch {
+    return choice; // the browser blocks storage
+  }
+}
+
+/** @param {string} [choice] */
+async function applyLanguage(choice) {
+  const language = chooseLanguage([storedLanguage(choice) ?? '', ...navigator.languages]);
+  try {
+    await setLanguage(language, async file => {
+      const response = await fetch(`${location.origin}${base}static/${file}`);
+      if (!response.ok) throw new Error(`${file}: HTTP ${response.status}`);
+      return response.text();
+    });
+    document.documentElement.lang = language;
+  } finally {
+    languages.value = document.documentElement.lang;
+    languages.setAttribute('aria-label', t('Language'));
+    search.setAttribute('aria-label', t('Search'));
+    search.placeholder = t('Search');
+    draw();
+  }
+}
+
+document.addEventListener('click', onClick);
+document.addEventListener('visibilitychange', draw);
+document.addEventListener('keydown', event => {
+  if (event.key !== '/' || event.target instanceof HTMLInputElement) return;
+  event.preventDefault();
+  search.focus();
+  search.select();
+});
+search.form?.addEventListener('submit', event => {
+  event.preventDefault();
+  navigate(`search?s=${encodeURIComponent(search.value)}`);
+});
+languages.addEventListener('change', () => applyLanguage(languages.value));
+window.addEventListener('popstate', draw);
+window.setInterval(drawSoon, 1_000);
+applyLanguage();

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Markup that several views use.
+import { h } from './dom.js';
+import { address } from './health.js';
+import { serviceText, t } from './i18n.js';
+import { path } from './routes.js';
+
+export const ROW_LIMIT = 100;
+
+/**
+ * A long analysis code wraps between its words.
+ * @param {Verdict} verdict
+ */
+export const badge = ({ level, text }) => h(`span.badge.${level}`, text.split(/\B(?=[A-Z][a-z])/).flatMap(word => [word, h('wbr')]));
+/** @param {string} text @param {string} href */
+export const link = (text, href) => h('a', text, { href });
+/** @param {Key} key */
+export const serverLink = key => link(address(key), path('cluster/instance', key.Hostname, key.Port));
+/** @param {string} text */
+export const note = text => h('p.muted', text);
+/** @param {Level} level @param {string} text */
+export const notice = (level, text) => h(`p.notice.${level}`, text);
+/** @param {string} title @param {Child[]} children */
+export const section = (title, ...children) => h('section', [h('h2', title), ...children]);
+/**
+ * Stands in for a resource that has no value.
+ * @param {Resource<unknown>} resource
+ */
+export const pending = ({ error }) => (error ? notice('critical', serviceText(error)) : h('p.muted', t('Loading…'), { 'aria-busy': 'true' }));
+/**
+ * Rows without a value are left out.
+ * @param {[string, Child][]} rows
+ */
+export const facts = rows => h('dl', rows.flatMap(([name, value]) => [value && h('dt', name), value && h('dd', value)]));
+
+/** @param {Context} context @param {number} count */
+export const showAllButton = (context, count) => !context.showAll && count > ROW_LIMIT && h('button', t('Show all %1', count), { 'data-show-all': '' });
+
+/** @template T @param {Context} context @param {T[]} items @param {(item: T) => Child} render */
+export function list(context, items, render) {
+  const shown = context.showAll ? items : items.slice(0, ROW_LIMIT);
+  return h('div', [h('ul.list', shown.map(item => h('li', render(item)))), showAllButton(context, items.length)]);
+}
+
+/** @param {Action['kind']} kind */
+export const actionTitle = kind => ({ acknowledge: t('Acknowledge'), 'begin-downtime': t('Begin downtime'), 'end-downtime': t('End downtime') })[kind];
+
+/** @param {Context} context @param {Action} action */
+export const actionButton = (context, action) => context.mayWrite && h('button', actionTitle(action.kind), { 'data-action': JSON.stringify(action) });

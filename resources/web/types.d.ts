@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The fields of the API's responses that the page reads, and the types that its modules share.
+
+interface Key { Hostname: string; Port: number }
+interface Instance {
+  Key: Key; MasterKey: Key; InstanceAlias: string; ClusterName: string; DataCenter: string; Version: string;
+  ReadOnly: boolean; IsCoMaster: boolean; Replicas: Key[]; Problems: string[]; PromotionRule: string;
+  IsLastCheckValid: boolean; IsRecentlyChecked: boolean; LastSeenTimestamp: string;
+  ReplicationIOThreadState: number; ReplicationSQLThreadState: number; LastIOError: string; LastSQLError: string;
+  ReplicationLagSeconds: { Int64: number; Valid: boolean }; SQLDelay: number; GtidErrant: string;
+  IsDowntimed: boolean; DowntimeOwner: string; DowntimeReason: string; DowntimeEndTimestamp: string;
+  ReplicationGroupName: string; ReplicationGroupMemberRole: string; ReplicationGroupPrimaryInstanceKey: Key;
+}
+interface Server {
+  instance: Instance; observation: { error: string }; marks: { tags: Record<string, string> };
+  details: { channels?: { name: string; master: Key; ioThreadState: number; sqlThreadState: number }[] };
+}
+interface Cluster { ClusterName: string; ClusterAlias: string; CountInstances: number }
+interface Phrase { code: string; args: string[] }
+interface Reason { why: string; remedy: string; whySaid?: Phrase[]; remedySaid?: Phrase[] }
+interface Gate extends Reason { gate: string }
+interface Analysis {
+  AnalyzedInstanceKey: Key; ClusterDetails: Cluster; Analysis: string; Description: string;
+  StructureAnalysis: string[] | null; IsDowntimed: boolean; IsActionableRecovery: boolean;
+}
+interface Finding { analysis: Analysis; evidence: Reason & { gate: Gate | null } }
+interface Check { rule: string; severity: Level; servers: string[]; consequence: string; remedy: string }
+interface Readiness {
+  cluster: string; ready: boolean; master: Key; successor: Key | null; expectedOutageMs: number; worstOutageMs: number;
+  mayLoseWrites: boolean; blockers: Gate[]; warnings: string[];
+  /** Missing when the raft leader runs an older version. */
+  checks?: Check[];
+}
+interface Recovery {
+  Id: number; UID: string; AnalysisEntry: Analysis; SuccessorKey: Key | null; IsSuccessful: boolean;
+  LostReplicas: Key[]; AllErrors: string[] | null; RecoveryStartTimestamp: string; RecoveryEndTimestamp: string;
+  Acknowledged: boolean; AcknowledgedBy: string; AcknowledgedComment: string; RelatedRecoveryId: number;
+}
+interface Step { kind: string; target: Key | null; other: Key | null; hooks: string; why: string; state: string; tookUs: number; outcome: string }
+interface Dossier {
+  recovery: Recovery; plan: { knownLoss: number; unknownLoss?: string; warnings: string[] } | null;
+  steps: Step[]; audit: { Id: number; AuditAt: string; Message: string }[];
+}
+interface AuditEntry { at: string; what: string; server: string; others: string[]; text: string; by: string; outcome: string }
+interface Audit { acts: AuditEntry[]; hasMarks: boolean; isWhole: boolean }
+interface Caller { user: string; mayWrite: boolean; node: { failedMembers?: { name: string }[] } }
+interface NodeHealth { Hostname: string; IsActiveNode: boolean; ActiveNode: { Hostname: string } | null; RaftLeader: string }
+
+type Level = 'critical' | 'warning' | 'unknown' | 'info' | 'ok';
+interface Verdict { level: Level; text: string }
+/** `servers` has those with a problem or a downtime. `complete`: all sources are loaded and current. */
+interface ClusterState { cluster: Cluster; servers: Instance[]; findings: Finding[]; readiness: Readiness[]; isGroup: boolean; complete: boolean; fromStandby: boolean }
+interface Route { view: string; args: Record<string, string> }
+interface Action { kind: 'acknowledge' | 'begin-downtime' | 'end-downtime'; subject: string; target: (string | number)[] }
+/** `value` is the last good response; `error` is about the last request. */
+interface Resource<T> { value?: T; error?: string; fresh: boolean }
+/** What a view is computed from. */
+interface Context {
+  route: Route;
+  read(path: string): Resource<any>;
+  /** False while the node is not known to be healthy. */
+  trusted: boolean;
+  /** The node shares its backend with the leader. Only the leader tests privileges and hooks for readiness. */
+  fromStandby: boolean;
+  mayWrite: boolean;
+  showAll: boolean;
+}
+interface Markup { tag: string; attributes: Record<string, string>; children: (Markup | string)[] }
+type Child = Markup | string | false | null | undefined;

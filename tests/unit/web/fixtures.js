@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+/**
+ * A seeded source of integers below a limit.
+ * @param {number} seed @returns {(limit: number) => number}
+ */
+export const seeded = seed => limit => (seed = (seed * 48271) % 2147483647) % limit;
+/** @param {string} host @returns {Key} */
+export const key = host => ({ Hostname: host, Port: host ? 3306 : 0 });
+/** @param {string} host @returns {Cluster} */
+export const cluster = host => ({ ClusterName: `${host}:3306`, ClusterAlias: host, CountInstances: 2 });
+
+/** @param {string} host @param {string} master @param {Partial<Instance>} [changes] @returns {Instance} */
+export const server = (host, master, changes) => ({
+  Key: key(host), MasterKey: key(master), InstanceAlias: '', ClusterName: `${master || host}:3306`, DataCenter: '', Version: '8.4.2',
+  ReadOnly: master !== '', IsCoMaster: false, Replicas: [], Problems: [], PromotionRule: 'neutral',
+  IsLastCheckValid: true, IsRecentlyChecked: true, LastSeenTimestamp: '',
+  ReplicationIOThreadState: 1, ReplicationSQLThreadState: 1, LastIOError: '""', LastSQLError: '""',
+  ReplicationLagSeconds: { Int64: 0, Valid: true }, SQLDelay: 0, GtidErrant: '',
+  IsDowntimed: false, DowntimeOwner: '', DowntimeReason: '', DowntimeEndTimestamp: '',
+  ReplicationGroupName: '', ReplicationGroupMemberRole: '', ReplicationGroupPrimaryInstanceKey: key(''), ...changes,
+});
+
+/** @param {string} host @param {Partial<Readiness>} [changes] @returns {Readiness} */
+export const readiness = (host, changes) => ({
+  cluster: `${host}:3306`, ready: true, master: key(host), successor: key('next'), expectedOutageMs: 200, worstOutageMs: 9000,
+  mayLoseWrites: false, blockers: [], warnings: [], checks: [], ...changes,
+});
+
+/** @param {string} host @param {string} code @param {Partial<Analysis>} [changes] @returns {Finding} */
+export const finding = (host, code, changes) => ({
+  analysis: {
+    AnalyzedInstanceKey: key(host), ClusterDetails: cluster(host), Analysis: code, Description: '', StructureAnalysis: null,
+    IsDowntimed: false, IsActionableRecovery: false, ...changes,
+  },
+  evidence: { gate: null, why: '', remedy: '' },
+});
