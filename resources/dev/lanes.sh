@@ -9,7 +9,7 @@
 lanes_quick="lint unit contract compat qml packages"
 lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console unit-asan unit-tsan fuzz install"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -76,7 +76,9 @@ lanes_of_sanitizer() {
 # Packages for the chosen lanes, all before the first build.
 prepare_lanes() {
   local groups=(build console demo)
-  case " $1 " in *' lint '*) groups+=(lint tidy) ;; esac
+  case " $1 " in *' lint '*) groups+=(lint tidy npm) ;; esac
+  case " $1 " in *' lint '* | *' unit'*) groups+=(javascript) ;; esac
+  case " $1 " in *' web '*) groups+=(browser) ;; esac
   case " $1 " in *'console '* | *' qml '*) groups+=(screen) ;; esac
   case " $1 " in *' console '*) groups+=(desktop) ;; esac
   case " $1 " in *' packages '* | *' install '*) groups+=(package) ;; esac
@@ -214,6 +216,7 @@ lane_system_mysql56() { python_lane system --flavor mysql56; }
 # All that system-mariadb leaves out, and more: a service under AddressSanitizer is hardly slower where servers are what takes the time.
 lane_system_asan() { sanitized_system_lane asan; }
 lane_console() { python_lane console; }
+lane_web() { python_lane web; }
 # What is in the packages does not depend on how it was optimised.
 lane_packages() { counted packages_of dev; }
 lane_install() { install_lane; }

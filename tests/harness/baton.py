@@ -158,7 +158,7 @@ class Baton:
 
     def _answers(self) -> bool:
         try:
-            return self.client.raw("_ping", timeout=2)[0] in (200, 401)  # it may ask for a login
+            return self.client.raw(f"{self.settings.get('URLPrefix') or ''}/api/_ping", timeout=2)[0] in (200, 401)  # it may ask for a login
         except ApiError:
             return False
 

@@ -7,7 +7,7 @@ import os
 import sys
 import unittest
 
-from . import checkerexamples, checkers, effects, examples, formatting, gotchas, layers, newfiles, runnerexamples, sources, texts, tidy, translations
+from . import checkerexamples, checkers, effects, examples, formatting, gotchas, javascript, layers, newfiles, runnerexamples, sources, texts, tidy, translations
 
 
 def on_new_files(rule, baseline: str = newfiles.BASELINE):
@@ -48,6 +48,8 @@ RULES = (
     ("format", "clang-format has nothing to change", formatting.formats),
     ("ruff", "ruff accepts new Python files", on_new_files(checkers.ruff)),
     ("shellcheck", "shellcheck accepts new scripts", on_new_files(checkers.shellcheck)),
+    ("eslint", "eslint accepts all JavaScript", javascript.eslint),
+    ("tsc", "all JavaScript is typed, and tsc --strict accepts it", javascript.tsc),
     ("qmllint", "qmllint accepts new QML sources", on_new_files(checkers.qmllint)),
 )
 

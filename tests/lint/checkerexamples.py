@@ -12,7 +12,7 @@ import tempfile
 import unittest
 from unittest import mock
 
-from . import checkers, newfiles, tidy
+from . import checkers, javascript, newfiles, tidy
 from .sources import Source
 
 
@@ -46,6 +46,14 @@ class Checkers(unittest.TestCase):
     def test_shellcheck(self):
         self.assertEqual(self.problems(checkers.shellcheck, "hook", '#!/bin/sh\nls "$1"\n'), "")
         self.assertIn("SC2086", self.problems(checkers.shellcheck, "hook", "#!/bin/sh\nls $1\n"))
+
+    def test_eslint(self):
+        self.assertEqual(self.problems(javascript.eslint, "a.js", "document.body.textContent = 'a';\n"), "")
+        self.assertIn("no-restricted-properties", self.problems(javascript.eslint, "a.js", "document.body.innerHTML = 'a';\n"))
+
+    def test_tsc(self):
+        self.assertEqual(self.problems(javascript.tsc, "a.js", "/** @param {number} a */\nexport const f = a => a;\n"), "")
+        self.assertIn("TS7006", self.problems(javascript.tsc, "a.js", "export const f = a => a;\n"))
 
     def test_qmllint(self):
         self.assertEqual(self.problems(checkers.qmllint, "A.qml", "import QtQuick\nItem { width: 1 }\n"), "")

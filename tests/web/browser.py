@@ -1,0 +1,74 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Headless Chromium that reaches 127.0.0.1 only."""
+
+import os
+import pathlib
+import shutil
+
+from sandbox import TooLate, process
+from selenium import webdriver
+from selenium.webdriver.chrome.service import Service
+from selenium.webdriver.common.keys import Keys
+
+SCREENSHOTS = pathlib.Path(__file__).resolve().parents[2] / "build/web-screenshots"
+FLAGS = ("--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-sync",
+         "--disable-component-update", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--accept-lang=en")
+
+
+class Browser:
+    def __init__(self) -> None:
+        chromium, driver = shutil.which("chromium"), shutil.which("chromedriver")
+        if not chromium or not driver:
+            raise FileNotFoundError("chromium and chromedriver must be on the PATH")
+        options = webdriver.ChromeOptions()
+        options.binary_location = chromium
+        for flag in FLAGS + (("--no-sandbox",) if os.geteuid() == 0 else ()):
+            options.add_argument(flag)
+        options.set_capability("goog:loggingPrefs", {"browser": "SEVERE"})
+        self.driver = webdriver.Chrome(service=Service(driver), options=options)
+        self.emulate()
+
+    def emulate(self, width: int = 360, scheme: str = "dark") -> None:
+        self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
+                                    {"width": width, "height": 780, "deviceScaleFactor": 1, "mobile": width < 600})
+        self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [{"name": "prefers-color-scheme", "value": scheme}]})
+        self.width = width
+
+    def texts(self, selector: str) -> list[str]:
+        return self.driver.execute_script("return [...document.querySelectorAll(arguments[0])].map(one => one.textContent)", selector)
+
+    def wait(self, condition, what: str) -> None:
+        try:
+            process.wait_until(condition, process.HANG_LIMIT, what, pause=0.2)
+        except TooLate as error:
+            raise TooLate(f"{error}; {self.driver.current_url} shows: {self.texts('body')[0][:2000]} {self.errors()}") from error
+
+    def see(self, selector: str, *words: str) -> None:
+        """Waits for an element that has all the words."""
+        self.wait(lambda: any(all(word in text for word in words) for text in self.texts(selector)), f"no {selector} has {words}")
+
+    def gone(self, selector: str) -> None:
+        self.wait(lambda: not self.texts(selector), f"{selector} is still there")
+
+    def type(self, *keys: str) -> None:
+        webdriver.ActionChains(self.driver).send_keys(*keys).perform()
+
+    def press(self, text: str) -> None:
+        """Reaches the link or button with Tab, and presses Enter."""
+        def focused() -> bool:
+            self.type(Keys.TAB)
+            return any(text in found for found in self.texts("a:focus, button:focus"))
+        self.see("a, button", text)
+        self.wait(focused, f"Tab does not reach {text}")
+        self.type(Keys.ENTER)
+
+    def errors(self) -> list[str]:
+        """Exceptions and violations of the Content-Security-Policy since the last call."""
+        return [entry["message"] for entry in self.driver.get_log("browser") if entry["source"] != "network"]
+
+    def screenshot(self, name: str) -> None:
+        """Also checks that the page fits the width of the screen."""
+        SCREENSHOTS.mkdir(parents=True, exist_ok=True)
+        self.driver.save_screenshot(str(SCREENSHOTS / f"{name}.png"))
+        assert self.driver.execute_script("return document.documentElement.scrollWidth") <= self.width, f"{name} is too wide"
