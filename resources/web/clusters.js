@@ -94,7 +94,7 @@ export function clusterView(context) {
   const title = state ? clusterTitle(state.cluster) : name;
   const members = new Set(servers.value.map(server => address(server.Key)));
   return [
-    h('div.head.title', [h('h1', title), state && badge(state.verdicts[0])]),
+    h('div.head.title', [h('h1', title), state && servers.fresh && badge(state.verdicts[0])]),
     failed && pending(failed),
     former.length > 0 && notice('info', t('%1 was replaced by %2.', former[0], name)),
     selected && section(address(selected), serverDetails(context, selected)),

@@ -62,12 +62,12 @@ export function findingVerdict({ analysis }) {
 }
 
 /** @param {ClusterState} state @returns {Verdict[]} */
-function readinessVerdicts({ readiness, isGroup, fromStandby }) {
+function readinessVerdicts({ readiness, isGroup, complete, fromStandby }) {
   if (!readiness.length) return isGroup ? [] : [verdict('unknown', t('Readiness unknown'))];
   if (readiness.some(one => !one.ready)) return [verdict('warning', t('Not ready for failover'))];
   const checks = readiness.flatMap(one => one.checks ?? []);
   if (checks.some(check => check.severity !== 'info') || readiness.some(one => one.warnings.length)) {
-    return [verdict('warning', t('Ready, with warnings'))];
+    return [verdict('warning', complete && !fromStandby ? t('Ready, with warnings') : t('Warning'))];
   }
   return fromStandby || checks.some(check => check.rule === 'unknown') ? [verdict('unknown', t('Not fully checked'))] : [];
 }

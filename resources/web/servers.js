@@ -87,6 +87,7 @@ export function serverDetails(context, key) {
   return h('div.card.details', [
     facts([
       [t('Role'), roleText(instance)],
+      [t('Status'), stateTexts(instance).filter(Boolean).join(' · ')],
       [t('Master'), isReplica(instance) && serverLink(instance.MasterKey)],
       [t('Channels'), isCurrent(instance) && channels && h('div', channels)],
       [t('Error'), observation.error],

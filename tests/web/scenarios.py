@@ -77,7 +77,7 @@ class Page(InBrowser):
         recovery = self.baton.wait_recovered("n1")
         page.see(".tree > ul > li > .card", self.settled().address, "Master · writable")
         page.see("button", "Acknowledge")
-        page.see(".tree li li .ok")
+        page.see(".badge", "Ready for failover")
         page.emulate(1200, "light")
         page.screenshot("recovered")
         page.emulate(scheme="light")

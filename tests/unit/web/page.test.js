@@ -75,6 +75,13 @@ test('a node that only shares the backend does not vouch for readiness', async (
   assert.match(await open('clusters', { health: { ...SOURCES.health, IsActiveNode: false } }).run(), /Not fully checked.*stored data/);
 });
 
+test('a stale cluster with warnings is not called ready', async () => {
+  const page = open('cluster/a:3306', { 'v2/readiness': [readiness('a', { warnings: ['w'] })] });
+  assert.match(await page.run(), /Ready/);
+  page.sleep();
+  assert.doesNotMatch(page.render(), /Ready/);
+});
+
 test('a group needs no readiness; that of an inner tree counts', async () => {
   assert.match(await open('clusters', { 'v2/readiness': [], 'masters': [server('a', '', { ReplicationGroupName: 'g' })] }).run(), GREEN);
   const inner = { 'v2/readiness': [readiness('a'), readiness('b', { ready: false })], 'instance/b/3306': server('b', 'a') };
