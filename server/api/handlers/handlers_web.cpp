@@ -30,7 +30,7 @@ HttpReply webFile(const ApiRequest &request, const QString &prefix)
     const QString name = isPage ? QStringLiteral("index.html") : request.value("file");
     QFile file(QStringLiteral(":/web/") + name);
     if (!kFiles.contains(name) || isPage != name.endsWith(u".html") || !file.open(QIODevice::ReadOnly))
-        return textReply(404, "404 page not found");
+        return textReply(404, "The web page has no such file. Reload the page.\n");
     QByteArray body = file.readAll();
     if (isPage)
         body.replace("@PREFIX@", prefix.toHtmlEscaped().toUtf8());
