@@ -18,8 +18,9 @@ Status checkWord(const QCommandLineParser &parser, const QString &name, const QS
 {
     if (!parser.isSet(name) || allowed.contains(parser.value(name)))
         return Done{};
-    return Error{ErrorCode::InvalidArgument,
-                 QStringLiteral("--%1 is one of %2, not \"%3\"").arg(name, allowed.join(u", "), parser.value(name))};
+    return Error{
+        ErrorCode::InvalidArgument,
+        QStringLiteral("--%1 must be one of %2, not \"%3\"").arg(name, allowed.join(u", "), parser.value(name))};
 }
 
 } // namespace
@@ -29,17 +30,17 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
     QCommandLineParser parser;
     parser.setApplicationDescription(QStringLiteral(
         "The desktop console of Baton: live topologies of MySQL and MariaDB replication.\n"
-        "The password for --user is taken from the environment: BATON_CONSOLE_PASSWORD; else from the keyring.\n"
-        "There BATON_CONSOLE_SSL_CA_FILE names whom to trust on https besides the system's authorities,\n"
-        "BATON_CONSOLE_SSL_CERT_FILE and BATON_CONSOLE_SSL_PRIVATE_KEY_FILE what to show."));
+        "The password for --user comes from the environment variable BATON_CONSOLE_PASSWORD, or from the keyring.\n"
+        "For https, BATON_CONSOLE_SSL_CA_FILE adds trusted CAs;\n"
+        "BATON_CONSOLE_SSL_CERT_FILE and BATON_CONSOLE_SSL_PRIVATE_KEY_FILE set the client certificate."));
     const QList<QCommandLineOption> options{
-        option("demo", "Show a made-up fleet; no service is needed."),
+        option("demo", "Show simulated clusters; no service is needed."),
         option("connect", "Connect to a service: host, host:port or https://host:port/prefix.", "address"),
-        option("user", "Sign in as.", "name"),
-        option("language", "Speak en, zh_CN or zh_TW.", "code"),
-        option("theme", "Look dark or light.", "theme"),
-        option("screenshots", "Render every picture of the demonstration into this folder, and quit.", "folder"),
-        option("trace", "Take commands from standard input and tell on standard output what is shown (for tests)."),
+        option("user", "User name.", "name"),
+        option("language", "Language: en, zh_CN or zh_TW.", "code"),
+        option("theme", "Theme: dark or light.", "theme"),
+        option("screenshots", "Save screenshots of the demo in this directory, and quit.", "directory"),
+        option("trace", "Read commands from standard input and print what is on the screen (for tests)."),
         option("help", "Show this text."),
         option("version", "Show the version."),
     };
@@ -48,7 +49,7 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
         return Error{ErrorCode::InvalidArgument, parser.errorText()};
     if (!parser.positionalArguments().isEmpty())
         return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("\"%1\" is no option; to connect, use --connect %1")
+                     QStringLiteral("\"%1\" is not an option; to connect, use --connect %1")
                          .arg(parser.positionalArguments().constFirst())};
     BATON_CHECK(checkWord(parser, QStringLiteral("language"),
                           {QStringLiteral("en"), QStringLiteral("zh_CN"), QStringLiteral("zh_TW")}));
@@ -62,8 +63,7 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
     line.screenshots = parser.value(QStringLiteral("screenshots"));
     line.trace = parser.isSet(QStringLiteral("trace"));
     if (line.demo && !line.address.isEmpty())
-        return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("--demo needs no service and --connect names one: choose one of them")};
+        return Error{ErrorCode::InvalidArgument, QStringLiteral("--demo and --connect cannot be combined")};
     if (parser.isSet(QStringLiteral("help")))
         line.answer =
             parser.helpText().replace(QStringLiteral("<executable_name>"), QCoreApplication::applicationName());

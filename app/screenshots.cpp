@@ -33,7 +33,7 @@ Screenshots::Screenshots(QQuickWindow &window, Console &console, QString folder)
 void Screenshots::start()
 {
     if (!QDir().mkpath(m_folder)) {
-        std::fprintf(stderr, "baton-console: cannot make the folder %s\n", qPrintable(m_folder));
+        std::fprintf(stderr, "baton-console: cannot create the directory %s\n", qPrintable(m_folder));
         QCoreApplication::exit(1);
         return;
     }

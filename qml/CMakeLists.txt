@@ -14,7 +14,7 @@ set(files
   controls/ErrorNote.qml controls/FactRow.qml controls/FocusRing.qml controls/Icon.qml controls/KeyHint.qml
   controls/ChoiceButton.qml controls/PageTitle.qml controls/Remark.qml controls/RowGround.qml controls/RowList.qml
   controls/RailButton.qml controls/SectionTitle.qml controls/VBar.qml
-  components/dialogs/AcknowledgeDialog.qml components/cluster/AcknowledgeLink.qml components/inspector/CandidatesPart.qml components/cluster/ClusterCard.qml components/cluster/ClusterFacts.qml components/cluster/ClusterFlow.qml components/cluster/ClusterItem.qml
+  components/dialogs/AcknowledgeDialog.qml components/cluster/AcknowledgeLink.qml components/inspector/CandidatesPart.qml components/inspector/CheckupPart.qml components/cluster/ClusterCard.qml components/cluster/ClusterFacts.qml components/cluster/ClusterFlow.qml components/cluster/ClusterItem.qml
   components/cluster/ClusterLine.qml components/cluster/ClusterSwitch.qml components/cluster/ClusterTile.qml
   components/topology/DensitySwitch.qml components/cluster/DiscoverForm.qml components/dialogs/DowntimeDialog.qml components/inspector/FactsPart.qml
   components/inspector/FindingPart.qml components/inspector/FindingRow.qml components/dialogs/ForgetDialog.qml components/inspector/GateNote.qml components/topology/Hatch.qml

@@ -44,8 +44,8 @@ FocusScope {
             Layout.fillWidth: true
             visible: Session.state === SessionState.Stale
             text: [Words.sessionError(Session.error, Session.address),
-                qsTr("What you see is as it was at %1.").arg(Format.clock(Session.staleSinceMs)),
-                Session.retryAtMs === null ? "" : qsTr("Next attempt in %1.").arg(Format.left(Session.retryAtMs))]
+                qsTr("Showing the state as of %1.").arg(Format.clock(Session.staleSinceMs)),
+                Session.retryAtMs === null ? "" : qsTr("Retrying in %1.").arg(Format.left(Session.retryAtMs))]
                 .filter(part => part !== "").join(" ")
             BButton {
                 objectName: "signIn"
@@ -53,28 +53,28 @@ FocusScope {
                 text: qsTr("Sign in…")
                 onClicked: Session.connectTo(Session.address, Session.user, "")
             }
-            BButton { objectName: "retry"; text: qsTr("Try now"); onClicked: Session.retryNow() }
+            BButton { objectName: "retry"; text: qsTr("Retry now"); onClicked: Session.retryNow() }
         }
         BBanner {
             objectName: "disabledBanner"
             Layout.fillWidth: true
             visible: Session.recoveriesDisabled
             iconName: "gate"
-            text: qsTr("Automatic recoveries are switched off for all clusters.")
-            BButton { objectName: "switchOn"; text: qsTr("Switch on…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "recoverySwitch" }
+            text: qsTr("Automatic failover is disabled for all clusters.")
+            BButton { objectName: "switchOn"; text: qsTr("Enable…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "recoverySwitch" }
         }
         BBanner {
             objectName: "nodeBanner"
             Layout.fillWidth: true
             visible: Session.state === SessionState.Live && !Session.nodeHealthy
-            text: Session.nodeWhy === "" ? qsTr("This node of the service is not healthy.")
-                                         : qsTr("This node of the service is not healthy: %1").arg(Session.nodeWhy)
+            text: Session.nodeWhy === "" ? qsTr("This Baton node is unhealthy.")
+                                         : qsTr("This Baton node is unhealthy: %1").arg(Session.nodeWhy)
         }
         BBanner {
             objectName: "failedNodesBanner"
             Layout.fillWidth: true
             visible: Session.state === SessionState.Live && Session.failedNodes.length > 0
-            text: qsTr("Raft nodes that are down or not healthy: %1").arg(Session.failedNodes.map(node => node.name).join(", "))
+            text: qsTr("Raft nodes that are down or unhealthy: %1").arg(Session.failedNodes.map(node => node.name).join(", "))
         }
         BBanner {
             objectName: "keyringBanner"

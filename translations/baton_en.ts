@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
     <context>
+        <name>CheckupPart</name>
+        <message numerus="yes">
+            <source>%1 and %n more</source>
+            <translation>
+                <numerusform>%1 and %n more</numerusform>
+                <numerusform>%1 and %n more</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>ClusterCard</name>
         <message numerus="yes">
             <source>%n unreachable</source>
@@ -45,10 +55,10 @@
     <context>
         <name>ClustersPage</name>
         <message numerus="yes">
-            <source>%n in all</source>
+            <source>%n total</source>
             <translation>
-                <numerusform>%n in all</numerusform>
-                <numerusform>%n in all</numerusform>
+                <numerusform>%n total</numerusform>
+                <numerusform>%n total</numerusform>
             </translation>
         </message>
     </context>
@@ -142,10 +152,10 @@
     <context>
         <name>PromotionDialog</name>
         <message numerus="yes">
-            <source>Promotion of %n server(s)</source>
+            <source>Promotion rule of %n server(s)</source>
             <translation>
-                <numerusform>Promotion of %n server</numerusform>
-                <numerusform>Promotion of %n servers</numerusform>
+                <numerusform>Promotion rule of %n server</numerusform>
+                <numerusform>Promotion rule of %n servers</numerusform>
             </translation>
         </message>
     </context>

@@ -5,11 +5,11 @@
         <name>AcknowledgeDialog</name>
         <message>
             <source>Acknowledge the recovery of %1</source>
-            <translation>确认 %1 的恢复</translation>
+            <translation>确认 %1 的切换记录</translation>
         </message>
         <message>
-            <source>Until somebody acknowledges it, or RecoveryPeriodBlockSeconds are over, it holds up the next recovery of its cluster.</source>
-            <translation>在有人确认之前，或在 RecoveryPeriodBlockSeconds 过去之前，它会暂缓所在集群的下一次恢复。</translation>
+            <source>This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
+            <translation>在确认或超过 RecoveryPeriodBlockSeconds 之前，本次切换可能阻止该集群的下一次故障切换。</translation>
         </message>
         <message>
             <source>Reason</source>
@@ -30,19 +30,19 @@
     <context>
         <name>Acts</name>
         <message>
-            <source>The server does not answer.</source>
-            <translation>服务器没有响应。</translation>
+            <source>The server is unreachable.</source>
+            <translation>服务器不可达。</translation>
         </message>
         <message>
-            <source>It has no master.</source>
-            <translation>它没有主库。</translation>
+            <source>This server is not a replica.</source>
+            <translation>此服务器不是从库。</translation>
         </message>
         <message>
-            <source>It replicates already.</source>
-            <translation>它已经在复制。</translation>
+            <source>Replication is already running.</source>
+            <translation>复制已在运行。</translation>
         </message>
         <message>
-            <source>It is stopped already.</source>
+            <source>Replication is already stopped.</source>
             <translation>复制已经停止。</translation>
         </message>
         <message>
@@ -50,24 +50,24 @@
             <translation>没有失败的事务。</translation>
         </message>
         <message>
-            <source>It uses GTID already.</source>
-            <translation>它已经使用 GTID。</translation>
+            <source>GTID is already in use.</source>
+            <translation>已在使用 GTID。</translation>
         </message>
         <message>
-            <source>It uses coordinates already.</source>
-            <translation>它已经使用位点。</translation>
+            <source>Binlog positions are already in use.</source>
+            <translation>已在使用位点复制。</translation>
         </message>
         <message>
-            <source>It is so already.</source>
+            <source>Already set.</source>
             <translation>已经是这个状态。</translation>
         </message>
         <message>
-            <source>It writes no binary log.</source>
-            <translation>它不写二进制日志。</translation>
+            <source>Binary logging is off.</source>
+            <translation>未开启 binlog。</translation>
         </message>
         <message>
-            <source>It has no errant transactions.</source>
-            <translation>它没有异常事务。</translation>
+            <source>No errant transactions.</source>
+            <translation>没有异常事务。</translation>
         </message>
     </context>
     <context>
@@ -77,8 +77,8 @@
             <translation>更改别名</translation>
         </message>
         <message>
-            <source>Filters for recoveries and applications may know the cluster by its alias. Enter changes it.</source>
-            <translation>恢复的过滤规则和应用可能靠别名识别此集群。按 Enter 更改。</translation>
+            <source>Failover filters and applications may depend on the alias. Press Enter to save.</source>
+            <translation>故障切换的过滤规则和应用可能依赖此别名。按 Enter 保存。</translation>
         </message>
     </context>
     <context>
@@ -92,24 +92,24 @@
             <translation>服务器、用户或命令</translation>
         </message>
         <message>
-            <source>Save what is listed as a table</source>
-            <translation>将列出的内容保存为表格</translation>
+            <source>Export the list as CSV</source>
+            <translation>将列表导出为 CSV</translation>
         </message>
         <message>
-            <source>Nothing was done yet.</source>
-            <translation>还没有任何操作。</translation>
+            <source>No audit entries yet.</source>
+            <translation>暂无审计记录。</translation>
         </message>
         <message>
-            <source>Nothing has these words.</source>
-            <translation>没有包含这些词的条目。</translation>
+            <source>No matches.</source>
+            <translation>没有符合的结果。</translation>
         </message>
         <message>
-            <source>Older entries are left out.</source>
+            <source>Older entries are not shown.</source>
             <translation>更早的条目未列出。</translation>
         </message>
         <message>
-            <source>Downtimes and other marks are listed only if the service has AuditToBackendDB set.</source>
-            <translation>只有服务设置了 AuditToBackendDB，才会列出维护窗口和其他标记。</translation>
+            <source>Downtimes, tags and promotion rules are listed only if AuditToBackendDB is set.</source>
+            <translation>启用 AuditToBackendDB 后，才会列出维护窗口、标签和提升规则。</translation>
         </message>
         <message>
             <source>an operator</source>
@@ -128,12 +128,12 @@
             <translation>失败</translation>
         </message>
         <message>
-            <source>taken back</source>
-            <translation>已撤销</translation>
+            <source>rolled back</source>
+            <translation>已回滚</translation>
         </message>
         <message>
-            <source>only recorded</source>
-            <translation>仅记录</translation>
+            <source>dry run</source>
+            <translation>试运行</translation>
         </message>
         <message>
             <source>Time</source>
@@ -160,23 +160,52 @@
             <translation>集群</translation>
         </message>
         <message>
-            <source>Outcome</source>
+            <source>Result</source>
             <translation>结果</translation>
         </message>
         <message>
-            <source>Text</source>
-            <translation>内容</translation>
+            <source>Details</source>
+            <translation>详情</translation>
         </message>
     </context>
     <context>
         <name>CandidatesPart</name>
         <message>
-            <source>Possible successors</source>
-            <translation>谁可以接替</translation>
+            <source>Candidates</source>
+            <translation>候选主库</translation>
         </message>
         <message>
             <source>%1. %2</source>
             <translation>%1. %2</translation>
+        </message>
+    </context>
+    <context>
+        <name>CheckupPart</name>
+        <message>
+            <source>Critical</source>
+            <translation>严重</translation>
+        </message>
+        <message>
+            <source>Warning</source>
+            <translation>警告</translation>
+        </message>
+        <message>
+            <source>Info</source>
+            <translation>提示</translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 and %n more</source>
+            <translation>
+                <numerusform>%1 和另外 %n 台</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Check-up</source>
+            <translation>配置检查</translation>
+        </message>
+        <message>
+            <source>Copy the remedy</source>
+            <translation>复制修复方法</translation>
         </message>
     </context>
     <context>
@@ -190,12 +219,12 @@
             <translation>服务器</translation>
         </message>
         <message>
-            <source>Worst lag</source>
+            <source>Max lag</source>
             <translation>最大延迟</translation>
         </message>
         <message>
-            <source>Automatic recovery</source>
-            <translation>自动恢复</translation>
+            <source>Automatic failover</source>
+            <translation>自动故障切换</translation>
         </message>
         <message>
             <source>on</source>
@@ -215,7 +244,7 @@
         </message>
         <message>
             <source>recovering</source>
-            <translation>正在恢复</translation>
+            <translation>正在切换</translation>
         </message>
         <message numerus="yes">
             <source>%n unreachable</source>
@@ -245,28 +274,28 @@
     <context>
         <name>ClusterInspector</name>
         <message>
-            <source>If the master dies now</source>
-            <translation>如果主库现在失效</translation>
+            <source>If the master fails now</source>
+            <translation>如果主库现在宕机</translation>
         </message>
         <message>
-            <source>Takes over</source>
-            <translation>接替者</translation>
+            <source>New master</source>
+            <translation>新主库</translation>
         </message>
         <message>
-            <source>no replica</source>
-            <translation>无</translation>
+            <source>no candidate</source>
+            <translation>无候选主库</translation>
         </message>
         <message>
-            <source>Without writes</source>
-            <translation>无法写入的时间</translation>
+            <source>Write outage</source>
+            <translation>写入中断时间</translation>
         </message>
         <message>
             <source>%1, at worst %2</source>
             <translation>%1，最长 %2</translation>
         </message>
         <message>
-            <source>The last writes</source>
-            <translation>最后的写入</translation>
+            <source>Latest commits</source>
+            <translation>最新提交的事务</translation>
         </message>
         <message>
             <source>may be lost</source>
@@ -277,12 +306,12 @@
             <translation>已在从库上</translation>
         </message>
         <message>
-            <source>Draw it</source>
-            <translation>绘制拓扑</translation>
+            <source>Show topology</source>
+            <translation>查看拓扑</translation>
         </message>
         <message>
-            <source>Facts</source>
-            <translation>基本信息</translation>
+            <source>Status</source>
+            <translation>状态</translation>
         </message>
         <message>
             <source>Domain</source>
@@ -297,43 +326,43 @@
             <translation>主库</translation>
         </message>
         <message>
-            <source>Worst lag</source>
+            <source>Max lag</source>
             <translation>最大延迟</translation>
         </message>
         <message>
-            <source>A dead master</source>
-            <translation>主库故障时</translation>
+            <source>Master failover</source>
+            <translation>主库故障切换</translation>
         </message>
         <message>
-            <source>is replaced automatically</source>
-            <translation>自动切换</translation>
+            <source>automatic</source>
+            <translation>自动</translation>
         </message>
         <message>
-            <source>is replaced by hand</source>
-            <translation>手动切换</translation>
+            <source>manual</source>
+            <translation>手动</translation>
         </message>
         <message>
-            <source>A dead intermediate master</source>
-            <translation>中间主库故障时</translation>
+            <source>Intermediate master failover</source>
+            <translation>中间主库故障切换</translation>
         </message>
         <message>
             <source>Problems</source>
             <translation>问题</translation>
         </message>
         <message>
-            <source>Nothing is wrong.</source>
-            <translation>一切正常。</translation>
+            <source>No problems.</source>
+            <translation>没有问题。</translation>
         </message>
         <message>
             <source>Recoveries</source>
-            <translation>恢复记录</translation>
+            <translation>切换记录</translation>
         </message>
     </context>
     <context>
         <name>ClusterSwitch</name>
         <message>
-            <source>Draw another cluster</source>
-            <translation>绘制其他集群</translation>
+            <source>Open another cluster</source>
+            <translation>打开其他集群</translation>
         </message>
     </context>
     <context>
@@ -345,8 +374,8 @@
             </translation>
         </message>
         <message>
-            <source>by hand</source>
-            <translation>手动恢复</translation>
+            <source>manual</source>
+            <translation>手动切换</translation>
         </message>
     </context>
     <context>
@@ -356,7 +385,7 @@
             <translation>集群</translation>
         </message>
         <message numerus="yes">
-            <source>%n in all</source>
+            <source>%n total</source>
             <translation>
                 <numerusform>共 %n 个</numerusform>
             </translation>
@@ -366,32 +395,32 @@
             <translation>%1 / %2</translation>
         </message>
         <message>
-            <source>Server</source>
-            <translation>服务器</translation>
+            <source>Add cluster</source>
+            <translation>添加集群</translation>
         </message>
         <message>
-            <source>Tell Baton one server of another cluster</source>
-            <translation>告诉 Baton 另一个集群中的一台服务器</translation>
+            <source>Discover a cluster from one of its servers</source>
+            <translation>通过其中一台服务器发现集群</translation>
         </message>
         <message>
             <source>Filter</source>
             <translation>筛选</translation>
         </message>
         <message>
-            <source>No cluster fits the filter</source>
+            <source>No cluster matches the filter</source>
             <translation>没有符合条件的集群</translation>
         </message>
         <message>
-            <source>The filter looks at names, aliases, domains and hosts.</source>
+            <source>The filter searches names, aliases, domains and hosts.</source>
             <translation>筛选范围包括名称、别名、域名和主机。</translation>
         </message>
         <message>
-            <source>Tell Baton one server</source>
-            <translation>告诉 Baton 一台服务器</translation>
+            <source>Add your first cluster</source>
+            <translation>添加第一个集群</translation>
         </message>
         <message>
-            <source>It finds the others by asking that one for its master and its replicas.</source>
-            <translation>它会向这台服务器询问主库和从库，从而找到其余的服务器。</translation>
+            <source>Enter one server. Baton discovers its master and replicas.</source>
+            <translation>输入一台服务器，Baton 会自动发现其主库和从库。</translation>
         </message>
     </context>
     <context>
@@ -401,8 +430,8 @@
             <translation>维护窗口…</translation>
         </message>
         <message>
-            <source>Promotion…</source>
-            <translation>提升…</translation>
+            <source>Promotion rule…</source>
+            <translation>提升规则…</translation>
         </message>
         <message>
             <source>Tags…</source>
@@ -421,20 +450,20 @@
             <translation>移动其从库…</translation>
         </message>
         <message>
-            <source>Make it the master…</source>
-            <translation>设为主库…</translation>
+            <source>Promote (switchover)…</source>
+            <translation>提升为主库（计划内切换）…</translation>
         </message>
         <message>
-            <source>Replication and logs…</source>
-            <translation>复制与日志…</translation>
+            <source>Replication commands…</source>
+            <translation>复制操作…</translation>
         </message>
         <message>
             <source>Sessions…</source>
             <translation>会话…</translation>
         </message>
         <message>
-            <source>Who changed it</source>
-            <translation>谁更改过它</translation>
+            <source>Audit log</source>
+            <translation>审计记录</translation>
         </message>
         <message>
             <source>Undo last change…</source>
@@ -449,30 +478,62 @@
             <translation>复制名称</translation>
         </message>
         <message>
-            <source>Time travel</source>
-            <translation>历史回看</translation>
+            <source>Topology history</source>
+            <translation>拓扑历史</translation>
         </message>
         <message>
-            <source>Switch automatic recoveries on or off…</source>
-            <translation>开启或关闭自动恢复…</translation>
+            <source>Enable or disable automatic failover…</source>
+            <translation>开启或关闭自动故障切换…</translation>
         </message>
         <message>
-            <source>Dark or light</source>
-            <translation>深色或浅色</translation>
+            <source>Dark or light theme</source>
+            <translation>深色或浅色主题</translation>
         </message>
         <message>
-            <source>Another service in a new window</source>
-            <translation>在新窗口中连接另一个服务</translation>
+            <source>New window</source>
+            <translation>新窗口</translation>
+        </message>
+        <message>
+            <source>Go to the replica with the highest lag</source>
+            <translation>转到延迟最大的从库</translation>
+        </message>
+        <message>
+            <source>%1: %2…</source>
+            <translation>%1：%2…</translation>
+        </message>
+        <message>
+            <source>Open a cluster first.</source>
+            <translation>请先打开一个集群。</translation>
+        </message>
+        <message>
+            <source>No replica reports its lag.</source>
+            <translation>没有从库报告延迟。</translation>
+        </message>
+        <message>
+            <source>Select a server in the topology first.</source>
+            <translation>请先在拓扑中选择一台服务器。</translation>
+        </message>
+        <message>
+            <source>Select only one server.</source>
+            <translation>请只选择一台服务器。</translation>
+        </message>
+        <message>
+            <source>Does not apply to the selected server.</source>
+            <translation>不适用于所选服务器。</translation>
+        </message>
+        <message>
+            <source>Select a replica.</source>
+            <translation>请选择一个从库。</translation>
         </message>
     </context>
     <context>
         <name>ConnectPage</name>
         <message>
-            <source>Address, as in baton.example.com:3000</source>
+            <source>Address, e.g. baton.example.com:3000</source>
             <translation>地址，例如 baton.example.com:3000</translation>
         </message>
         <message>
-            <source>User, if there is one</source>
+            <source>User (optional)</source>
             <translation>用户（可选）</translation>
         </message>
         <message>
@@ -492,19 +553,19 @@
             <translation>取消</translation>
         </message>
         <message>
-            <source>Try the demo fleet</source>
+            <source>Try the demo</source>
             <translation>试用演示环境</translation>
         </message>
         <message>
-            <source>The demo fleet is recorded: nothing is connected, and nothing can break.</source>
-            <translation>演示环境是录制的数据：不连接任何服务器，也不会造成任何影响。</translation>
+            <source>The demo is simulated and connects to no server.</source>
+            <translation>演示环境使用模拟数据，不连接任何服务器。</translation>
         </message>
         <message>
-            <source>Connect to a Baton service. If it has several nodes, name them all, with commas.</source>
+            <source>Connect to a Baton service. If it has several nodes, list them all, separated by commas.</source>
             <translation>连接到 Baton 服务。如有多个节点，请全部填写，用半角逗号分隔。</translation>
         </message>
         <message>
-            <source>Take it off this list</source>
+            <source>Remove from the list</source>
             <translation>从列表中移除</translation>
         </message>
         <message>
@@ -516,7 +577,7 @@
             <translation>已存入密钥环</translation>
         </message>
         <message>
-            <source>Keep the password in the desktop's keyring</source>
+            <source>Save the password in the keyring</source>
             <translation>将密码保存在桌面密钥环中</translation>
         </message>
     </context>
@@ -527,7 +588,7 @@
             <translation>延迟走势</translation>
         </message>
         <message>
-            <source>Time of answer</source>
+            <source>Response time</source>
             <translation>响应时间</translation>
         </message>
         <message>
@@ -538,20 +599,20 @@
     <context>
         <name>DemoGuide</name>
         <message>
-            <source>The death is proven. The replica with the newest data applies what it has received, takes writes, and the others follow it.</source>
-            <translation>故障已证实。数据最新的从库先应用已收到的内容，再接受写入，其他从库跟随它。</translation>
+            <source>The failure is confirmed. The most up-to-date replica applies its relay log and is promoted. The others then replicate from it.</source>
+            <translation>故障已确认。数据最新的从库回放完 relay log 后提升为主库，其他从库改为从它复制。</translation>
         </message>
         <message>
-            <source>The master does not answer. Baton does not trust its own view alone: it asks the replicas whether they still reach it.</source>
-            <translation>主库没有响应。Baton 不只凭自己的判断：它会询问各从库是否还能连上主库。</translation>
+            <source>The master is unreachable. Before a failover, Baton checks whether the replicas can still reach it.</source>
+            <translation>主库不可达。故障切换之前，Baton 会先检查各从库是否还能连上主库。</translation>
         </message>
         <message>
-            <source>%1 is the master now. The dead one is marked as lost, so that it takes no writes when it returns. Recoveries has each step.</source>
-            <translation>%1 现在是主库。故障的旧主库已标记为丢失，回来后不会接受写入。每一步都在“恢复”页中。</translation>
+            <source>%1 is the new master. If the old master returns, Baton makes it read-only. The Recoveries page lists each step.</source>
+            <translation>%1 是新主库。旧主库重新上线后，Baton 会将其设为只读。各步骤见“切换记录”页。</translation>
         </message>
         <message>
-            <source>This fleet is made up, and nothing can break. Drag a replica onto another server, or kill a master and watch.</source>
-            <translation>这些服务器是虚构的，不会弄坏任何东西。把从库拖到另一台服务器上，或让一个主库宕机，看看会发生什么。</translation>
+            <source>These servers are simulated. Drag a replica onto another server, or kill a master and watch the failover.</source>
+            <translation>这些服务器是模拟的。把从库拖到另一台服务器上，或让主库宕机，观察故障切换。</translation>
         </message>
         <message>
             <source>Kill the master of shop-main</source>
@@ -569,7 +630,7 @@
             <translation>卡片</translation>
         </message>
         <message>
-            <source>Chips</source>
+            <source>Compact</source>
             <translation>紧凑</translation>
         </message>
         <message>
@@ -592,12 +653,12 @@
     <context>
         <name>DiscoverForm</name>
         <message>
-            <source>Server, as in db1.example.com:3306</source>
+            <source>Server, e.g. db1.example.com:3306</source>
             <translation>服务器，例如 db1.example.com:3306</translation>
         </message>
         <message>
-            <source>Asking…</source>
-            <translation>正在询问…</translation>
+            <source>Discovering…</source>
+            <translation>正在发现…</translation>
         </message>
         <message>
             <source>Discover</source>
@@ -656,15 +717,15 @@
             <translation>错误</translation>
         </message>
         <message>
-            <source>Copy code and text</source>
+            <source>Copy the error</source>
             <translation>复制错误码和内容</translation>
         </message>
     </context>
     <context>
         <name>FactsPart</name>
         <message>
-            <source>Facts</source>
-            <translation>基本信息</translation>
+            <source>Status</source>
+            <translation>状态</translation>
         </message>
         <message>
             <source>Replicates from</source>
@@ -680,7 +741,7 @@
         </message>
         <message>
             <source>Binary log</source>
-            <translation>二进制日志</translation>
+            <translation>binlog</translation>
         </message>
         <message>
             <source>off</source>
@@ -703,51 +764,51 @@
             <translation>半同步（作为从库）</translation>
         </message>
         <message>
-            <source>Delay</source>
+            <source>SQL delay</source>
             <translation>延迟复制</translation>
         </message>
         <message>
-            <source>Executed</source>
-            <translation>已执行位置</translation>
+            <source>Executed position</source>
+            <translation>已执行位点</translation>
         </message>
         <message>
-            <source>Own log</source>
-            <translation>自身日志位置</translation>
+            <source>Binlog position</source>
+            <translation>binlog 位点</translation>
         </message>
         <message>
             <source>GTID executed</source>
             <translation>已执行 GTID</translation>
         </message>
         <message>
-            <source>Promotion</source>
+            <source>Promotion rule</source>
             <translation>提升规则</translation>
         </message>
         <message>
-            <source>Filters</source>
-            <translation>过滤规则</translation>
+            <source>Replication filters</source>
+            <translation>复制过滤规则</translation>
         </message>
         <message>
-            <source>replicates only a part</source>
-            <translation>仅复制部分数据</translation>
+            <source>configured</source>
+            <translation>已设置</translation>
         </message>
         <message>
             <source>Data centre</source>
             <translation>数据中心</translation>
         </message>
         <message>
-            <source>Up for</source>
-            <translation>已运行</translation>
+            <source>Uptime</source>
+            <translation>运行时间</translation>
         </message>
         <message>
-            <source>Last answer</source>
+            <source>Last seen</source>
             <translation>最近响应</translation>
         </message>
         <message>
-            <source>Took</source>
-            <translation>响应耗时</translation>
+            <source>Probe time</source>
+            <translation>探测耗时</translation>
         </message>
         <message>
-            <source>Server id</source>
+            <source>Server ID</source>
             <translation>服务器 ID</translation>
         </message>
         <message>
@@ -775,31 +836,31 @@
             <translation>SQL 线程</translation>
         </message>
         <message>
-            <source>Received</source>
-            <translation>已接收</translation>
+            <source>Read position</source>
+            <translation>已接收位点</translation>
         </message>
         <message>
-            <source>GTID received</source>
+            <source>GTID retrieved</source>
             <translation>已接收 GTID</translation>
         </message>
     </context>
     <context>
         <name>FindingPart</name>
         <message>
-            <source>Why not?</source>
-            <translation>为什么没有执行？</translation>
+            <source>Why no failover?</source>
+            <translation>为何未切换？</translation>
         </message>
         <message>
-            <source>Finding</source>
+            <source>Analysis</source>
             <translation>诊断</translation>
         </message>
         <message>
-            <source>Lost</source>
+            <source>Contact lost</source>
             <translation>失联时间</translation>
         </message>
         <message>
-            <source>Proven</source>
-            <translation>证实时间</translation>
+            <source>Failure confirmed</source>
+            <translation>故障确认时间</translation>
         </message>
     </context>
     <context>
@@ -809,8 +870,8 @@
             <translation>%1 (%2)</translation>
         </message>
         <message>
-            <source>%1 behind</source>
-            <translation>落后 %1</translation>
+            <source>lag %1</source>
+            <translation>延迟 %1</translation>
         </message>
         <message>
             <source>in downtime</source>
@@ -821,43 +882,35 @@
             <translation>只读</translation>
         </message>
         <message>
-            <source>SQL thread stopped</source>
-            <translation>SQL 线程已停止</translation>
-        </message>
-        <message>
-            <source>IO thread stopped</source>
-            <translation>IO 线程已停止</translation>
-        </message>
-        <message>
             <source>lost in a failover: rejoin, rebuild or forget it</source>
-            <translation>在故障切换中丢失：请重新加入、重建或移除</translation>
+            <translation>故障切换后脱离集群：请重新加入、重建或移除</translation>
         </message>
     </context>
     <context>
         <name>Findings</name>
         <message>
-            <source>No server in the cluster takes writes.</source>
+            <source>No server in the cluster is writable.</source>
             <translation>集群中没有可写入的服务器。</translation>
         </message>
         <message>
-            <source>Some replicas log statements, others mixed.</source>
-            <translation>部分从库以语句格式记录日志，部分为混合格式。</translation>
+            <source>The replicas differ in binlog_format: STATEMENT and MIXED.</source>
+            <translation>各从库的 binlog_format 不一致：STATEMENT 和 MIXED。</translation>
         </message>
         <message>
-            <source>Some replicas log statements, others rows.</source>
-            <translation>部分从库以语句格式记录日志，部分为行格式。</translation>
+            <source>The replicas differ in binlog_format: STATEMENT and ROW.</source>
+            <translation>各从库的 binlog_format 不一致：STATEMENT 和 ROW。</translation>
         </message>
         <message>
-            <source>Some replicas log mixed, others rows.</source>
-            <translation>部分从库以混合格式记录日志，部分为行格式。</translation>
+            <source>The replicas differ in binlog_format: MIXED and ROW.</source>
+            <translation>各从库的 binlog_format 不一致：MIXED 和 ROW。</translation>
         </message>
         <message>
             <source>The replicas with binary logs have different major versions.</source>
-            <translation>写入二进制日志的从库主版本不一致。</translation>
+            <translation>写入 binlog 的从库主版本不一致。</translation>
         </message>
         <message>
-            <source>No replica writes a binary log.</source>
-            <translation>没有从库写入二进制日志。</translation>
+            <source>No replica has binary logging on.</source>
+            <translation>没有从库开启 binlog。</translation>
         </message>
         <message>
             <source>The replicas have different GTID modes.</source>
@@ -868,20 +921,20 @@
             <translation>有从库存在异常事务。</translation>
         </message>
         <message>
-            <source>No replica could take over: neither GTID nor binary logs.</source>
-            <translation>没有可接替的从库：既无 GTID，也无二进制日志。</translation>
+            <source>Failover is not possible: neither GTID nor binlogs are available.</source>
+            <translation>无法故障切换：既无 GTID，也无 binlog。</translation>
         </message>
         <message>
             <source>The master has fewer semi-sync replicas than it waits for.</source>
             <translation>主库的半同步从库数量少于所需确认数。</translation>
         </message>
         <message>
-            <source>A replica lacks transactions, and will not get them.</source>
-            <translation>有从库缺少事务，并且不会再获得它们。</translation>
+            <source>A replica is missing transactions and will not receive them.</source>
+            <translation>有从库缺少事务，且无法通过复制补齐。</translation>
         </message>
         <message>
-            <source>Another cluster has the alias that this master suggests.</source>
-            <translation>另一个集群占用了此主库建议的别名。</translation>
+            <source>This master's cluster alias is already used by another cluster.</source>
+            <translation>此主库的集群别名已被另一个集群使用。</translation>
         </message>
         <message>
             <source>%1: %2</source>
@@ -891,12 +944,12 @@
     <context>
         <name>FleetInspector</name>
         <message>
-            <source>The fleet</source>
-            <translation>全部服务器</translation>
+            <source>Overview</source>
+            <translation>总览</translation>
         </message>
         <message>
-            <source>Facts</source>
-            <translation>基本信息</translation>
+            <source>Status</source>
+            <translation>状态</translation>
         </message>
         <message>
             <source>Clusters</source>
@@ -912,7 +965,7 @@
         </message>
         <message>
             <source>Leader</source>
-            <translation>领导节点</translation>
+            <translation>Leader</translation>
         </message>
         <message>
             <source>Version</source>
@@ -923,15 +976,15 @@
             <translation>问题</translation>
         </message>
         <message>
-            <source>Nothing is wrong.</source>
-            <translation>一切正常。</translation>
+            <source>No problems.</source>
+            <translation>没有问题。</translation>
         </message>
         <message>
             <source>Recoveries</source>
-            <translation>恢复记录</translation>
+            <translation>切换记录</translation>
         </message>
         <message>
-            <source>Choose a cluster or a server to read about it here.</source>
+            <source>Select a cluster or a server to see its details.</source>
             <translation>选择一个集群或一台服务器，在此查看详情。</translation>
         </message>
     </context>
@@ -971,8 +1024,8 @@
             </translation>
         </message>
         <message>
-            <source>Baton stops watching, and the server is not touched. If another server still names it as its master or replica, Baton finds it again.</source>
-            <translation>Baton 停止监视，不会改动服务器本身。如果其他服务器仍将它列为主库或从库，Baton 会再次发现它。</translation>
+            <source>Baton stops monitoring the server and does not change it. It is discovered again if it is still the master or a replica of a monitored server.</source>
+            <translation>Baton 停止监控，不会改动服务器本身。如果其他服务器仍将它列为主库或从库，Baton 会再次发现它。</translation>
         </message>
         <message>
             <source>Forget</source>
@@ -1027,7 +1080,7 @@
     <context>
         <name>HeaderStrip</name>
         <message>
-            <source>Leave the demo fleet</source>
+            <source>Leave the demo</source>
             <translation>离开演示环境</translation>
         </message>
         <message>
@@ -1035,12 +1088,12 @@
             <translation>断开连接</translation>
         </message>
         <message>
-            <source>Automatic recoveries are off</source>
-            <translation>自动恢复已关闭</translation>
+            <source>Automatic failover is off</source>
+            <translation>自动故障切换已关闭</translation>
         </message>
         <message>
-            <source>Automatic recoveries are on</source>
-            <translation>自动恢复已开启</translation>
+            <source>Automatic failover is on</source>
+            <translation>自动故障切换已开启</translation>
         </message>
         <message>
             <source>Read only</source>
@@ -1069,7 +1122,7 @@
             <translation>延迟</translation>
         </message>
         <message>
-            <source>unknown while it does not replicate</source>
+            <source>unknown: replication is not running</source>
             <translation>未在复制，延迟未知</translation>
         </message>
     </context>
@@ -1095,19 +1148,19 @@
             <translation>正在连接主库</translation>
         </message>
         <message>
-            <source>not replicating, with the error's number</source>
+            <source>replication stopped, with the error number</source>
             <translation>复制已停止，附错误号</translation>
         </message>
         <message>
-            <source>unreachable, on hatched ground</source>
+            <source>unreachable (hatched)</source>
             <translation>不可达，底纹为斜线</translation>
         </message>
         <message>
-            <source>hanging: accepts, but does not answer</source>
-            <translation>挂起：接受连接但不响应</translation>
+            <source>unresponsive: connects, but queries hang</source>
+            <translation>无响应：可以连接，但查询超时</translation>
         </message>
         <message>
-            <source>alive, but refuses Baton</source>
+            <source>up, but refuses Baton's login</source>
             <translation>存活，但拒绝 Baton 访问</translation>
         </message>
         <message>
@@ -1123,23 +1176,23 @@
             <translation>处于维护锁定</translation>
         </message>
         <message>
-            <source>lost in a recovery</source>
-            <translation>在恢复中被淘汰</translation>
+            <source>lost in a failover</source>
+            <translation>故障切换后脱离集群</translation>
         </message>
         <message>
             <source>errant transactions</source>
             <translation>异常事务</translation>
         </message>
         <message>
-            <source>a master that is read-only</source>
+            <source>read-only master</source>
             <translation>只读的主库</translation>
         </message>
         <message>
-            <source>replicates</source>
+            <source>replicating</source>
             <translation>正在复制</translation>
         </message>
         <message>
-            <source>replicates, semi-synchronous</source>
+            <source>replicating, semi-sync</source>
             <translation>正在半同步复制</translation>
         </message>
         <message>
@@ -1147,7 +1200,7 @@
             <translation>已停止</translation>
         </message>
         <message>
-            <source>connecting, or the master is not reachable</source>
+            <source>connecting, or the master is unreachable</source>
             <translation>正在连接，或主库不可达</translation>
         </message>
         <message>
@@ -1187,8 +1240,8 @@
             </translation>
         </message>
         <message>
-            <source>For ten minutes nobody else can begin a maintenance, and Baton does not recover the server. Baton's own plans lock servers too; those locks end with the plan.</source>
-            <translation>十分钟内其他人不能开始维护锁定，Baton 也不恢复该服务器。Baton 自己的计划也会锁定服务器；这些锁定随计划结束。</translation>
+            <source>Locks the server for ten minutes: nobody else can begin maintenance, and Baton does not fail it over. Baton also locks servers while it runs a plan.</source>
+            <translation>锁定服务器十分钟：其他人不能再锁定，Baton 也不对其执行故障切换。Baton 执行方案期间也会锁定服务器。</translation>
         </message>
         <message numerus="yes">
             <source>%n of them in maintenance now</source>
@@ -1216,12 +1269,12 @@
     <context>
         <name>MoveLayer</name>
         <message>
-            <source>Another change is running. It has to end first.</source>
+            <source>Another change is running. Wait until it has finished.</source>
             <translation>另一项更改正在执行，须等它结束。</translation>
         </message>
         <message>
-            <source>Asking where it can go…</source>
-            <translation>正在询问可以移到哪里…</translation>
+            <source>Finding possible masters…</source>
+            <translation>正在查找可用的主库…</translation>
         </message>
         <message>
             <source>Drop it on its new master</source>
@@ -1279,8 +1332,8 @@
             <translation>时钟</translation>
         </message>
         <message>
-            <source>What is configured</source>
-            <translation>已配置的设置</translation>
+            <source>Configured settings</source>
+            <translation>当前设置</translation>
         </message>
         <message>
             <source>Settings</source>
@@ -1291,47 +1344,47 @@
             <translation>搜索所有设置</translation>
         </message>
         <message>
-            <source>Nothing has these words.</source>
-            <translation>没有包含这些词的条目。</translation>
+            <source>No matches.</source>
+            <translation>没有符合的结果。</translation>
         </message>
         <message>
-            <source>the default</source>
+            <source>default</source>
             <translation>默认值</translation>
         </message>
         <message>
-            <source>read at the start only</source>
-            <translation>仅在启动时读取</translation>
+            <source>a change needs a restart</source>
+            <translation>更改后需重启</translation>
         </message>
         <message>
-            <source>It does not count: %1</source>
+            <source>No effect: %1</source>
             <translation>此设置不生效：%1</translation>
         </message>
         <message>
-            <source>follows</source>
-            <translation>跟随节点</translation>
+            <source>follower</source>
+            <translation>Follower</translation>
         </message>
         <message>
-            <source>leads</source>
-            <translation>领导节点</translation>
+            <source>leader</source>
+            <translation>Leader</translation>
         </message>
         <message>
-            <source>leads since %1</source>
-            <translation>自 %1 起为领导节点</translation>
+            <source>leader since %1</source>
+            <translation>自 %1 起为 Leader</translation>
         </message>
         <message>
-            <source>as this machine's</source>
+            <source>in sync with this machine</source>
             <translation>与本机一致</translation>
         </message>
         <message>
-            <source>%1 ahead of this machine's</source>
+            <source>%1 ahead of this machine</source>
             <translation>比本机快 %1</translation>
         </message>
         <message>
-            <source>%1 behind this machine's</source>
+            <source>%1 behind this machine</source>
             <translation>比本机慢 %1</translation>
         </message>
         <message>
-            <source>not known: connect with its address, too</source>
+            <source>unknown: add its address when you connect</source>
             <translation>未知：连接时请同时填写它的地址</translation>
         </message>
         <message>
@@ -1339,15 +1392,15 @@
             <translation>不可达。请启动它，或用 raft-remove-peer 移除。</translation>
         </message>
         <message>
-            <source>not healthy</source>
+            <source>unhealthy</source>
             <translation>状态异常</translation>
         </message>
     </context>
     <context>
         <name>Notices</name>
         <message>
-            <source>No news from Baton</source>
-            <translation>没有 Baton 的消息</translation>
+            <source>Connection to Baton lost</source>
+            <translation>与 Baton 的连接已断开</translation>
         </message>
         <message numerus="yes">
             <source>%n new failure(s)</source>
@@ -1357,11 +1410,11 @@
         </message>
         <message>
             <source>The recovery of %1 has failed.</source>
-            <translation>%1 的恢复失败了。</translation>
+            <translation>%1 的故障切换失败。</translation>
         </message>
         <message>
-            <source>The recovery of %1 has ended.</source>
-            <translation>%1 的恢复已结束。</translation>
+            <source>The recovery of %1 has finished.</source>
+            <translation>%1 的故障切换已结束。</translation>
         </message>
         <message>
             <source>%1 took over from %2.</source>
@@ -1371,27 +1424,27 @@
     <context>
         <name>Phrases</name>
         <message>
-            <source>%1 was replaced, and somebody made it writable again: Baton leaves it so.</source>
-            <translation>%1 已被替换，但有人重新允许它写入：Baton 不作更改。</translation>
+            <source>The old master %1 was made writable again manually. Baton does not change that.</source>
+            <translation>旧主库 %1 已被手动设为可写，Baton 不作更改。</translation>
         </message>
         <message>
-            <source>No replica could tell whether %1 is down: they are in downtime, stopped or away.</source>
-            <translation>没有从库能判断 %1 是否已失效：它们处于维护窗口、已停止或没有响应。</translation>
+            <source>No replica can confirm that %1 is down: they are in downtime, stopped or unreachable.</source>
+            <translation>没有从库能确认 %1 已宕机：它们处于维护窗口、复制已停止或不可达。</translation>
         </message>
         <message>
-            <source>There is no recovery for %1 on %2.</source>
-            <translation>%2 上的 %1 没有对应的恢复方式。</translation>
+            <source>There is no automatic recovery for %1 on %2.</source>
+            <translation>%2 上的 %1 无法自动恢复。</translation>
         </message>
         <message>
-            <source>%1 was replaced: Baton makes it read-only, and tries until it holds.</source>
-            <translation>%1 已被替换：Baton 正将其设为只读，并会一直尝试到生效为止。</translation>
+            <source>%1 is an old master. Baton keeps trying to make it read-only.</source>
+            <translation>%1 是旧主库，Baton 正持续尝试将其设为只读。</translation>
         </message>
         <message>
-            <source>%1 may take writes on purpose, so Baton leaves it so.</source>
+            <source>%1 may be writable on purpose, so Baton does not change it.</source>
             <translation>%1 可能是有意可写入的，因此 Baton 不作更改。</translation>
         </message>
         <message>
-            <source>Baton does not know whether %1 is to take writes.</source>
+            <source>Baton does not know whether %1 should be writable.</source>
             <translation>Baton 不知道 %1 是否应当可写入。</translation>
         </message>
         <message>
@@ -1407,39 +1460,39 @@
             <translation>%1 已被维护锁定。</translation>
         </message>
         <message>
-            <source>This node does not lead; the leader recovers.</source>
-            <translation>本节点不是领导节点；恢复由领导节点执行。</translation>
+            <source>This node is not the leader. Only the leader runs recoveries.</source>
+            <translation>本节点不是 Leader；故障切换由 Leader 执行。</translation>
         </message>
         <message>
             <source>The raft nodes have no quorum: %1.</source>
             <translation>raft 节点未达到法定人数：%1。</translation>
         </message>
         <message>
-            <source>The backend does not answer, so the recovery could not be recorded.</source>
-            <translation>后端数据库没有应答，恢复将无法记录。</translation>
+            <source>The backend is unavailable, so the recovery could not be recorded.</source>
+            <translation>后端数据库不可用，无法写入切换记录。</translation>
         </message>
         <message>
-            <source>Recoveries are switched off for all clusters (disable-global-recoveries).</source>
-            <translation>所有集群的恢复均已关闭 (disable-global-recoveries)。</translation>
+            <source>Automatic failover is disabled for all clusters (disable-global-recoveries).</source>
+            <translation>所有集群的自动故障切换均已关闭（disable-global-recoveries）。</translation>
         </message>
         <message>
-            <source>%1 does not name the cluster %2 (alias %3).</source>
+            <source>%1 does not match the cluster %2 (alias %3).</source>
             <translation>%1 未包含集群 %2（别名 %3）。</translation>
         </message>
         <message>
-            <source>No replica has been asked yet whether %1 is down.</source>
-            <translation>尚未向任何见证者询问 %1 是否已失效。</translation>
+            <source>No replica has been probed yet to confirm that %1 is down.</source>
+            <translation>尚未探测从库以确认 %1 是否宕机。</translation>
         </message>
         <message>
-            <source>The master has been found dead for %1; FailureConfirmationMilliseconds asks for %2.</source>
-            <translation>证据已成立 %1，FailureConfirmationMilliseconds 要求 %2。</translation>
+            <source>The master has been down for %1; FailureConfirmationMilliseconds requires %2.</source>
+            <translation>主库已宕机 %1；FailureConfirmationMilliseconds 要求 %2。</translation>
         </message>
         <message>
-            <source>A raft node does not answer, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only.</source>
-            <translation>有 raft 节点没有应答，可能与 %1 一同被隔离；FenceMasterOnIsolation 给该节点 %2 将其设为只读。</translation>
+            <source>A raft node is unreachable and may be in the same network partition as %1. FenceMasterOnIsolation gives it %2 to make that master read-only.</source>
+            <translation>有 raft 节点不可达，可能与 %1 处于同一网络分区。FenceMasterOnIsolation 给该节点 %2 将此主库设为只读。</translation>
         </message>
         <message>
-            <source>This has been so for %1; Baton acts when it stays so for %2.</source>
+            <source>The problem has lasted %1; Baton intervenes after %2.</source>
             <translation>该状态已持续 %1；持续满 %2 后 Baton 才会处理。</translation>
         </message>
         <message>
@@ -1447,71 +1500,71 @@
             <translation>%1 未启用。</translation>
         </message>
         <message>
-            <source>A session has locked the tables of %1, and no other master would change that.</source>
+            <source>A session has locked the tables of %1. A failover would not help.</source>
             <translation>%1 的表已被某个会话锁定，更换主库也无济于事。</translation>
         </message>
         <message>
-            <source>No replica acknowledges what %1 commits, so none is known to have it.</source>
-            <translation>没有从库确认 %1 提交的内容，因此不知道哪个从库拥有它。</translation>
+            <source>No semi-sync replica acknowledges the commits of %1, so they may be on no replica.</source>
+            <translation>没有半同步从库确认 %1 的提交，这些事务可能不在任何从库上。</translation>
         </message>
         <message>
             <source>A recovery of %1 is running.</source>
-            <translation>%1 的恢复正在进行。</translation>
+            <translation>%1 的故障切换正在进行。</translation>
         </message>
         <message>
-            <source>Recovery %1 blocks another one of the cluster %2 for %3 (RecoveryPeriodBlockSeconds).</source>
-            <translation>恢复 %1 在 %3 内阻止集群 %2 再次恢复 (RecoveryPeriodBlockSeconds)。</translation>
+            <source>Recovery %1 blocks the next failover of the cluster %2 for %3 (RecoveryPeriodBlockSeconds).</source>
+            <translation>切换 %1 在 %3 内阻止集群 %2 再次故障切换（RecoveryPeriodBlockSeconds）。</translation>
         </message>
         <message>
             <source>Baton runs with --noop: the plan is recorded and nothing is changed.</source>
-            <translation>Baton 以 --noop 运行：只记录计划，不做任何更改。</translation>
+            <translation>Baton 以 --noop 运行：只记录方案，不做任何更改。</translation>
         </message>
         <message>
-            <source>Baton runs with --noop: it would restart the receiver of %1 to learn whether the master is dead; the plan is recorded and nothing is changed.</source>
-            <translation>Baton 以 --noop 运行：本应重启 %1 的接收线程以判断主库是否已失效；只记录计划，不做任何更改。</translation>
+            <source>Baton runs with --noop: it would restart the IO thread of %1 to test the master. The plan is recorded and nothing is changed.</source>
+            <translation>Baton 以 --noop 运行：本应重启 %1 的 IO 线程以判断主库是否已宕机；只记录方案，不做任何更改。</translation>
         </message>
         <message>
             <source>Set %1 to true.</source>
             <translation>将 %1 设为 true。</translation>
         </message>
         <message>
-            <source>Set %1 to how long that may last, or replace the master yourself: recover -i %2</source>
-            <translation>将 %1 设为允许持续的时长，或自行更换主库：recover -i %2</translation>
+            <source>Set a time limit in %1, or fail over manually: recover -i %2</source>
+            <translation>在 %1 中设置时限，或手动故障切换：recover -i %2</translation>
         </message>
         <message>
-            <source>Start replicas that acknowledge, or switch semi-sync off on the master.</source>
-            <translation>启动会确认的从库，或在主库上关闭半同步。</translation>
+            <source>Start the semi-sync replicas, or disable semi-sync on the master.</source>
+            <translation>启动半同步从库，或在主库上关闭半同步。</translation>
         </message>
         <message>
             <source>Set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to 0 there; a master needs it, a replica does not.</source>
             <translation>请在该服务器上将 rpl_semi_sync_master_enabled（rpl_semi_sync_source_enabled）设为 0；主库需要它，从库不需要。</translation>
         </message>
         <message>
-            <source>If it is to be the master again, make its successor read-only and end its downtime.</source>
-            <translation>如果要让它重新成为主库，请先将其继任者设为只读，再结束它的维护窗口。</translation>
+            <source>To use it as the master again, make the new master read-only, then end the old master's downtime.</source>
+            <translation>如需让它重新成为主库，请先将新主库设为只读，再结束旧主库的维护窗口。</translation>
         </message>
         <message>
-            <source>If it is to be the master again, switch to it: graceful-master-takeover-auto -i %1 -d %1</source>
+            <source>To make it the master again, run a switchover: graceful-master-takeover-auto -i %1 -d %1</source>
             <translation>如果要让它重新成为主库，请切换到它：graceful-master-takeover-auto -i %1 -d %1</translation>
         </message>
         <message>
-            <source>set-read-only -i %1 ends that; if it is on purpose, a downtime silences this.</source>
-            <translation>set-read-only -i %1 可结束此状态；如果是有意的，维护窗口会使此提示静默。</translation>
+            <source>Run set-read-only -i %1. If it should be writable, a downtime silences this problem.</source>
+            <translation>请执行 set-read-only -i %1。如果确需可写，可用维护窗口忽略此告警。</translation>
         </message>
         <message>
-            <source>set-read-only -i %1 ends that; a downtime silences this, but then Baton does not recover when %1 dies.</source>
-            <translation>set-read-only -i %1 可结束此状态；维护窗口会使此提示静默，但 %1 故障时 Baton 将不会恢复。</translation>
+            <source>Run set-read-only -i %1. A downtime silences this problem, but also prevents a failover of %1.</source>
+            <translation>请执行 set-read-only -i %1。维护窗口可忽略此告警，但也会阻止 %1 的故障切换。</translation>
         </message>
         <message>
-            <source>rejoin -i %1 lets it follow its successor; if it is to stay alone, forget it (forget -i %1), or a downtime silences this.</source>
-            <translation>rejoin -i %1 可使其跟随继任的主库；如果要让它保持独立，请将其移除（forget -i %1），或用维护窗口使此提示静默。</translation>
+            <source>rejoin -i %1 makes it a replica of the new master. To keep it standalone, run forget -i %1 or begin a downtime.</source>
+            <translation>rejoin -i %1 可使其作为从库重新加入。如需保持独立，请执行 forget -i %1 或设置维护窗口。</translation>
         </message>
         <message>
             <source>%1 may only be stalled; Baton waits %2 more (%3).</source>
             <translation>%1 可能只是暂时卡顿；Baton 再等待 %2（%3）。</translation>
         </message>
         <message>
-            <source>%1 belongs to a group, which chooses its writable servers itself.</source>
+            <source>%1 belongs to a group, which elects its own primaries.</source>
             <translation>%1 属于一个组，可写服务器由该组自行决定。</translation>
         </message>
         <message>
@@ -1523,23 +1576,23 @@
             <translation>rejoin -i %1 可将其移到新主库之下。</translation>
         </message>
         <message>
-            <source>set-writeable -i %1 lets it take writes.</source>
-            <translation>set-writeable -i %1 可使其接受写入。</translation>
+            <source>set-writeable -i %1 makes it writable.</source>
+            <translation>set-writeable -i %1 可将其设为可写。</translation>
         </message>
         <message>
-            <source>End what is in the way, or stop the server.</source>
-            <translation>结束造成阻碍的会话，或停止该服务器。</translation>
+            <source>Kill the blocking sessions, or stop the server.</source>
+            <translation>请 KILL 造成阻塞的会话，或停止该服务器。</translation>
         </message>
         <message>
             <source>End the downtime, or force the recovery.</source>
-            <translation>结束维护窗口，或强制恢复。</translation>
+            <translation>结束维护窗口，或强制切换。</translation>
         </message>
         <message>
             <source>End the maintenance, or force the recovery.</source>
-            <translation>解除维护锁定，或强制恢复。</translation>
+            <translation>解除维护锁定，或强制切换。</translation>
         </message>
         <message>
-            <source>Start the other raft nodes, or mend the network to them.</source>
+            <source>Start the other raft nodes, or fix the network to them.</source>
             <translation>请启动其他 raft 节点，或修复通往它们的网络。</translation>
         </message>
         <message>
@@ -1548,18 +1601,18 @@
         </message>
         <message>
             <source>Run enable-global-recoveries, or force the recovery.</source>
-            <translation>执行 enable-global-recoveries，或强制恢复。</translation>
+            <translation>执行 enable-global-recoveries，或强制切换。</translation>
         </message>
         <message>
             <source>Add the cluster or "*" to %1, or force the recovery.</source>
-            <translation>将该集群或 "*" 加入 %1，或强制恢复。</translation>
+            <translation>将该集群或 "*" 加入 %1，或强制切换。</translation>
         </message>
         <message>
             <source>Acknowledge that recovery, or force this one.</source>
-            <translation>确认那次恢复，或强制执行这一次。</translation>
+            <translation>确认上一次切换，或强制执行本次切换。</translation>
         </message>
         <message>
-            <source>Let Baton in again.</source>
+            <source>Restore Baton's access to the server.</source>
             <translation>请重新允许 Baton 登录。</translation>
         </message>
         <message>
@@ -1575,112 +1628,112 @@
             <translation>结束某个从库的维护窗口，或强制故障切换。</translation>
         </message>
         <message>
-            <source>Check the name and the grants under which Baton knows it.</source>
-            <translation>请检查 Baton 所用的名称和权限。</translation>
+            <source>Check the host name and Baton's privileges.</source>
+            <translation>请检查主机名和 Baton 的权限。</translation>
         </message>
         <message>
-            <source>Start its replication (or let Baton in), or put it into downtime.</source>
+            <source>Start its replication, restore Baton's access, or put it into downtime.</source>
             <translation>启动其复制（或允许 Baton 登录），或将其设为维护窗口。</translation>
         </message>
         <message>
             <source>Make sure that the master is dead, then force the failover.</source>
-            <translation>确认主库已失效后，强制故障切换。</translation>
+            <translation>确认主库已宕机后，强制故障切换。</translation>
         </message>
         <message>
-            <source>%1 answers.</source>
-            <translation>%1 有应答。</translation>
+            <source>%1 is reachable.</source>
+            <translation>%1 可以连接。</translation>
         </message>
         <message>
             <source>%1 is up, but refuses Baton: %2</source>
             <translation>%1 仍在运行，但拒绝 Baton：%2。</translation>
         </message>
         <message>
-            <source>%1 has not been asked yet.</source>
-            <translation>尚未询问 %1。</translation>
+            <source>%1 has not been probed yet.</source>
+            <translation>尚未探测 %1。</translation>
         </message>
         <message>
-            <source>%1 has to be asked again.</source>
-            <translation>需要再次询问 %1。</translation>
+            <source>%1 must be probed again.</source>
+            <translation>需要再次探测 %1。</translation>
         </message>
         <message>
-            <source>What is known of %1 is older than Baton's start, suspension or clock jump %2 ago.</source>
-            <translation>关于 %1 的已知信息早于 %2 前 Baton 的启动、挂起或时钟跳变。</translation>
+            <source>The last probe of %1 predates Baton's start, suspension or clock jump %2 ago.</source>
+            <translation>%1 的上次探测早于 %2 前 Baton 的启动、暂停或时钟跳变。</translation>
         </message>
         <message>
             <source>%1 is not known in the cluster %2.</source>
             <translation>集群 %2 中没有 %1。</translation>
         </message>
         <message>
-            <source>%1 does not answer Baton, but is up: %2</source>
-            <translation>%1 不应答 Baton，但仍在运行：%2。</translation>
+            <source>%1 is up, but Baton cannot reach it: %2</source>
+            <translation>%1 仍在运行，但 Baton 无法连接：%2。</translation>
         </message>
         <message>
-            <source>%1 has no replicas that could tell whether it is down.</source>
-            <translation>%1 没有可以作证的从库。</translation>
+            <source>%1 has no replicas to confirm a failure.</source>
+            <translation>%1 没有可用于确认故障的从库。</translation>
         </message>
         <message>
-            <source>None of the %1 replicas of %2 answers Baton.</source>
-            <translation>%2 的 %1 个从库均不应答 Baton。</translation>
+            <source>None of the %1 replicas of %2 is reachable.</source>
+            <translation>%2 的 %1 个从库均不可达。</translation>
         </message>
         <message>
-            <source>All %1 replicas of %2 that answer are in downtime.</source>
-            <translation>%2 的 %1 个有应答的从库都处于维护窗口。</translation>
+            <source>All %1 reachable replicas of %2 are in downtime.</source>
+            <translation>%2 的 %1 个可连接的从库都处于维护窗口。</translation>
         </message>
         <message>
-            <source>%1 has never answered Baton, so its silence proves nothing.</source>
-            <translation>%1 从未应答过 Baton，因此其沉默不说明任何问题。</translation>
+            <source>Baton has never reached %1, so it cannot confirm a failure.</source>
+            <translation>Baton 从未连上 %1，因此无法确认故障。</translation>
         </message>
         <message>
-            <source>%1 of %2 replicas of %3 have not answered yet: %4</source>
-            <translation>%3 的 %2 个从库中还有 %1 个未作证：%4。</translation>
+            <source>%1 of %2 replicas of %3 have not responded yet: %4</source>
+            <translation>%3 的 %2 个从库中还有 %1 个未响应：%4。</translation>
         </message>
         <message>
-            <source>All %1 replicas asked cannot reach %2: %3</source>
-            <translation>被询问的 %1 个从库都无法连接 %2：%3。</translation>
+            <source>None of the %1 probed replicas can reach %2: %3</source>
+            <translation>已探测的 %1 个从库都无法连接 %2：%3。</translation>
         </message>
         <message>
             <source>%1 cannot tell whether %2 is down.</source>
-            <translation>%1 无法为 %2 作证。</translation>
+            <translation>%1 无法判断 %2 是否宕机。</translation>
         </message>
         <message>
-            <source>%1 is up: it answers over a new connection, but keeps a question waiting: %2</source>
-            <translation>%1 存活：它应答新连接，但让一个查询一直等待：%2</translation>
+            <source>%1 is up: it responds on a new connection, but a query is blocked: %2</source>
+            <translation>%1 仍在运行：新连接有响应，但查询被阻塞：%2</translation>
         </message>
         <message>
-            <source>A new connection to %1 is being tried.</source>
+            <source>Trying a new connection to %1.</source>
             <translation>正在尝试与 %1 建立新连接。</translation>
         </message>
         <message>
-            <source>SHOW PROCESSLIST on %1 tells which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread: end it, or wait.</source>
+            <source>SHOW PROCESSLIST on %1 shows which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread. Kill it, or wait.</source>
             <translation>在 %1 上执行 SHOW PROCESSLIST 可看到哪个会话持有锁，例如备份、FLUSH TABLES WITH READ LOCK 或旧的 dump 线程：请结束它，或等待。</translation>
         </message>
         <message>
-            <source>Not counted, because they cannot tell: %1</source>
-            <translation>未计入（无从得知）：%1</translation>
+            <source>Not counted (inconclusive): %1</source>
+            <translation>未计入（无法判断）：%1</translation>
         </message>
         <message>
-            <source>A receiver was restarted and did not connect; %1 must be asked again.</source>
-            <translation>已重启一个接收线程，但未能连接；需要再次询问 %1。</translation>
+            <source>An IO thread was restarted and did not connect; %1 must be probed again.</source>
+            <translation>已重启一个 IO 线程，但未能连接；需要再次探测 %1。</translation>
         </message>
         <message>
-            <source>%1; none of the other %2 replicas asked receives anything from the master.</source>
-            <translation>%1；其余 %2 个被询问的从库都收不到主库的消息。</translation>
+            <source>%1; none of the other %2 probed replicas receives anything from the master.</source>
+            <translation>%1；其余 %2 个被探测的从库都收不到主库的消息。</translation>
         </message>
         <message>
-            <source>%1 of %2 replicas asked report that %3 is down; the others: %4</source>
-            <translation>被询问的 %2 个从库中有 %1 个说 %3 已失效；其余则不然：%4。</translation>
+            <source>%1 of %2 probed replicas report that %3 is down; the others: %4</source>
+            <translation>已探测的 %2 个从库中有 %1 个报告 %3 已宕机；其余：%4。</translation>
         </message>
         <message>
-            <source>The next receiver may be restarted as a test in %1.</source>
-            <translation>%1 后才可再重启一个接收线程进行测试。</translation>
+            <source>The next IO thread can be restarted as a test in %1.</source>
+            <translation>%1 后才可再重启一个 IO 线程进行测试。</translation>
         </message>
         <message>
-            <source>No receiver may be restarted as a test.</source>
-            <translation>没有可以为测试而重启的接收线程。</translation>
+            <source>No IO thread can be restarted as a test.</source>
+            <translation>没有可以为测试而重启的 IO 线程。</translation>
         </message>
         <message>
-            <source>%1 is not read-only yet; in the way: %2</source>
-            <translation>%1 尚未变为只读；造成阻碍的是：%2</translation>
+            <source>%1 is not read-only yet; blocked by: %2</source>
+            <translation>%1 尚未变为只读；阻塞来源：%2</translation>
         </message>
     </context>
     <context>
@@ -1690,12 +1743,12 @@
             <translation>检查</translation>
         </message>
         <message>
-            <source>Writes go on</source>
+            <source>No write outage</source>
             <translation>写入不中断</translation>
         </message>
         <message>
-            <source>Nobody can write for about %1</source>
-            <translation>无法写入的时间：约 %1</translation>
+            <source>Write outage: about %1</source>
+            <translation>写入中断：约 %1</translation>
         </message>
         <message>
             <source>Method: %1</source>
@@ -1706,22 +1759,22 @@
             <translation>未采用：%1（%2）</translation>
         </message>
         <message>
-            <source>Nobody can write until it is allowed again</source>
-            <translation>直到重新允许写入之前，谁都不能写入</translation>
+            <source>Writes stop until you enable them again</source>
+            <translation>写入将中断，直到重新设为可写</translation>
         </message>
         <message>
-            <source>Nobody can write until the new master is there</source>
-            <translation>新主库就绪之前谁都不能写入</translation>
+            <source>Writes stop until the new master is ready</source>
+            <translation>写入将中断，直到新主库就绪</translation>
         </message>
     </context>
     <context>
         <name>PlanFooter</name>
         <message>
-            <source>Writes stop. Type the cluster's name to go on: %1</source>
+            <source>Writes will stop. Type the cluster's name to continue: %1</source>
             <translation>写入将中断。要继续，请输入集群名称：%1</translation>
         </message>
         <message>
-            <source>Cannot be taken back: %1</source>
+            <source>Cannot be undone: %1</source>
             <translation>无法撤销：%1</translation>
         </message>
         <message>
@@ -1749,7 +1802,7 @@
             <translation>关闭</translation>
         </message>
         <message>
-            <source>This deletes data for good. Type the server's name to go on: %1</source>
+            <source>This deletes data permanently. Type the server's name to continue: %1</source>
             <translation>这会永久删除数据。输入服务器名称以继续：%1</translation>
         </message>
     </context>
@@ -1764,18 +1817,18 @@
             <translation>原方案：%1</translation>
         </message>
         <message>
-            <source>No longer: %1</source>
+            <source>Removed: %1</source>
             <translation>不再需要：%1</translation>
         </message>
     </context>
     <context>
         <name>PlanOutcome</name>
         <message>
-            <source>The service is working out what it takes…</source>
+            <source>Planning…</source>
             <translation>服务正在制定方案…</translation>
         </message>
         <message>
-            <source>It is being carried out</source>
+            <source>Running</source>
             <translation>正在执行</translation>
         </message>
         <message>
@@ -1783,28 +1836,28 @@
             <translation>已完成</translation>
         </message>
         <message>
-            <source>Refused. Everything is as it was.</source>
-            <translation>已拒绝。一切保持原样。</translation>
+            <source>Refused. Nothing was changed.</source>
+            <translation>已拒绝，未做任何更改。</translation>
         </message>
         <message>
-            <source>Failed. Everything was taken back.</source>
-            <translation>失败。所有更改均已撤销。</translation>
+            <source>Failed. All steps were rolled back.</source>
+            <translation>失败，所有步骤均已回滚。</translation>
         </message>
         <message>
             <source>Failed</source>
             <translation>失败</translation>
         </message>
         <message>
-            <source>Done. Nobody could write for %1</source>
-            <translation>已完成。停写时间为 %1</translation>
+            <source>Done. Write outage: %1</source>
+            <translation>已完成。写入中断：%1</translation>
         </message>
         <message>
             <source>Try again</source>
             <translation>重试</translation>
         </message>
         <message>
-            <source>End session %1…</source>
-            <translation>结束会话 %1…</translation>
+            <source>KILL %1…</source>
+            <translation>KILL %1…</translation>
         </message>
         <message>
             <source>Partly done</source>
@@ -1816,7 +1869,7 @@
         </message>
         <message>
             <source>Result unknown: the connection was lost. Waiting for the leader's record…</source>
-            <translation>结果未知：连接已断开。正在等待领导节点的记录…</translation>
+            <translation>结果未知：连接已断开。正在等待 Leader 的记录…</translation>
         </message>
         <message>
             <source>Result unknown: the connection was lost. Check the audit before you try again.</source>
@@ -1834,7 +1887,7 @@
             <translation>步骤</translation>
         </message>
         <message>
-            <source>As a command</source>
+            <source>Command line</source>
             <translation>对应的命令</translation>
         </message>
         <message>
@@ -1842,15 +1895,15 @@
             <translation>复制命令</translation>
         </message>
         <message>
-            <source>This takes back: %1</source>
+            <source>This undoes: %1</source>
             <translation>将撤销：%1</translation>
         </message>
     </context>
     <context>
         <name>PlanStep</name>
         <message>
-            <source>From here on nothing is taken back</source>
-            <translation>从这里起不再撤销</translation>
+            <source>No rollback after this point</source>
+            <translation>此后无法回滚</translation>
         </message>
         <message>
             <source>new</source>
@@ -1868,20 +1921,20 @@
             <translation>隔离集群</translation>
         </message>
         <message>
-            <source>End the fence</source>
+            <source>Unfence the cluster</source>
             <translation>解除隔离</translation>
         </message>
         <message>
-            <source>Release the commits that wait on %1</source>
+            <source>Release the waiting commits on %1</source>
             <translation>放行 %1 上等待的提交</translation>
         </message>
         <message>
-            <source>Mark %1</source>
-            <translation>标记 %1</translation>
+            <source>Tag %1</source>
+            <translation>为 %1 添加标签</translation>
         </message>
         <message>
-            <source>Remove the mark of %1</source>
-            <translation>移除 %1 的标记</translation>
+            <source>Untag %1</source>
+            <translation>移除 %1 的标签</translation>
         </message>
         <message>
             <source>%1 becomes a replica of %2</source>
@@ -1896,7 +1949,7 @@
             <translation>%1 与其主库互为主库</translation>
         </message>
         <message>
-            <source>The last change of %1 is taken back</source>
+            <source>Undo the last change of %1</source>
             <translation>撤销 %1 的上一次更改</translation>
         </message>
         <message>
@@ -1904,15 +1957,15 @@
             <translation>与 %1 互为主库</translation>
         </message>
         <message>
-            <source>below %1, all together</source>
-            <translation>一起移到 %1 之下</translation>
+            <source>all replicate from %1</source>
+            <translation>全部改为从 %1 复制</translation>
         </message>
         <message>
-            <source>below %1</source>
-            <translation>移到 %1 之下</translation>
+            <source>replica of %1</source>
+            <translation>%1 的从库</translation>
         </message>
         <message>
-            <source>coordinates</source>
+            <source>binlog position</source>
             <translation>位点</translation>
         </message>
         <message>
@@ -1920,71 +1973,71 @@
             <translation>互为主库</translation>
         </message>
         <message>
-            <source>the same binary log</source>
-            <translation>相同的二进制日志</translation>
+            <source>same binlog</source>
+            <translation>相同的 binlog</translation>
         </message>
         <message>
             <source>Run hooks</source>
             <translation>运行钩子</translation>
         </message>
         <message>
-            <source>Stop the receiver of %1</source>
-            <translation>停止 %1 的接收线程</translation>
+            <source>Stop the IO thread of %1</source>
+            <translation>停止 %1 的 IO 线程</translation>
         </message>
         <message>
-            <source>Let %1 apply what it has received</source>
-            <translation>让 %1 应用已接收的内容</translation>
+            <source>Apply the relay log on %1</source>
+            <translation>在 %1 上回放 relay log</translation>
         </message>
         <message>
-            <source>Let %1 fetch from %2 what it lacks</source>
-            <translation>让 %1 从 %2 获取缺少的内容</translation>
+            <source>Fetch missing transactions from %2 to %1</source>
+            <translation>从 %2 补齐 %1 缺少的事务</translation>
         </message>
         <message>
-            <source>Give %1 what the logs of %2 hold</source>
-            <translation>把 %2 日志中的内容交给 %1</translation>
+            <source>Apply the binlogs of %2 on %1</source>
+            <translation>在 %1 上回放 %2 的 binlog</translation>
         </message>
         <message>
             <source>Make %1 read-only</source>
             <translation>将 %1 设为只读</translation>
         </message>
         <message>
-            <source>Stop the replication of %1</source>
+            <source>Stop replication on %1</source>
             <translation>停止 %1 的复制</translation>
         </message>
         <message>
-            <source>Let %1 forget its master</source>
-            <translation>清除 %1 的主库设置</translation>
+            <source>RESET REPLICA ALL on %1</source>
+            <translation>在 %1 上执行 RESET REPLICA ALL</translation>
         </message>
         <message>
-            <source>Let %1 wait for acknowledgements</source>
-            <translation>让 %1 等待半同步确认</translation>
+            <source>Enable semi-sync on %1</source>
+            <translation>在 %1 上开启半同步</translation>
         </message>
         <message>
-            <source>Let %1 take writes</source>
-            <translation>让 %1 接受写入</translation>
+            <source>Make %1 writable</source>
+            <translation>将 %1 设为可写</translation>
         </message>
         <message>
-            <source>Let %1 replicate from %2</source>
-            <translation>让 %1 从 %2 复制</translation>
+            <source>Point %1 to %2</source>
+            <translation>将 %1 指向 %2</translation>
         </message>
         <message>
-            <source>Start the replication of %1</source>
+            <source>Start replication on %1</source>
             <translation>启动 %1 的复制</translation>
         </message>
         <message>
-            <source>Wait until %1 has what %2 has received</source>
-            <translation>等待 %1 拥有 %2 已接收的内容</translation>
+            <source>Wait until %1 has all transactions that %2 received</source>
+            <translation>等待 %1 补齐 %2 已接收的事务</translation>
         </message>
         <message>
-            <source>Bring %1 to the place of its new master</source>
-            <translation>让 %1 到达其新主库的位点</translation>
+            <source>Wait for %1 to catch up with its new master</source>
+            <translation>等待 %1 追平新主库</translation>
         </message>
         <message>
-            <source>Bring %1 to the place of %2</source>
-            <translation>让 %1 到达 %2 的位点</translation>
+            <source>Wait for %1 to catch up with %2</source>
+            <translation>等待 %1 追平 %2</translation>
         </message>
         <message>
-            <source>Attach %1 to its master again</source>
+            <source>Reattach %1 to its master</source>
             <translation>将 %1 重新接回其主库</translation>
         </message>
         <message>
@@ -1992,20 +2045,20 @@
             <translation>将 %1 与其主库分离</translation>
         </message>
         <message>
-            <source>Begin a downtime of %1</source>
+            <source>Begin downtime for %1</source>
             <translation>开始 %1 的维护窗口</translation>
         </message>
         <message>
-            <source>End the downtime of %1</source>
+            <source>End downtime for %1</source>
             <translation>结束 %1 的维护窗口</translation>
         </message>
         <message>
-            <source>Let the cluster's name follow its master</source>
-            <translation>让集群名称跟随其主库</translation>
+            <source>Move the cluster alias to the new master</source>
+            <translation>将集群别名指向新主库</translation>
         </message>
         <message>
-            <source>Ask all servers again, and plan the rest anew</source>
-            <translation>重新询问所有服务器，并重新制定其余方案</translation>
+            <source>Probe all servers and update the plan</source>
+            <translation>重新探测所有服务器并更新方案</translation>
         </message>
         <message>
             <source>running</source>
@@ -2020,44 +2073,44 @@
             <translation>失败</translation>
         </message>
         <message>
-            <source>taken back</source>
-            <translation>已撤销</translation>
+            <source>rolled back</source>
+            <translation>已回滚</translation>
         </message>
         <message>
             <source>skipped</source>
             <translation>已跳过</translation>
         </message>
         <message>
-            <source>The service takes no changes here: your user may only read, or the service is read-only. Who may write is set there: HTTPAuthUser, PowerAuthUsers, PowerAuthGroups, ReadOnly.</source>
-            <translation>服务在这里不接受更改：你的用户只能读取，或者服务是只读的。谁可以写入由服务的设置决定：HTTPAuthUser、PowerAuthUsers、PowerAuthGroups、ReadOnly。</translation>
+            <source>Permission denied: your user or the service is read-only. See the settings HTTPAuthUser, PowerAuthUsers, PowerAuthGroups and ReadOnly.</source>
+            <translation>权限不足：当前用户或服务为只读。请检查 HTTPAuthUser、PowerAuthUsers、PowerAuthGroups 和 ReadOnly。</translation>
         </message>
         <message>
-            <source>This node does not lead. Connect to %1.</source>
-            <translation>此节点不是领导节点。请连接到 %1。</translation>
+            <source>This node is not the leader. Connect to %1.</source>
+            <translation>此节点不是 Leader。请连接到 %1。</translation>
         </message>
         <message>
-            <source>The service could not be asked: %1</source>
-            <translation>无法询问服务：%1</translation>
+            <source>The service is unreachable: %1</source>
+            <translation>无法连接服务：%1</translation>
         </message>
         <message>
-            <source>The service could not be asked.</source>
-            <translation>无法询问服务。</translation>
+            <source>The service is unreachable.</source>
+            <translation>无法连接服务。</translation>
         </message>
         <message>
-            <source>%1 becomes the master in place of %2</source>
-            <translation>%1 取代 %2 成为主库</translation>
+            <source>Switchover from %2 to %1</source>
+            <translation>计划内切换：从 %2 切换到 %1</translation>
         </message>
         <message>
-            <source>master in place of %1</source>
-            <translation>取代 %1 成为主库</translation>
+            <source>switchover: replaces %1</source>
+            <translation>计划内切换：取代 %1</translation>
         </message>
         <message>
-            <source>Wait for open work on %1</source>
-            <translation>等待 %1 上未完成的工作</translation>
+            <source>Wait for open transactions on %1</source>
+            <translation>等待 %1 上未提交的事务</translation>
         </message>
         <message>
-            <source>Begin a new binary log on %1</source>
-            <translation>在 %1 上开始新的二进制日志</translation>
+            <source>Flush binlogs on %1</source>
+            <translation>在 %1 上轮转 binlog</translation>
         </message>
         <message>
             <source>%1 · %2: %3</source>
@@ -2077,7 +2130,7 @@
         </message>
         <message>
             <source>Binary logs</source>
-            <translation>二进制日志</translation>
+            <translation>binlog</translation>
         </message>
         <message>
             <source>Errant transactions</source>
@@ -2096,8 +2149,8 @@
             <translation>停止</translation>
         </message>
         <message>
-            <source>Apply all, then stop</source>
-            <translation>全部应用后停止</translation>
+            <source>Apply relay log, then stop</source>
+            <translation>回放完 relay log 后停止</translation>
         </message>
         <message>
             <source>Restart</source>
@@ -2112,83 +2165,83 @@
             <translation>使用 GTID</translation>
         </message>
         <message>
-            <source>Use coordinates</source>
+            <source>Use binlog positions</source>
             <translation>使用位点</translation>
         </message>
         <message>
-            <source>Forget the master</source>
-            <translation>清除主库设置</translation>
+            <source>RESET REPLICA ALL</source>
+            <translation>RESET REPLICA ALL</translation>
         </message>
         <message>
-            <source>Delay</source>
-            <translation>延迟复制</translation>
+            <source>Set delay</source>
+            <translation>设置延迟</translation>
         </message>
         <message>
-            <source>Read-only</source>
-            <translation>只读</translation>
+            <source>Make read-only</source>
+            <translation>设为只读</translation>
         </message>
         <message>
-            <source>Allow writes</source>
-            <translation>允许写入</translation>
+            <source>Make writable</source>
+            <translation>设为可写</translation>
         </message>
         <message>
-            <source>Begin a new one</source>
-            <translation>开始新的日志</translation>
+            <source>Flush binlogs</source>
+            <translation>轮转 binlog</translation>
         </message>
         <message>
-            <source>Write them empty on the master</source>
-            <translation>在主库上写为空事务</translation>
+            <source>Inject empty transactions</source>
+            <translation>注入空事务</translation>
         </message>
         <message>
-            <source>Erase them from its logs</source>
-            <translation>从它的日志中清除</translation>
+            <source>RESET MASTER (deletes all binlogs)</source>
+            <translation>RESET MASTER（删除全部 binlog）</translation>
         </message>
         <message>
-            <source>Wait for replicas</source>
-            <translation>等待从库确认</translation>
+            <source>Enable as master</source>
+            <translation>开启主库端</translation>
         </message>
         <message>
-            <source>Do not wait</source>
-            <translation>不等待</translation>
+            <source>Disable as master</source>
+            <translation>关闭主库端</translation>
         </message>
         <message>
-            <source>Acknowledge</source>
-            <translation>发送确认</translation>
+            <source>Enable as replica</source>
+            <translation>开启从库端</translation>
         </message>
         <message>
-            <source>Do not acknowledge</source>
-            <translation>不发送确认</translation>
+            <source>Disable as replica</source>
+            <translation>关闭从库端</translation>
         </message>
         <message>
-            <source>End its statement</source>
-            <translation>结束其语句</translation>
+            <source>KILL QUERY</source>
+            <translation>KILL QUERY</translation>
         </message>
         <message>
-            <source>Make %1 read-only, and end the sessions that are in the way</source>
-            <translation>将 %1 设为只读，并断开妨碍的会话</translation>
+            <source>Make %1 read-only and KILL blocking sessions</source>
+            <translation>将 %1 设为只读，并 KILL 造成阻塞的会话</translation>
         </message>
         <message>
-            <source>Let %1 leave out what it stopped at</source>
-            <translation>让 %1 跳过使其停止的事务</translation>
+            <source>Skip the failed transaction on %1</source>
+            <translation>在 %1 上跳过出错的事务</translation>
         </message>
         <message>
-            <source>Change how %1 finds its place</source>
-            <translation>更改 %1 的定位方式</translation>
+            <source>Switch %1 between GTID and binlog positions</source>
+            <translation>切换 %1 的复制方式（GTID 或位点）</translation>
         </message>
         <message>
-            <source>Begin the binary logs of %1 anew</source>
-            <translation>让 %1 的二进制日志重新开始</translation>
+            <source>RESET MASTER on %1 (deletes all binlogs)</source>
+            <translation>在 %1 上执行 RESET MASTER（删除全部 binlog）</translation>
         </message>
         <message>
-            <source>Write empty transactions on %1</source>
-            <translation>在 %1 上写入空事务</translation>
+            <source>Inject empty transactions on %1</source>
+            <translation>在 %1 上注入空事务</translation>
         </message>
         <message>
-            <source>Delete binary logs of %1</source>
-            <translation>删除 %1 的二进制日志</translation>
+            <source>PURGE BINARY LOGS on %1</source>
+            <translation>在 %1 上执行 PURGE BINARY LOGS</translation>
         </message>
         <message>
-            <source>Set the delay of %1</source>
+            <source>Set the SQL delay of %1</source>
             <translation>设置 %1 的延迟复制</translation>
         </message>
         <message>
@@ -2196,48 +2249,48 @@
             <translation>更改 %1 的半同步</translation>
         </message>
         <message>
-            <source>End a statement on %1</source>
-            <translation>结束 %1 上的一条语句</translation>
+            <source>KILL QUERY on %1</source>
+            <translation>在 %1 上执行 KILL QUERY</translation>
         </message>
         <message>
-            <source>%1 becomes the master in place of %2, whatever state that one is in</source>
-            <translation>%1 取代 %2 成为主库，无论后者处于何种状态</translation>
+            <source>Force failover from %2 to %1</source>
+            <translation>强制故障切换：从 %2 切换到 %1</translation>
         </message>
         <message>
-            <source>%1 is replaced, whatever state it is in</source>
-            <translation>替换 %1，无论它处于何种状态</translation>
+            <source>Force failover of %1</source>
+            <translation>对 %1 强制故障切换</translation>
         </message>
         <message>
-            <source>Replace the master by force</source>
-            <translation>强制替换主库</translation>
+            <source>Failover</source>
+            <translation>故障切换</translation>
         </message>
         <message>
-            <source>By the best replica</source>
-            <translation>由最好的从库接替</translation>
+            <source>Force failover</source>
+            <translation>强制故障切换</translation>
         </message>
         <message>
-            <source>By this replica</source>
-            <translation>由此从库接替</translation>
+            <source>Force failover to this replica</source>
+            <translation>强制故障切换到此从库</translation>
         </message>
         <message>
-            <source>Replace all data of %1 by those of %2</source>
-            <translation>用 %2 的数据替换 %1 的所有数据</translation>
+            <source>Clone %2 to %1 (replaces all its data)</source>
+            <translation>用 %2 重建 %1（覆盖其全部数据）</translation>
         </message>
         <message>
-            <source>See that %1 has nothing of its own</source>
-            <translation>确认 %1 没有自己独有的内容</translation>
+            <source>Check %1 for errant transactions</source>
+            <translation>检查 %1 是否有异常事务</translation>
         </message>
         <message>
-            <source>Delete old ones</source>
-            <translation>删除旧日志</translation>
+            <source>Purge binlogs</source>
+            <translation>清理 binlog</translation>
         </message>
         <message>
-            <source>End it</source>
-            <translation>结束会话</translation>
+            <source>KILL</source>
+            <translation>KILL</translation>
         </message>
         <message>
-            <source>End a session on %1</source>
-            <translation>结束 %1 上的一个会话</translation>
+            <source>KILL a session on %1</source>
+            <translation>在 %1 上 KILL 会话</translation>
         </message>
         <message>
             <source>Rejoin as replica</source>
@@ -2251,11 +2304,19 @@
             <source>result unknown</source>
             <translation>结果未知</translation>
         </message>
+        <message>
+            <source>Skip transaction</source>
+            <translation>跳过事务</translation>
+        </message>
+        <message>
+            <source>Rebuild (deletes data)</source>
+            <translation>重建（删除数据）</translation>
+        </message>
     </context>
     <context>
         <name>Plot</name>
         <message>
-            <source>At most %1</source>
+            <source>Max %1</source>
             <translation>最高 %1</translation>
         </message>
         <message>
@@ -2291,16 +2352,16 @@
             <translation>正在维护窗口中</translation>
         </message>
         <message>
-            <source>%1, until somebody ends it</source>
-            <translation>%1，直到有人结束</translation>
+            <source>%1, no end time</source>
+            <translation>%1，无结束时间</translation>
         </message>
         <message>
             <source>%1, until %2</source>
             <translation>%1，到 %2</translation>
         </message>
         <message>
-            <source>A recovery replaced it. If you end or change this downtime, Baton no longer makes it read-only when it comes back as a master.</source>
-            <translation>它已在一次恢复中被替换。如果结束或更改这个维护窗口，它以主库身份回来时，Baton 不再把它设为只读。</translation>
+            <source>This server was replaced in a failover. If you end or change its downtime, Baton no longer makes it read-only when it returns, which risks split brain.</source>
+            <translation>此服务器已在故障切换中被替换。如果结束或更改其维护窗口，它重新上线时 Baton 不再将其设为只读，可能导致脑裂。</translation>
         </message>
         <message numerus="yes">
             <source>and %n more</source>
@@ -2318,12 +2379,12 @@
             </translation>
         </message>
         <message>
-            <source>All is well</source>
+            <source>All healthy</source>
             <translation>一切正常</translation>
         </message>
         <message>
-            <source>Nothing is wrong.</source>
-            <translation>一切正常。</translation>
+            <source>No problems.</source>
+            <translation>没有问题。</translation>
         </message>
     </context>
     <context>
@@ -2337,24 +2398,24 @@
             <translation>所有数据中心</translation>
         </message>
         <message>
-            <source>Any owner of a downtime</source>
+            <source>Any downtime owner</source>
             <translation>任意维护窗口负责人</translation>
         </message>
         <message>
-            <source>No problem fits the filters.</source>
+            <source>No problem matches the filters.</source>
             <translation>没有符合筛选条件的问题。</translation>
         </message>
         <message>
             <source>No server has a problem.</source>
-            <translation>没有服务器有问题。</translation>
+            <translation>所有服务器均无问题。</translation>
         </message>
         <message>
-            <source>Cannot wait</source>
-            <translation>需要立即处理</translation>
+            <source>Urgent</source>
+            <translation>紧急</translation>
         </message>
         <message>
-            <source>Can wait</source>
-            <translation>可以稍后处理</translation>
+            <source>Not urgent</source>
+            <translation>非紧急</translation>
         </message>
         <message>
             <source>Silenced by a downtime</source>
@@ -2368,73 +2429,73 @@
     <context>
         <name>PromotionDialog</name>
         <message>
-            <source>Promotion of %1</source>
+            <source>Promotion rule of %1</source>
             <translation>%1 的提升规则</translation>
         </message>
         <message numerus="yes">
-            <source>Promotion of %n server(s)</source>
+            <source>Promotion rule of %n server(s)</source>
             <translation>
                 <numerusform>%n 台服务器的提升规则</numerusform>
             </translation>
         </message>
         <message>
-            <source>When a master dies, which of its replicas takes over? A rule costs no transaction: a preferred replica first fetches what it lacks.</source>
-            <translation>主库宕机时，由哪个从库接替？规则不会丢失事务：首选的从库会先补齐缺少的事务。</translation>
+            <source>The rule ranks the candidates in a failover. It causes no data loss: a preferred replica first fetches its missing transactions.</source>
+            <translation>提升规则决定候选主库的顺序，不会导致数据丢失：优先的从库会先补齐缺少的事务。</translation>
         </message>
         <message>
             <source>Prefer</source>
-            <translation>首选</translation>
+            <translation>优先</translation>
         </message>
         <message>
-            <source>before others that are as good</source>
+            <source>ranks above equal candidates</source>
             <translation>在条件相同的从库中优先</translation>
         </message>
         <message>
-            <source>No rule</source>
-            <translation>无规则</translation>
+            <source>Neutral</source>
+            <translation>中立</translation>
         </message>
         <message>
-            <source>as good as any</source>
-            <translation>与其他从库相同</translation>
+            <source>the default</source>
+            <translation>默认</translation>
         </message>
         <message>
-            <source>Rather not</source>
+            <source>Prefer not</source>
             <translation>尽量避免</translation>
         </message>
         <message>
-            <source>after others that are as good</source>
+            <source>ranks below equal candidates</source>
             <translation>排在条件相同的从库之后</translation>
         </message>
         <message>
-            <source>Never</source>
-            <translation>从不</translation>
+            <source>Must not</source>
+            <translation>禁止提升</translation>
         </message>
         <message>
-            <source>it is no candidate</source>
+            <source>is never promoted</source>
             <translation>不作为候选</translation>
         </message>
         <message>
-            <source>The service forgets a rule after a while (CandidateInstanceExpireMinutes, 60 as shipped). Whoever needs it for longer registers it again by a job.</source>
-            <translation>服务会在一段时间后删除规则（CandidateInstanceExpireMinutes，默认 60 分钟）。如需更久，请用定时任务重新登记。</translation>
+            <source>A rule expires after CandidateInstanceExpireMinutes (default 60). To keep it, run register-candidate from cron.</source>
+            <translation>规则在 CandidateInstanceExpireMinutes（默认 60 分钟）后过期。如需保留，请用 cron 定期执行 register-candidate。</translation>
         </message>
     </context>
     <context>
         <name>PurgeDialog</name>
         <message>
             <source>Binary logs of %1</source>
-            <translation>%1 的二进制日志</translation>
+            <translation>%1 的 binlog</translation>
         </message>
         <message>
-            <source>Delete the older %1…</source>
-            <translation>删除更早的 %1…</translation>
+            <source>Purge older (%1)…</source>
+            <translation>清理更早的（%1）…</translation>
         </message>
         <message>
-            <source>This is the oldest one.</source>
+            <source>This is the oldest binlog.</source>
             <translation>这是最早的一个。</translation>
         </message>
         <message>
-            <source>Delete those older than</source>
-            <translation>删除超过此时长的日志</translation>
+            <source>Purge binlogs older than</source>
+            <translation>清理超过此时间的 binlog</translation>
         </message>
         <message numerus="yes">
             <source>%n day(s)…</source>
@@ -2443,18 +2504,18 @@
             </translation>
         </message>
         <message>
-            <source>Nothing is older</source>
-            <translation>没有更早的日志</translation>
+            <source>No older binlogs</source>
+            <translation>没有更早的 binlog</translation>
         </message>
     </context>
     <context>
         <name>ReadingNote</name>
         <message>
-            <source>Asking…</source>
-            <translation>正在查询…</translation>
+            <source>Loading…</source>
+            <translation>正在加载…</translation>
         </message>
         <message>
-            <source>Only users who may write can see this.</source>
+            <source>You need write permission to see this.</source>
             <translation>只有具有写权限的用户才能查看。</translation>
         </message>
     </context>
@@ -2462,31 +2523,31 @@
         <name>RecoveriesPage</name>
         <message>
             <source>Recoveries</source>
-            <translation>恢复</translation>
+            <translation>切换记录</translation>
         </message>
         <message>
-            <source>Save everything that is recorded</source>
-            <translation>保存所有记录</translation>
+            <source>Export the full record</source>
+            <translation>导出完整记录</translation>
         </message>
         <message>
-            <source>Save the steps as a table</source>
-            <translation>将步骤保存为表格</translation>
+            <source>Export the steps as CSV</source>
+            <translation>将步骤导出为 CSV</translation>
         </message>
         <message>
             <source>Report</source>
             <translation>报告</translation>
         </message>
         <message>
-            <source>Save a page to be printed</source>
-            <translation>保存可打印的页面</translation>
+            <source>Export a printable report</source>
+            <translation>导出可打印的报告</translation>
         </message>
         <message>
             <source>Steps</source>
             <translation>步骤</translation>
         </message>
         <message>
-            <source>Asking…</source>
-            <translation>正在询问…</translation>
+            <source>Loading…</source>
+            <translation>正在加载…</translation>
         </message>
         <message>
             <source>No steps are recorded.</source>
@@ -2497,39 +2558,39 @@
             <translation>%1 后</translation>
         </message>
         <message>
-            <source>Noted meanwhile</source>
-            <translation>期间的记录</translation>
+            <source>Log</source>
+            <translation>日志</translation>
         </message>
         <message>
-            <source>Nothing was recovered yet</source>
-            <translation>尚无恢复</translation>
+            <source>No recoveries yet</source>
+            <translation>暂无切换记录</translation>
         </message>
         <message>
-            <source>Whatever Baton recovers from is told here, with each of its steps.</source>
-            <translation>Baton 进行的每次恢复及其各个步骤都会显示在这里。</translation>
+            <source>Failovers and switchovers are listed here with their steps.</source>
+            <translation>故障切换和计划内切换及其步骤会显示在这里。</translation>
         </message>
         <message>
             <source>%1 took over from %2</source>
             <translation>%1 已接替 %2</translation>
         </message>
         <message>
-            <source>Began at %1</source>
+            <source>Started at %1</source>
             <translation>开始于 %1</translation>
         </message>
         <message>
-            <source>Took %1</source>
+            <source>Duration: %1</source>
             <translation>耗时 %1</translation>
         </message>
         <message>
-            <source>Left behind: %1</source>
-            <translation>未能跟随：%1</translation>
+            <source>Lost replicas: %1</source>
+            <translation>脱离集群的从库：%1</translation>
         </message>
         <message>
             <source>Acknowledged by %1</source>
             <translation>由 %1 确认</translation>
         </message>
         <message>
-            <source>After</source>
+            <source>Elapsed</source>
             <translation>时间</translation>
         </message>
         <message>
@@ -2537,7 +2598,7 @@
             <translation>步骤</translation>
         </message>
         <message>
-            <source>Outcome</source>
+            <source>Result</source>
             <translation>结果</translation>
         </message>
         <message>
@@ -2549,7 +2610,7 @@
         <name>RecoveriesPart</name>
         <message>
             <source>Recoveries</source>
-            <translation>恢复记录</translation>
+            <translation>切换记录</translation>
         </message>
         <message>
             <source>%1 took over from %2</source>
@@ -2566,28 +2627,28 @@
     <context>
         <name>RecoverySwitchDialog</name>
         <message>
-            <source>Switch automatic recoveries on?</source>
-            <translation>开启自动恢复？</translation>
+            <source>Enable automatic failover?</source>
+            <translation>开启自动故障切换？</translation>
         </message>
         <message>
-            <source>Switch automatic recoveries off?</source>
-            <translation>关闭自动恢复？</translation>
+            <source>Disable automatic failover?</source>
+            <translation>关闭自动故障切换？</translation>
         </message>
         <message>
-            <source>Baton recovers failed masters again, of all clusters that its filters name. A master that is down now may be replaced at once.</source>
-            <translation>Baton 会再次恢复发生故障的主库，范围是过滤器指定的所有集群。当前宕机的主库可能会立即被替换。</translation>
+            <source>This applies to all clusters that match the recovery filters. A master that is down now may be failed over immediately.</source>
+            <translation>对符合过滤规则的所有集群生效。当前已宕机的主库可能会立即被切换。</translation>
         </message>
         <message>
-            <source>Baton still detects and reports failures, and recovers no cluster until somebody switches it on again.</source>
-            <translation>Baton 仍会检测并报告故障，但在有人重新开启之前不恢复任何集群。</translation>
+            <source>Baton still detects and reports failures, but recovers no cluster until you enable it again.</source>
+            <translation>Baton 仍会检测并报告故障，但在重新开启之前不会自动切换任何集群。</translation>
         </message>
         <message>
-            <source>Switch on</source>
-            <translation>开启自动恢复</translation>
+            <source>Enable</source>
+            <translation>启用</translation>
         </message>
         <message>
-            <source>Switch off</source>
-            <translation>停用自动恢复</translation>
+            <source>Disable</source>
+            <translation>停用</translation>
         </message>
     </context>
     <context>
@@ -2603,35 +2664,35 @@
             </translation>
         </message>
         <message>
-            <source>The service takes no changes here: your user may only read, or the service is read-only. Who may write is set there: HTTPAuthUser, PowerAuthUsers, PowerAuthGroups, ReadOnly.</source>
-            <translation>服务在这里不接受更改：你的用户只能读取，或者服务是只读的。谁可以写入由服务的设置决定：HTTPAuthUser、PowerAuthUsers、PowerAuthGroups、ReadOnly。</translation>
+            <source>Permission denied: your user or the service is read-only. See the settings HTTPAuthUser, PowerAuthUsers, PowerAuthGroups and ReadOnly.</source>
+            <translation>权限不足：当前用户或服务为只读。请检查 HTTPAuthUser、PowerAuthUsers、PowerAuthGroups 和 ReadOnly。</translation>
         </message>
         <message>
-            <source>The service could not be asked.</source>
-            <translation>无法询问服务。</translation>
+            <source>The service is unreachable.</source>
+            <translation>无法连接服务。</translation>
         </message>
         <message>
-            <source>The demo fleet is recorded: there is no service to ask.</source>
-            <translation>演示环境使用录制的数据：没有服务可以询问。</translation>
+            <source>Not available in the demo.</source>
+            <translation>演示环境不支持此操作。</translation>
         </message>
         <message>
-            <source>The service refused.</source>
-            <translation>服务拒绝了。</translation>
+            <source>The service refused the request.</source>
+            <translation>服务拒绝了请求。</translation>
         </message>
     </context>
     <context>
         <name>ReturnedBanner</name>
         <message>
-            <source>The old master %1 is back. It has nothing that %2 has not.</source>
-            <translation>旧主库 %1 回来了。它的数据 %2 都有。</translation>
+            <source>The old master %1 is back. No errant transactions compared with %2.</source>
+            <translation>旧主库 %1 已重新上线，与 %2 相比没有异常事务。</translation>
         </message>
         <message>
             <source>The old master %1 is back.</source>
-            <translation>旧主库 %1 回来了。</translation>
+            <translation>旧主库 %1 已重新上线。</translation>
         </message>
         <message>
-            <source>Let it follow %1…</source>
-            <translation>让它跟随 %1…</translation>
+            <source>Rejoin as replica of %1…</source>
+            <translation>作为 %1 的从库重新加入…</translation>
         </message>
         <message>
             <source>Rebuild…</source>
@@ -2652,12 +2713,12 @@
     <context>
         <name>SearchBox</name>
         <message>
-            <source>Nothing has this name.</source>
-            <translation>没有符合的名称。</translation>
+            <source>No matches.</source>
+            <translation>没有符合的结果。</translation>
         </message>
         <message>
-            <source>Find or do something</source>
-            <translation>查找或执行操作</translation>
+            <source>Search servers and commands</source>
+            <translation>搜索服务器和命令</translation>
         </message>
     </context>
     <context>
@@ -2680,15 +2741,15 @@
             <translation>维护窗口…</translation>
         </message>
         <message>
-            <source>Key %1</source>
-            <translation>按键 %1</translation>
+            <source>Shortcut: %1</source>
+            <translation>快捷键：%1</translation>
         </message>
         <message>
             <source>More</source>
             <translation>更多</translation>
         </message>
         <message>
-            <source>Also the right mouse button on a server</source>
+            <source>Or right-click a server</source>
             <translation>也可以在服务器上点击鼠标右键</translation>
         </message>
         <message>
@@ -2696,7 +2757,7 @@
             <translation>到明天…</translation>
         </message>
         <message>
-            <source>A downtime until 9:00 tomorrow, with the reason that you gave last</source>
+            <source>Downtime until 9:00 tomorrow, with your last reason</source>
             <translation>维护窗口持续到明天 9:00，沿用上次填写的原因</translation>
         </message>
     </context>
@@ -2707,8 +2768,8 @@
             <translation>关闭</translation>
         </message>
         <message>
-            <source>%1 of %2 answered</source>
-            <translation>%2 台中已有 %1 台答复</translation>
+            <source>%1 of %2 processed</source>
+            <translation>已处理 %1 / %2</translation>
         </message>
     </context>
     <context>
@@ -2722,19 +2783,19 @@
             <translation>错误 %1</translation>
         </message>
         <message>
-            <source>takes writes</source>
-            <translation>接受写入</translation>
+            <source>writable</source>
+            <translation>可写</translation>
         </message>
         <message>
-            <source>Fix the cause, then start replication. Skipping leaves this replica with other data than its master.</source>
+            <source>Fix the cause, then start replication. Skipping the transaction makes this replica inconsistent with its master.</source>
             <translation>请先排除原因，再启动复制。跳过事务会使此从库与主库数据不一致。</translation>
         </message>
     </context>
     <context>
         <name>ServerMarksList</name>
         <message>
-            <source>Marks</source>
-            <translation>标记</translation>
+            <source>Notices</source>
+            <translation>注意事项</translation>
         </message>
         <message>
             <source>In downtime</source>
@@ -2749,12 +2810,12 @@
             <translation>处于维护锁定</translation>
         </message>
         <message>
-            <source>Lost in a recovery</source>
-            <translation>在恢复中被淘汰</translation>
+            <source>Lost in a failover</source>
+            <translation>故障切换后脱离集群</translation>
         </message>
         <message>
-            <source>A recovery replaced it. Look at its data before you let it replicate again.</source>
-            <translation>它已在一次恢复中被替换。重新加入复制前，请先检查其数据。</translation>
+            <source>A failover left it out of the cluster. Check its data before you rejoin it.</source>
+            <translation>此服务器在故障切换后脱离了集群。重新加入前请先检查其数据。</translation>
         </message>
         <message numerus="yes">
             <source>%n errant transaction(s)</source>
@@ -2779,42 +2840,42 @@
             <translation>%1 的会话</translation>
         </message>
         <message>
-            <source>It has no sessions.</source>
-            <translation>它没有会话。</translation>
+            <source>No sessions.</source>
+            <translation>没有会话。</translation>
         </message>
     </context>
     <context>
         <name>SilencedPart</name>
         <message>
-            <source>What it silences</source>
-            <translation>将不再告警和处理的事项</translation>
+            <source>Effects of this downtime</source>
+            <translation>维护窗口的影响</translation>
         </message>
         <message>
-            <source>No problem is open there now.</source>
-            <translation>那里目前没有问题。</translation>
+            <source>No current problem is silenced.</source>
+            <translation>当前没有会被忽略的告警。</translation>
         </message>
         <message>
-            <source>No problem is open there now, and no automatic recovery depends on it.</source>
-            <translation>那里目前没有问题，也没有自动恢复受它影响。</translation>
+            <source>No current problem is silenced, and automatic failover is not affected.</source>
+            <translation>当前没有会被忽略的告警，自动故障切换也不受影响。</translation>
         </message>
         <message>
             <source>If %1 fails, Baton does not move its replicas.</source>
             <translation>如果 %1 发生故障，Baton 不会移动它的从库。</translation>
         </message>
         <message>
-            <source>Then all replicas of %1 are in downtime. If it fails, no replica can confirm that, and Baton promotes none of them.</source>
-            <translation>这样 %1 的所有从库都在维护窗口中。如果它发生故障，没有谁能确认，Baton 也不会提升其中任何一台。</translation>
+            <source>All replicas of %1 will be in downtime. If it fails, no replica can confirm that, so there is no failover.</source>
+            <translation>%1 的所有从库都将处于维护窗口。如果它宕机，没有从库能确认故障，因此不会故障切换。</translation>
         </message>
         <message>
-            <source>Baton does not fail over %1 during a downtime: if it dies, its cluster has no master until you act.</source>
+            <source>Baton does not fail over %1 during a downtime. If it fails, the cluster has no master until you intervene.</source>
             <translation>维护窗口期间，Baton 不对 %1 做故障切换：如果它宕机，在你处理之前集群没有主库。</translation>
         </message>
     </context>
     <context>
         <name>SpanChoice</name>
         <message>
-            <source>Lasts</source>
-            <translation>持续</translation>
+            <source>Duration</source>
+            <translation>持续时间</translation>
         </message>
         <message>
             <source>30 min</source>
@@ -2830,19 +2891,19 @@
         </message>
         <message>
             <source>until I end it</source>
-            <translation>直到我结束</translation>
+            <translation>直到手动结束</translation>
         </message>
         <message>
             <source>or 90m, 2h, 3d</source>
             <translation>或 90m、2h、3d</translation>
         </message>
         <message>
-            <source>Write a number and a unit: 90m, 2h, 3d, 1w.</source>
+            <source>Enter a number and a unit: 90m, 2h, 3d, 1w.</source>
             <translation>请输入数字和单位：90m、2h、3d、1w。</translation>
         </message>
         <message>
-            <source>Ends when somebody ends it.</source>
-            <translation>直到有人结束。</translation>
+            <source>No end time.</source>
+            <translation>无结束时间。</translation>
         </message>
         <message>
             <source>Ends %1.</source>
@@ -2852,32 +2913,32 @@
     <context>
         <name>StateSentence</name>
         <message>
-            <source>Baton knows its name, but it has never answered.</source>
-            <translation>Baton 知道它的名称，但它从未响应。</translation>
+            <source>Baton has never reached this server.</source>
+            <translation>Baton 从未连上此服务器。</translation>
         </message>
         <message>
-            <source>It does not answer.</source>
-            <translation>它没有响应。</translation>
+            <source>The server is unreachable.</source>
+            <translation>服务器不可达。</translation>
         </message>
         <message>
-            <source>It does not answer; it last did %1.</source>
-            <translation>它没有响应，最近一次响应在%1。</translation>
+            <source>The server is unreachable; last seen %1.</source>
+            <translation>服务器不可达；最近响应：%1。</translation>
         </message>
         <message>
-            <source>It accepts connections and does not answer.</source>
-            <translation>它接受连接，但没有响应。</translation>
+            <source>The server accepts connections, but does not respond.</source>
+            <translation>服务器可以连接，但无响应。</translation>
         </message>
         <message>
-            <source>It accepts connections and does not answer; it last did %1.</source>
-            <translation>它接受连接，但没有响应，最近一次响应在%1。</translation>
+            <source>The server accepts connections, but does not respond; last seen %1.</source>
+            <translation>服务器可以连接，但无响应；最近响应：%1。</translation>
         </message>
         <message>
-            <source>It is alive, but does not let Baton in.</source>
-            <translation>它仍存活，但不允许 Baton 登录。</translation>
+            <source>The server is up, but refuses Baton's login.</source>
+            <translation>服务器仍在运行，但拒绝 Baton 登录。</translation>
         </message>
         <message>
-            <source>It cannot reach its master %1 and goes on trying.</source>
-            <translation>它无法连接主库 %1，正在重试。</translation>
+            <source>The IO thread cannot connect to %1 and is retrying.</source>
+            <translation>IO 线程无法连接 %1，正在重试。</translation>
         </message>
         <message>
             <source>Replication stopped with an error.</source>
@@ -2888,32 +2949,32 @@
             <translation>复制已停止。</translation>
         </message>
         <message>
-            <source>It is %1 behind its master.</source>
-            <translation>它落后主库 %1。</translation>
+            <source>Replication lag is %1.</source>
+            <translation>复制延迟 %1。</translation>
         </message>
         <message>
-            <source>It answers, but takes no writes.</source>
-            <translation>它正常响应，但不接受写入。</translation>
+            <source>The server is up and read-only.</source>
+            <translation>服务器运行中，只读。</translation>
         </message>
         <message>
-            <source>It answers and takes writes.</source>
-            <translation>它正常响应并接受写入。</translation>
+            <source>The server is up and writable.</source>
+            <translation>服务器运行中，可写。</translation>
         </message>
         <message>
-            <source>It replicates, on purpose %1 late.</source>
-            <translation>它正在复制，按设定延迟 %1。</translation>
+            <source>Replication is running with an SQL delay of %1.</source>
+            <translation>复制运行中，已设置延迟 %1。</translation>
         </message>
         <message>
-            <source>It answers.</source>
-            <translation>它正常响应。</translation>
+            <source>The server is up.</source>
+            <translation>服务器运行中。</translation>
         </message>
         <message>
-            <source>It replicates.</source>
-            <translation>它正在复制。</translation>
+            <source>Replication is running.</source>
+            <translation>复制运行中。</translation>
         </message>
         <message>
-            <source>It replicates, and takes writes too.</source>
-            <translation>它在复制，同时也接受写入。</translation>
+            <source>Replication is running, and the replica is writable.</source>
+            <translation>复制运行中，且此从库可写。</translation>
         </message>
         <message>
             <source>offline_mode is ON: applications cannot connect.</source>
@@ -2923,19 +2984,19 @@
     <context>
         <name>StatusBlock</name>
         <message>
-            <source>Demo fleet</source>
+            <source>Demo</source>
             <translation>演示环境</translation>
         </message>
         <message>
             <source>%1 (leader %2)</source>
-            <translation>%1（领导节点 %2）</translation>
+            <translation>%1（Leader %2）</translation>
         </message>
         <message>
-            <source>live, heard %1</source>
+            <source>updated %1</source>
             <translation>实时，%1更新</translation>
         </message>
         <message>
-            <source>no news since %1</source>
+            <source>no update since %1</source>
             <translation>自 %1 起没有更新</translation>
         </message>
     </context>
@@ -2952,7 +3013,7 @@
             </translation>
         </message>
         <message>
-            <source>Tag, as in backup or role=etl</source>
+            <source>Tag, e.g. backup or role=etl</source>
             <translation>标签，例如 backup 或 role=etl</translation>
         </message>
         <message>
@@ -2964,8 +3025,8 @@
             <translation>删除此标签</translation>
         </message>
         <message>
-            <source>No tags yet. Baton decides nothing by tags: they are for you, your scripts and searches.</source>
-            <translation>还没有标签。Baton 不根据标签做任何决定：标签供你、你的脚本和搜索使用。</translation>
+            <source>No tags yet. Tags are for your scripts and searches.</source>
+            <translation>暂无标签。标签可供脚本和搜索使用。</translation>
         </message>
     </context>
     <context>
@@ -2975,8 +3036,8 @@
             <translation>%3，%1 接替了 %2。</translation>
         </message>
         <message>
-            <source>%1 is dead too. Its failover waits until this one is acknowledged.</source>
-            <translation>%1 也宕机了。在确认本次切换之前，它的故障切换被暂缓。</translation>
+            <source>%1 is down too. Its failover is blocked until this one is acknowledged.</source>
+            <translation>%1 也已宕机。确认本次切换之前，不会对其执行故障切换。</translation>
         </message>
         <message numerus="yes">
             <source>%n more</source>
@@ -2993,7 +3054,7 @@
             <translation>关闭</translation>
         </message>
         <message>
-            <source>Planned switch: %1 took over from %2 %3.</source>
+            <source>Switchover: %1 took over from %2 %3.</source>
             <translation>计划内切换：%1 在 %3接替了 %2。</translation>
         </message>
         <message>
@@ -3008,45 +3069,45 @@
     <context>
         <name>TendingDialog</name>
         <message>
-            <source>Replication and logs of %1</source>
-            <translation>%1 的复制与日志</translation>
+            <source>Replication commands for %1</source>
+            <translation>%1 的复制操作</translation>
         </message>
         <message>
-            <source>Delay (s)</source>
+            <source>SQL delay (s)</source>
             <translation>延迟复制（秒）</translation>
         </message>
         <message>
-            <source>Look it up</source>
-            <translation>查询</translation>
+            <source>Search binlogs</source>
+            <translation>搜索 binlog</translation>
         </message>
         <message>
-            <source>Newest Pseudo-GTID entry</source>
+            <source>Last Pseudo-GTID entry</source>
             <translation>最新的 Pseudo-GTID 条目</translation>
         </message>
         <message>
-            <source>Logs with errant transactions</source>
-            <translation>含有异常事务的日志</translation>
+            <source>Locate errant transactions</source>
+            <translation>定位异常事务</translation>
         </message>
         <message>
-            <source>Asking…</source>
-            <translation>正在查询…</translation>
+            <source>Loading…</source>
+            <translation>正在加载…</translation>
         </message>
     </context>
     <context>
         <name>ThemeButton</name>
         <message>
-            <source>Light colours</source>
+            <source>Light theme</source>
             <translation>浅色主题</translation>
         </message>
         <message>
-            <source>Dark colours</source>
+            <source>Dark theme</source>
             <translation>深色主题</translation>
         </message>
     </context>
     <context>
         <name>TimeTravelView</name>
         <message>
-            <source>As it was at %1</source>
+            <source>As of %1</source>
             <translation>%1 时的状态</translation>
         </message>
         <message>
@@ -3054,11 +3115,11 @@
             <translation>停止比较</translation>
         </message>
         <message>
-            <source>Compare with this moment</source>
+            <source>Compare with this time</source>
             <translation>与此时刻比较</translation>
         </message>
         <message>
-            <source>Then choose another moment</source>
+            <source>Then choose another time</source>
             <translation>然后选择另一个时刻</translation>
         </message>
         <message>
@@ -3070,19 +3131,19 @@
             <translation>到 %1 为止的变化：</translation>
         </message>
         <message>
-            <source>Nothing.</source>
-            <translation>无。</translation>
+            <source>No changes.</source>
+            <translation>没有变化。</translation>
         </message>
         <message>
-            <source>Nothing is recorded yet.</source>
+            <source>No history yet.</source>
             <translation>还没有记录。</translation>
         </message>
         <message>
-            <source>The change before</source>
+            <source>Previous change</source>
             <translation>上一次变化</translation>
         </message>
         <message>
-            <source>The next change</source>
+            <source>Next change</source>
             <translation>下一次变化</translation>
         </message>
         <message>
@@ -3090,28 +3151,28 @@
             <translation>转到某个时间</translation>
         </message>
         <message>
-            <source>Back to now</source>
-            <translation>回到现在</translation>
+            <source>Back to live view</source>
+            <translation>返回实时状态</translation>
         </message>
         <message>
-            <source>not watched</source>
+            <source>not monitored</source>
             <translation>未监控</translation>
         </message>
         <message>
-            <source>without a master</source>
+            <source>no master</source>
             <translation>没有主库</translation>
         </message>
         <message>
-            <source>below %1</source>
-            <translation>位于 %1 之下</translation>
+            <source>replica of %1</source>
+            <translation>%1 的从库</translation>
         </message>
         <message>
             <source>read-only</source>
             <translation>只读</translation>
         </message>
         <message>
-            <source>takes writes</source>
-            <translation>接受写入</translation>
+            <source>writable</source>
+            <translation>可写</translation>
         </message>
     </context>
     <context>
@@ -3129,19 +3190,19 @@
             <translation>只读</translation>
         </message>
         <message>
-            <source>As it was at %1</source>
+            <source>As of %1</source>
             <translation>%1 时的状态</translation>
         </message>
     </context>
     <context>
         <name>TopologyPage</name>
         <message>
-            <source>%1 would take over</source>
-            <translation>%1 将接替</translation>
+            <source>candidate %1</source>
+            <translation>候选主库 %1</translation>
         </message>
         <message>
-            <source>no replica would take over</source>
-            <translation>没有服务器可以接替</translation>
+            <source>not ready for failover</source>
+            <translation>故障切换未就绪</translation>
         </message>
         <message>
             <source>Topology</source>
@@ -3166,20 +3227,20 @@
             <translation>主库 %1</translation>
         </message>
         <message>
-            <source>worst lag %1</source>
+            <source>max lag %1</source>
             <translation>最大延迟 %1</translation>
         </message>
         <message>
-            <source>recovers by itself</source>
-            <translation>自动恢复</translation>
+            <source>automatic failover</source>
+            <translation>自动故障切换</translation>
         </message>
         <message>
-            <source>recovery by hand</source>
-            <translation>手动恢复</translation>
+            <source>manual failover</source>
+            <translation>手动故障切换</translation>
         </message>
         <message>
-            <source>Time travel</source>
-            <translation>历史回看</translation>
+            <source>Topology history</source>
+            <translation>拓扑历史</translation>
         </message>
         <message>
             <source>Fail over now…</source>
@@ -3205,8 +3266,8 @@
             <translation>未恢复</translation>
         </message>
         <message>
-            <source>Why not?</source>
-            <translation>为什么没有执行？</translation>
+            <source>Why no failover?</source>
+            <translation>为何未切换？</translation>
         </message>
     </context>
     <context>
@@ -3216,24 +3277,24 @@
             <translation>视图</translation>
         </message>
         <message>
-            <source>Colours by data centre</source>
+            <source>Colour by data centre</source>
             <translation>按数据中心着色</translation>
         </message>
         <message>
-            <source>Hide the names in the drawing</source>
-            <translation>隐藏图中的名称</translation>
+            <source>Hide server names</source>
+            <translation>隐藏服务器名称</translation>
         </message>
         <message>
-            <source>Save the drawing as PNG</source>
-            <translation>将图保存为 PNG</translation>
+            <source>Export the view as PNG</source>
+            <translation>将当前画面导出为 PNG</translation>
         </message>
         <message>
-            <source>Save the whole cluster as SVG</source>
-            <translation>将整个集群保存为 SVG</translation>
+            <source>Export the cluster as SVG</source>
+            <translation>将集群导出为 SVG</translation>
         </message>
         <message>
-            <source>Save it as PDF, to print</source>
-            <translation>保存为 PDF 以便打印</translation>
+            <source>Export the cluster as PDF</source>
+            <translation>将集群导出为 PDF</translation>
         </message>
     </context>
     <context>
@@ -3243,19 +3304,19 @@
             <translation>窗口</translation>
         </message>
         <message>
-            <source>Another service in a new window</source>
-            <translation>在新窗口中连接另一个服务</translation>
+            <source>New window</source>
+            <translation>新窗口</translation>
         </message>
         <message>
-            <source>Notify on the desktop</source>
+            <source>Desktop notifications</source>
             <translation>显示桌面通知</translation>
         </message>
     </context>
     <context>
         <name>WitnessPart</name>
         <message>
-            <source>Witnesses</source>
-            <translation>见证者</translation>
+            <source>Confirming replicas</source>
+            <translation>从库探测结果</translation>
         </message>
     </context>
     <context>
@@ -3293,7 +3354,7 @@
             <translation>正在连接</translation>
         </message>
         <message>
-            <source>not replicating</source>
+            <source>replication stopped</source>
             <translation>复制已停止</translation>
         </message>
         <message>
@@ -3301,24 +3362,24 @@
             <translation>不可达</translation>
         </message>
         <message>
-            <source>hanging</source>
-            <translation>挂起</translation>
+            <source>unresponsive</source>
+            <translation>无响应</translation>
         </message>
         <message>
-            <source>refuses Baton</source>
-            <translation>拒绝 Baton 访问</translation>
+            <source>login refused</source>
+            <translation>登录被拒</translation>
         </message>
         <message>
             <source>never seen</source>
             <translation>从未响应</translation>
         </message>
         <message>
-            <source>the last check failed</source>
-            <translation>最近一次检查失败</translation>
+            <source>last probe failed</source>
+            <translation>最近一次探测失败</translation>
         </message>
         <message>
-            <source>not checked recently</source>
-            <translation>近期未检查</translation>
+            <source>not probed recently</source>
+            <translation>近期未探测</translation>
         </message>
         <message>
             <source>replication lag</source>
@@ -3333,92 +3394,88 @@
             <translation>组成员不在线</translation>
         </message>
         <message>
-            <source>A recovery may begin</source>
-            <translation>可以开始恢复</translation>
+            <source>Recovery can start</source>
+            <translation>可以开始切换</translation>
         </message>
         <message>
-            <source>No recovery exists for this</source>
-            <translation>此情况没有对应的恢复</translation>
+            <source>No automatic recovery for this problem</source>
+            <translation>此问题无法自动恢复</translation>
         </message>
         <message>
-            <source>Held: in downtime</source>
-            <translation>暂缓：处于维护窗口</translation>
+            <source>Blocked: in downtime</source>
+            <translation>已阻止：处于维护窗口</translation>
         </message>
         <message>
-            <source>Held: in maintenance</source>
-            <translation>暂缓：处于维护锁定</translation>
+            <source>Blocked: in maintenance</source>
+            <translation>已阻止：处于维护锁定</translation>
         </message>
         <message>
-            <source>Held: this node does not lead</source>
-            <translation>暂缓：本节点不是领导节点</translation>
+            <source>Blocked: this node is not the leader</source>
+            <translation>已阻止：本节点不是 Leader</translation>
         </message>
         <message>
-            <source>Held: the backend is away</source>
-            <translation>暂缓：后端存储不可用</translation>
+            <source>Blocked: backend unavailable</source>
+            <translation>已阻止：后端存储不可用</translation>
         </message>
         <message>
-            <source>Held: recoveries are switched off</source>
-            <translation>暂缓：恢复已全局关闭</translation>
+            <source>Failover is disabled globally</source>
+            <translation>故障切换已全局关闭</translation>
         </message>
         <message>
-            <source>Held: no filter names this cluster</source>
-            <translation>暂缓：过滤规则未包含此集群</translation>
+            <source>Automatic failover is off</source>
+            <translation>自动故障切换已关闭</translation>
         </message>
         <message>
-            <source>Held: the evidence is lacking</source>
-            <translation>暂缓：证据不足</translation>
+            <source>Blocked: failure not confirmed</source>
+            <translation>已阻止：故障未确认</translation>
         </message>
         <message>
-            <source>Waiting for confirmation</source>
-            <translation>等待确认</translation>
+            <source>Confirming the failure</source>
+            <translation>正在确认故障</translation>
         </message>
         <message>
             <source>A recovery is running</source>
-            <translation>正在恢复</translation>
+            <translation>正在切换</translation>
         </message>
         <message>
-            <source>Held: recovered a short while ago</source>
-            <translation>暂缓：不久前刚恢复过</translation>
+            <source>Blocked: recent recovery (anti-flapping)</source>
+            <translation>已阻止：近期已切换（防止反复切换）</translation>
         </message>
         <message>
-            <source>Held: no replica can take over</source>
-            <translation>暂缓：没有可接替的服务器</translation>
+            <source>Blocked: no candidate</source>
+            <translation>已阻止：没有候选主库</translation>
         </message>
         <message>
             <source>Shadow mode: the plan is only recorded</source>
-            <translation>影子模式：仅记录计划</translation>
+            <translation>影子模式：仅记录方案</translation>
         </message>
         <message>
-            <source>Held</source>
-            <translation>暂缓</translation>
+            <source>Blocked</source>
+            <translation>已阻止</translation>
         </message>
         <message>
-            <source>reports it down</source>
-            <translation>证实已失效</translation>
+            <source>master is down</source>
+            <translation>主库已宕机</translation>
         </message>
         <message>
-            <source>reports it up</source>
-            <translation>证实仍存活</translation>
+            <source>master is up</source>
+            <translation>主库存活</translation>
         </message>
         <message>
             <source>receives nothing</source>
             <translation>未收到任何数据</translation>
         </message>
         <message>
-            <source>cannot tell</source>
-            <translation>无法作证</translation>
+            <source>inconclusive</source>
+            <translation>无法判断</translation>
         </message>
         <message>
-            <source>not asked yet</source>
-            <translation>尚未询问</translation>
+            <source>not probed yet</source>
+            <translation>尚未探测</translation>
         </message>
         <message>
-            <source>does not answer</source>
-            <translation>没有响应</translation>
-        </message>
-        <message>
-            <source>excused</source>
-            <translation>免于询问</translation>
+            <source>not counted</source>
+            <translation>不计入</translation>
         </message>
         <message>
             <source>other</source>
@@ -3449,55 +3506,55 @@
             <translation>已停止</translation>
         </message>
         <message>
-            <source>must be promoted</source>
+            <source>must</source>
             <translation>必须提升</translation>
         </message>
         <message>
-            <source>preferred</source>
+            <source>prefer</source>
             <translation>优先</translation>
         </message>
         <message>
-            <source>rather not</source>
+            <source>prefer not</source>
             <translation>尽量不提升</translation>
         </message>
         <message>
-            <source>never</source>
-            <translation>不提升</translation>
+            <source>must not</source>
+            <translation>禁止提升</translation>
         </message>
         <message>
-            <source>'%1' is no address. Write host:port, or a URL.</source>
+            <source>'%1' is not a valid address. Enter host:port or a URL.</source>
             <translation>“%1”不是有效地址。请输入 主机:端口 或 URL。</translation>
         </message>
         <message>
-            <source>The host of '%1' is unknown.</source>
-            <translation>找不到“%1”的主机。</translation>
+            <source>Cannot resolve the host of '%1'.</source>
+            <translation>无法解析“%1”的主机名。</translation>
         </message>
         <message>
-            <source>Nothing listens at '%1'. Is the service running?</source>
-            <translation>“%1”没有服务在监听。服务是否已启动？</translation>
+            <source>Connection to '%1' refused. Is the service running?</source>
+            <translation>连接“%1”被拒绝。服务是否已启动？</translation>
         </message>
         <message>
-            <source>'%1' did not answer in time.</source>
-            <translation>“%1”未在限定时间内响应。</translation>
+            <source>Connection to '%1' timed out.</source>
+            <translation>连接“%1”超时。</translation>
         </message>
         <message>
-            <source>The service wants a user and a password.</source>
-            <translation>服务需要用户名和密码。</translation>
+            <source>The service requires a valid user and password.</source>
+            <translation>需要有效的用户和密码。</translation>
         </message>
         <message>
-            <source>This user may not read from the service.</source>
+            <source>This user has no read permission.</source>
             <translation>该用户无权读取此服务。</translation>
         </message>
         <message>
-            <source>Something answers at '%1', but it is no Baton.</source>
+            <source>'%1' is not a Baton service.</source>
             <translation>“%1”有响应，但不是 Baton 服务。</translation>
         </message>
         <message>
-            <source>The encrypted connection failed: the certificate does not hold.</source>
-            <translation>加密连接失败：证书无效。</translation>
+            <source>The TLS connection failed. Check the certificate.</source>
+            <translation>TLS 连接失败，请检查证书。</translation>
         </message>
         <message>
-            <source>The service has no place for another reader.</source>
+            <source>The service has too many connections.</source>
             <translation>服务的连接数已满。</translation>
         </message>
         <message>
@@ -3505,67 +3562,63 @@
             <translation>服务已停止。</translation>
         </message>
         <message>
-            <source>The connection broke.</source>
+            <source>The connection was lost.</source>
             <translation>连接已断开。</translation>
         </message>
         <message>
-            <source>The service sends a feed that this console does not know. Use a console of the service's version.</source>
+            <source>This console is not compatible with the service. Use a console of the same version.</source>
             <translation>服务发送的数据流与此控制台不兼容。请使用与服务版本一致的控制台。</translation>
         </message>
         <message>
-            <source>The service asks %1 for its master and its replicas.</source>
-            <translation>服务正在向 %1 询问其主库和从库。</translation>
+            <source>Discovering %1…</source>
+            <translation>正在发现 %1…</translation>
         </message>
         <message>
-            <source>%1 answered. What it replicates with follows by itself.</source>
-            <translation>%1 已应答。与之复制的服务器会自动找到。</translation>
+            <source>Found %1. Its master and replicas are discovered automatically.</source>
+            <translation>已找到 %1，将自动发现其主库和从库。</translation>
         </message>
         <message>
-            <source>'%1' is no server. Write host or host:port.</source>
-            <translation>“%1”不是服务器。请写 主机 或 主机:端口。</translation>
+            <source>'%1' is not a valid server address. Enter host or host:port.</source>
+            <translation>“%1”不是有效的服务器地址。请输入 host 或 host:port。</translation>
         </message>
         <message>
-            <source>The service takes no changes here: it is read-only, or this user may only read.</source>
-            <translation>服务不接受更改：它是只读的，或此用户只能读取。</translation>
+            <source>Permission denied: your user or the service is read-only.</source>
+            <translation>权限不足：当前用户或服务为只读。</translation>
         </message>
         <message>
-            <source>The service could not be asked.</source>
-            <translation>无法向服务发出请求。</translation>
+            <source>The service is unreachable.</source>
+            <translation>无法连接服务。</translation>
         </message>
         <message>
-            <source>The service could not read %1.</source>
-            <translation>服务无法读取 %1。</translation>
+            <source>The service could not probe %1.</source>
+            <translation>服务无法探测 %1。</translation>
         </message>
         <message>
-            <source>The demo fleet is recorded: there is no service that could ask a server.</source>
-            <translation>演示环境使用录制的数据：没有可以询问服务器的服务。</translation>
+            <source>Not available in the demo.</source>
+            <translation>演示环境不支持此操作。</translation>
         </message>
         <message>
-            <source>Successor not known</source>
-            <translation>尚不清楚谁会接替</translation>
+            <source>Failover readiness unknown</source>
+            <translation>故障切换就绪状态未知</translation>
         </message>
         <message>
-            <source>No replica would take over</source>
-            <translation>没有服务器可以接替</translation>
+            <source>Not ready for failover</source>
+            <translation>故障切换未就绪</translation>
         </message>
         <message>
-            <source>The next failover is held up</source>
-            <translation>下一次故障切换被暂缓</translation>
+            <source>The next failover is blocked</source>
+            <translation>下一次故障切换被阻止</translation>
         </message>
         <message>
-            <source>Recoveries are switched off</source>
-            <translation>自动恢复已关闭</translation>
-        </message>
-        <message>
-            <source>No master takes writes</source>
+            <source>No writable master</source>
             <translation>没有可写入的主库</translation>
         </message>
         <message>
-            <source>No news from Baton</source>
-            <translation>没有 Baton 的消息</translation>
+            <source>Connection to Baton lost</source>
+            <translation>与 Baton 的连接已断开</translation>
         </message>
         <message>
-            <source>Baton itself is not well</source>
+            <source>Baton is unhealthy</source>
             <translation>Baton 自身状态异常</translation>
         </message>
         <message>
@@ -3582,7 +3635,7 @@
         </message>
         <message>
             <source>Recoveries</source>
-            <translation>恢复记录</translation>
+            <translation>切换记录</translation>
         </message>
         <message>
             <source>Audit</source>
@@ -3593,11 +3646,11 @@
             <translation>节点</translation>
         </message>
         <message>
-            <source>Your user may only read, or the service is read-only.</source>
-            <translation>你的用户只能读取，或者服务是只读的。</translation>
+            <source>Your user or the service is read-only.</source>
+            <translation>当前用户或服务为只读。</translation>
         </message>
         <message>
-            <source>Planned switch</source>
+            <source>Switchover</source>
             <translation>计划内切换</translation>
         </message>
         <message>
@@ -3613,8 +3666,8 @@
             <translation>维护锁定</translation>
         </message>
         <message>
-            <source>takes writes</source>
-            <translation>接受写入</translation>
+            <source>writable</source>
+            <translation>可写</translation>
         </message>
         <message>
             <source>delayed by %1</source>
@@ -3625,7 +3678,7 @@
             <translation>只读</translation>
         </message>
         <message>
-            <source>The desktop's keyring is locked or missing, so the password has to be typed: %1</source>
+            <source>The keyring is locked or unavailable, so you must enter the password: %1</source>
             <translation>桌面密钥环已锁定或不存在，需要手动输入密码：%1</translation>
         </message>
         <message>
@@ -3652,35 +3705,43 @@
             <source>partly done</source>
             <translation>部分完成</translation>
         </message>
+        <message>
+            <source>SQL thread stopped</source>
+            <translation>SQL 线程已停止</translation>
+        </message>
+        <message>
+            <source>IO thread stopped</source>
+            <translation>IO 线程已停止</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
         <message>
-            <source>What you see is as it was at %1.</source>
+            <source>Showing the state as of %1.</source>
             <translation>当前显示的是 %1 时的状态。</translation>
         </message>
         <message>
-            <source>Next attempt in %1.</source>
+            <source>Retrying in %1.</source>
             <translation>%1后重试。</translation>
         </message>
         <message>
-            <source>Try now</source>
+            <source>Retry now</source>
             <translation>立即重试</translation>
         </message>
         <message>
-            <source>Automatic recoveries are switched off for all clusters.</source>
-            <translation>所有集群的自动恢复均已关闭。</translation>
+            <source>Automatic failover is disabled for all clusters.</source>
+            <translation>所有集群的自动故障切换均已关闭。</translation>
         </message>
         <message>
-            <source>This node of the service is not healthy.</source>
+            <source>This Baton node is unhealthy.</source>
             <translation>此服务节点状态异常。</translation>
         </message>
         <message>
-            <source>This node of the service is not healthy: %1</source>
+            <source>This Baton node is unhealthy: %1</source>
             <translation>此服务节点状态异常：%1</translation>
         </message>
         <message>
-            <source>Switch on…</source>
+            <source>Enable…</source>
             <translation>开启…</translation>
         </message>
         <message>
@@ -3692,7 +3753,7 @@
             <translation>关闭</translation>
         </message>
         <message>
-            <source>Raft nodes that are down or not healthy: %1</source>
+            <source>Raft nodes that are down or unhealthy: %1</source>
             <translation>已停止或状态异常的 raft 节点：%1</translation>
         </message>
     </context>

@@ -5,11 +5,11 @@
         <name>AcknowledgeDialog</name>
         <message>
             <source>Acknowledge the recovery of %1</source>
-            <translation>確認 %1 的復原</translation>
+            <translation>確認 %1 的切換紀錄</translation>
         </message>
         <message>
-            <source>Until somebody acknowledges it, or RecoveryPeriodBlockSeconds are over, it holds up the next recovery of its cluster.</source>
-            <translation>在有人確認之前，或在 RecoveryPeriodBlockSeconds 過去之前，它會暫緩所在叢集的下一次復原。</translation>
+            <source>This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
+            <translation>在確認或超過 RecoveryPeriodBlockSeconds 之前，本次切換可能阻止該叢集的下一次容錯移轉。</translation>
         </message>
         <message>
             <source>Reason</source>
@@ -30,19 +30,19 @@
     <context>
         <name>Acts</name>
         <message>
-            <source>The server does not answer.</source>
-            <translation>伺服器沒有回應。</translation>
+            <source>The server is unreachable.</source>
+            <translation>伺服器無法連線。</translation>
         </message>
         <message>
-            <source>It has no master.</source>
-            <translation>它沒有主節點。</translation>
+            <source>This server is not a replica.</source>
+            <translation>此伺服器不是副本。</translation>
         </message>
         <message>
-            <source>It replicates already.</source>
-            <translation>它已經在複寫。</translation>
+            <source>Replication is already running.</source>
+            <translation>複寫已在執行。</translation>
         </message>
         <message>
-            <source>It is stopped already.</source>
+            <source>Replication is already stopped.</source>
             <translation>複寫已經停止。</translation>
         </message>
         <message>
@@ -50,24 +50,24 @@
             <translation>沒有失敗的交易。</translation>
         </message>
         <message>
-            <source>It uses GTID already.</source>
-            <translation>它已經使用 GTID。</translation>
+            <source>GTID is already in use.</source>
+            <translation>已在使用 GTID。</translation>
         </message>
         <message>
-            <source>It uses coordinates already.</source>
-            <translation>它已經使用記錄檔位置。</translation>
+            <source>Binlog positions are already in use.</source>
+            <translation>已在使用 binlog 位置複寫。</translation>
         </message>
         <message>
-            <source>It is so already.</source>
+            <source>Already set.</source>
             <translation>已經是這個狀態。</translation>
         </message>
         <message>
-            <source>It writes no binary log.</source>
-            <translation>它不寫入二進位記錄檔。</translation>
+            <source>Binary logging is off.</source>
+            <translation>未開啟 binlog。</translation>
         </message>
         <message>
-            <source>It has no errant transactions.</source>
-            <translation>它沒有異常交易。</translation>
+            <source>No errant transactions.</source>
+            <translation>沒有異常交易。</translation>
         </message>
     </context>
     <context>
@@ -77,8 +77,8 @@
             <translation>變更別名</translation>
         </message>
         <message>
-            <source>Filters for recoveries and applications may know the cluster by its alias. Enter changes it.</source>
-            <translation>復原的篩選條件和應用程式可能靠別名識別此叢集。按 Enter 變更。</translation>
+            <source>Failover filters and applications may depend on the alias. Press Enter to save.</source>
+            <translation>容錯移轉的篩選規則和應用程式可能依賴此別名。按 Enter 儲存。</translation>
         </message>
     </context>
     <context>
@@ -92,24 +92,24 @@
             <translation>伺服器、使用者或命令</translation>
         </message>
         <message>
-            <source>Save what is listed as a table</source>
-            <translation>將列出的內容儲存為表格</translation>
+            <source>Export the list as CSV</source>
+            <translation>將清單匯出為 CSV</translation>
         </message>
         <message>
-            <source>Nothing was done yet.</source>
-            <translation>還沒有任何操作。</translation>
+            <source>No audit entries yet.</source>
+            <translation>尚無稽核紀錄。</translation>
         </message>
         <message>
-            <source>Nothing has these words.</source>
-            <translation>沒有包含這些字詞的項目。</translation>
+            <source>No matches.</source>
+            <translation>沒有符合的結果。</translation>
         </message>
         <message>
-            <source>Older entries are left out.</source>
+            <source>Older entries are not shown.</source>
             <translation>更早的項目未列出。</translation>
         </message>
         <message>
-            <source>Downtimes and other marks are listed only if the service has AuditToBackendDB set.</source>
-            <translation>只有服務設定了 AuditToBackendDB，才會列出維護時段和其他標記。</translation>
+            <source>Downtimes, tags and promotion rules are listed only if AuditToBackendDB is set.</source>
+            <translation>啟用 AuditToBackendDB 後，才會列出維護時段、標籤和提升規則。</translation>
         </message>
         <message>
             <source>an operator</source>
@@ -128,12 +128,12 @@
             <translation>失敗</translation>
         </message>
         <message>
-            <source>taken back</source>
-            <translation>已撤銷</translation>
+            <source>rolled back</source>
+            <translation>已回復</translation>
         </message>
         <message>
-            <source>only recorded</source>
-            <translation>僅記錄</translation>
+            <source>dry run</source>
+            <translation>試執行</translation>
         </message>
         <message>
             <source>Time</source>
@@ -160,23 +160,52 @@
             <translation>叢集</translation>
         </message>
         <message>
-            <source>Outcome</source>
+            <source>Result</source>
             <translation>結果</translation>
         </message>
         <message>
-            <source>Text</source>
-            <translation>內容</translation>
+            <source>Details</source>
+            <translation>詳細資料</translation>
         </message>
     </context>
     <context>
         <name>CandidatesPart</name>
         <message>
-            <source>Possible successors</source>
-            <translation>誰可以接替</translation>
+            <source>Candidates</source>
+            <translation>候選主節點</translation>
         </message>
         <message>
             <source>%1. %2</source>
             <translation>%1. %2</translation>
+        </message>
+    </context>
+    <context>
+        <name>CheckupPart</name>
+        <message>
+            <source>Critical</source>
+            <translation>嚴重</translation>
+        </message>
+        <message>
+            <source>Warning</source>
+            <translation>警告</translation>
+        </message>
+        <message>
+            <source>Info</source>
+            <translation>提示</translation>
+        </message>
+        <message numerus="yes">
+            <source>%1 and %n more</source>
+            <translation>
+                <numerusform>%1 和另外 %n 部</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Check-up</source>
+            <translation>設定檢查</translation>
+        </message>
+        <message>
+            <source>Copy the remedy</source>
+            <translation>複製修正方法</translation>
         </message>
     </context>
     <context>
@@ -190,12 +219,12 @@
             <translation>伺服器</translation>
         </message>
         <message>
-            <source>Worst lag</source>
+            <source>Max lag</source>
             <translation>最大延遲</translation>
         </message>
         <message>
-            <source>Automatic recovery</source>
-            <translation>自動復原</translation>
+            <source>Automatic failover</source>
+            <translation>自動容錯移轉</translation>
         </message>
         <message>
             <source>on</source>
@@ -215,7 +244,7 @@
         </message>
         <message>
             <source>recovering</source>
-            <translation>復原中</translation>
+            <translation>正在切換</translation>
         </message>
         <message numerus="yes">
             <source>%n unreachable</source>
@@ -245,28 +274,28 @@
     <context>
         <name>ClusterInspector</name>
         <message>
-            <source>If the master dies now</source>
-            <translation>如果主節點現在失效</translation>
+            <source>If the master fails now</source>
+            <translation>如果主節點現在當機</translation>
         </message>
         <message>
-            <source>Takes over</source>
-            <translation>接替者</translation>
+            <source>New master</source>
+            <translation>新主節點</translation>
         </message>
         <message>
-            <source>no replica</source>
-            <translation>無</translation>
+            <source>no candidate</source>
+            <translation>無候選主節點</translation>
         </message>
         <message>
-            <source>Without writes</source>
-            <translation>無法寫入的時間</translation>
+            <source>Write outage</source>
+            <translation>寫入中斷時間</translation>
         </message>
         <message>
             <source>%1, at worst %2</source>
             <translation>%1，最長 %2</translation>
         </message>
         <message>
-            <source>The last writes</source>
-            <translation>最後的寫入</translation>
+            <source>Latest commits</source>
+            <translation>最新提交的交易</translation>
         </message>
         <message>
             <source>may be lost</source>
@@ -277,12 +306,12 @@
             <translation>已在副本上</translation>
         </message>
         <message>
-            <source>Draw it</source>
-            <translation>繪製拓撲</translation>
+            <source>Show topology</source>
+            <translation>檢視拓撲</translation>
         </message>
         <message>
-            <source>Facts</source>
-            <translation>基本資料</translation>
+            <source>Status</source>
+            <translation>狀態</translation>
         </message>
         <message>
             <source>Domain</source>
@@ -297,43 +326,43 @@
             <translation>主節點</translation>
         </message>
         <message>
-            <source>Worst lag</source>
+            <source>Max lag</source>
             <translation>最大延遲</translation>
         </message>
         <message>
-            <source>A dead master</source>
-            <translation>主節點故障時</translation>
+            <source>Master failover</source>
+            <translation>主節點容錯移轉</translation>
         </message>
         <message>
-            <source>is replaced automatically</source>
-            <translation>自動移轉</translation>
+            <source>automatic</source>
+            <translation>自動</translation>
         </message>
         <message>
-            <source>is replaced by hand</source>
-            <translation>手動移轉</translation>
+            <source>manual</source>
+            <translation>手動</translation>
         </message>
         <message>
-            <source>A dead intermediate master</source>
-            <translation>中繼主節點故障時</translation>
+            <source>Intermediate master failover</source>
+            <translation>中繼主節點容錯移轉</translation>
         </message>
         <message>
             <source>Problems</source>
             <translation>問題</translation>
         </message>
         <message>
-            <source>Nothing is wrong.</source>
-            <translation>一切正常。</translation>
+            <source>No problems.</source>
+            <translation>沒有問題。</translation>
         </message>
         <message>
             <source>Recoveries</source>
-            <translation>復原紀錄</translation>
+            <translation>切換紀錄</translation>
         </message>
     </context>
     <context>
         <name>ClusterSwitch</name>
         <message>
-            <source>Draw another cluster</source>
-            <translation>繪製其他叢集</translation>
+            <source>Open another cluster</source>
+            <translation>開啟其他叢集</translation>
         </message>
     </context>
     <context>
@@ -345,8 +374,8 @@
             </translation>
         </message>
         <message>
-            <source>by hand</source>
-            <translation>手動復原</translation>
+            <source>manual</source>
+            <translation>手動切換</translation>
         </message>
     </context>
     <context>
@@ -356,7 +385,7 @@
             <translation>叢集</translation>
         </message>
         <message numerus="yes">
-            <source>%n in all</source>
+            <source>%n total</source>
             <translation>
                 <numerusform>共 %n 個</numerusform>
             </translation>
@@ -366,32 +395,32 @@
             <translation>%1 / %2</translation>
         </message>
         <message>
-            <source>Server</source>
-            <translation>伺服器</translation>
+            <source>Add cluster</source>
+            <translation>新增叢集</translation>
         </message>
         <message>
-            <source>Tell Baton one server of another cluster</source>
-            <translation>告訴 Baton 另一個叢集中的一部伺服器</translation>
+            <source>Discover a cluster from one of its servers</source>
+            <translation>透過其中一部伺服器探索叢集</translation>
         </message>
         <message>
             <source>Filter</source>
             <translation>篩選</translation>
         </message>
         <message>
-            <source>No cluster fits the filter</source>
+            <source>No cluster matches the filter</source>
             <translation>沒有符合條件的叢集</translation>
         </message>
         <message>
-            <source>The filter looks at names, aliases, domains and hosts.</source>
+            <source>The filter searches names, aliases, domains and hosts.</source>
             <translation>篩選範圍包含名稱、別名、網域與主機。</translation>
         </message>
         <message>
-            <source>Tell Baton one server</source>
-            <translation>告訴 Baton 一部伺服器</translation>
+            <source>Add your first cluster</source>
+            <translation>新增第一個叢集</translation>
         </message>
         <message>
-            <source>It finds the others by asking that one for its master and its replicas.</source>
-            <translation>它會向這部伺服器詢問主節點與副本，藉此找出其餘的伺服器。</translation>
+            <source>Enter one server. Baton discovers its master and replicas.</source>
+            <translation>輸入一部伺服器，Baton 會自動探索其主節點和副本。</translation>
         </message>
     </context>
     <context>
@@ -401,8 +430,8 @@
             <translation>維護時段…</translation>
         </message>
         <message>
-            <source>Promotion…</source>
-            <translation>提升…</translation>
+            <source>Promotion rule…</source>
+            <translation>提升規則…</translation>
         </message>
         <message>
             <source>Tags…</source>
@@ -421,20 +450,20 @@
             <translation>移動其副本…</translation>
         </message>
         <message>
-            <source>Make it the master…</source>
-            <translation>設為主節點…</translation>
+            <source>Promote (switchover)…</source>
+            <translation>提升為主節點（計畫性切換）…</translation>
         </message>
         <message>
-            <source>Replication and logs…</source>
-            <translation>複寫與記錄檔…</translation>
+            <source>Replication commands…</source>
+            <translation>複寫操作…</translation>
         </message>
         <message>
             <source>Sessions…</source>
             <translation>工作階段…</translation>
         </message>
         <message>
-            <source>Who changed it</source>
-            <translation>誰變更過它</translation>
+            <source>Audit log</source>
+            <translation>稽核紀錄</translation>
         </message>
         <message>
             <source>Undo last change…</source>
@@ -449,30 +478,62 @@
             <translation>複製名稱</translation>
         </message>
         <message>
-            <source>Time travel</source>
-            <translation>歷史回溯</translation>
+            <source>Topology history</source>
+            <translation>拓撲歷史</translation>
         </message>
         <message>
-            <source>Switch automatic recoveries on or off…</source>
-            <translation>開啟或關閉自動復原…</translation>
+            <source>Enable or disable automatic failover…</source>
+            <translation>開啟或關閉自動容錯移轉…</translation>
         </message>
         <message>
-            <source>Dark or light</source>
-            <translation>深色或淺色</translation>
+            <source>Dark or light theme</source>
+            <translation>深色或淺色主題</translation>
         </message>
         <message>
-            <source>Another service in a new window</source>
-            <translation>在新視窗中連線另一個服務</translation>
+            <source>New window</source>
+            <translation>新視窗</translation>
+        </message>
+        <message>
+            <source>Go to the replica with the highest lag</source>
+            <translation>前往延遲最大的副本</translation>
+        </message>
+        <message>
+            <source>%1: %2…</source>
+            <translation>%1：%2…</translation>
+        </message>
+        <message>
+            <source>Open a cluster first.</source>
+            <translation>請先開啟一個叢集。</translation>
+        </message>
+        <message>
+            <source>No replica reports its lag.</source>
+            <translation>沒有副本回報延遲。</translation>
+        </message>
+        <message>
+            <source>Select a server in the topology first.</source>
+            <translation>請先在拓撲中選取一部伺服器。</translation>
+        </message>
+        <message>
+            <source>Select only one server.</source>
+            <translation>請只選取一部伺服器。</translation>
+        </message>
+        <message>
+            <source>Does not apply to the selected server.</source>
+            <translation>不適用於所選的伺服器。</translation>
+        </message>
+        <message>
+            <source>Select a replica.</source>
+            <translation>請選取一個副本。</translation>
         </message>
     </context>
     <context>
         <name>ConnectPage</name>
         <message>
-            <source>Address, as in baton.example.com:3000</source>
+            <source>Address, e.g. baton.example.com:3000</source>
             <translation>位址，例如 baton.example.com:3000</translation>
         </message>
         <message>
-            <source>User, if there is one</source>
+            <source>User (optional)</source>
             <translation>使用者（選填）</translation>
         </message>
         <message>
@@ -492,19 +553,19 @@
             <translation>取消</translation>
         </message>
         <message>
-            <source>Try the demo fleet</source>
+            <source>Try the demo</source>
             <translation>試用示範環境</translation>
         </message>
         <message>
-            <source>The demo fleet is recorded: nothing is connected, and nothing can break.</source>
-            <translation>示範環境使用錄製的資料：不會連線到任何伺服器，也不會造成任何影響。</translation>
+            <source>The demo is simulated and connects to no server.</source>
+            <translation>示範環境使用模擬資料，不連線任何伺服器。</translation>
         </message>
         <message>
-            <source>Connect to a Baton service. If it has several nodes, name them all, with commas.</source>
+            <source>Connect to a Baton service. If it has several nodes, list them all, separated by commas.</source>
             <translation>連線到 Baton 服務。如有多個節點，請全部填寫，以半形逗號分隔。</translation>
         </message>
         <message>
-            <source>Take it off this list</source>
+            <source>Remove from the list</source>
             <translation>從清單中移除</translation>
         </message>
         <message>
@@ -516,7 +577,7 @@
             <translation>已存入鑰匙圈</translation>
         </message>
         <message>
-            <source>Keep the password in the desktop's keyring</source>
+            <source>Save the password in the keyring</source>
             <translation>將密碼儲存在桌面鑰匙圈中</translation>
         </message>
     </context>
@@ -527,7 +588,7 @@
             <translation>延遲趨勢</translation>
         </message>
         <message>
-            <source>Time of answer</source>
+            <source>Response time</source>
             <translation>回應時間</translation>
         </message>
         <message>
@@ -538,20 +599,20 @@
     <context>
         <name>DemoGuide</name>
         <message>
-            <source>The death is proven. The replica with the newest data applies what it has received, takes writes, and the others follow it.</source>
-            <translation>故障已證實。資料最新的副本先套用已收到的內容，再接受寫入，其他副本跟隨它。</translation>
+            <source>The failure is confirmed. The most up-to-date replica applies its relay log and is promoted. The others then replicate from it.</source>
+            <translation>故障已確認。資料最新的副本套用完 relay log 後提升為主節點，其他副本改為從它複寫。</translation>
         </message>
         <message>
-            <source>The master does not answer. Baton does not trust its own view alone: it asks the replicas whether they still reach it.</source>
-            <translation>主節點沒有回應。Baton 不只憑自己的判斷：它會詢問各副本是否還能連上主節點。</translation>
+            <source>The master is unreachable. Before a failover, Baton checks whether the replicas can still reach it.</source>
+            <translation>主節點無法連線。容錯移轉之前，Baton 會先檢查各副本是否還能連上主節點。</translation>
         </message>
         <message>
-            <source>%1 is the master now. The dead one is marked as lost, so that it takes no writes when it returns. Recoveries has each step.</source>
-            <translation>%1 現在是主節點。故障的舊主節點已標記為遺失，回來後不會接受寫入。每個步驟都在「復原」頁中。</translation>
+            <source>%1 is the new master. If the old master returns, Baton makes it read-only. The Recoveries page lists each step.</source>
+            <translation>%1 是新主節點。舊主節點重新上線後，Baton 會將其設為唯讀。各步驟見「切換紀錄」頁。</translation>
         </message>
         <message>
-            <source>This fleet is made up, and nothing can break. Drag a replica onto another server, or kill a master and watch.</source>
-            <translation>這些伺服器是虛構的，不會弄壞任何東西。把副本拖曳到另一部伺服器上，或讓一個主節點當機，看看會發生什麼。</translation>
+            <source>These servers are simulated. Drag a replica onto another server, or kill a master and watch the failover.</source>
+            <translation>這些伺服器是模擬的。把副本拖到另一部伺服器上，或讓主節點當機，觀察容錯移轉。</translation>
         </message>
         <message>
             <source>Kill the master of shop-main</source>
@@ -569,7 +630,7 @@
             <translation>卡片</translation>
         </message>
         <message>
-            <source>Chips</source>
+            <source>Compact</source>
             <translation>精簡</translation>
         </message>
         <message>
@@ -592,12 +653,12 @@
     <context>
         <name>DiscoverForm</name>
         <message>
-            <source>Server, as in db1.example.com:3306</source>
+            <source>Server, e.g. db1.example.com:3306</source>
             <translation>伺服器，例如 db1.example.com:3306</translation>
         </message>
         <message>
-            <source>Asking…</source>
-            <translation>正在詢問…</translation>
+            <source>Discovering…</source>
+            <translation>正在探索…</translation>
         </message>
         <message>
             <source>Discover</source>
@@ -656,15 +717,15 @@
             <translation>錯誤</translation>
         </message>
         <message>
-            <source>Copy code and text</source>
+            <source>Copy the error</source>
             <translation>複製錯誤碼與內容</translation>
         </message>
     </context>
     <context>
         <name>FactsPart</name>
         <message>
-            <source>Facts</source>
-            <translation>基本資料</translation>
+            <source>Status</source>
+            <translation>狀態</translation>
         </message>
         <message>
             <source>Replicates from</source>
@@ -680,7 +741,7 @@
         </message>
         <message>
             <source>Binary log</source>
-            <translation>二進位記錄檔</translation>
+            <translation>binlog</translation>
         </message>
         <message>
             <source>off</source>
@@ -703,51 +764,51 @@
             <translation>半同步（作為副本）</translation>
         </message>
         <message>
-            <source>Delay</source>
+            <source>SQL delay</source>
             <translation>延後複寫</translation>
         </message>
         <message>
-            <source>Executed</source>
+            <source>Executed position</source>
             <translation>已執行位置</translation>
         </message>
         <message>
-            <source>Own log</source>
-            <translation>本機記錄檔位置</translation>
+            <source>Binlog position</source>
+            <translation>binlog 位置</translation>
         </message>
         <message>
             <source>GTID executed</source>
             <translation>已執行 GTID</translation>
         </message>
         <message>
-            <source>Promotion</source>
+            <source>Promotion rule</source>
             <translation>提升規則</translation>
         </message>
         <message>
-            <source>Filters</source>
-            <translation>篩選規則</translation>
+            <source>Replication filters</source>
+            <translation>複寫篩選規則</translation>
         </message>
         <message>
-            <source>replicates only a part</source>
-            <translation>僅複寫部分資料</translation>
+            <source>configured</source>
+            <translation>已設定</translation>
         </message>
         <message>
             <source>Data centre</source>
             <translation>資料中心</translation>
         </message>
         <message>
-            <source>Up for</source>
-            <translation>已運作</translation>
+            <source>Uptime</source>
+            <translation>運作時間</translation>
         </message>
         <message>
-            <source>Last answer</source>
+            <source>Last seen</source>
             <translation>最近回應</translation>
         </message>
         <message>
-            <source>Took</source>
-            <translation>回應時間</translation>
+            <source>Probe time</source>
+            <translation>探測耗時</translation>
         </message>
         <message>
-            <source>Server id</source>
+            <source>Server ID</source>
             <translation>伺服器 ID</translation>
         </message>
         <message>
@@ -764,7 +825,7 @@
         </message>
         <message>
             <source>Group</source>
-            <translation>複寫組</translation>
+            <translation>複寫群組</translation>
         </message>
         <message>
             <source>IO thread</source>
@@ -775,31 +836,31 @@
             <translation>SQL 執行緒</translation>
         </message>
         <message>
-            <source>Received</source>
-            <translation>已接收</translation>
+            <source>Read position</source>
+            <translation>已接收位置</translation>
         </message>
         <message>
-            <source>GTID received</source>
+            <source>GTID retrieved</source>
             <translation>已接收 GTID</translation>
         </message>
     </context>
     <context>
         <name>FindingPart</name>
         <message>
-            <source>Why not?</source>
-            <translation>為什麼沒有執行？</translation>
+            <source>Why no failover?</source>
+            <translation>為何未切換？</translation>
         </message>
         <message>
-            <source>Finding</source>
+            <source>Analysis</source>
             <translation>診斷</translation>
         </message>
         <message>
-            <source>Lost</source>
+            <source>Contact lost</source>
             <translation>失聯時間</translation>
         </message>
         <message>
-            <source>Proven</source>
-            <translation>證實時間</translation>
+            <source>Failure confirmed</source>
+            <translation>故障確認時間</translation>
         </message>
     </context>
     <context>
@@ -809,8 +870,8 @@
             <translation>%1 (%2)</translation>
         </message>
         <message>
-            <source>%1 behind</source>
-            <translation>落後 %1</translation>
+            <source>lag %1</source>
+            <translation>延遲 %1</translation>
         </message>
         <message>
             <source>in downtime</source>
@@ -821,43 +882,35 @@
             <translation>唯讀</translation>
         </message>
         <message>
-            <source>SQL thread stopped</source>
-            <translation>SQL 執行緒已停止</translation>
-        </message>
-        <message>
-            <source>IO thread stopped</source>
-            <translation>IO 執行緒已停止</translation>
-        </message>
-        <message>
             <source>lost in a failover: rejoin, rebuild or forget it</source>
-            <translation>在容錯移轉中遺失：請重新加入、重建或移除</translation>
+            <translation>容錯移轉後脫離叢集：請重新加入、重建或移除</translation>
         </message>
     </context>
     <context>
         <name>Findings</name>
         <message>
-            <source>No server in the cluster takes writes.</source>
+            <source>No server in the cluster is writable.</source>
             <translation>叢集中沒有可寫入的伺服器。</translation>
         </message>
         <message>
-            <source>Some replicas log statements, others mixed.</source>
-            <translation>部分副本以陳述式格式寫入記錄檔，部分為混合格式。</translation>
+            <source>The replicas differ in binlog_format: STATEMENT and MIXED.</source>
+            <translation>各副本的 binlog_format 不一致：STATEMENT 和 MIXED。</translation>
         </message>
         <message>
-            <source>Some replicas log statements, others rows.</source>
-            <translation>部分副本以陳述式格式寫入記錄檔，部分為資料列格式。</translation>
+            <source>The replicas differ in binlog_format: STATEMENT and ROW.</source>
+            <translation>各副本的 binlog_format 不一致：STATEMENT 和 ROW。</translation>
         </message>
         <message>
-            <source>Some replicas log mixed, others rows.</source>
-            <translation>部分副本以混合格式寫入記錄檔，部分為資料列格式。</translation>
+            <source>The replicas differ in binlog_format: MIXED and ROW.</source>
+            <translation>各副本的 binlog_format 不一致：MIXED 和 ROW。</translation>
         </message>
         <message>
             <source>The replicas with binary logs have different major versions.</source>
-            <translation>寫入二進位記錄檔的副本主要版本不一致。</translation>
+            <translation>寫入 binlog 的副本主要版本不一致。</translation>
         </message>
         <message>
-            <source>No replica writes a binary log.</source>
-            <translation>沒有副本寫入二進位記錄檔。</translation>
+            <source>No replica has binary logging on.</source>
+            <translation>沒有副本開啟 binlog。</translation>
         </message>
         <message>
             <source>The replicas have different GTID modes.</source>
@@ -868,20 +921,20 @@
             <translation>有副本存在異常交易。</translation>
         </message>
         <message>
-            <source>No replica could take over: neither GTID nor binary logs.</source>
-            <translation>沒有可接替的副本：既無 GTID，也無二進位記錄檔。</translation>
+            <source>Failover is not possible: neither GTID nor binlogs are available.</source>
+            <translation>無法容錯移轉：既無 GTID，也無 binlog。</translation>
         </message>
         <message>
             <source>The master has fewer semi-sync replicas than it waits for.</source>
             <translation>主節點的半同步副本數量少於所需確認數。</translation>
         </message>
         <message>
-            <source>A replica lacks transactions, and will not get them.</source>
-            <translation>有副本缺少交易，而且不會再取得它們。</translation>
+            <source>A replica is missing transactions and will not receive them.</source>
+            <translation>有副本缺少交易，且無法透過複寫補齊。</translation>
         </message>
         <message>
-            <source>Another cluster has the alias that this master suggests.</source>
-            <translation>另一個叢集佔用了此主節點建議的別名。</translation>
+            <source>This master's cluster alias is already used by another cluster.</source>
+            <translation>此主節點的叢集別名已被另一個叢集使用。</translation>
         </message>
         <message>
             <source>%1: %2</source>
@@ -891,12 +944,12 @@
     <context>
         <name>FleetInspector</name>
         <message>
-            <source>The fleet</source>
-            <translation>全部伺服器</translation>
+            <source>Overview</source>
+            <translation>總覽</translation>
         </message>
         <message>
-            <source>Facts</source>
-            <translation>基本資料</translation>
+            <source>Status</source>
+            <translation>狀態</translation>
         </message>
         <message>
             <source>Clusters</source>
@@ -912,7 +965,7 @@
         </message>
         <message>
             <source>Leader</source>
-            <translation>領導節點</translation>
+            <translation>Leader</translation>
         </message>
         <message>
             <source>Version</source>
@@ -923,15 +976,15 @@
             <translation>問題</translation>
         </message>
         <message>
-            <source>Nothing is wrong.</source>
-            <translation>一切正常。</translation>
+            <source>No problems.</source>
+            <translation>沒有問題。</translation>
         </message>
         <message>
             <source>Recoveries</source>
-            <translation>復原紀錄</translation>
+            <translation>切換紀錄</translation>
         </message>
         <message>
-            <source>Choose a cluster or a server to read about it here.</source>
+            <source>Select a cluster or a server to see its details.</source>
             <translation>選擇一個叢集或一部伺服器，即可在此檢視詳細資料。</translation>
         </message>
     </context>
@@ -971,8 +1024,8 @@
             </translation>
         </message>
         <message>
-            <source>Baton stops watching, and the server is not touched. If another server still names it as its master or replica, Baton finds it again.</source>
-            <translation>Baton 停止監視，不會更動伺服器本身。如果其他伺服器仍將它列為主節點或副本，Baton 會再次發現它。</translation>
+            <source>Baton stops monitoring the server and does not change it. It is discovered again if it is still the master or a replica of a monitored server.</source>
+            <translation>Baton 停止監控，不會更動伺服器本身。如果其他伺服器仍將它列為主節點或副本，Baton 會再次發現它。</translation>
         </message>
         <message>
             <source>Forget</source>
@@ -1027,7 +1080,7 @@
     <context>
         <name>HeaderStrip</name>
         <message>
-            <source>Leave the demo fleet</source>
+            <source>Leave the demo</source>
             <translation>離開示範環境</translation>
         </message>
         <message>
@@ -1035,12 +1088,12 @@
             <translation>中斷連線</translation>
         </message>
         <message>
-            <source>Automatic recoveries are off</source>
-            <translation>自動復原已關閉</translation>
+            <source>Automatic failover is off</source>
+            <translation>自動容錯移轉已關閉</translation>
         </message>
         <message>
-            <source>Automatic recoveries are on</source>
-            <translation>自動復原已開啟</translation>
+            <source>Automatic failover is on</source>
+            <translation>自動容錯移轉已開啟</translation>
         </message>
         <message>
             <source>Read only</source>
@@ -1069,7 +1122,7 @@
             <translation>延遲</translation>
         </message>
         <message>
-            <source>unknown while it does not replicate</source>
+            <source>unknown: replication is not running</source>
             <translation>未在複寫，延遲不明</translation>
         </message>
     </context>
@@ -1095,19 +1148,19 @@
             <translation>正在連線到主節點</translation>
         </message>
         <message>
-            <source>not replicating, with the error's number</source>
+            <source>replication stopped, with the error number</source>
             <translation>複寫已停止，附錯誤代碼</translation>
         </message>
         <message>
-            <source>unreachable, on hatched ground</source>
+            <source>unreachable (hatched)</source>
             <translation>無法連線，底紋為斜線</translation>
         </message>
         <message>
-            <source>hanging: accepts, but does not answer</source>
-            <translation>停滯：接受連線但不回應</translation>
+            <source>unresponsive: connects, but queries hang</source>
+            <translation>無回應：可以連線，但查詢逾時</translation>
         </message>
         <message>
-            <source>alive, but refuses Baton</source>
+            <source>up, but refuses Baton's login</source>
             <translation>存活，但拒絕 Baton 存取</translation>
         </message>
         <message>
@@ -1123,23 +1176,23 @@
             <translation>處於維護鎖定</translation>
         </message>
         <message>
-            <source>lost in a recovery</source>
-            <translation>在復原中遭淘汰</translation>
+            <source>lost in a failover</source>
+            <translation>容錯移轉後脫離叢集</translation>
         </message>
         <message>
             <source>errant transactions</source>
             <translation>異常交易</translation>
         </message>
         <message>
-            <source>a master that is read-only</source>
+            <source>read-only master</source>
             <translation>唯讀的主節點</translation>
         </message>
         <message>
-            <source>replicates</source>
+            <source>replicating</source>
             <translation>正在複寫</translation>
         </message>
         <message>
-            <source>replicates, semi-synchronous</source>
+            <source>replicating, semi-sync</source>
             <translation>正在半同步複寫</translation>
         </message>
         <message>
@@ -1147,7 +1200,7 @@
             <translation>已停止</translation>
         </message>
         <message>
-            <source>connecting, or the master is not reachable</source>
+            <source>connecting, or the master is unreachable</source>
             <translation>正在連線，或主節點無法連線</translation>
         </message>
         <message>
@@ -1187,8 +1240,8 @@
             </translation>
         </message>
         <message>
-            <source>For ten minutes nobody else can begin a maintenance, and Baton does not recover the server. Baton's own plans lock servers too; those locks end with the plan.</source>
-            <translation>十分鐘內其他人不能開始維護鎖定，Baton 也不復原該伺服器。Baton 自己的計畫也會鎖定伺服器；這些鎖定隨計畫結束。</translation>
+            <source>Locks the server for ten minutes: nobody else can begin maintenance, and Baton does not fail it over. Baton also locks servers while it runs a plan.</source>
+            <translation>鎖定伺服器十分鐘：其他人不能再鎖定，Baton 也不對其執行容錯移轉。Baton 執行計畫期間也會鎖定伺服器。</translation>
         </message>
         <message numerus="yes">
             <source>%n of them in maintenance now</source>
@@ -1216,12 +1269,12 @@
     <context>
         <name>MoveLayer</name>
         <message>
-            <source>Another change is running. It has to end first.</source>
+            <source>Another change is running. Wait until it has finished.</source>
             <translation>另一項變更正在執行，須等它結束。</translation>
         </message>
         <message>
-            <source>Asking where it can go…</source>
-            <translation>正在詢問可以移到哪裡…</translation>
+            <source>Finding possible masters…</source>
+            <translation>正在尋找可用的主節點…</translation>
         </message>
         <message>
             <source>Drop it on its new master</source>
@@ -1279,8 +1332,8 @@
             <translation>時鐘</translation>
         </message>
         <message>
-            <source>What is configured</source>
-            <translation>已設定的項目</translation>
+            <source>Configured settings</source>
+            <translation>目前設定</translation>
         </message>
         <message>
             <source>Settings</source>
@@ -1291,47 +1344,47 @@
             <translation>搜尋所有設定</translation>
         </message>
         <message>
-            <source>Nothing has these words.</source>
-            <translation>沒有包含這些字詞的項目。</translation>
+            <source>No matches.</source>
+            <translation>沒有符合的結果。</translation>
         </message>
         <message>
-            <source>the default</source>
+            <source>default</source>
             <translation>預設值</translation>
         </message>
         <message>
-            <source>read at the start only</source>
-            <translation>僅在啟動時讀取</translation>
+            <source>a change needs a restart</source>
+            <translation>變更後需重新啟動</translation>
         </message>
         <message>
-            <source>It does not count: %1</source>
+            <source>No effect: %1</source>
             <translation>此設定不生效：%1</translation>
         </message>
         <message>
-            <source>follows</source>
-            <translation>跟隨節點</translation>
+            <source>follower</source>
+            <translation>Follower</translation>
         </message>
         <message>
-            <source>leads</source>
-            <translation>領導節點</translation>
+            <source>leader</source>
+            <translation>Leader</translation>
         </message>
         <message>
-            <source>leads since %1</source>
-            <translation>自 %1 起為領導節點</translation>
+            <source>leader since %1</source>
+            <translation>自 %1 起為 Leader</translation>
         </message>
         <message>
-            <source>as this machine's</source>
+            <source>in sync with this machine</source>
             <translation>與本機一致</translation>
         </message>
         <message>
-            <source>%1 ahead of this machine's</source>
+            <source>%1 ahead of this machine</source>
             <translation>比本機快 %1</translation>
         </message>
         <message>
-            <source>%1 behind this machine's</source>
+            <source>%1 behind this machine</source>
             <translation>比本機慢 %1</translation>
         </message>
         <message>
-            <source>not known: connect with its address, too</source>
+            <source>unknown: add its address when you connect</source>
             <translation>未知：連線時請一併填寫它的位址</translation>
         </message>
         <message>
@@ -1339,15 +1392,15 @@
             <translation>無法連線。請啟動它，或用 raft-remove-peer 移除。</translation>
         </message>
         <message>
-            <source>not healthy</source>
+            <source>unhealthy</source>
             <translation>狀態異常</translation>
         </message>
     </context>
     <context>
         <name>Notices</name>
         <message>
-            <source>No news from Baton</source>
-            <translation>沒有 Baton 的消息</translation>
+            <source>Connection to Baton lost</source>
+            <translation>與 Baton 的連線已中斷</translation>
         </message>
         <message numerus="yes">
             <source>%n new failure(s)</source>
@@ -1357,11 +1410,11 @@
         </message>
         <message>
             <source>The recovery of %1 has failed.</source>
-            <translation>%1 的復原失敗了。</translation>
+            <translation>%1 的容錯移轉失敗。</translation>
         </message>
         <message>
-            <source>The recovery of %1 has ended.</source>
-            <translation>%1 的復原已結束。</translation>
+            <source>The recovery of %1 has finished.</source>
+            <translation>%1 的容錯移轉已結束。</translation>
         </message>
         <message>
             <source>%1 took over from %2.</source>
@@ -1371,27 +1424,27 @@
     <context>
         <name>Phrases</name>
         <message>
-            <source>%1 was replaced, and somebody made it writable again: Baton leaves it so.</source>
-            <translation>%1 已被取代，但有人重新允許它寫入：Baton 不作變更。</translation>
+            <source>The old master %1 was made writable again manually. Baton does not change that.</source>
+            <translation>舊主節點 %1 已被手動設為可寫，Baton 不作變更。</translation>
         </message>
         <message>
-            <source>No replica could tell whether %1 is down: they are in downtime, stopped or away.</source>
-            <translation>沒有副本能判斷 %1 是否已失效：它們處於維護時段、已停止或沒有回應。</translation>
+            <source>No replica can confirm that %1 is down: they are in downtime, stopped or unreachable.</source>
+            <translation>沒有副本能確認 %1 已當機：它們處於維護時段、複寫已停止或無法連線。</translation>
         </message>
         <message>
-            <source>There is no recovery for %1 on %2.</source>
-            <translation>%2 上的 %1 沒有對應的復原方式。</translation>
+            <source>There is no automatic recovery for %1 on %2.</source>
+            <translation>%2 上的 %1 無法自動復原。</translation>
         </message>
         <message>
-            <source>%1 was replaced: Baton makes it read-only, and tries until it holds.</source>
-            <translation>%1 已被取代：Baton 正將其設為唯讀，並會持續嘗試到生效為止。</translation>
+            <source>%1 is an old master. Baton keeps trying to make it read-only.</source>
+            <translation>%1 是舊主節點，Baton 正持續嘗試將其設為唯讀。</translation>
         </message>
         <message>
-            <source>%1 may take writes on purpose, so Baton leaves it so.</source>
+            <source>%1 may be writable on purpose, so Baton does not change it.</source>
             <translation>%1 可能是刻意可寫入的，因此 Baton 不作變更。</translation>
         </message>
         <message>
-            <source>Baton does not know whether %1 is to take writes.</source>
+            <source>Baton does not know whether %1 should be writable.</source>
             <translation>Baton 不知道 %1 是否應當可寫入。</translation>
         </message>
         <message>
@@ -1407,39 +1460,39 @@
             <translation>%1 已被維護鎖定。</translation>
         </message>
         <message>
-            <source>This node does not lead; the leader recovers.</source>
-            <translation>本節點不是領導節點；復原由領導節點執行。</translation>
+            <source>This node is not the leader. Only the leader runs recoveries.</source>
+            <translation>本節點不是 Leader；容錯移轉由 Leader 執行。</translation>
         </message>
         <message>
             <source>The raft nodes have no quorum: %1.</source>
             <translation>raft 節點未達法定人數：%1。</translation>
         </message>
         <message>
-            <source>The backend does not answer, so the recovery could not be recorded.</source>
-            <translation>後端資料庫沒有回應，復原將無法記錄。</translation>
+            <source>The backend is unavailable, so the recovery could not be recorded.</source>
+            <translation>後端資料庫不可用，無法寫入切換紀錄。</translation>
         </message>
         <message>
-            <source>Recoveries are switched off for all clusters (disable-global-recoveries).</source>
-            <translation>所有叢集的復原均已關閉 (disable-global-recoveries)。</translation>
+            <source>Automatic failover is disabled for all clusters (disable-global-recoveries).</source>
+            <translation>所有叢集的自動容錯移轉均已關閉（disable-global-recoveries）。</translation>
         </message>
         <message>
-            <source>%1 does not name the cluster %2 (alias %3).</source>
+            <source>%1 does not match the cluster %2 (alias %3).</source>
             <translation>%1 未包含叢集 %2（別名 %3）。</translation>
         </message>
         <message>
-            <source>No replica has been asked yet whether %1 is down.</source>
-            <translation>尚未向任何見證者詢問 %1 是否已失效。</translation>
+            <source>No replica has been probed yet to confirm that %1 is down.</source>
+            <translation>尚未探測副本以確認 %1 是否當機。</translation>
         </message>
         <message>
-            <source>The master has been found dead for %1; FailureConfirmationMilliseconds asks for %2.</source>
-            <translation>證據已成立 %1，FailureConfirmationMilliseconds 要求 %2。</translation>
+            <source>The master has been down for %1; FailureConfirmationMilliseconds requires %2.</source>
+            <translation>主節點已當機 %1；FailureConfirmationMilliseconds 要求 %2。</translation>
         </message>
         <message>
-            <source>A raft node does not answer, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only.</source>
-            <translation>有 raft 節點沒有回應，可能與 %1 一同被隔離；FenceMasterOnIsolation 給該節點 %2 將其設為唯讀。</translation>
+            <source>A raft node is unreachable and may be in the same network partition as %1. FenceMasterOnIsolation gives it %2 to make that master read-only.</source>
+            <translation>有 raft 節點無法連線，可能與 %1 處於同一網路分區。FenceMasterOnIsolation 給該節點 %2 將此主節點設為唯讀。</translation>
         </message>
         <message>
-            <source>This has been so for %1; Baton acts when it stays so for %2.</source>
+            <source>The problem has lasted %1; Baton intervenes after %2.</source>
             <translation>此狀態已持續 %1；持續滿 %2 後 Baton 才會處理。</translation>
         </message>
         <message>
@@ -1447,71 +1500,71 @@
             <translation>%1 未啟用。</translation>
         </message>
         <message>
-            <source>A session has locked the tables of %1, and no other master would change that.</source>
+            <source>A session has locked the tables of %1. A failover would not help.</source>
             <translation>%1 的資料表已被某個工作階段鎖定，更換主節點也無濟於事。</translation>
         </message>
         <message>
-            <source>No replica acknowledges what %1 commits, so none is known to have it.</source>
-            <translation>沒有副本確認 %1 提交的內容，因此不知道哪個副本擁有它。</translation>
+            <source>No semi-sync replica acknowledges the commits of %1, so they may be on no replica.</source>
+            <translation>沒有半同步副本確認 %1 的提交，這些交易可能不在任何副本上。</translation>
         </message>
         <message>
             <source>A recovery of %1 is running.</source>
-            <translation>%1 的復原正在進行。</translation>
+            <translation>%1 的容錯移轉正在進行。</translation>
         </message>
         <message>
-            <source>Recovery %1 blocks another one of the cluster %2 for %3 (RecoveryPeriodBlockSeconds).</source>
-            <translation>復原 %1 在 %3 內阻止叢集 %2 再次復原 (RecoveryPeriodBlockSeconds)。</translation>
+            <source>Recovery %1 blocks the next failover of the cluster %2 for %3 (RecoveryPeriodBlockSeconds).</source>
+            <translation>切換 %1 在 %3 內阻止叢集 %2 再次容錯移轉（RecoveryPeriodBlockSeconds）。</translation>
         </message>
         <message>
             <source>Baton runs with --noop: the plan is recorded and nothing is changed.</source>
             <translation>Baton 以 --noop 執行：只記錄計畫，不做任何變更。</translation>
         </message>
         <message>
-            <source>Baton runs with --noop: it would restart the receiver of %1 to learn whether the master is dead; the plan is recorded and nothing is changed.</source>
-            <translation>Baton 以 --noop 執行：本應重新啟動 %1 的接收執行緒以判斷主節點是否已失效；只記錄計畫，不做任何變更。</translation>
+            <source>Baton runs with --noop: it would restart the IO thread of %1 to test the master. The plan is recorded and nothing is changed.</source>
+            <translation>Baton 以 --noop 執行：本應重新啟動 %1 的 IO 執行緒以判斷主節點是否已當機；只記錄計畫，不做任何變更。</translation>
         </message>
         <message>
             <source>Set %1 to true.</source>
             <translation>將 %1 設為 true。</translation>
         </message>
         <message>
-            <source>Set %1 to how long that may last, or replace the master yourself: recover -i %2</source>
-            <translation>將 %1 設為允許持續的時長，或自行更換主節點：recover -i %2</translation>
+            <source>Set a time limit in %1, or fail over manually: recover -i %2</source>
+            <translation>在 %1 中設定時限，或手動容錯移轉：recover -i %2</translation>
         </message>
         <message>
-            <source>Start replicas that acknowledge, or switch semi-sync off on the master.</source>
-            <translation>啟動會確認的副本，或在主節點上關閉半同步。</translation>
+            <source>Start the semi-sync replicas, or disable semi-sync on the master.</source>
+            <translation>啟動半同步副本，或在主節點上關閉半同步。</translation>
         </message>
         <message>
             <source>Set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to 0 there; a master needs it, a replica does not.</source>
             <translation>請在該伺服器上將 rpl_semi_sync_master_enabled（rpl_semi_sync_source_enabled）設為 0；主節點需要它，副本不需要。</translation>
         </message>
         <message>
-            <source>If it is to be the master again, make its successor read-only and end its downtime.</source>
-            <translation>如果要讓它重新成為主節點，請先將其繼任者設為唯讀，再結束它的維護時段。</translation>
+            <source>To use it as the master again, make the new master read-only, then end the old master's downtime.</source>
+            <translation>如需讓它重新成為主節點，請先將新主節點設為唯讀，再結束舊主節點的維護時段。</translation>
         </message>
         <message>
-            <source>If it is to be the master again, switch to it: graceful-master-takeover-auto -i %1 -d %1</source>
+            <source>To make it the master again, run a switchover: graceful-master-takeover-auto -i %1 -d %1</source>
             <translation>如果要讓它重新成為主節點，請切換到它：graceful-master-takeover-auto -i %1 -d %1</translation>
         </message>
         <message>
-            <source>set-read-only -i %1 ends that; if it is on purpose, a downtime silences this.</source>
-            <translation>set-read-only -i %1 可結束此狀態；如果是刻意的，維護時段會使此提示靜默。</translation>
+            <source>Run set-read-only -i %1. If it should be writable, a downtime silences this problem.</source>
+            <translation>請執行 set-read-only -i %1。如果確需可寫，可用維護時段忽略此警示。</translation>
         </message>
         <message>
-            <source>set-read-only -i %1 ends that; a downtime silences this, but then Baton does not recover when %1 dies.</source>
-            <translation>set-read-only -i %1 可結束此狀態；維護時段會使此提示靜默，但 %1 故障時 Baton 將不會復原。</translation>
+            <source>Run set-read-only -i %1. A downtime silences this problem, but also prevents a failover of %1.</source>
+            <translation>請執行 set-read-only -i %1。維護時段可忽略此警示，但也會阻止 %1 的容錯移轉。</translation>
         </message>
         <message>
-            <source>rejoin -i %1 lets it follow its successor; if it is to stay alone, forget it (forget -i %1), or a downtime silences this.</source>
-            <translation>rejoin -i %1 可使其跟隨繼任的主節點；如果要讓它保持獨立，請將其移除（forget -i %1），或用維護時段使此提示靜默。</translation>
+            <source>rejoin -i %1 makes it a replica of the new master. To keep it standalone, run forget -i %1 or begin a downtime.</source>
+            <translation>rejoin -i %1 可使其作為副本重新加入。如需保持獨立，請執行 forget -i %1 或設定維護時段。</translation>
         </message>
         <message>
             <source>%1 may only be stalled; Baton waits %2 more (%3).</source>
             <translation>%1 可能只是暫時停頓；Baton 再等待 %2（%3）。</translation>
         </message>
         <message>
-            <source>%1 belongs to a group, which chooses its writable servers itself.</source>
+            <source>%1 belongs to a group, which elects its own primaries.</source>
             <translation>%1 屬於一個群組，可寫伺服器由該群組自行決定。</translation>
         </message>
         <message>
@@ -1523,23 +1576,23 @@
             <translation>rejoin -i %1 可將其移到新主節點之下。</translation>
         </message>
         <message>
-            <source>set-writeable -i %1 lets it take writes.</source>
-            <translation>set-writeable -i %1 可使其接受寫入。</translation>
+            <source>set-writeable -i %1 makes it writable.</source>
+            <translation>set-writeable -i %1 可將其設為可寫。</translation>
         </message>
         <message>
-            <source>End what is in the way, or stop the server.</source>
-            <translation>結束造成阻礙的工作階段，或停止該伺服器。</translation>
+            <source>Kill the blocking sessions, or stop the server.</source>
+            <translation>請 KILL 造成阻塞的工作階段，或停止該伺服器。</translation>
         </message>
         <message>
             <source>End the downtime, or force the recovery.</source>
-            <translation>結束維護時段，或強制復原。</translation>
+            <translation>結束維護時段，或強制切換。</translation>
         </message>
         <message>
             <source>End the maintenance, or force the recovery.</source>
-            <translation>解除維護鎖定，或強制復原。</translation>
+            <translation>解除維護鎖定，或強制切換。</translation>
         </message>
         <message>
-            <source>Start the other raft nodes, or mend the network to them.</source>
+            <source>Start the other raft nodes, or fix the network to them.</source>
             <translation>請啟動其他 raft 節點，或修復通往它們的網路。</translation>
         </message>
         <message>
@@ -1548,18 +1601,18 @@
         </message>
         <message>
             <source>Run enable-global-recoveries, or force the recovery.</source>
-            <translation>執行 enable-global-recoveries，或強制復原。</translation>
+            <translation>執行 enable-global-recoveries，或強制切換。</translation>
         </message>
         <message>
             <source>Add the cluster or "*" to %1, or force the recovery.</source>
-            <translation>將該叢集或 "*" 加入 %1，或強制復原。</translation>
+            <translation>將該叢集或 "*" 加入 %1，或強制切換。</translation>
         </message>
         <message>
             <source>Acknowledge that recovery, or force this one.</source>
-            <translation>確認那次復原，或強制執行這一次。</translation>
+            <translation>確認上一次切換，或強制執行本次切換。</translation>
         </message>
         <message>
-            <source>Let Baton in again.</source>
+            <source>Restore Baton's access to the server.</source>
             <translation>請重新允許 Baton 登入。</translation>
         </message>
         <message>
@@ -1575,112 +1628,112 @@
             <translation>結束某個副本的維護時段，或強制容錯移轉。</translation>
         </message>
         <message>
-            <source>Check the name and the grants under which Baton knows it.</source>
-            <translation>請檢查 Baton 所用的名稱和權限。</translation>
+            <source>Check the host name and Baton's privileges.</source>
+            <translation>請檢查主機名稱和 Baton 的權限。</translation>
         </message>
         <message>
-            <source>Start its replication (or let Baton in), or put it into downtime.</source>
+            <source>Start its replication, restore Baton's access, or put it into downtime.</source>
             <translation>啟動其複寫（或允許 Baton 登入），或將其設為維護時段。</translation>
         </message>
         <message>
             <source>Make sure that the master is dead, then force the failover.</source>
-            <translation>確認主節點已失效後，強制容錯移轉。</translation>
+            <translation>確認主節點已當機後，強制容錯移轉。</translation>
         </message>
         <message>
-            <source>%1 answers.</source>
-            <translation>%1 有回應。</translation>
+            <source>%1 is reachable.</source>
+            <translation>%1 可以連線。</translation>
         </message>
         <message>
             <source>%1 is up, but refuses Baton: %2</source>
             <translation>%1 仍在執行，但拒絕 Baton：%2。</translation>
         </message>
         <message>
-            <source>%1 has not been asked yet.</source>
-            <translation>尚未詢問 %1。</translation>
+            <source>%1 has not been probed yet.</source>
+            <translation>尚未探測 %1。</translation>
         </message>
         <message>
-            <source>%1 has to be asked again.</source>
-            <translation>需要再次詢問 %1。</translation>
+            <source>%1 must be probed again.</source>
+            <translation>需要再次探測 %1。</translation>
         </message>
         <message>
-            <source>What is known of %1 is older than Baton's start, suspension or clock jump %2 ago.</source>
-            <translation>關於 %1 的已知資訊早於 %2 前 Baton 的啟動、暫停或時鐘跳變。</translation>
+            <source>The last probe of %1 predates Baton's start, suspension or clock jump %2 ago.</source>
+            <translation>%1 的上次探測早於 %2 前 Baton 的啟動、暫停或時鐘跳變。</translation>
         </message>
         <message>
             <source>%1 is not known in the cluster %2.</source>
             <translation>叢集 %2 中沒有 %1。</translation>
         </message>
         <message>
-            <source>%1 does not answer Baton, but is up: %2</source>
-            <translation>%1 不回應 Baton，但仍在執行：%2。</translation>
+            <source>%1 is up, but Baton cannot reach it: %2</source>
+            <translation>%1 仍在運作，但 Baton 無法連線：%2。</translation>
         </message>
         <message>
-            <source>%1 has no replicas that could tell whether it is down.</source>
-            <translation>%1 沒有可以作證的副本。</translation>
+            <source>%1 has no replicas to confirm a failure.</source>
+            <translation>%1 沒有可用於確認故障的副本。</translation>
         </message>
         <message>
-            <source>None of the %1 replicas of %2 answers Baton.</source>
-            <translation>%2 的 %1 個副本均不回應 Baton。</translation>
+            <source>None of the %1 replicas of %2 is reachable.</source>
+            <translation>%2 的 %1 個副本均無法連線。</translation>
         </message>
         <message>
-            <source>All %1 replicas of %2 that answer are in downtime.</source>
-            <translation>%2 的 %1 個有回應的副本都處於維護時段。</translation>
+            <source>All %1 reachable replicas of %2 are in downtime.</source>
+            <translation>%2 的 %1 個可連線的副本都處於維護時段。</translation>
         </message>
         <message>
-            <source>%1 has never answered Baton, so its silence proves nothing.</source>
-            <translation>%1 從未回應過 Baton，因此其沉默不代表任何問題。</translation>
+            <source>Baton has never reached %1, so it cannot confirm a failure.</source>
+            <translation>Baton 從未連上 %1，因此無法確認故障。</translation>
         </message>
         <message>
-            <source>%1 of %2 replicas of %3 have not answered yet: %4</source>
-            <translation>%3 的 %2 個副本中還有 %1 個未作證：%4。</translation>
+            <source>%1 of %2 replicas of %3 have not responded yet: %4</source>
+            <translation>%3 的 %2 個副本中還有 %1 個未回應：%4。</translation>
         </message>
         <message>
-            <source>All %1 replicas asked cannot reach %2: %3</source>
-            <translation>被詢問的 %1 個副本都無法連線到 %2：%3。</translation>
+            <source>None of the %1 probed replicas can reach %2: %3</source>
+            <translation>已探測的 %1 個副本都無法連線 %2：%3。</translation>
         </message>
         <message>
             <source>%1 cannot tell whether %2 is down.</source>
-            <translation>%1 無法為 %2 作證。</translation>
+            <translation>%1 無法判斷 %2 是否當機。</translation>
         </message>
         <message>
-            <source>%1 is up: it answers over a new connection, but keeps a question waiting: %2</source>
-            <translation>%1 存活：它應答新連線，但讓一個查詢一直等待：%2</translation>
+            <source>%1 is up: it responds on a new connection, but a query is blocked: %2</source>
+            <translation>%1 仍在運作：新連線有回應，但查詢被阻塞：%2</translation>
         </message>
         <message>
-            <source>A new connection to %1 is being tried.</source>
+            <source>Trying a new connection to %1.</source>
             <translation>正在嘗試與 %1 建立新連線。</translation>
         </message>
         <message>
-            <source>SHOW PROCESSLIST on %1 tells which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread: end it, or wait.</source>
+            <source>SHOW PROCESSLIST on %1 shows which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread. Kill it, or wait.</source>
             <translation>在 %1 上執行 SHOW PROCESSLIST 可看到哪個工作階段持有鎖，例如備份、FLUSH TABLES WITH READ LOCK 或舊的 dump 執行緒：請結束它，或等待。</translation>
         </message>
         <message>
-            <source>Not counted, because they cannot tell: %1</source>
-            <translation>未計入（無從得知）：%1</translation>
+            <source>Not counted (inconclusive): %1</source>
+            <translation>未計入（無法判斷）：%1</translation>
         </message>
         <message>
-            <source>A receiver was restarted and did not connect; %1 must be asked again.</source>
-            <translation>已重新啟動一個接收執行緒，但未能連線；需要再次詢問 %1。</translation>
+            <source>An IO thread was restarted and did not connect; %1 must be probed again.</source>
+            <translation>已重新啟動一個 IO 執行緒，但未能連線；需要再次探測 %1。</translation>
         </message>
         <message>
-            <source>%1; none of the other %2 replicas asked receives anything from the master.</source>
-            <translation>%1；其餘 %2 個被詢問的副本都收不到主節點的訊息。</translation>
+            <source>%1; none of the other %2 probed replicas receives anything from the master.</source>
+            <translation>%1；其餘 %2 個被探測的副本都收不到主節點的訊息。</translation>
         </message>
         <message>
-            <source>%1 of %2 replicas asked report that %3 is down; the others: %4</source>
-            <translation>被詢問的 %2 個副本中有 %1 個說 %3 已失效；其餘則不然：%4。</translation>
+            <source>%1 of %2 probed replicas report that %3 is down; the others: %4</source>
+            <translation>已探測的 %2 個副本中有 %1 個回報 %3 已當機；其餘：%4。</translation>
         </message>
         <message>
-            <source>The next receiver may be restarted as a test in %1.</source>
-            <translation>%1 後才可再重新啟動一個接收執行緒進行測試。</translation>
+            <source>The next IO thread can be restarted as a test in %1.</source>
+            <translation>%1 後才可再重新啟動一個 IO 執行緒進行測試。</translation>
         </message>
         <message>
-            <source>No receiver may be restarted as a test.</source>
-            <translation>沒有可以為測試而重新啟動的接收執行緒。</translation>
+            <source>No IO thread can be restarted as a test.</source>
+            <translation>沒有可以為測試而重新啟動的 IO 執行緒。</translation>
         </message>
         <message>
-            <source>%1 is not read-only yet; in the way: %2</source>
-            <translation>%1 尚未變為唯讀；造成阻礙的是：%2</translation>
+            <source>%1 is not read-only yet; blocked by: %2</source>
+            <translation>%1 尚未變為唯讀；阻塞來源：%2</translation>
         </message>
     </context>
     <context>
@@ -1690,12 +1743,12 @@
             <translation>檢查</translation>
         </message>
         <message>
-            <source>Writes go on</source>
+            <source>No write outage</source>
             <translation>寫入不中斷</translation>
         </message>
         <message>
-            <source>Nobody can write for about %1</source>
-            <translation>無法寫入的時間：約 %1</translation>
+            <source>Write outage: about %1</source>
+            <translation>寫入中斷：約 %1</translation>
         </message>
         <message>
             <source>Method: %1</source>
@@ -1706,22 +1759,22 @@
             <translation>未採用：%1（%2）</translation>
         </message>
         <message>
-            <source>Nobody can write until it is allowed again</source>
-            <translation>直到重新允許寫入之前，誰都不能寫入</translation>
+            <source>Writes stop until you enable them again</source>
+            <translation>寫入將中斷，直到重新設為可寫</translation>
         </message>
         <message>
-            <source>Nobody can write until the new master is there</source>
-            <translation>新主節點就緒之前誰都不能寫入</translation>
+            <source>Writes stop until the new master is ready</source>
+            <translation>寫入將中斷，直到新主節點就緒</translation>
         </message>
     </context>
     <context>
         <name>PlanFooter</name>
         <message>
-            <source>Writes stop. Type the cluster's name to go on: %1</source>
+            <source>Writes will stop. Type the cluster's name to continue: %1</source>
             <translation>寫入將中斷。若要繼續，請輸入叢集名稱：%1</translation>
         </message>
         <message>
-            <source>Cannot be taken back: %1</source>
+            <source>Cannot be undone: %1</source>
             <translation>無法撤銷：%1</translation>
         </message>
         <message>
@@ -1749,7 +1802,7 @@
             <translation>關閉</translation>
         </message>
         <message>
-            <source>This deletes data for good. Type the server's name to go on: %1</source>
+            <source>This deletes data permanently. Type the server's name to continue: %1</source>
             <translation>這會永久刪除資料。輸入伺服器名稱以繼續：%1</translation>
         </message>
     </context>
@@ -1764,18 +1817,18 @@
             <translation>原計畫：%1</translation>
         </message>
         <message>
-            <source>No longer: %1</source>
+            <source>Removed: %1</source>
             <translation>不再需要：%1</translation>
         </message>
     </context>
     <context>
         <name>PlanOutcome</name>
         <message>
-            <source>The service is working out what it takes…</source>
+            <source>Planning…</source>
             <translation>服務正在擬定計畫…</translation>
         </message>
         <message>
-            <source>It is being carried out</source>
+            <source>Running</source>
             <translation>正在執行</translation>
         </message>
         <message>
@@ -1783,28 +1836,28 @@
             <translation>已完成</translation>
         </message>
         <message>
-            <source>Refused. Everything is as it was.</source>
-            <translation>已拒絕。一切維持原狀。</translation>
+            <source>Refused. Nothing was changed.</source>
+            <translation>已拒絕，未做任何變更。</translation>
         </message>
         <message>
-            <source>Failed. Everything was taken back.</source>
-            <translation>失敗。所有變更均已撤銷。</translation>
+            <source>Failed. All steps were rolled back.</source>
+            <translation>失敗，所有步驟均已回復。</translation>
         </message>
         <message>
             <source>Failed</source>
             <translation>失敗</translation>
         </message>
         <message>
-            <source>Done. Nobody could write for %1</source>
-            <translation>已完成。停止寫入的時間為 %1</translation>
+            <source>Done. Write outage: %1</source>
+            <translation>已完成。寫入中斷：%1</translation>
         </message>
         <message>
             <source>Try again</source>
             <translation>重試</translation>
         </message>
         <message>
-            <source>End session %1…</source>
-            <translation>結束工作階段 %1…</translation>
+            <source>KILL %1…</source>
+            <translation>KILL %1…</translation>
         </message>
         <message>
             <source>Partly done</source>
@@ -1816,7 +1869,7 @@
         </message>
         <message>
             <source>Result unknown: the connection was lost. Waiting for the leader's record…</source>
-            <translation>結果未知：連線已斷開。正在等待領導節點的記錄…</translation>
+            <translation>結果未知：連線已斷開。正在等待 Leader 的記錄…</translation>
         </message>
         <message>
             <source>Result unknown: the connection was lost. Check the audit before you try again.</source>
@@ -1834,7 +1887,7 @@
             <translation>步驟</translation>
         </message>
         <message>
-            <source>As a command</source>
+            <source>Command line</source>
             <translation>對應的命令</translation>
         </message>
         <message>
@@ -1842,15 +1895,15 @@
             <translation>複製命令</translation>
         </message>
         <message>
-            <source>This takes back: %1</source>
+            <source>This undoes: %1</source>
             <translation>將撤銷：%1</translation>
         </message>
     </context>
     <context>
         <name>PlanStep</name>
         <message>
-            <source>From here on nothing is taken back</source>
-            <translation>從這裡起不再撤銷</translation>
+            <source>No rollback after this point</source>
+            <translation>此後無法回復</translation>
         </message>
         <message>
             <source>new</source>
@@ -1868,20 +1921,20 @@
             <translation>隔離叢集</translation>
         </message>
         <message>
-            <source>End the fence</source>
+            <source>Unfence the cluster</source>
             <translation>解除隔離</translation>
         </message>
         <message>
-            <source>Release the commits that wait on %1</source>
+            <source>Release the waiting commits on %1</source>
             <translation>放行 %1 上等待的提交</translation>
         </message>
         <message>
-            <source>Mark %1</source>
-            <translation>標記 %1</translation>
+            <source>Tag %1</source>
+            <translation>為 %1 新增標籤</translation>
         </message>
         <message>
-            <source>Remove the mark of %1</source>
-            <translation>移除 %1 的標記</translation>
+            <source>Untag %1</source>
+            <translation>移除 %1 的標籤</translation>
         </message>
         <message>
             <source>%1 becomes a replica of %2</source>
@@ -1896,7 +1949,7 @@
             <translation>%1 與其主節點互為主節點</translation>
         </message>
         <message>
-            <source>The last change of %1 is taken back</source>
+            <source>Undo the last change of %1</source>
             <translation>撤銷 %1 的上一次變更</translation>
         </message>
         <message>
@@ -1904,15 +1957,15 @@
             <translation>與 %1 互為主節點</translation>
         </message>
         <message>
-            <source>below %1, all together</source>
-            <translation>一起移到 %1 之下</translation>
+            <source>all replicate from %1</source>
+            <translation>全部改為從 %1 複寫</translation>
         </message>
         <message>
-            <source>below %1</source>
-            <translation>移到 %1 之下</translation>
+            <source>replica of %1</source>
+            <translation>%1 的副本</translation>
         </message>
         <message>
-            <source>coordinates</source>
+            <source>binlog position</source>
             <translation>記錄檔位置</translation>
         </message>
         <message>
@@ -1920,71 +1973,71 @@
             <translation>互為主節點</translation>
         </message>
         <message>
-            <source>the same binary log</source>
-            <translation>相同的二進位記錄檔</translation>
+            <source>same binlog</source>
+            <translation>相同的 binlog</translation>
         </message>
         <message>
             <source>Run hooks</source>
             <translation>執行掛勾</translation>
         </message>
         <message>
-            <source>Stop the receiver of %1</source>
-            <translation>停止 %1 的接收執行緒</translation>
+            <source>Stop the IO thread of %1</source>
+            <translation>停止 %1 的 IO 執行緒</translation>
         </message>
         <message>
-            <source>Let %1 apply what it has received</source>
-            <translation>讓 %1 套用已接收的內容</translation>
+            <source>Apply the relay log on %1</source>
+            <translation>在 %1 上套用 relay log</translation>
         </message>
         <message>
-            <source>Let %1 fetch from %2 what it lacks</source>
-            <translation>讓 %1 從 %2 取得缺少的內容</translation>
+            <source>Fetch missing transactions from %2 to %1</source>
+            <translation>從 %2 補齊 %1 缺少的交易</translation>
         </message>
         <message>
-            <source>Give %1 what the logs of %2 hold</source>
-            <translation>把 %2 記錄檔中的內容交給 %1</translation>
+            <source>Apply the binlogs of %2 on %1</source>
+            <translation>在 %1 上套用 %2 的 binlog</translation>
         </message>
         <message>
             <source>Make %1 read-only</source>
             <translation>將 %1 設為唯讀</translation>
         </message>
         <message>
-            <source>Stop the replication of %1</source>
+            <source>Stop replication on %1</source>
             <translation>停止 %1 的複寫</translation>
         </message>
         <message>
-            <source>Let %1 forget its master</source>
-            <translation>清除 %1 的主節點設定</translation>
+            <source>RESET REPLICA ALL on %1</source>
+            <translation>在 %1 上執行 RESET REPLICA ALL</translation>
         </message>
         <message>
-            <source>Let %1 wait for acknowledgements</source>
-            <translation>讓 %1 等待半同步確認</translation>
+            <source>Enable semi-sync on %1</source>
+            <translation>在 %1 上開啟半同步</translation>
         </message>
         <message>
-            <source>Let %1 take writes</source>
-            <translation>讓 %1 接受寫入</translation>
+            <source>Make %1 writable</source>
+            <translation>將 %1 設為可寫</translation>
         </message>
         <message>
-            <source>Let %1 replicate from %2</source>
-            <translation>讓 %1 從 %2 複寫</translation>
+            <source>Point %1 to %2</source>
+            <translation>將 %1 指向 %2</translation>
         </message>
         <message>
-            <source>Start the replication of %1</source>
+            <source>Start replication on %1</source>
             <translation>啟動 %1 的複寫</translation>
         </message>
         <message>
-            <source>Wait until %1 has what %2 has received</source>
-            <translation>等待 %1 擁有 %2 已接收的內容</translation>
+            <source>Wait until %1 has all transactions that %2 received</source>
+            <translation>等待 %1 補齊 %2 已接收的交易</translation>
         </message>
         <message>
-            <source>Bring %1 to the place of its new master</source>
-            <translation>讓 %1 到達其新主節點的位置</translation>
+            <source>Wait for %1 to catch up with its new master</source>
+            <translation>等待 %1 追平新主節點</translation>
         </message>
         <message>
-            <source>Bring %1 to the place of %2</source>
-            <translation>讓 %1 到達 %2 的位置</translation>
+            <source>Wait for %1 to catch up with %2</source>
+            <translation>等待 %1 追平 %2</translation>
         </message>
         <message>
-            <source>Attach %1 to its master again</source>
+            <source>Reattach %1 to its master</source>
             <translation>將 %1 重新接回其主節點</translation>
         </message>
         <message>
@@ -1992,20 +2045,20 @@
             <translation>將 %1 與其主節點分離</translation>
         </message>
         <message>
-            <source>Begin a downtime of %1</source>
+            <source>Begin downtime for %1</source>
             <translation>開始 %1 的維護時段</translation>
         </message>
         <message>
-            <source>End the downtime of %1</source>
+            <source>End downtime for %1</source>
             <translation>結束 %1 的維護時段</translation>
         </message>
         <message>
-            <source>Let the cluster's name follow its master</source>
-            <translation>讓叢集名稱跟隨其主節點</translation>
+            <source>Move the cluster alias to the new master</source>
+            <translation>將叢集別名指向新主節點</translation>
         </message>
         <message>
-            <source>Ask all servers again, and plan the rest anew</source>
-            <translation>重新詢問所有伺服器，並重新擬定其餘計畫</translation>
+            <source>Probe all servers and update the plan</source>
+            <translation>重新探測所有伺服器並更新計畫</translation>
         </message>
         <message>
             <source>running</source>
@@ -2020,44 +2073,44 @@
             <translation>失敗</translation>
         </message>
         <message>
-            <source>taken back</source>
-            <translation>已撤銷</translation>
+            <source>rolled back</source>
+            <translation>已回復</translation>
         </message>
         <message>
             <source>skipped</source>
             <translation>已略過</translation>
         </message>
         <message>
-            <source>The service takes no changes here: your user may only read, or the service is read-only. Who may write is set there: HTTPAuthUser, PowerAuthUsers, PowerAuthGroups, ReadOnly.</source>
-            <translation>服務在這裡不接受變更：你的使用者只能讀取，或者服務是唯讀的。誰可以寫入由服務的設定決定：HTTPAuthUser、PowerAuthUsers、PowerAuthGroups、ReadOnly。</translation>
+            <source>Permission denied: your user or the service is read-only. See the settings HTTPAuthUser, PowerAuthUsers, PowerAuthGroups and ReadOnly.</source>
+            <translation>權限不足：目前使用者或服務為唯讀。請檢查 HTTPAuthUser、PowerAuthUsers、PowerAuthGroups 和 ReadOnly。</translation>
         </message>
         <message>
-            <source>This node does not lead. Connect to %1.</source>
-            <translation>此節點不是領導節點。請連線到 %1。</translation>
+            <source>This node is not the leader. Connect to %1.</source>
+            <translation>此節點不是 Leader。請連線到 %1。</translation>
         </message>
         <message>
-            <source>The service could not be asked: %1</source>
-            <translation>無法詢問服務：%1</translation>
+            <source>The service is unreachable: %1</source>
+            <translation>無法連線服務：%1</translation>
         </message>
         <message>
-            <source>The service could not be asked.</source>
-            <translation>無法詢問服務。</translation>
+            <source>The service is unreachable.</source>
+            <translation>無法連線服務。</translation>
         </message>
         <message>
-            <source>%1 becomes the master in place of %2</source>
-            <translation>%1 取代 %2 成為主節點</translation>
+            <source>Switchover from %2 to %1</source>
+            <translation>計畫性切換：從 %2 切換到 %1</translation>
         </message>
         <message>
-            <source>master in place of %1</source>
-            <translation>取代 %1 成為主節點</translation>
+            <source>switchover: replaces %1</source>
+            <translation>計畫性切換：取代 %1</translation>
         </message>
         <message>
-            <source>Wait for open work on %1</source>
-            <translation>等待 %1 上未完成的工作</translation>
+            <source>Wait for open transactions on %1</source>
+            <translation>等待 %1 上未提交的交易</translation>
         </message>
         <message>
-            <source>Begin a new binary log on %1</source>
-            <translation>在 %1 上開始新的二進位記錄檔</translation>
+            <source>Flush binlogs on %1</source>
+            <translation>在 %1 上輪替 binlog</translation>
         </message>
         <message>
             <source>%1 · %2: %3</source>
@@ -2077,7 +2130,7 @@
         </message>
         <message>
             <source>Binary logs</source>
-            <translation>二進位記錄檔</translation>
+            <translation>binlog</translation>
         </message>
         <message>
             <source>Errant transactions</source>
@@ -2096,8 +2149,8 @@
             <translation>停止</translation>
         </message>
         <message>
-            <source>Apply all, then stop</source>
-            <translation>全部套用後停止</translation>
+            <source>Apply relay log, then stop</source>
+            <translation>套用完 relay log 後停止</translation>
         </message>
         <message>
             <source>Restart</source>
@@ -2112,83 +2165,83 @@
             <translation>使用 GTID</translation>
         </message>
         <message>
-            <source>Use coordinates</source>
+            <source>Use binlog positions</source>
             <translation>使用記錄檔位置</translation>
         </message>
         <message>
-            <source>Forget the master</source>
-            <translation>清除主節點設定</translation>
+            <source>RESET REPLICA ALL</source>
+            <translation>RESET REPLICA ALL</translation>
         </message>
         <message>
-            <source>Delay</source>
-            <translation>延後複寫</translation>
+            <source>Set delay</source>
+            <translation>設定延遲</translation>
         </message>
         <message>
-            <source>Read-only</source>
-            <translation>唯讀</translation>
+            <source>Make read-only</source>
+            <translation>設為唯讀</translation>
         </message>
         <message>
-            <source>Allow writes</source>
-            <translation>允許寫入</translation>
+            <source>Make writable</source>
+            <translation>設為可寫</translation>
         </message>
         <message>
-            <source>Begin a new one</source>
-            <translation>開始新的記錄檔</translation>
+            <source>Flush binlogs</source>
+            <translation>輪替 binlog</translation>
         </message>
         <message>
-            <source>Write them empty on the master</source>
-            <translation>在主節點上寫為空交易</translation>
+            <source>Inject empty transactions</source>
+            <translation>注入空交易</translation>
         </message>
         <message>
-            <source>Erase them from its logs</source>
-            <translation>從它的記錄檔中清除</translation>
+            <source>RESET MASTER (deletes all binlogs)</source>
+            <translation>RESET MASTER（刪除全部 binlog）</translation>
         </message>
         <message>
-            <source>Wait for replicas</source>
-            <translation>等待副本確認</translation>
+            <source>Enable as master</source>
+            <translation>開啟主節點端</translation>
         </message>
         <message>
-            <source>Do not wait</source>
-            <translation>不等待</translation>
+            <source>Disable as master</source>
+            <translation>關閉主節點端</translation>
         </message>
         <message>
-            <source>Acknowledge</source>
-            <translation>傳送確認</translation>
+            <source>Enable as replica</source>
+            <translation>開啟副本端</translation>
         </message>
         <message>
-            <source>Do not acknowledge</source>
-            <translation>不傳送確認</translation>
+            <source>Disable as replica</source>
+            <translation>關閉副本端</translation>
         </message>
         <message>
-            <source>End its statement</source>
-            <translation>結束其陳述式</translation>
+            <source>KILL QUERY</source>
+            <translation>KILL QUERY</translation>
         </message>
         <message>
-            <source>Make %1 read-only, and end the sessions that are in the way</source>
-            <translation>將 %1 設為唯讀，並中斷妨礙的工作階段</translation>
+            <source>Make %1 read-only and KILL blocking sessions</source>
+            <translation>將 %1 設為唯讀，並 KILL 造成阻塞的工作階段</translation>
         </message>
         <message>
-            <source>Let %1 leave out what it stopped at</source>
-            <translation>讓 %1 略過使其停止的交易</translation>
+            <source>Skip the failed transaction on %1</source>
+            <translation>在 %1 上略過出錯的交易</translation>
         </message>
         <message>
-            <source>Change how %1 finds its place</source>
-            <translation>變更 %1 的定位方式</translation>
+            <source>Switch %1 between GTID and binlog positions</source>
+            <translation>切換 %1 的複寫方式（GTID 或 binlog 位置）</translation>
         </message>
         <message>
-            <source>Begin the binary logs of %1 anew</source>
-            <translation>讓 %1 的二進位記錄檔重新開始</translation>
+            <source>RESET MASTER on %1 (deletes all binlogs)</source>
+            <translation>在 %1 上執行 RESET MASTER（刪除全部 binlog）</translation>
         </message>
         <message>
-            <source>Write empty transactions on %1</source>
-            <translation>在 %1 上寫入空交易</translation>
+            <source>Inject empty transactions on %1</source>
+            <translation>在 %1 上注入空交易</translation>
         </message>
         <message>
-            <source>Delete binary logs of %1</source>
-            <translation>刪除 %1 的二進位記錄檔</translation>
+            <source>PURGE BINARY LOGS on %1</source>
+            <translation>在 %1 上執行 PURGE BINARY LOGS</translation>
         </message>
         <message>
-            <source>Set the delay of %1</source>
+            <source>Set the SQL delay of %1</source>
             <translation>設定 %1 的延後複寫</translation>
         </message>
         <message>
@@ -2196,48 +2249,48 @@
             <translation>變更 %1 的半同步</translation>
         </message>
         <message>
-            <source>End a statement on %1</source>
-            <translation>結束 %1 上的一個陳述式</translation>
+            <source>KILL QUERY on %1</source>
+            <translation>在 %1 上執行 KILL QUERY</translation>
         </message>
         <message>
-            <source>%1 becomes the master in place of %2, whatever state that one is in</source>
-            <translation>%1 取代 %2 成為主節點，無論後者處於何種狀態</translation>
+            <source>Force failover from %2 to %1</source>
+            <translation>強制容錯移轉：從 %2 切換到 %1</translation>
         </message>
         <message>
-            <source>%1 is replaced, whatever state it is in</source>
-            <translation>取代 %1，無論它處於何種狀態</translation>
+            <source>Force failover of %1</source>
+            <translation>對 %1 強制容錯移轉</translation>
         </message>
         <message>
-            <source>Replace the master by force</source>
-            <translation>強制取代主節點</translation>
+            <source>Failover</source>
+            <translation>容錯移轉</translation>
         </message>
         <message>
-            <source>By the best replica</source>
-            <translation>由最好的副本接替</translation>
+            <source>Force failover</source>
+            <translation>強制容錯移轉</translation>
         </message>
         <message>
-            <source>By this replica</source>
-            <translation>由此副本接替</translation>
+            <source>Force failover to this replica</source>
+            <translation>強制容錯移轉到此副本</translation>
         </message>
         <message>
-            <source>Replace all data of %1 by those of %2</source>
-            <translation>以 %2 的資料取代 %1 的所有資料</translation>
+            <source>Clone %2 to %1 (replaces all its data)</source>
+            <translation>用 %2 重建 %1（覆蓋其全部資料）</translation>
         </message>
         <message>
-            <source>See that %1 has nothing of its own</source>
-            <translation>確認 %1 沒有自己獨有的內容</translation>
+            <source>Check %1 for errant transactions</source>
+            <translation>檢查 %1 是否有異常交易</translation>
         </message>
         <message>
-            <source>Delete old ones</source>
-            <translation>刪除舊記錄檔</translation>
+            <source>Purge binlogs</source>
+            <translation>清理 binlog</translation>
         </message>
         <message>
-            <source>End it</source>
-            <translation>結束工作階段</translation>
+            <source>KILL</source>
+            <translation>KILL</translation>
         </message>
         <message>
-            <source>End a session on %1</source>
-            <translation>結束 %1 上的一個工作階段</translation>
+            <source>KILL a session on %1</source>
+            <translation>在 %1 上 KILL 工作階段</translation>
         </message>
         <message>
             <source>Rejoin as replica</source>
@@ -2251,11 +2304,19 @@
             <source>result unknown</source>
             <translation>結果未知</translation>
         </message>
+        <message>
+            <source>Skip transaction</source>
+            <translation>略過交易</translation>
+        </message>
+        <message>
+            <source>Rebuild (deletes data)</source>
+            <translation>重建（刪除資料）</translation>
+        </message>
     </context>
     <context>
         <name>Plot</name>
         <message>
-            <source>At most %1</source>
+            <source>Max %1</source>
             <translation>最高 %1</translation>
         </message>
         <message>
@@ -2291,16 +2352,16 @@
             <translation>目前在維護時段中</translation>
         </message>
         <message>
-            <source>%1, until somebody ends it</source>
-            <translation>%1，直到有人結束</translation>
+            <source>%1, no end time</source>
+            <translation>%1，無結束時間</translation>
         </message>
         <message>
             <source>%1, until %2</source>
             <translation>%1，到 %2</translation>
         </message>
         <message>
-            <source>A recovery replaced it. If you end or change this downtime, Baton no longer makes it read-only when it comes back as a master.</source>
-            <translation>它已在一次復原中被取代。如果結束或變更這個維護時段，它以主節點身分回來時，Baton 不再把它設為唯讀。</translation>
+            <source>This server was replaced in a failover. If you end or change its downtime, Baton no longer makes it read-only when it returns, which risks split brain.</source>
+            <translation>此伺服器已在容錯移轉中被取代。如果結束或變更其維護時段，它重新上線時 Baton 不再將其設為唯讀，可能導致腦裂。</translation>
         </message>
         <message numerus="yes">
             <source>and %n more</source>
@@ -2318,12 +2379,12 @@
             </translation>
         </message>
         <message>
-            <source>All is well</source>
+            <source>All healthy</source>
             <translation>一切正常</translation>
         </message>
         <message>
-            <source>Nothing is wrong.</source>
-            <translation>一切正常。</translation>
+            <source>No problems.</source>
+            <translation>沒有問題。</translation>
         </message>
     </context>
     <context>
@@ -2337,24 +2398,24 @@
             <translation>所有資料中心</translation>
         </message>
         <message>
-            <source>Any owner of a downtime</source>
+            <source>Any downtime owner</source>
             <translation>任何維護時段負責人</translation>
         </message>
         <message>
-            <source>No problem fits the filters.</source>
+            <source>No problem matches the filters.</source>
             <translation>沒有符合篩選條件的問題。</translation>
         </message>
         <message>
             <source>No server has a problem.</source>
-            <translation>沒有伺服器有問題。</translation>
+            <translation>所有伺服器均無問題。</translation>
         </message>
         <message>
-            <source>Cannot wait</source>
-            <translation>需要立即處理</translation>
+            <source>Urgent</source>
+            <translation>緊急</translation>
         </message>
         <message>
-            <source>Can wait</source>
-            <translation>可以稍後處理</translation>
+            <source>Not urgent</source>
+            <translation>非緊急</translation>
         </message>
         <message>
             <source>Silenced by a downtime</source>
@@ -2368,73 +2429,73 @@
     <context>
         <name>PromotionDialog</name>
         <message>
-            <source>Promotion of %1</source>
+            <source>Promotion rule of %1</source>
             <translation>%1 的提升規則</translation>
         </message>
         <message numerus="yes">
-            <source>Promotion of %n server(s)</source>
+            <source>Promotion rule of %n server(s)</source>
             <translation>
                 <numerusform>%n 部伺服器的提升規則</numerusform>
             </translation>
         </message>
         <message>
-            <source>When a master dies, which of its replicas takes over? A rule costs no transaction: a preferred replica first fetches what it lacks.</source>
-            <translation>主節點當機時，由哪個副本接替？規則不會遺失交易：優先的副本會先補齊缺少的交易。</translation>
+            <source>The rule ranks the candidates in a failover. It causes no data loss: a preferred replica first fetches its missing transactions.</source>
+            <translation>提升規則決定候選主節點的順序，不會導致資料遺失：優先的副本會先補齊缺少的交易。</translation>
         </message>
         <message>
             <source>Prefer</source>
             <translation>優先</translation>
         </message>
         <message>
-            <source>before others that are as good</source>
+            <source>ranks above equal candidates</source>
             <translation>在條件相同的副本中優先</translation>
         </message>
         <message>
-            <source>No rule</source>
-            <translation>無規則</translation>
+            <source>Neutral</source>
+            <translation>中立</translation>
         </message>
         <message>
-            <source>as good as any</source>
-            <translation>與其他副本相同</translation>
+            <source>the default</source>
+            <translation>預設</translation>
         </message>
         <message>
-            <source>Rather not</source>
+            <source>Prefer not</source>
             <translation>盡量避免</translation>
         </message>
         <message>
-            <source>after others that are as good</source>
+            <source>ranks below equal candidates</source>
             <translation>排在條件相同的副本之後</translation>
         </message>
         <message>
-            <source>Never</source>
-            <translation>絕不</translation>
+            <source>Must not</source>
+            <translation>禁止提升</translation>
         </message>
         <message>
-            <source>it is no candidate</source>
+            <source>is never promoted</source>
             <translation>不列為候選</translation>
         </message>
         <message>
-            <source>The service forgets a rule after a while (CandidateInstanceExpireMinutes, 60 as shipped). Whoever needs it for longer registers it again by a job.</source>
-            <translation>服務會在一段時間後刪除規則（CandidateInstanceExpireMinutes，預設 60 分鐘）。如需更久，請用排程工作重新登記。</translation>
+            <source>A rule expires after CandidateInstanceExpireMinutes (default 60). To keep it, run register-candidate from cron.</source>
+            <translation>規則在 CandidateInstanceExpireMinutes（預設 60 分鐘）後過期。如需保留，請用 cron 定期執行 register-candidate。</translation>
         </message>
     </context>
     <context>
         <name>PurgeDialog</name>
         <message>
             <source>Binary logs of %1</source>
-            <translation>%1 的二進位記錄檔</translation>
+            <translation>%1 的 binlog</translation>
         </message>
         <message>
-            <source>Delete the older %1…</source>
-            <translation>刪除更早的 %1…</translation>
+            <source>Purge older (%1)…</source>
+            <translation>清理更早的（%1）…</translation>
         </message>
         <message>
-            <source>This is the oldest one.</source>
+            <source>This is the oldest binlog.</source>
             <translation>這是最早的一個。</translation>
         </message>
         <message>
-            <source>Delete those older than</source>
-            <translation>刪除超過此時間的記錄檔</translation>
+            <source>Purge binlogs older than</source>
+            <translation>清理超過此時間的 binlog</translation>
         </message>
         <message numerus="yes">
             <source>%n day(s)…</source>
@@ -2443,18 +2504,18 @@
             </translation>
         </message>
         <message>
-            <source>Nothing is older</source>
-            <translation>沒有更早的記錄檔</translation>
+            <source>No older binlogs</source>
+            <translation>沒有更早的 binlog</translation>
         </message>
     </context>
     <context>
         <name>ReadingNote</name>
         <message>
-            <source>Asking…</source>
-            <translation>正在查詢…</translation>
+            <source>Loading…</source>
+            <translation>正在載入…</translation>
         </message>
         <message>
-            <source>Only users who may write can see this.</source>
+            <source>You need write permission to see this.</source>
             <translation>只有具備寫入權限的使用者才能檢視。</translation>
         </message>
     </context>
@@ -2462,31 +2523,31 @@
         <name>RecoveriesPage</name>
         <message>
             <source>Recoveries</source>
-            <translation>復原</translation>
+            <translation>切換紀錄</translation>
         </message>
         <message>
-            <source>Save everything that is recorded</source>
-            <translation>儲存所有記錄</translation>
+            <source>Export the full record</source>
+            <translation>匯出完整記錄</translation>
         </message>
         <message>
-            <source>Save the steps as a table</source>
-            <translation>將步驟儲存為表格</translation>
+            <source>Export the steps as CSV</source>
+            <translation>將步驟匯出為 CSV</translation>
         </message>
         <message>
             <source>Report</source>
             <translation>報告</translation>
         </message>
         <message>
-            <source>Save a page to be printed</source>
-            <translation>儲存可列印的頁面</translation>
+            <source>Export a printable report</source>
+            <translation>匯出可列印的報告</translation>
         </message>
         <message>
             <source>Steps</source>
             <translation>步驟</translation>
         </message>
         <message>
-            <source>Asking…</source>
-            <translation>正在詢問…</translation>
+            <source>Loading…</source>
+            <translation>正在載入…</translation>
         </message>
         <message>
             <source>No steps are recorded.</source>
@@ -2497,39 +2558,39 @@
             <translation>%1 後</translation>
         </message>
         <message>
-            <source>Noted meanwhile</source>
-            <translation>期間的記錄</translation>
+            <source>Log</source>
+            <translation>日誌</translation>
         </message>
         <message>
-            <source>Nothing was recovered yet</source>
-            <translation>尚無復原</translation>
+            <source>No recoveries yet</source>
+            <translation>尚無切換紀錄</translation>
         </message>
         <message>
-            <source>Whatever Baton recovers from is told here, with each of its steps.</source>
-            <translation>Baton 進行的每次復原及其各個步驟都會顯示在這裡。</translation>
+            <source>Failovers and switchovers are listed here with their steps.</source>
+            <translation>容錯移轉和計畫性切換及其步驟會顯示在這裡。</translation>
         </message>
         <message>
             <source>%1 took over from %2</source>
             <translation>%1 已接替 %2</translation>
         </message>
         <message>
-            <source>Began at %1</source>
+            <source>Started at %1</source>
             <translation>開始於 %1</translation>
         </message>
         <message>
-            <source>Took %1</source>
+            <source>Duration: %1</source>
             <translation>耗時 %1</translation>
         </message>
         <message>
-            <source>Left behind: %1</source>
-            <translation>未能跟隨：%1</translation>
+            <source>Lost replicas: %1</source>
+            <translation>脫離叢集的副本：%1</translation>
         </message>
         <message>
             <source>Acknowledged by %1</source>
             <translation>由 %1 確認</translation>
         </message>
         <message>
-            <source>After</source>
+            <source>Elapsed</source>
             <translation>時間</translation>
         </message>
         <message>
@@ -2537,7 +2598,7 @@
             <translation>步驟</translation>
         </message>
         <message>
-            <source>Outcome</source>
+            <source>Result</source>
             <translation>結果</translation>
         </message>
         <message>
@@ -2549,7 +2610,7 @@
         <name>RecoveriesPart</name>
         <message>
             <source>Recoveries</source>
-            <translation>復原紀錄</translation>
+            <translation>切換紀錄</translation>
         </message>
         <message>
             <source>%1 took over from %2</source>
@@ -2566,28 +2627,28 @@
     <context>
         <name>RecoverySwitchDialog</name>
         <message>
-            <source>Switch automatic recoveries on?</source>
-            <translation>開啟自動復原？</translation>
+            <source>Enable automatic failover?</source>
+            <translation>開啟自動容錯移轉？</translation>
         </message>
         <message>
-            <source>Switch automatic recoveries off?</source>
-            <translation>關閉自動復原？</translation>
+            <source>Disable automatic failover?</source>
+            <translation>關閉自動容錯移轉？</translation>
         </message>
         <message>
-            <source>Baton recovers failed masters again, of all clusters that its filters name. A master that is down now may be replaced at once.</source>
-            <translation>Baton 會再次復原發生故障的主節點，範圍是篩選條件指定的所有叢集。目前當機的主節點可能會立即被取代。</translation>
+            <source>This applies to all clusters that match the recovery filters. A master that is down now may be failed over immediately.</source>
+            <translation>對符合篩選規則的所有叢集生效。目前已當機的主節點可能會立即被切換。</translation>
         </message>
         <message>
-            <source>Baton still detects and reports failures, and recovers no cluster until somebody switches it on again.</source>
-            <translation>Baton 仍會偵測並回報故障，但在有人重新開啟之前不復原任何叢集。</translation>
+            <source>Baton still detects and reports failures, but recovers no cluster until you enable it again.</source>
+            <translation>Baton 仍會偵測並回報故障，但在重新開啟之前不會自動切換任何叢集。</translation>
         </message>
         <message>
-            <source>Switch on</source>
-            <translation>開啟自動復原</translation>
+            <source>Enable</source>
+            <translation>啟用</translation>
         </message>
         <message>
-            <source>Switch off</source>
-            <translation>停用自動復原</translation>
+            <source>Disable</source>
+            <translation>停用</translation>
         </message>
     </context>
     <context>
@@ -2603,35 +2664,35 @@
             </translation>
         </message>
         <message>
-            <source>The service takes no changes here: your user may only read, or the service is read-only. Who may write is set there: HTTPAuthUser, PowerAuthUsers, PowerAuthGroups, ReadOnly.</source>
-            <translation>服務在這裡不接受變更：你的使用者只能讀取，或者服務是唯讀的。誰可以寫入由服務的設定決定：HTTPAuthUser、PowerAuthUsers、PowerAuthGroups、ReadOnly。</translation>
+            <source>Permission denied: your user or the service is read-only. See the settings HTTPAuthUser, PowerAuthUsers, PowerAuthGroups and ReadOnly.</source>
+            <translation>權限不足：目前使用者或服務為唯讀。請檢查 HTTPAuthUser、PowerAuthUsers、PowerAuthGroups 和 ReadOnly。</translation>
         </message>
         <message>
-            <source>The service could not be asked.</source>
-            <translation>無法詢問服務。</translation>
+            <source>The service is unreachable.</source>
+            <translation>無法連線服務。</translation>
         </message>
         <message>
-            <source>The demo fleet is recorded: there is no service to ask.</source>
-            <translation>示範環境使用錄製的資料：沒有服務可以詢問。</translation>
+            <source>Not available in the demo.</source>
+            <translation>示範環境不支援此操作。</translation>
         </message>
         <message>
-            <source>The service refused.</source>
-            <translation>服務拒絕了。</translation>
+            <source>The service refused the request.</source>
+            <translation>服務拒絕了請求。</translation>
         </message>
     </context>
     <context>
         <name>ReturnedBanner</name>
         <message>
-            <source>The old master %1 is back. It has nothing that %2 has not.</source>
-            <translation>舊主節點 %1 回來了。它的資料 %2 都有。</translation>
+            <source>The old master %1 is back. No errant transactions compared with %2.</source>
+            <translation>舊主節點 %1 已重新上線，與 %2 相比沒有異常交易。</translation>
         </message>
         <message>
             <source>The old master %1 is back.</source>
-            <translation>舊主節點 %1 回來了。</translation>
+            <translation>舊主節點 %1 已重新上線。</translation>
         </message>
         <message>
-            <source>Let it follow %1…</source>
-            <translation>讓它跟隨 %1…</translation>
+            <source>Rejoin as replica of %1…</source>
+            <translation>作為 %1 的副本重新加入…</translation>
         </message>
         <message>
             <source>Rebuild…</source>
@@ -2652,12 +2713,12 @@
     <context>
         <name>SearchBox</name>
         <message>
-            <source>Nothing has this name.</source>
-            <translation>沒有符合的名稱。</translation>
+            <source>No matches.</source>
+            <translation>沒有符合的結果。</translation>
         </message>
         <message>
-            <source>Find or do something</source>
-            <translation>搜尋或執行操作</translation>
+            <source>Search servers and commands</source>
+            <translation>搜尋伺服器和命令</translation>
         </message>
     </context>
     <context>
@@ -2680,15 +2741,15 @@
             <translation>維護時段…</translation>
         </message>
         <message>
-            <source>Key %1</source>
-            <translation>按鍵 %1</translation>
+            <source>Shortcut: %1</source>
+            <translation>快速鍵：%1</translation>
         </message>
         <message>
             <source>More</source>
             <translation>更多</translation>
         </message>
         <message>
-            <source>Also the right mouse button on a server</source>
+            <source>Or right-click a server</source>
             <translation>也可以在伺服器上按滑鼠右鍵</translation>
         </message>
         <message>
@@ -2696,7 +2757,7 @@
             <translation>到明天…</translation>
         </message>
         <message>
-            <source>A downtime until 9:00 tomorrow, with the reason that you gave last</source>
+            <source>Downtime until 9:00 tomorrow, with your last reason</source>
             <translation>維護時段持續到明天 9:00，沿用上次填寫的原因</translation>
         </message>
     </context>
@@ -2707,8 +2768,8 @@
             <translation>關閉</translation>
         </message>
         <message>
-            <source>%1 of %2 answered</source>
-            <translation>%2 部中已有 %1 部回覆</translation>
+            <source>%1 of %2 processed</source>
+            <translation>已處理 %1 / %2</translation>
         </message>
     </context>
     <context>
@@ -2722,19 +2783,19 @@
             <translation>錯誤 %1</translation>
         </message>
         <message>
-            <source>takes writes</source>
-            <translation>接受寫入</translation>
+            <source>writable</source>
+            <translation>可寫</translation>
         </message>
         <message>
-            <source>Fix the cause, then start replication. Skipping leaves this replica with other data than its master.</source>
+            <source>Fix the cause, then start replication. Skipping the transaction makes this replica inconsistent with its master.</source>
             <translation>請先排除原因，再啟動複寫。跳過交易會使此副本與主節點資料不一致。</translation>
         </message>
     </context>
     <context>
         <name>ServerMarksList</name>
         <message>
-            <source>Marks</source>
-            <translation>標記</translation>
+            <source>Notices</source>
+            <translation>注意事項</translation>
         </message>
         <message>
             <source>In downtime</source>
@@ -2749,12 +2810,12 @@
             <translation>處於維護鎖定</translation>
         </message>
         <message>
-            <source>Lost in a recovery</source>
-            <translation>在復原中遭淘汰</translation>
+            <source>Lost in a failover</source>
+            <translation>容錯移轉後脫離叢集</translation>
         </message>
         <message>
-            <source>A recovery replaced it. Look at its data before you let it replicate again.</source>
-            <translation>它已在一次復原中遭取代。重新加入複寫前，請先檢查其資料。</translation>
+            <source>A failover left it out of the cluster. Check its data before you rejoin it.</source>
+            <translation>此伺服器在容錯移轉後脫離了叢集。重新加入前請先檢查其資料。</translation>
         </message>
         <message numerus="yes">
             <source>%n errant transaction(s)</source>
@@ -2779,42 +2840,42 @@
             <translation>%1 的工作階段</translation>
         </message>
         <message>
-            <source>It has no sessions.</source>
-            <translation>它沒有工作階段。</translation>
+            <source>No sessions.</source>
+            <translation>沒有工作階段。</translation>
         </message>
     </context>
     <context>
         <name>SilencedPart</name>
         <message>
-            <source>What it silences</source>
-            <translation>將不再警示和處理的事項</translation>
+            <source>Effects of this downtime</source>
+            <translation>維護時段的影響</translation>
         </message>
         <message>
-            <source>No problem is open there now.</source>
-            <translation>那裡目前沒有問題。</translation>
+            <source>No current problem is silenced.</source>
+            <translation>目前沒有會被忽略的警示。</translation>
         </message>
         <message>
-            <source>No problem is open there now, and no automatic recovery depends on it.</source>
-            <translation>那裡目前沒有問題，也沒有自動復原受它影響。</translation>
+            <source>No current problem is silenced, and automatic failover is not affected.</source>
+            <translation>目前沒有會被忽略的警示，自動容錯移轉也不受影響。</translation>
         </message>
         <message>
             <source>If %1 fails, Baton does not move its replicas.</source>
             <translation>如果 %1 發生故障，Baton 不會移動它的副本。</translation>
         </message>
         <message>
-            <source>Then all replicas of %1 are in downtime. If it fails, no replica can confirm that, and Baton promotes none of them.</source>
-            <translation>這樣 %1 的所有副本都在維護時段中。如果它發生故障，沒有誰能確認，Baton 也不會提升其中任何一部。</translation>
+            <source>All replicas of %1 will be in downtime. If it fails, no replica can confirm that, so there is no failover.</source>
+            <translation>%1 的所有副本都將處於維護時段。如果它當機，沒有副本能確認故障，因此不會容錯移轉。</translation>
         </message>
         <message>
-            <source>Baton does not fail over %1 during a downtime: if it dies, its cluster has no master until you act.</source>
+            <source>Baton does not fail over %1 during a downtime. If it fails, the cluster has no master until you intervene.</source>
             <translation>維護時段期間，Baton 不對 %1 做容錯移轉：如果它當機，在你處理之前叢集沒有主節點。</translation>
         </message>
     </context>
     <context>
         <name>SpanChoice</name>
         <message>
-            <source>Lasts</source>
-            <translation>持續</translation>
+            <source>Duration</source>
+            <translation>持續時間</translation>
         </message>
         <message>
             <source>30 min</source>
@@ -2830,19 +2891,19 @@
         </message>
         <message>
             <source>until I end it</source>
-            <translation>直到我結束</translation>
+            <translation>直到手動結束</translation>
         </message>
         <message>
             <source>or 90m, 2h, 3d</source>
             <translation>或 90m、2h、3d</translation>
         </message>
         <message>
-            <source>Write a number and a unit: 90m, 2h, 3d, 1w.</source>
+            <source>Enter a number and a unit: 90m, 2h, 3d, 1w.</source>
             <translation>請輸入數字和單位：90m、2h、3d、1w。</translation>
         </message>
         <message>
-            <source>Ends when somebody ends it.</source>
-            <translation>直到有人結束。</translation>
+            <source>No end time.</source>
+            <translation>無結束時間。</translation>
         </message>
         <message>
             <source>Ends %1.</source>
@@ -2852,32 +2913,32 @@
     <context>
         <name>StateSentence</name>
         <message>
-            <source>Baton knows its name, but it has never answered.</source>
-            <translation>Baton 知道它的名稱，但它從未回應。</translation>
+            <source>Baton has never reached this server.</source>
+            <translation>Baton 從未連上此伺服器。</translation>
         </message>
         <message>
-            <source>It does not answer.</source>
-            <translation>它沒有回應。</translation>
+            <source>The server is unreachable.</source>
+            <translation>伺服器無法連線。</translation>
         </message>
         <message>
-            <source>It does not answer; it last did %1.</source>
-            <translation>它沒有回應，最近一次回應在%1。</translation>
+            <source>The server is unreachable; last seen %1.</source>
+            <translation>伺服器無法連線；最近回應：%1。</translation>
         </message>
         <message>
-            <source>It accepts connections and does not answer.</source>
-            <translation>它接受連線，但沒有回應。</translation>
+            <source>The server accepts connections, but does not respond.</source>
+            <translation>伺服器可以連線，但無回應。</translation>
         </message>
         <message>
-            <source>It accepts connections and does not answer; it last did %1.</source>
-            <translation>它接受連線，但沒有回應，最近一次回應在%1。</translation>
+            <source>The server accepts connections, but does not respond; last seen %1.</source>
+            <translation>伺服器可以連線，但無回應；最近回應：%1。</translation>
         </message>
         <message>
-            <source>It is alive, but does not let Baton in.</source>
-            <translation>它仍存活，但不允許 Baton 登入。</translation>
+            <source>The server is up, but refuses Baton's login.</source>
+            <translation>伺服器仍在運作，但拒絕 Baton 登入。</translation>
         </message>
         <message>
-            <source>It cannot reach its master %1 and goes on trying.</source>
-            <translation>它無法連線到主節點 %1，正在重試。</translation>
+            <source>The IO thread cannot connect to %1 and is retrying.</source>
+            <translation>IO 執行緒無法連線 %1，正在重試。</translation>
         </message>
         <message>
             <source>Replication stopped with an error.</source>
@@ -2888,32 +2949,32 @@
             <translation>複寫已停止。</translation>
         </message>
         <message>
-            <source>It is %1 behind its master.</source>
-            <translation>它落後主節點 %1。</translation>
+            <source>Replication lag is %1.</source>
+            <translation>複寫延遲 %1。</translation>
         </message>
         <message>
-            <source>It answers, but takes no writes.</source>
-            <translation>它正常回應，但不接受寫入。</translation>
+            <source>The server is up and read-only.</source>
+            <translation>伺服器運作中，唯讀。</translation>
         </message>
         <message>
-            <source>It answers and takes writes.</source>
-            <translation>它正常回應並接受寫入。</translation>
+            <source>The server is up and writable.</source>
+            <translation>伺服器運作中，可寫。</translation>
         </message>
         <message>
-            <source>It replicates, on purpose %1 late.</source>
-            <translation>它正在複寫，依設定延後 %1。</translation>
+            <source>Replication is running with an SQL delay of %1.</source>
+            <translation>複寫運作中，已設定延遲 %1。</translation>
         </message>
         <message>
-            <source>It answers.</source>
-            <translation>它正常回應。</translation>
+            <source>The server is up.</source>
+            <translation>伺服器運作中。</translation>
         </message>
         <message>
-            <source>It replicates.</source>
-            <translation>它正在複寫。</translation>
+            <source>Replication is running.</source>
+            <translation>複寫運作中。</translation>
         </message>
         <message>
-            <source>It replicates, and takes writes too.</source>
-            <translation>它在複寫，同時也接受寫入。</translation>
+            <source>Replication is running, and the replica is writable.</source>
+            <translation>複寫運作中，且此副本可寫。</translation>
         </message>
         <message>
             <source>offline_mode is ON: applications cannot connect.</source>
@@ -2923,19 +2984,19 @@
     <context>
         <name>StatusBlock</name>
         <message>
-            <source>Demo fleet</source>
+            <source>Demo</source>
             <translation>示範環境</translation>
         </message>
         <message>
             <source>%1 (leader %2)</source>
-            <translation>%1（領導節點 %2）</translation>
+            <translation>%1（Leader %2）</translation>
         </message>
         <message>
-            <source>live, heard %1</source>
+            <source>updated %1</source>
             <translation>即時，%1更新</translation>
         </message>
         <message>
-            <source>no news since %1</source>
+            <source>no update since %1</source>
             <translation>自 %1 起沒有更新</translation>
         </message>
     </context>
@@ -2952,7 +3013,7 @@
             </translation>
         </message>
         <message>
-            <source>Tag, as in backup or role=etl</source>
+            <source>Tag, e.g. backup or role=etl</source>
             <translation>標籤，例如 backup 或 role=etl</translation>
         </message>
         <message>
@@ -2964,8 +3025,8 @@
             <translation>移除此標籤</translation>
         </message>
         <message>
-            <source>No tags yet. Baton decides nothing by tags: they are for you, your scripts and searches.</source>
-            <translation>還沒有標籤。Baton 不依標籤做任何決定：標籤供你、你的指令碼和搜尋使用。</translation>
+            <source>No tags yet. Tags are for your scripts and searches.</source>
+            <translation>尚無標籤。標籤可供指令碼和搜尋使用。</translation>
         </message>
     </context>
     <context>
@@ -2975,8 +3036,8 @@
             <translation>%3，%1 接替了 %2。</translation>
         </message>
         <message>
-            <source>%1 is dead too. Its failover waits until this one is acknowledged.</source>
-            <translation>%1 也當機了。確認這次移轉之前，它的容錯移轉會暫緩。</translation>
+            <source>%1 is down too. Its failover is blocked until this one is acknowledged.</source>
+            <translation>%1 也已當機。確認本次切換之前，不會對其執行容錯移轉。</translation>
         </message>
         <message numerus="yes">
             <source>%n more</source>
@@ -2993,7 +3054,7 @@
             <translation>關閉</translation>
         </message>
         <message>
-            <source>Planned switch: %1 took over from %2 %3.</source>
+            <source>Switchover: %1 took over from %2 %3.</source>
             <translation>計畫性切換：%1 於 %3接替了 %2。</translation>
         </message>
         <message>
@@ -3008,45 +3069,45 @@
     <context>
         <name>TendingDialog</name>
         <message>
-            <source>Replication and logs of %1</source>
-            <translation>%1 的複寫與記錄檔</translation>
+            <source>Replication commands for %1</source>
+            <translation>%1 的複寫操作</translation>
         </message>
         <message>
-            <source>Delay (s)</source>
+            <source>SQL delay (s)</source>
             <translation>延後複寫（秒）</translation>
         </message>
         <message>
-            <source>Look it up</source>
-            <translation>查詢</translation>
+            <source>Search binlogs</source>
+            <translation>搜尋 binlog</translation>
         </message>
         <message>
-            <source>Newest Pseudo-GTID entry</source>
+            <source>Last Pseudo-GTID entry</source>
             <translation>最新的 Pseudo-GTID 項目</translation>
         </message>
         <message>
-            <source>Logs with errant transactions</source>
-            <translation>含有異常交易的記錄檔</translation>
+            <source>Locate errant transactions</source>
+            <translation>定位異常交易</translation>
         </message>
         <message>
-            <source>Asking…</source>
-            <translation>正在查詢…</translation>
+            <source>Loading…</source>
+            <translation>正在載入…</translation>
         </message>
     </context>
     <context>
         <name>ThemeButton</name>
         <message>
-            <source>Light colours</source>
+            <source>Light theme</source>
             <translation>淺色主題</translation>
         </message>
         <message>
-            <source>Dark colours</source>
+            <source>Dark theme</source>
             <translation>深色主題</translation>
         </message>
     </context>
     <context>
         <name>TimeTravelView</name>
         <message>
-            <source>As it was at %1</source>
+            <source>As of %1</source>
             <translation>%1 時的狀態</translation>
         </message>
         <message>
@@ -3054,11 +3115,11 @@
             <translation>停止比較</translation>
         </message>
         <message>
-            <source>Compare with this moment</source>
+            <source>Compare with this time</source>
             <translation>與此時刻比較</translation>
         </message>
         <message>
-            <source>Then choose another moment</source>
+            <source>Then choose another time</source>
             <translation>接著選擇另一個時刻</translation>
         </message>
         <message>
@@ -3070,19 +3131,19 @@
             <translation>到 %1 為止的變化：</translation>
         </message>
         <message>
-            <source>Nothing.</source>
-            <translation>無。</translation>
+            <source>No changes.</source>
+            <translation>沒有變化。</translation>
         </message>
         <message>
-            <source>Nothing is recorded yet.</source>
+            <source>No history yet.</source>
             <translation>還沒有記錄。</translation>
         </message>
         <message>
-            <source>The change before</source>
+            <source>Previous change</source>
             <translation>上一次變化</translation>
         </message>
         <message>
-            <source>The next change</source>
+            <source>Next change</source>
             <translation>下一次變化</translation>
         </message>
         <message>
@@ -3090,28 +3151,28 @@
             <translation>前往某個時間</translation>
         </message>
         <message>
-            <source>Back to now</source>
-            <translation>回到現在</translation>
+            <source>Back to live view</source>
+            <translation>返回即時狀態</translation>
         </message>
         <message>
-            <source>not watched</source>
+            <source>not monitored</source>
             <translation>未監控</translation>
         </message>
         <message>
-            <source>without a master</source>
+            <source>no master</source>
             <translation>沒有主節點</translation>
         </message>
         <message>
-            <source>below %1</source>
-            <translation>位於 %1 之下</translation>
+            <source>replica of %1</source>
+            <translation>%1 的副本</translation>
         </message>
         <message>
             <source>read-only</source>
             <translation>唯讀</translation>
         </message>
         <message>
-            <source>takes writes</source>
-            <translation>接受寫入</translation>
+            <source>writable</source>
+            <translation>可寫</translation>
         </message>
     </context>
     <context>
@@ -3129,19 +3190,19 @@
             <translation>唯讀</translation>
         </message>
         <message>
-            <source>As it was at %1</source>
+            <source>As of %1</source>
             <translation>%1 時的狀態</translation>
         </message>
     </context>
     <context>
         <name>TopologyPage</name>
         <message>
-            <source>%1 would take over</source>
-            <translation>%1 將接替</translation>
+            <source>candidate %1</source>
+            <translation>候選主節點 %1</translation>
         </message>
         <message>
-            <source>no replica would take over</source>
-            <translation>沒有伺服器可以接替</translation>
+            <source>not ready for failover</source>
+            <translation>容錯移轉未就緒</translation>
         </message>
         <message>
             <source>Topology</source>
@@ -3166,20 +3227,20 @@
             <translation>主節點 %1</translation>
         </message>
         <message>
-            <source>worst lag %1</source>
+            <source>max lag %1</source>
             <translation>最大延遲 %1</translation>
         </message>
         <message>
-            <source>recovers by itself</source>
-            <translation>自動復原</translation>
+            <source>automatic failover</source>
+            <translation>自動容錯移轉</translation>
         </message>
         <message>
-            <source>recovery by hand</source>
-            <translation>手動復原</translation>
+            <source>manual failover</source>
+            <translation>手動容錯移轉</translation>
         </message>
         <message>
-            <source>Time travel</source>
-            <translation>歷史回溯</translation>
+            <source>Topology history</source>
+            <translation>拓撲歷史</translation>
         </message>
         <message>
             <source>Fail over now…</source>
@@ -3191,11 +3252,11 @@
         </message>
         <message>
             <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
-            <translation>正在進行計畫內切換。新主節點就緒前寫入會暫停；請勿將任何伺服器設為可寫。</translation>
+            <translation>正在進行計畫性切換。新主節點就緒前寫入會暫停；請勿將任何伺服器設為可寫。</translation>
         </message>
         <message>
             <source>the group elects its own primaries</source>
-            <translation>複寫組自行選舉主節點</translation>
+            <translation>複寫群組自行選舉主節點</translation>
         </message>
     </context>
     <context>
@@ -3205,8 +3266,8 @@
             <translation>未復原</translation>
         </message>
         <message>
-            <source>Why not?</source>
-            <translation>為什麼沒有執行？</translation>
+            <source>Why no failover?</source>
+            <translation>為何未切換？</translation>
         </message>
     </context>
     <context>
@@ -3216,24 +3277,24 @@
             <translation>檢視方式</translation>
         </message>
         <message>
-            <source>Colours by data centre</source>
+            <source>Colour by data centre</source>
             <translation>依資料中心著色</translation>
         </message>
         <message>
-            <source>Hide the names in the drawing</source>
-            <translation>隱藏圖中的名稱</translation>
+            <source>Hide server names</source>
+            <translation>隱藏伺服器名稱</translation>
         </message>
         <message>
-            <source>Save the drawing as PNG</source>
-            <translation>將圖儲存為 PNG</translation>
+            <source>Export the view as PNG</source>
+            <translation>將目前畫面匯出為 PNG</translation>
         </message>
         <message>
-            <source>Save the whole cluster as SVG</source>
-            <translation>將整個叢集儲存為 SVG</translation>
+            <source>Export the cluster as SVG</source>
+            <translation>將叢集匯出為 SVG</translation>
         </message>
         <message>
-            <source>Save it as PDF, to print</source>
-            <translation>儲存為 PDF 以便列印</translation>
+            <source>Export the cluster as PDF</source>
+            <translation>將叢集匯出為 PDF</translation>
         </message>
     </context>
     <context>
@@ -3243,19 +3304,19 @@
             <translation>視窗</translation>
         </message>
         <message>
-            <source>Another service in a new window</source>
-            <translation>在新視窗中連線另一個服務</translation>
+            <source>New window</source>
+            <translation>新視窗</translation>
         </message>
         <message>
-            <source>Notify on the desktop</source>
+            <source>Desktop notifications</source>
             <translation>顯示桌面通知</translation>
         </message>
     </context>
     <context>
         <name>WitnessPart</name>
         <message>
-            <source>Witnesses</source>
-            <translation>見證者</translation>
+            <source>Confirming replicas</source>
+            <translation>副本探測結果</translation>
         </message>
     </context>
     <context>
@@ -3293,7 +3354,7 @@
             <translation>正在連線</translation>
         </message>
         <message>
-            <source>not replicating</source>
+            <source>replication stopped</source>
             <translation>複寫已停止</translation>
         </message>
         <message>
@@ -3301,24 +3362,24 @@
             <translation>無法連線</translation>
         </message>
         <message>
-            <source>hanging</source>
-            <translation>停滯</translation>
+            <source>unresponsive</source>
+            <translation>無回應</translation>
         </message>
         <message>
-            <source>refuses Baton</source>
-            <translation>拒絕 Baton 存取</translation>
+            <source>login refused</source>
+            <translation>登入被拒</translation>
         </message>
         <message>
             <source>never seen</source>
             <translation>從未回應</translation>
         </message>
         <message>
-            <source>the last check failed</source>
-            <translation>最近一次檢查失敗</translation>
+            <source>last probe failed</source>
+            <translation>最近一次探測失敗</translation>
         </message>
         <message>
-            <source>not checked recently</source>
-            <translation>近期未檢查</translation>
+            <source>not probed recently</source>
+            <translation>近期未探測</translation>
         </message>
         <message>
             <source>replication lag</source>
@@ -3333,92 +3394,88 @@
             <translation>群組成員不在線上</translation>
         </message>
         <message>
-            <source>A recovery may begin</source>
-            <translation>可以開始復原</translation>
+            <source>Recovery can start</source>
+            <translation>可以開始切換</translation>
         </message>
         <message>
-            <source>No recovery exists for this</source>
-            <translation>此情況沒有對應的復原</translation>
+            <source>No automatic recovery for this problem</source>
+            <translation>此問題無法自動復原</translation>
         </message>
         <message>
-            <source>Held: in downtime</source>
-            <translation>暫緩：處於維護時段</translation>
+            <source>Blocked: in downtime</source>
+            <translation>已阻止：處於維護時段</translation>
         </message>
         <message>
-            <source>Held: in maintenance</source>
-            <translation>暫緩：處於維護鎖定</translation>
+            <source>Blocked: in maintenance</source>
+            <translation>已阻止：處於維護鎖定</translation>
         </message>
         <message>
-            <source>Held: this node does not lead</source>
-            <translation>暫緩：本節點不是領導節點</translation>
+            <source>Blocked: this node is not the leader</source>
+            <translation>已阻止：本節點不是 Leader</translation>
         </message>
         <message>
-            <source>Held: the backend is away</source>
-            <translation>暫緩：後端儲存無法使用</translation>
+            <source>Blocked: backend unavailable</source>
+            <translation>已阻止：後端儲存無法使用</translation>
         </message>
         <message>
-            <source>Held: recoveries are switched off</source>
-            <translation>暫緩：復原已全域關閉</translation>
+            <source>Failover is disabled globally</source>
+            <translation>容錯移轉已全域關閉</translation>
         </message>
         <message>
-            <source>Held: no filter names this cluster</source>
-            <translation>暫緩：篩選規則未包含此叢集</translation>
+            <source>Automatic failover is off</source>
+            <translation>自動容錯移轉已關閉</translation>
         </message>
         <message>
-            <source>Held: the evidence is lacking</source>
-            <translation>暫緩：證據不足</translation>
+            <source>Blocked: failure not confirmed</source>
+            <translation>已阻止：故障未確認</translation>
         </message>
         <message>
-            <source>Waiting for confirmation</source>
-            <translation>等待確認</translation>
+            <source>Confirming the failure</source>
+            <translation>正在確認故障</translation>
         </message>
         <message>
             <source>A recovery is running</source>
-            <translation>復原進行中</translation>
+            <translation>正在切換</translation>
         </message>
         <message>
-            <source>Held: recovered a short while ago</source>
-            <translation>暫緩：不久前才復原過</translation>
+            <source>Blocked: recent recovery (anti-flapping)</source>
+            <translation>已阻止：近期已切換（防止反覆切換）</translation>
         </message>
         <message>
-            <source>Held: no replica can take over</source>
-            <translation>暫緩：沒有可接替的伺服器</translation>
+            <source>Blocked: no candidate</source>
+            <translation>已阻止：沒有候選主節點</translation>
         </message>
         <message>
             <source>Shadow mode: the plan is only recorded</source>
             <translation>影子模式：僅記錄計畫</translation>
         </message>
         <message>
-            <source>Held</source>
-            <translation>暫緩</translation>
+            <source>Blocked</source>
+            <translation>已阻止</translation>
         </message>
         <message>
-            <source>reports it down</source>
-            <translation>證實已失效</translation>
+            <source>master is down</source>
+            <translation>主節點已當機</translation>
         </message>
         <message>
-            <source>reports it up</source>
-            <translation>證實仍存活</translation>
+            <source>master is up</source>
+            <translation>主節點存活</translation>
         </message>
         <message>
             <source>receives nothing</source>
             <translation>未收到任何資料</translation>
         </message>
         <message>
-            <source>cannot tell</source>
-            <translation>無法作證</translation>
+            <source>inconclusive</source>
+            <translation>無法判斷</translation>
         </message>
         <message>
-            <source>not asked yet</source>
-            <translation>尚未詢問</translation>
+            <source>not probed yet</source>
+            <translation>尚未探測</translation>
         </message>
         <message>
-            <source>does not answer</source>
-            <translation>沒有回應</translation>
-        </message>
-        <message>
-            <source>excused</source>
-            <translation>免予詢問</translation>
+            <source>not counted</source>
+            <translation>不計入</translation>
         </message>
         <message>
             <source>other</source>
@@ -3449,55 +3506,55 @@
             <translation>已停止</translation>
         </message>
         <message>
-            <source>must be promoted</source>
+            <source>must</source>
             <translation>必須提升</translation>
         </message>
         <message>
-            <source>preferred</source>
+            <source>prefer</source>
             <translation>優先</translation>
         </message>
         <message>
-            <source>rather not</source>
+            <source>prefer not</source>
             <translation>盡量不提升</translation>
         </message>
         <message>
-            <source>never</source>
-            <translation>不提升</translation>
+            <source>must not</source>
+            <translation>禁止提升</translation>
         </message>
         <message>
-            <source>'%1' is no address. Write host:port, or a URL.</source>
+            <source>'%1' is not a valid address. Enter host:port or a URL.</source>
             <translation>「%1」不是有效的位址。請輸入 主機:連接埠 或 URL。</translation>
         </message>
         <message>
-            <source>The host of '%1' is unknown.</source>
-            <translation>找不到「%1」的主機。</translation>
+            <source>Cannot resolve the host of '%1'.</source>
+            <translation>無法解析「%1」的主機名稱。</translation>
         </message>
         <message>
-            <source>Nothing listens at '%1'. Is the service running?</source>
-            <translation>「%1」沒有服務在接聽。服務是否已啟動？</translation>
+            <source>Connection to '%1' refused. Is the service running?</source>
+            <translation>連線「%1」被拒絕。服務是否已啟動？</translation>
         </message>
         <message>
-            <source>'%1' did not answer in time.</source>
-            <translation>「%1」未在時限內回應。</translation>
+            <source>Connection to '%1' timed out.</source>
+            <translation>連線「%1」逾時。</translation>
         </message>
         <message>
-            <source>The service wants a user and a password.</source>
-            <translation>服務需要使用者名稱與密碼。</translation>
+            <source>The service requires a valid user and password.</source>
+            <translation>需要有效的使用者和密碼。</translation>
         </message>
         <message>
-            <source>This user may not read from the service.</source>
+            <source>This user has no read permission.</source>
             <translation>此使用者無權讀取此服務。</translation>
         </message>
         <message>
-            <source>Something answers at '%1', but it is no Baton.</source>
+            <source>'%1' is not a Baton service.</source>
             <translation>「%1」有回應，但不是 Baton 服務。</translation>
         </message>
         <message>
-            <source>The encrypted connection failed: the certificate does not hold.</source>
-            <translation>加密連線失敗：憑證無效。</translation>
+            <source>The TLS connection failed. Check the certificate.</source>
+            <translation>TLS 連線失敗，請檢查憑證。</translation>
         </message>
         <message>
-            <source>The service has no place for another reader.</source>
+            <source>The service has too many connections.</source>
             <translation>服務的連線數已滿。</translation>
         </message>
         <message>
@@ -3505,67 +3562,63 @@
             <translation>服務已停止。</translation>
         </message>
         <message>
-            <source>The connection broke.</source>
+            <source>The connection was lost.</source>
             <translation>連線已中斷。</translation>
         </message>
         <message>
-            <source>The service sends a feed that this console does not know. Use a console of the service's version.</source>
+            <source>This console is not compatible with the service. Use a console of the same version.</source>
             <translation>服務傳送的資料流與此主控台不相容。請使用與服務版本一致的主控台。</translation>
         </message>
         <message>
-            <source>The service asks %1 for its master and its replicas.</source>
-            <translation>服務正在向 %1 詢問其主節點和副本。</translation>
+            <source>Discovering %1…</source>
+            <translation>正在探索 %1…</translation>
         </message>
         <message>
-            <source>%1 answered. What it replicates with follows by itself.</source>
-            <translation>%1 已回應。與之複寫的伺服器會自動找到。</translation>
+            <source>Found %1. Its master and replicas are discovered automatically.</source>
+            <translation>已找到 %1，將自動探索其主節點和副本。</translation>
         </message>
         <message>
-            <source>'%1' is no server. Write host or host:port.</source>
-            <translation>「%1」不是伺服器。請寫 主機 或 主機:連接埠。</translation>
+            <source>'%1' is not a valid server address. Enter host or host:port.</source>
+            <translation>「%1」不是有效的伺服器位址。請輸入 host 或 host:port。</translation>
         </message>
         <message>
-            <source>The service takes no changes here: it is read-only, or this user may only read.</source>
-            <translation>服務不接受變更：它是唯讀的，或此使用者只能讀取。</translation>
+            <source>Permission denied: your user or the service is read-only.</source>
+            <translation>權限不足：目前使用者或服務為唯讀。</translation>
         </message>
         <message>
-            <source>The service could not be asked.</source>
-            <translation>無法向服務發出要求。</translation>
+            <source>The service is unreachable.</source>
+            <translation>無法連線服務。</translation>
         </message>
         <message>
-            <source>The service could not read %1.</source>
-            <translation>服務無法讀取 %1。</translation>
+            <source>The service could not probe %1.</source>
+            <translation>服務無法探測 %1。</translation>
         </message>
         <message>
-            <source>The demo fleet is recorded: there is no service that could ask a server.</source>
-            <translation>示範環境使用錄製的資料：沒有可以詢問伺服器的服務。</translation>
+            <source>Not available in the demo.</source>
+            <translation>示範環境不支援此操作。</translation>
         </message>
         <message>
-            <source>Successor not known</source>
-            <translation>尚不清楚誰會接替</translation>
+            <source>Failover readiness unknown</source>
+            <translation>容錯移轉就緒狀態未知</translation>
         </message>
         <message>
-            <source>No replica would take over</source>
-            <translation>沒有伺服器可以接替</translation>
+            <source>Not ready for failover</source>
+            <translation>容錯移轉未就緒</translation>
         </message>
         <message>
-            <source>The next failover is held up</source>
-            <translation>下一次容錯移轉已暫緩</translation>
+            <source>The next failover is blocked</source>
+            <translation>下一次容錯移轉被阻止</translation>
         </message>
         <message>
-            <source>Recoveries are switched off</source>
-            <translation>自動復原已關閉</translation>
-        </message>
-        <message>
-            <source>No master takes writes</source>
+            <source>No writable master</source>
             <translation>沒有可寫入的主節點</translation>
         </message>
         <message>
-            <source>No news from Baton</source>
-            <translation>沒有 Baton 的消息</translation>
+            <source>Connection to Baton lost</source>
+            <translation>與 Baton 的連線已中斷</translation>
         </message>
         <message>
-            <source>Baton itself is not well</source>
+            <source>Baton is unhealthy</source>
             <translation>Baton 本身狀態異常</translation>
         </message>
         <message>
@@ -3582,7 +3635,7 @@
         </message>
         <message>
             <source>Recoveries</source>
-            <translation>復原紀錄</translation>
+            <translation>切換紀錄</translation>
         </message>
         <message>
             <source>Audit</source>
@@ -3593,11 +3646,11 @@
             <translation>節點</translation>
         </message>
         <message>
-            <source>Your user may only read, or the service is read-only.</source>
-            <translation>你的使用者只能讀取，或者服務是唯讀的。</translation>
+            <source>Your user or the service is read-only.</source>
+            <translation>目前使用者或服務為唯讀。</translation>
         </message>
         <message>
-            <source>Planned switch</source>
+            <source>Switchover</source>
             <translation>計畫性切換</translation>
         </message>
         <message>
@@ -3613,8 +3666,8 @@
             <translation>維護鎖定</translation>
         </message>
         <message>
-            <source>takes writes</source>
-            <translation>接受寫入</translation>
+            <source>writable</source>
+            <translation>可寫</translation>
         </message>
         <message>
             <source>delayed by %1</source>
@@ -3625,7 +3678,7 @@
             <translation>唯讀</translation>
         </message>
         <message>
-            <source>The desktop's keyring is locked or missing, so the password has to be typed: %1</source>
+            <source>The keyring is locked or unavailable, so you must enter the password: %1</source>
             <translation>桌面鑰匙圈已鎖定或不存在，需要手動輸入密碼：%1</translation>
         </message>
         <message>
@@ -3652,35 +3705,43 @@
             <source>partly done</source>
             <translation>部分完成</translation>
         </message>
+        <message>
+            <source>SQL thread stopped</source>
+            <translation>SQL 執行緒已停止</translation>
+        </message>
+        <message>
+            <source>IO thread stopped</source>
+            <translation>IO 執行緒已停止</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
         <message>
-            <source>What you see is as it was at %1.</source>
+            <source>Showing the state as of %1.</source>
             <translation>目前顯示的是 %1 時的狀態。</translation>
         </message>
         <message>
-            <source>Next attempt in %1.</source>
+            <source>Retrying in %1.</source>
             <translation>%1後重試。</translation>
         </message>
         <message>
-            <source>Try now</source>
+            <source>Retry now</source>
             <translation>立即重試</translation>
         </message>
         <message>
-            <source>Automatic recoveries are switched off for all clusters.</source>
-            <translation>所有叢集的自動復原均已關閉。</translation>
+            <source>Automatic failover is disabled for all clusters.</source>
+            <translation>所有叢集的自動容錯移轉均已關閉。</translation>
         </message>
         <message>
-            <source>This node of the service is not healthy.</source>
+            <source>This Baton node is unhealthy.</source>
             <translation>此服務節點狀態異常。</translation>
         </message>
         <message>
-            <source>This node of the service is not healthy: %1</source>
+            <source>This Baton node is unhealthy: %1</source>
             <translation>此服務節點狀態異常：%1</translation>
         </message>
         <message>
-            <source>Switch on…</source>
+            <source>Enable…</source>
             <translation>開啟…</translation>
         </message>
         <message>
@@ -3692,7 +3753,7 @@
             <translation>關閉</translation>
         </message>
         <message>
-            <source>Raft nodes that are down or not healthy: %1</source>
+            <source>Raft nodes that are down or unhealthy: %1</source>
             <translation>已停止或狀態異常的 raft 節點：%1</translation>
         </message>
     </context>

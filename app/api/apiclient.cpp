@@ -68,8 +68,8 @@ QNetworkReply *post(QNetworkAccessManager &network, QNetworkRequest request)
 QString whyNone(const QNetworkReply &reply, std::chrono::milliseconds patience)
 {
     switch (reply.error()) {
-    case QNetworkReply::OperationCanceledError: return QStringLiteral("no answer within %1 ms").arg(patience.count());
-    case QNetworkReply::ContentReSendError: return QStringLiteral("the connection closed before an answer came");
+    case QNetworkReply::OperationCanceledError: return QStringLiteral("no response within %1 ms").arg(patience.count());
+    case QNetworkReply::ContentReSendError: return QStringLiteral("the connection closed before the response");
     default: return reply.errorString();
     }
 }
@@ -79,10 +79,10 @@ QString described(const QNetworkReply &reply, int status)
 {
     const QUrl target = reply.attribute(QNetworkRequest::RedirectionTargetAttribute).toUrl();
     if (!target.isEmpty())
-        return QStringLiteral("HTTP %1: this address leads to %2; connect to the service there")
+        return QStringLiteral("HTTP %1: this address redirects to %2; connect to the service there")
             .arg(status)
             .arg(reply.url().resolved(target).toString());
-    return QStringLiteral("HTTP %1, but no answer of a Baton service").arg(status);
+    return QStringLiteral("HTTP %1, but the response is not from Baton").arg(status);
 }
 
 ApiAnswer answerOf(QNetworkReply &reply, std::chrono::milliseconds patience)

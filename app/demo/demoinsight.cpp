@@ -62,14 +62,14 @@ constexpr auto kDemoSessions = R"json([
     {"id":5,"user":"system user","host":"","command":"Connect","state":"Waiting for source to send event","seconds":86400,
      "isServersOwn":true,"statement":""}])json";
 constexpr auto kDemoSettings = R"json([
-    {"key":"BackendDB","value":"\"sqlite\"","help":"Where Baton keeps its records","isDefault":false,"needsRestart":true,"whyUnused":""},
-    {"key":"MySQLOrchestratorHost","value":"\"db.example\"","help":"The host of a MySQL backend","isDefault":false,"needsRestart":true,
+    {"key":"BackendDB","value":"\"sqlite\"","help":"Backend engine","isDefault":false,"needsRestart":true,"whyUnused":""},
+    {"key":"MySQLOrchestratorHost","value":"\"db.example\"","help":"Backend MySQL host","isDefault":false,"needsRestart":true,
      "whyUnused":"BackendDB is sqlite"},
-    {"key":"MySQLTopologyPassword","value":"\"***\"","help":"The password for the watched servers","isDefault":false,
+    {"key":"MySQLTopologyPassword","value":"\"***\"","help":"Password for monitored servers","isDefault":false,
      "needsRestart":false,"whyUnused":""},
-    {"key":"RecoverMasterClusterFilters","value":"[\"*\"]","help":"Clusters whose master is replaced automatically","isDefault":false,
+    {"key":"RecoverMasterClusterFilters","value":"[\"*\"]","help":"Clusters with automatic failover","isDefault":false,
      "needsRestart":false,"whyUnused":""},
-    {"key":"InstancePollSeconds","value":"5","help":"How often each server is asked","isDefault":true,"needsRestart":false,
+    {"key":"InstancePollSeconds","value":"5","help":"Probe interval","isDefault":true,"needsRestart":false,
      "whyUnused":""}])json";
 
 QJsonArray madeUpLogs(const Coordinates &newest)

@@ -70,7 +70,7 @@ Result<Plan> demoPlan(const DemoFleet &fleet, const QStringList &operation, cons
     if (order.command != kUndoCommand)
         return withoutHooks(planChange(demoSnapshot(fleet), order, Policy()));
     if (last.moves.isEmpty())
-        return cannotPlan(QStringLiteral("no change of %1 is left to take back").arg(order.server.toString()));
+        return cannotPlan(QStringLiteral("%1 has no change to undo").arg(order.server.toString()));
     return withoutHooks(planUndo(demoSnapshot(fleet), last, order, Policy()));
 }
 

@@ -132,12 +132,12 @@ void DemoScript::recoveryBegins()
          QJsonArray{QJsonObject{{text("steps"), QJsonArray{1, 2}}}, QJsonObject{{text("steps"), QJsonArray{3}}}}},
     };
     m_out << m_messages.change(text("recovery-begun"), {{text("recovery"), recovery(false)}, {text("plan"), plan}});
-    step(1, text("drain"), m_successor, text("what it received is applied first"), text("started"));
+    step(1, text("drain"), m_successor, text("the relay log is applied first"), text("started"));
 }
 
 void DemoScript::successorTakesOver()
 {
-    step(1, text("drain"), m_successor, text("what it received is applied first"), text("done"));
+    step(1, text("drain"), m_successor, text("the relay log is applied first"), text("done"));
     step(2, text("set-writeable"), m_successor, text("it is the master now"), text("started"));
     Server &master = m_fleet.servers[m_successor];
     master.instance.replication = {};
@@ -150,7 +150,7 @@ void DemoScript::successorTakesOver()
     master.clusterName = m_successor.toString();
     tell(master);
     step(2, text("set-writeable"), m_successor, text("it is the master now"), text("done"));
-    step(3, text("point-to"), follower(), text("the other replicas follow it"), text("started"));
+    step(3, text("point-to"), follower(), text("the other replicas replicate from it"), text("started"));
 }
 
 void DemoScript::replicasFollow()
@@ -174,7 +174,7 @@ void DemoScript::replicasFollow()
         tell(server);
     }
     m_out << m_messages.clusterLeft(m_master.toString(), 1) << m_messages.clusterChanged(m_fleet, group);
-    step(3, text("point-to"), follower(), text("the other replicas follow it"), text("done"));
+    step(3, text("point-to"), follower(), text("the other replicas replicate from it"), text("done"));
 }
 
 void DemoScript::recoveryEnds()

@@ -162,13 +162,13 @@ QJsonObject DemoScript::finding(const QString &code, const QString &sentence, co
         const bool failed = replica->instance.replication.lastIoErrno != 0 && !awaited;
         witnesses << QJsonObject{{text("key"), DemoMessages::key(replica->key())},
                                  {text("testimony"), failed ? text("master-dead") : text("not-fresh")},
-                                 {text("said"), failed ? text("receiver cannot connect (2003)") : QString()},
+                                 {text("said"), failed ? text("IO thread cannot connect (2003)") : QString()},
                                  {text("ageMs"), failed ? 80 : 1200}};
     }
     const bool proven = verdict == u"master-dead";
     const QString count = QString::number(witnesses.size());
     const Phrases why{
-        proven ? Phrase{text("all-testify"), {count, m_master.toString(), text("receivers cannot connect (2003)")}}
+        proven ? Phrase{text("all-testify"), {count, m_master.toString(), text("IO threads cannot connect (2003)")}}
                : Phrase{text("yet-to-be-heard"), {text("1"), count, m_master.toString(), text("db-40-delayed")}}};
     QJsonObject verdictOfGate{{text("gate"), gate}, {text("retryInMs"), proven ? 0 : 300}};
     if (!proven) {

@@ -101,7 +101,7 @@ QNetworkReply *DemoService::createRequest(Operation operation, const QNetworkReq
     } else if (script.mark(parts)) {
         reply->answer(200, QStringLiteral("OK"), {});
     } else if (!changeCommand(parts.value(0)) && parts.value(0) != kUndoCommand) {
-        reply->answer(403, QStringLiteral("ERROR"), QStringLiteral("the demo fleet is made up and has no such thing"));
+        reply->answer(403, QStringLiteral("ERROR"), QStringLiteral("not available in the demo"));
     } else if (query.hasQueryItem(QStringLiteral("confirm"))) {
         carryOut(script, parts, query.queryItemValue(QStringLiteral("confirm"), QUrl::FullyDecoded), *reply);
     } else if (const Result<Plan> plan = script.plan(parts); plan.ok()) {

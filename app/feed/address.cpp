@@ -12,7 +12,7 @@ Result<QUrl> feedUrl(const QString &typed)
     const QString text = typed.trimmed();
     const auto bad = [&](const QString &why) {
         return Error{ErrorCode::InvalidArgument,
-                     QStringLiteral("\"%1\" is no address of a service: %2; use host, host:port or "
+                     QStringLiteral("\"%1\" is not a valid service address: %2; use host, host:port or "
                                     "https://host:port/prefix")
                          .arg(text, why)};
     };
@@ -20,10 +20,10 @@ Result<QUrl> feedUrl(const QString &typed)
         return bad(QStringLiteral("it is empty"));
     QUrl url(text.contains(u"://") ? text : QStringLiteral("http://") + text, QUrl::StrictMode);
     if (!url.isValid() || url.host().isEmpty())
-        return bad(url.isValid() ? QStringLiteral("it names no host") : url.errorString());
+        return bad(url.isValid() ? QStringLiteral("the host is missing") : url.errorString());
     const QString scheme = url.scheme();
     if (scheme != u"http" && scheme != u"https" && scheme != u"ws" && scheme != u"wss")
-        return bad(QStringLiteral("%1 is not spoken").arg(scheme));
+        return bad(QStringLiteral("%1 is not supported").arg(scheme));
     const bool secure = scheme == u"https" || scheme == u"wss";
     url.setScheme(secure ? QStringLiteral("wss") : QStringLiteral("ws"));
     if (url.port() < 0)

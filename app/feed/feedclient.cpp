@@ -32,7 +32,7 @@ FeedClient::FeedClient(FeedTarget target, Taker take, std::function<QString()> r
     });
     connect(&m_silence, &QTimer::timeout, this, [this] {
         const QString what = m_opened
-            ? QStringLiteral("no sign of life for %1 ms").arg(m_timing.silentFor.count())
+            ? QStringLiteral("no heartbeat for %1 ms").arg(m_timing.silentFor.count())
             : QStringLiteral("no connection within %1 ms").arg(m_timing.connectWithin.count());
         fail(SessionError::Timeout, what);
     });

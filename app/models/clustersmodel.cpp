@@ -22,7 +22,8 @@ static QVariant readinessOf(const C &cluster)
                        {QStringLiteral("successorTitle"), cluster.successorTitle},
                        {QStringLiteral("expectedMs"), told.expectedMs},
                        {QStringLiteral("worstMs"), told.worstMs},
-                       {QStringLiteral("blockers"), told.blockers}};
+                       {QStringLiteral("blockers"), told.blockers},
+                       {QStringLiteral("checks"), told.checks}};
 }
 
 static constexpr Role<ClusterSummary> kClusterRoles[] = {

@@ -16,6 +16,8 @@ static constexpr Role<ServerFacts> kFactRoles[] = {
     {"severity", [](const F &f) -> QVariant { return int(f.severity); }},
     {"lagSeconds", [](const F &f) { return orNull(f.lagSeconds); }},
     {"delaySeconds", [](const F &f) -> QVariant { return f.delaySeconds; }},
+    {"ioStopped", [](const F &f) -> QVariant { return f.ioStopped; }},
+    {"sqlStopped", [](const F &f) -> QVariant { return f.sqlStopped; }},
     {"errorNumber", [](const F &f) -> QVariant { return f.errorNumber; }},
     {"errorText", [](const F &f) -> QVariant { return f.errorText; }},
     {"lastSeenMs", [](const F &f) { return orNull(f.lastSeen); }},

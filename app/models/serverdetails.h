@@ -27,6 +27,8 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(int severity READ severity NOTIFY changed)
     Q_PROPERTY(QVariant lagSeconds READ lagSeconds NOTIFY changed)
     Q_PROPERTY(int delaySeconds READ delaySeconds NOTIFY changed)
+    Q_PROPERTY(bool ioStopped READ ioStopped NOTIFY changed)
+    Q_PROPERTY(bool sqlStopped READ sqlStopped NOTIFY changed)
     Q_PROPERTY(int errorNumber READ errorNumber NOTIFY changed)
     Q_PROPERTY(QString errorText READ errorText NOTIFY changed)
     Q_PROPERTY(QVariant lastSeenMs READ lastSeenMs NOTIFY changed)
@@ -106,6 +108,8 @@ public:
     int severity() const { return int(m_facts.severity); }
     QVariant lagSeconds() const { return orNull(m_facts.lagSeconds); }
     int delaySeconds() const { return m_facts.delaySeconds; }
+    bool ioStopped() const { return m_facts.ioStopped; }
+    bool sqlStopped() const { return m_facts.sqlStopped; }
     int errorNumber() const { return m_facts.errorNumber; }
     QString errorText() const { return m_facts.errorText; }
     QVariant lastSeenMs() const { return orNull(m_facts.lastSeen); }

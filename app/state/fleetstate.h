@@ -52,6 +52,7 @@ struct KnownReadiness {
     bool ready = false, mayLose = false;
     qint64 expectedMs = 0, worstMs = 0;
     QVariantList blockers; ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
+    QVariantList checks;   ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
     bool operator==(const KnownReadiness &) const = default;
 };
 

@@ -163,9 +163,13 @@ KnownCluster FeedReader::cluster(const QJsonObject &json) const
 
 KnownReadiness FeedReader::readiness(const QJsonObject &json) const
 {
-    return {keyText(json[u"successor"]),        json[u"ready"].toBool(),
-            json[u"mayLoseWrites"].toBool(),    json[u"expectedOutageMs"].toInteger(),
-            json[u"worstOutageMs"].toInteger(), json[u"blockers"].toArray().toVariantList()};
+    return {keyText(json[u"successor"]),
+            json[u"ready"].toBool(),
+            json[u"mayLoseWrites"].toBool(),
+            json[u"expectedOutageMs"].toInteger(),
+            json[u"worstOutageMs"].toInteger(),
+            json[u"blockers"].toArray().toVariantList(),
+            json[u"checks"].toArray().toVariantList()};
 }
 
 static void readEvidence(KnownFinding &finding, const QJsonObject &evidence, LocalMs now)

@@ -31,9 +31,9 @@ Applied change(FleetState &state, const QJsonObject &message, LocalMs now)
 {
     const std::optional<Sequence> sequence = sequenceOf(message);
     if (!sequence)
-        return {Reading::Malformed, QStringLiteral("a change without a number"), {}};
+        return {Reading::Malformed, QStringLiteral("a change without a sequence number"), {}};
     if (!state.complete || sequence->epoch != state.epoch)
-        return {Reading::Gap, QStringLiteral("a change of another run of the service"), {}};
+        return {Reading::Gap, QStringLiteral("a change from another run of the service"), {}};
     if (sequence->number <= state.sequence)
         return {Reading::Ignored, QStringLiteral("known already"), {}};
     if (sequence->number > state.sequence + 1)
@@ -41,7 +41,7 @@ Applied change(FleetState &state, const QJsonObject &message, LocalMs now)
     state.sequence = sequence->number;
     const std::optional<Changes> changes = StateWriter(state, now).takeChange(message);
     if (!changes)
-        return {Reading::Malformed, QStringLiteral("%1 lacks what it is about").arg(message[u"kind"].toString()), {}};
+        return {Reading::Malformed, QStringLiteral("%1 has no payload").arg(message[u"kind"].toString()), {}};
     return {changes->any() ? Reading::Applied : Reading::Ignored, {}, *changes};
 }
 
@@ -66,7 +66,7 @@ Applied applyMessage(FleetState &state, const QByteArray &text, LocalMs now)
         return {Reading::Ignored, QStringLiteral("a message of type \"%1\"").arg(type), {}};
     const std::optional<Sequence> sequence = sequenceOf(message);
     if (!sequence)
-        return {Reading::Malformed, QStringLiteral("a snapshot without a number"), {}};
+        return {Reading::Malformed, QStringLiteral("a snapshot without a sequence number"), {}};
     const Changes changes = StateWriter(state, now).takeSnapshot(message);
     state.epoch = sequence->epoch;
     state.sequence = sequence->number;

@@ -11,8 +11,11 @@ MenuItem {
     property bool chosen: false
     property string iconName: chosen ? "ok" : ""
     property string hint
+    property string note ///< a second line
 
-    implicitHeight: Theme.row
+    implicitHeight: Theme.row + (note === "" ? 0 : Theme.pad)
+    bottomPadding: note === "" ? topPadding : topPadding + Theme.wide
+    Accessible.description: note
     Accessible.selected: chosen
     implicitWidth: label.implicitWidth + leftPadding + rightPadding + (hint === "" ? 0 : mark.width + Theme.wide)
     leftPadding: Theme.wide + 16
@@ -27,6 +30,13 @@ MenuItem {
         color: choice.chosen ? Theme.color.accent : Theme.color.muted
     }
     contentItem: BText { id: label; text: choice.text; color: choice.enabled ? Theme.color.text : Theme.color.muted }
+    BText {
+        anchors { left: label.left; right: label.right; top: label.bottom }
+        text: choice.note
+        visible: text !== ""
+        font.pixelSize: Theme.small
+        color: Theme.color.muted
+    }
     KeyHint {
         id: mark
         anchors { right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }

@@ -38,7 +38,7 @@ Rectangle {
         CopyButton {
             objectName: "copyError"
             copies: note.whole
-            tip: qsTr("Copy code and text")
+            tip: qsTr("Copy the error")
         }
         BText {
             Layout.columnSpan: 3

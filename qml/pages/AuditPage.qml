@@ -38,17 +38,17 @@ FocusScope {
             BButton {
                 objectName: "saveAudit"
                 text: "CSV"
-                tip: qsTr("Save what is listed as a table")
+                tip: qsTr("Export the list as CSV")
                 enabled: acts.count > 0
                 onClicked: downloads.saveCsv("baton-audit-" + Format.stamp(Session.nowMs) + ".csv", page.table())
             }
         }
         SavedNote { Layout.fillWidth: true; files: downloads }
-        ReadingNote { Layout.fillWidth: true; list: acts; empty: acts.subject === "" ? qsTr("Nothing was done yet.") : qsTr("Nothing has these words.") }
+        ReadingNote { Layout.fillWidth: true; list: acts; empty: acts.subject === "" ? qsTr("No audit entries yet.") : qsTr("No matches.") }
         Remark {
             Layout.fillWidth: true
-            text: [acts.isWhole ? "" : qsTr("Older entries are left out."),
-                   acts.hasMarks ? "" : qsTr("Downtimes and other marks are listed only if the service has AuditToBackendDB set.")].join(" ").trim()
+            text: [acts.isWhole ? "" : qsTr("Older entries are not shown."),
+                   acts.hasMarks ? "" : qsTr("Downtimes, tags and promotion rules are listed only if AuditToBackendDB is set.")].join(" ").trim()
         }
         RowList {
             id: list
@@ -98,13 +98,13 @@ FocusScope {
         case "done": return qsTr("done")
         case "failed": return qsTr("failed")
         case "partly done": return qsTr("partly done")
-        case "undone": return qsTr("taken back")
-        case "shadow": return qsTr("only recorded")
+        case "undone": return qsTr("rolled back")
+        case "shadow": return qsTr("dry run")
         default: return act.outcome
         }
     }
     function table() {
-        return [[qsTr("Time"), qsTr("User"), qsTr("From"), qsTr("Command"), qsTr("Server"), qsTr("Cluster"), qsTr("Outcome"), qsTr("Text")]]
+        return [[qsTr("Time"), qsTr("User"), qsTr("From"), qsTr("Command"), qsTr("Server"), qsTr("Cluster"), qsTr("Result"), qsTr("Details")]]
             .concat(acts.rows().map(act => [act.at, act.by, act.from, act.what, act.server, act.cluster, act.outcome, act.text]))
     }
 }

@@ -36,12 +36,12 @@ Column {
         objectName: "openTopology"
         visible: Navigation.page === "clusters"
         iconName: "topology"
-        text: qsTr("Draw it")
+        text: qsTr("Show topology")
         onClicked: Navigation.openCluster(view.cluster)
     }
     InspectorPart {
         width: parent.width
-        title: qsTr("Facts")
+        title: qsTr("Status")
         visible: view.facts !== null
         FactRow { width: parent.width; name: qsTr("Domain"); value: view.facts === null ? "" : view.facts.domain }
         FactRow { width: parent.width; name: qsTr("Servers"); value: view.facts === null ? "" : view.facts.serverCount }
@@ -51,16 +51,16 @@ Column {
             value: view.facts === null ? "" : view.facts.masterTitle
             key: view.facts === null ? "" : view.facts.masterKey
         }
-        FactRow { width: parent.width; name: qsTr("Worst lag"); value: view.facts === null ? "" : Format.lag(view.facts.worstLagSeconds); digits: true }
+        FactRow { width: parent.width; name: qsTr("Max lag"); value: view.facts === null ? "" : Format.lag(view.facts.worstLagSeconds); digits: true }
         FactRow {
             width: parent.width
-            name: qsTr("A dead master")
-            value: view.facts === null ? "" : view.facts.recoversMaster ? qsTr("is replaced automatically") : qsTr("is replaced by hand")
+            name: qsTr("Master failover")
+            value: view.facts === null ? "" : view.facts.recoversMaster ? qsTr("automatic") : qsTr("manual")
         }
         FactRow {
             width: parent.width
-            name: qsTr("A dead intermediate master")
-            value: view.facts === null ? "" : view.facts.recoversIntermediate ? qsTr("is replaced automatically") : qsTr("is replaced by hand")
+            name: qsTr("Intermediate master failover")
+            value: view.facts === null ? "" : view.facts.recoversIntermediate ? qsTr("automatic") : qsTr("manual")
         }
     }
     InspectorPart {
@@ -68,24 +68,24 @@ Column {
         readonly property var told: view.facts === null ? null : view.facts.readiness
         objectName: "readiness"
         width: parent.width
-        title: qsTr("If the master dies now")
+        title: qsTr("If the master fails now")
         visible: told !== null
         LinkRow {
             width: parent.width
-            name: qsTr("Takes over")
-            value: readiness.told === null ? "" : readiness.told.ready ? readiness.told.successorTitle : qsTr("no replica")
+            name: qsTr("New master")
+            value: readiness.told === null ? "" : readiness.told.ready ? readiness.told.successorTitle : qsTr("no candidate")
             key: readiness.told === null || !readiness.told.ready ? "" : readiness.told.successorKey
         }
         FactRow {
             width: parent.width
             visible: readiness.told !== null && readiness.told.ready
-            name: qsTr("Without writes")
+            name: qsTr("Write outage")
             value: readiness.told === null ? "" : qsTr("%1, at worst %2").arg(Format.milliseconds(readiness.told.expectedMs)).arg(Format.milliseconds(readiness.told.worstMs))
         }
         FactRow {
             width: parent.width
             visible: readiness.told !== null && readiness.told.ready
-            name: qsTr("The last writes")
+            name: qsTr("Latest commits")
             value: readiness.told !== null && readiness.told.mayLose ? qsTr("may be lost") : qsTr("are on a replica")
         }
         Repeater {
@@ -111,7 +111,7 @@ Column {
             objectName: "clusterVerdict"
             width: parent.width
             visible: problems.count === 0
-            text: obstacle !== "" ? obstacle : qsTr("Nothing is wrong.")
+            text: obstacle !== "" ? obstacle : qsTr("No problems.")
             color: Theme.color.muted
             wrapMode: Text.Wrap
         }
@@ -127,6 +127,7 @@ Column {
             delegate: FindingRow { width: ListView.view.width }
         }
     }
+    CheckupPart { width: parent.width; checks: readiness.told?.checks ?? [] }
     InspectorPart {
         width: parent.width
         title: qsTr("Recoveries")

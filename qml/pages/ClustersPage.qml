@@ -34,15 +34,15 @@ FocusScope {
             BText {
                 Layout.fillWidth: true
                 Layout.alignment: Qt.AlignBaseline
-                text: clusters.count === clusters.total ? qsTr("%n in all", "", clusters.total)
+                text: clusters.count === clusters.total ? qsTr("%n total", "", clusters.total)
                                                         : qsTr("%1 of %2").arg(clusters.count).arg(clusters.total)
                 color: Theme.color.muted
             }
             BButton {
                 objectName: "addServer"
                 iconName: "plus"
-                text: qsTr("Server")
-                tip: qsTr("Tell Baton one server of another cluster")
+                text: qsTr("Add cluster")
+                tip: qsTr("Discover a cluster from one of its servers")
                 on: page.addsServer
                 enabled: Session.mayWrite
                 onClicked: {
@@ -54,7 +54,7 @@ FocusScope {
             BField {
                 id: filter
                 objectName: "clusterFilter"
-                Layout.preferredWidth: 240
+                Layout.preferredWidth: 190
                 iconName: "search"
                 clears: true
                 placeholderText: qsTr("Filter")
@@ -112,8 +112,8 @@ FocusScope {
         width: parent.width
         visible: clusters.total > 0 && clusters.count === 0
         iconName: "search"
-        title: qsTr("No cluster fits the filter")
-        text: qsTr("The filter looks at names, aliases, domains and hosts.")
+        title: qsTr("No cluster matches the filter")
+        text: qsTr("The filter searches names, aliases, domains and hosts.")
     }
     EmptyState {
         objectName: "noClusters"
@@ -121,8 +121,8 @@ FocusScope {
         width: parent.width
         visible: clusters.total === 0
         iconName: "server"
-        title: qsTr("Tell Baton one server")
-        text: qsTr("It finds the others by asking that one for its master and its replicas.")
+        title: qsTr("Add your first cluster")
+        text: qsTr("Enter one server. Baton discovers its master and replicas.")
         DiscoverForm {
             id: firstServer
             objectName: "discover"

@@ -65,7 +65,7 @@ FocusScope {
         }
         BText {
             Layout.fillWidth: true
-            text: qsTr("Connect to a Baton service. If it has several nodes, name them all, with commas.")
+            text: qsTr("Connect to a Baton service. If it has several nodes, list them all, separated by commas.")
             color: Theme.color.muted
             horizontalAlignment: Text.AlignHCenter
             wrapMode: Text.Wrap
@@ -93,7 +93,7 @@ FocusScope {
                         small: true
                         quiet: true
                         iconName: "close"
-                        tip: qsTr("Take it off this list")
+                        tip: qsTr("Remove from the list")
                         onClicked: Session.forgetSaved(saved.modelData.address)
                     }
                 }
@@ -107,7 +107,7 @@ FocusScope {
             iconName: "server"
             text: Session.address || "127.0.0.1:3000"
             onActiveFocusChanged: if (activeFocus && Session.address === "") selectAll() // typing replaces the suggestion
-            placeholderText: qsTr("Address, as in baton.example.com:3000")
+            placeholderText: qsTr("Address, e.g. baton.example.com:3000")
             wrong: Session.error === SessionError.BadAddress || Session.error === SessionError.HostUnknown
             enabled: !page.connecting
             onAccepted: page.go()
@@ -121,7 +121,7 @@ FocusScope {
                 Layout.fillWidth: true
                 Layout.preferredWidth: 1
                 text: Session.user
-                placeholderText: qsTr("User, if there is one")
+                placeholderText: qsTr("User (optional)")
                 wrong: page.wantsUser
                 enabled: !page.connecting
                 onAccepted: password.forceActiveFocus()
@@ -146,7 +146,7 @@ FocusScope {
             small: true
             quiet: true
             iconName: page.keeps ? "ticked" : "unticked"
-            text: qsTr("Keep the password in the desktop's keyring")
+            text: qsTr("Save the password in the keyring")
             Accessible.role: Accessible.CheckBox
             Accessible.checked: page.keeps
             onClicked: page.keeps = !page.keeps
@@ -179,12 +179,12 @@ FocusScope {
             objectName: "tryDemo"
             Layout.fillWidth: true
             visible: !page.connecting
-            text: qsTr("Try the demo fleet")
+            text: qsTr("Try the demo")
             onClicked: Session.tryDemo()
         }
         BText {
             Layout.fillWidth: true
-            text: qsTr("The demo fleet is recorded: nothing is connected, and nothing can break.")
+            text: qsTr("The demo is simulated and connects to no server.")
             font.pixelSize: Theme.small
             color: Theme.color.muted
             horizontalAlignment: Text.AlignHCenter

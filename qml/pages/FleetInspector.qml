@@ -15,13 +15,13 @@ Column {
 
     BText {
         width: parent.width
-        text: qsTr("The fleet")
+        text: qsTr("Overview")
         font.pixelSize: Theme.title
         font.weight: Font.DemiBold
     }
     InspectorPart {
         width: parent.width
-        title: qsTr("Facts")
+        title: qsTr("Status")
         FactRow { width: parent.width; name: qsTr("Clusters"); value: Session.clusterCount }
         FactRow { width: parent.width; name: qsTr("Servers"); value: Session.serverCount }
         FactRow { width: parent.width; name: qsTr("Service"); value: Session.nodeName }
@@ -35,7 +35,7 @@ Column {
         BText {
             width: parent.width
             visible: problems.count === 0 && unready.count === 0
-            text: Words.doubt() !== "" ? Words.doubt() : qsTr("Nothing is wrong.")
+            text: Words.doubt() !== "" ? Words.doubt() : qsTr("No problems.")
             color: Theme.color.muted
             wrapMode: Text.Wrap
         }
@@ -68,7 +68,7 @@ Column {
     }
     BText {
         width: parent.width
-        text: qsTr("Choose a cluster or a server to read about it here.")
+        text: qsTr("Select a cluster or a server to see its details.")
         visible: Session.serverCount > 0
         color: Theme.color.muted
         wrapMode: Text.Wrap

@@ -66,7 +66,7 @@ FocusScope {
                             width: parent.width
                             iconName: "problem"
                             ink: Theme.color.critical
-                            text: card.row.isConnected && !Session.nodeHealthy || Session.failedNodes.some(node => node.token === card.row.id) ? qsTr("not healthy") : ""
+                            text: card.row.isConnected && !Session.nodeHealthy || Session.failedNodes.some(node => node.token === card.row.id) ? qsTr("unhealthy") : ""
                         }
                         FactRow { width: parent.width; name: qsTr("Role"); value: page.roleOf(card.row) }
                         FactRow { width: parent.width; name: qsTr("Version"); value: card.row.version }
@@ -88,7 +88,7 @@ FocusScope {
             spacing: Theme.pad
             BText {
                 Layout.fillWidth: true
-                text: settings.subject === "" ? qsTr("What is configured") : qsTr("Settings")
+                text: settings.subject === "" ? qsTr("Configured settings") : qsTr("Settings")
                 font.pixelSize: Theme.title
                 font.weight: Font.DemiBold
             }
@@ -104,7 +104,7 @@ FocusScope {
                 Keys.onDownPressed: list.forceActiveFocus()
             }
         }
-        ReadingNote { Layout.fillWidth: true; list: settings; empty: qsTr("Nothing has these words.") }
+        ReadingNote { Layout.fillWidth: true; list: settings; empty: qsTr("No matches.") }
         RowList {
             id: list
             objectName: "settingList"
@@ -122,13 +122,13 @@ FocusScope {
                     BText { width: parent.width; text: line.row.key + ": " + line.row.value; code: true; wrapMode: Text.WrapAtWordBoundaryOrAnywhere }
                     Remark {
                         width: parent.width
-                        text: [Phrases.said(line.row.help), line.row.isDefault ? qsTr("the default") : "", line.row.needsRestart ? qsTr("read at the start only") : ""]
+                        text: [Phrases.said(line.row.help), line.row.isDefault ? qsTr("default") : "", line.row.needsRestart ? qsTr("a change needs a restart") : ""]
                             .filter(part => part !== "").join(" · ")
                         font.pixelSize: Theme.small
                     }
                     Remark {
                         width: parent.width
-                        text: line.row.whyUnused === "" ? "" : qsTr("It does not count: %1").arg(Phrases.said(line.row.whyUnused))
+                        text: line.row.whyUnused === "" ? "" : qsTr("No effect: %1").arg(Phrases.said(line.row.whyUnused))
                         font.pixelSize: Theme.small
                         color: Theme.color.warning
                     }
@@ -138,12 +138,12 @@ FocusScope {
     }
 
     function roleOf(node) {
-        return !node.leads ? qsTr("follows") : node.leadsSinceMs === null ? qsTr("leads") : qsTr("leads since %1").arg(Format.moment(node.leadsSinceMs))
+        return !node.leads ? qsTr("follower") : node.leadsSinceMs === null ? qsTr("leader") : qsTr("leader since %1").arg(Format.moment(node.leadsSinceMs))
     }
     function clockText(aheadMs) {
         if (aheadMs === undefined)
-            return qsTr("not known: connect with its address, too")
+            return qsTr("unknown: add its address when you connect")
         const by = Format.duration(Math.abs(aheadMs) / 1000)
-        return Math.abs(aheadMs) < 2000 ? qsTr("as this machine's") : aheadMs > 0 ? qsTr("%1 ahead of this machine's").arg(by) : qsTr("%1 behind this machine's").arg(by)
+        return Math.abs(aheadMs) < 2000 ? qsTr("in sync with this machine") : aheadMs > 0 ? qsTr("%1 ahead of this machine").arg(by) : qsTr("%1 behind this machine").arg(by)
     }
 }

@@ -26,11 +26,11 @@ FocusScope {
             spacing: Theme.gap
             ChoiceButton { id: clusterChoice; objectName: "filterCluster"; all: qsTr("All clusters"); choices: problems.aliases }
             ChoiceButton { id: centerChoice; objectName: "filterCenter"; all: qsTr("All data centres"); choices: problems.dataCenters }
-            ChoiceButton { id: ownerChoice; objectName: "filterOwner"; all: qsTr("Any owner of a downtime"); choices: problems.owners }
+            ChoiceButton { id: ownerChoice; objectName: "filterOwner"; all: qsTr("Any downtime owner"); choices: problems.owners }
         }
         Remark {
             Layout.fillWidth: true
-            text: problems.count > 0 ? "" : page.filtered ? qsTr("No problem fits the filters.") : qsTr("No server has a problem.")
+            text: problems.count > 0 ? "" : page.filtered ? qsTr("No problem matches the filters.") : qsTr("No server has a problem.")
         }
         RowList {
             id: list
@@ -46,7 +46,7 @@ FocusScope {
                 objectName: "urgency:" + section
                 topPadding: Theme.pad
                 bottomPadding: Theme.unit
-                text: section === "now" ? qsTr("Cannot wait") : section === "later" ? qsTr("Can wait") : qsTr("Silenced by a downtime")
+                text: section === "now" ? qsTr("Urgent") : section === "later" ? qsTr("Not urgent") : qsTr("Silenced by a downtime")
             }
             delegate: FindingRow {
                 required property int gate

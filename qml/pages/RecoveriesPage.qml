@@ -140,9 +140,9 @@ FocusScope {
                 Flow {
                     width: parent.width
                     spacing: Theme.gap
-                    BButton { objectName: "saveJson"; text: "JSON"; tip: qsTr("Save everything that is recorded"); enabled: dossier.steps.length > 0; onClicked: dossier.saveJson(page.fileName("json")) }
-                    BButton { objectName: "saveCsv"; text: "CSV"; tip: qsTr("Save the steps as a table"); enabled: dossier.steps.length > 0; onClicked: dossier.saveCsv(page.fileName("csv"), page.table()) }
-                    BButton { objectName: "saveReport"; text: qsTr("Report"); tip: qsTr("Save a page to be printed"); enabled: dossier.steps.length > 0; onClicked: dossier.saveReport(page.fileName("html"), page.title(), page.facts(), page.table()) }
+                    BButton { objectName: "saveJson"; text: "JSON"; tip: qsTr("Export the full record"); enabled: dossier.steps.length > 0; onClicked: dossier.saveJson(page.fileName("json")) }
+                    BButton { objectName: "saveCsv"; text: "CSV"; tip: qsTr("Export the steps as CSV"); enabled: dossier.steps.length > 0; onClicked: dossier.saveCsv(page.fileName("csv"), page.table()) }
+                    BButton { objectName: "saveReport"; text: qsTr("Report"); tip: qsTr("Export a printable report"); enabled: dossier.steps.length > 0; onClicked: dossier.saveReport(page.fileName("html"), page.title(), page.facts(), page.table()) }
                 }
                 SavedNote { width: parent.width; files: dossier }
                 InspectorPart {
@@ -151,7 +151,7 @@ FocusScope {
                     BText {
                         width: parts.width
                         visible: text !== ""
-                        text: dossier.asking ? qsTr("Asking…") : dossier.refusal !== Refusal.None ? Plans.refusal(dossier.refusal, dossier.message)
+                        text: dossier.asking ? qsTr("Loading…") : dossier.refusal !== Refusal.None ? Plans.refusal(dossier.refusal, dossier.message)
                             : dossier.steps.length === 0 ? qsTr("No steps are recorded.") : ""
                         color: Theme.color.muted
                         wrapMode: Text.Wrap
@@ -172,7 +172,7 @@ FocusScope {
                 }
                 InspectorPart {
                     width: parent.width
-                    title: qsTr("Noted meanwhile")
+                    title: qsTr("Log")
                     visible: dossier.log.length > 0
                     Repeater {
                         model: dossier.log
@@ -194,8 +194,8 @@ FocusScope {
         width: parent.width
         visible: list.count === 0 && held.count === 0
         iconName: "recovery"
-        title: qsTr("Nothing was recovered yet")
-        text: qsTr("Whatever Baton recovers from is told here, with each of its steps.")
+        title: qsTr("No recoveries yet")
+        text: qsTr("Failovers and switchovers are listed here with their steps.")
     }
 
     function title() {
@@ -207,9 +207,9 @@ FocusScope {
             return []
         return [
             [current.clusterAlias, Words.occasion(current), Words.result(current)].join(" · "),
-            current.startedMs === null ? "" : qsTr("Began at %1").arg(Format.dateTime(current.startedMs)),
-            current.tookMs === null ? "" : qsTr("Took %1").arg(Format.milliseconds(current.tookMs)),
-            current.lostReplicas.length === 0 ? "" : qsTr("Left behind: %1").arg(current.lostReplicas.join(", ")),
+            current.startedMs === null ? "" : qsTr("Started at %1").arg(Format.dateTime(current.startedMs)),
+            current.tookMs === null ? "" : qsTr("Duration: %1").arg(Format.milliseconds(current.tookMs)),
+            current.lostReplicas.length === 0 ? "" : qsTr("Lost replicas: %1").arg(current.lostReplicas.join(", ")),
             current.errors.filter(error => error !== "").map(error => Phrases.said(error)).join("\n"),
             current.acknowledgedBy === "" ? "" : qsTr("Acknowledged by %1").arg(current.acknowledgedBy)
         ].filter(fact => fact !== "")
@@ -218,7 +218,7 @@ FocusScope {
         return [step.state === "done" ? "" : Plans.progress(Plans.progressOf(step.state)), Phrases.said(step.outcome)].filter(part => part !== "").join(": ")
     }
     function table() {
-        return [[qsTr("After"), qsTr("Step"), qsTr("Outcome"), qsTr("Duration")]].concat(dossier.steps.map(step =>
+        return [[qsTr("Elapsed"), qsTr("Step"), qsTr("Result"), qsTr("Duration")]].concat(dossier.steps.map(step =>
             [Format.milliseconds(step.afterMs), Plans.step(step.kind, step.targetKey, step.otherKey), resultOf(step), Format.milliseconds(step.tookMs)]))
     }
     function fileName(ending) {

@@ -48,11 +48,11 @@ Column {
             BChip {
                 objectName: "stateChip"
                 iconName: server.state === ServerState.Ok ? "ok" : Words.stateIcon(server.state)
-                text: Words.state(server.state)
+                text: Words.status(server)
                 severity: Words.severityName(server.severity)
             }
             BChip { visible: server.readOnly; iconName: view.isTop ? "readOnly" : ""; text: qsTr("read-only"); severity: view.isTop ? "warning" : "" }
-            BChip { visible: !server.readOnly && !view.isTop && server.state < ServerState.Refusing; text: qsTr("takes writes"); severity: "warning" }
+            BChip { visible: !server.readOnly && !view.isTop && server.state < ServerState.Refusing; text: qsTr("writable"); severity: "warning" }
         }
     }
     ServerActions { width: parent.width }
@@ -76,7 +76,7 @@ Column {
         width: parent.width
         spacing: Theme.gap
         visible: server.errorText !== "" && server.applier === "stopped" && server.state === ServerState.NotReplicating
-        Remark { width: parent.width; text: qsTr("Fix the cause, then start replication. Skipping leaves this replica with other data than its master.") }
+        Remark { width: parent.width; text: qsTr("Fix the cause, then start replication. Skipping the transaction makes this replica inconsistent with its master.") }
         ActRow { width: parent.width; server: server; verbs: ["start-replica", "skip-query"] }
     }
     ServerMarksList { width: parent.width; server: server }

@@ -49,7 +49,7 @@ FocusScope {
                     objectName: "travelTitle"
                     Layout.fillWidth: true
                     visible: travel.moments.length > 0
-                    text: qsTr("As it was at %1").arg(Format.dateTime(travel.atMs))
+                    text: qsTr("As of %1").arg(Format.dateTime(travel.atMs))
                     wrapMode: Text.Wrap
                     font.weight: Font.DemiBold
                 }
@@ -58,8 +58,8 @@ FocusScope {
                     Layout.fillWidth: true
                     visible: travel.moments.length > 0
                     on: travel.pinned
-                    text: travel.pinned ? qsTr("Stop comparing") : qsTr("Compare with this moment")
-                    tip: travel.pinned ? "" : qsTr("Then choose another moment")
+                    text: travel.pinned ? qsTr("Stop comparing") : qsTr("Compare with this time")
+                    tip: travel.pinned ? "" : qsTr("Then choose another time")
                     onClicked: travel.pinned = !travel.pinned
                 }
                 Remark {
@@ -67,7 +67,7 @@ FocusScope {
                     text: travel.moments.length === 0 ? "" : travel.otherMs <= travel.atMs ? qsTr("Changed since %1:").arg(Format.dateTime(travel.otherMs))
                                                                                            : qsTr("Changed until %1:").arg(Format.dateTime(travel.otherMs))
                 }
-                ReadingNote { Layout.fillWidth: true; list: travel; empty: travel.moments.length > 0 ? qsTr("Nothing.") : qsTr("Nothing is recorded yet.") }
+                ReadingNote { Layout.fillWidth: true; list: travel; empty: travel.moments.length > 0 ? qsTr("No changes.") : qsTr("No history yet.") }
                 RowList {
                     Layout.fillWidth: true
                     Layout.fillHeight: true
@@ -93,8 +93,8 @@ FocusScope {
             RowLayout {
                 anchors { fill: parent; leftMargin: Theme.pad; rightMargin: Theme.pad }
                 spacing: Theme.gap
-                BButton { objectName: "travelBack"; iconName: "back"; tip: qsTr("The change before"); onClicked: travel.step(-1) }
-                BButton { objectName: "travelOn"; iconName: "on"; tip: qsTr("The next change"); onClicked: travel.step(1) }
+                BButton { objectName: "travelBack"; iconName: "back"; tip: qsTr("Previous change"); onClicked: travel.step(-1) }
+                BButton { objectName: "travelOn"; iconName: "on"; tip: qsTr("Next change"); onClicked: travel.step(1) }
                 Item {
                     id: slider
                     objectName: "travelSlider"
@@ -163,16 +163,16 @@ FocusScope {
                     wrong: text !== "" && isNaN(view.timeOf(text))
                     onAccepted: if (!isNaN(view.timeOf(text))) travel.goTo(view.timeOf(text))
                 }
-                BButton { objectName: "travelEnd"; text: qsTr("Back to now"); onClicked: Navigation.travels = false }
+                BButton { objectName: "travelEnd"; text: qsTr("Back to live view"); onClicked: Navigation.travels = false }
             }
         }
     }
 
     function standing(server) {
         if (server === null)
-            return qsTr("not watched")
-        const place = server.master === "" ? qsTr("without a master") : qsTr("below %1").arg(server.master)
-        const writes = server.state === ServerState.Unreachable ? "" : server.readOnly ? qsTr("read-only") : qsTr("takes writes")
+            return qsTr("not monitored")
+        const place = server.master === "" ? qsTr("no master") : qsTr("replica of %1").arg(server.master)
+        const writes = server.state === ServerState.Unreachable ? "" : server.readOnly ? qsTr("read-only") : qsTr("writable")
         return [place, writes, Words.stateAside(server.state)].filter(part => part !== "").join(", ")
     }
     /// Of `2026-01-31 03:00`, or of `03:00`, which is the last such time. NaN for any other text.

@@ -205,7 +205,7 @@ FocusScope {
         anchors { left: parent.left; bottom: parent.bottom; margins: Theme.pad }
         visible: canvas.stale || canvas.source !== null && canvas.shownMs > 0
         severity: "warning"
-        text: qsTr("As it was at %1").arg(Format.dateTime(canvas.shownMs))
+        text: qsTr("As of %1").arg(Format.dateTime(canvas.shownMs))
     }
     MoveLayer {
         id: mover

@@ -47,7 +47,7 @@ FocusScope {
                 quiet: true
                 on: Navigation.travels
                 iconName: "delayed"
-                tip: qsTr("Time travel")
+                tip: qsTr("Topology history")
                 onClicked: Navigation.travels = !Navigation.travels
             }
             ViewButton { id: view; canvas: past.item?.canvas ?? drawing }
@@ -128,17 +128,17 @@ FocusScope {
             return ""
         const parts = [qsTr("%n server(s)", "", facts.serverCount)]
         if (drawing.topology.groupFrames.length > 0)
-            return parts.concat(qsTr("the group elects its own primaries")).join("  ·  ")
+            return parts.concat(qsTr("the group elects its own primaries")).join(", ")
         if (facts.masterTitle !== "")
             parts.push(qsTr("master %1").arg(facts.masterTitle))
         if (facts.worstLagSeconds !== null)
-            parts.push(qsTr("worst lag %1").arg(Format.lag(facts.worstLagSeconds)))
+            parts.push(qsTr("max lag %1").arg(Format.lag(facts.worstLagSeconds)))
         if (facts.readiness === null)
-            parts.push(facts.recoversMaster ? qsTr("recovers by itself") : qsTr("recovery by hand"))
+            parts.push(facts.recoversMaster ? qsTr("automatic failover") : qsTr("manual failover"))
         else if (facts.readiness.ready)
-            parts.push(qsTr("%1 would take over").arg(facts.readiness.successorTitle))
+            parts.push(qsTr("candidate %1").arg(facts.readiness.successorTitle))
         else
-            parts.push(qsTr("no replica would take over"))
-        return parts.join("  ·  ")
+            parts.push(qsTr("not ready for failover"))
+        return parts.join(", ")
     }
 }

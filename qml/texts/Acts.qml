@@ -24,25 +24,25 @@ QtObject {
             return Words.readOnly()
         if (verb.startsWith("force-master") || verb.endsWith("fence"))
             return ""
-        return server.state >= ServerState.Refusing ? qsTr("The server does not answer.") : ofReplica(verb, server) ?? ofServer(verb, server) ?? ""
+        return server.state >= ServerState.Refusing ? qsTr("The server is unreachable.") : ofReplica(verb, server) ?? ofServer(verb, server) ?? ""
     }
     function ofReplica(verb, server) {
-        const no = server.parentKey === "" ? qsTr("It has no master.") : undefined
+        const no = server.parentKey === "" ? qsTr("This server is not a replica.") : undefined
         const running = [server.receiver, server.applier].filter(thread => thread !== "stopped").length
         switch (verb) {
-        case "start-replica": return no ?? (running === 2 && server.receiver === "running" ? qsTr("It replicates already.") : "")
+        case "start-replica": return no ?? (running === 2 && server.receiver === "running" ? qsTr("Replication is already running.") : "")
         case "stop-replica":
-        case "stop-replica-nice": return no ?? (running === 0 ? qsTr("It is stopped already.") : "")
+        case "stop-replica-nice": return no ?? (running === 0 ? qsTr("Replication is already stopped.") : "")
         case "skip-query": return no ?? (server.applier !== "stopped" || server.errorText === "" ? qsTr("No transaction has failed.") : "")
-        case "enable-gtid": return no ?? (server.gtid ? qsTr("It uses GTID already.") : "")
-        case "disable-gtid": return no ?? (server.gtid ? "" : qsTr("It uses coordinates already."))
+        case "enable-gtid": return no ?? (server.gtid ? qsTr("GTID is already in use.") : "")
+        case "disable-gtid": return no ?? (server.gtid ? "" : qsTr("Binlog positions are already in use."))
         case "restart-replica":
         case "reset-replica":
         case "delay-replication": return no ?? ""
         }
     }
     function ofServer(verb, server) {
-        const already = qsTr("It is so already.")
+        const already = qsTr("Already set.")
         switch (verb) {
         case "set-read-only": return server.readOnly ? already : ""
         case "set-writeable": return server.readOnly ? "" : already
@@ -51,9 +51,9 @@ QtObject {
         case "enable-semi-sync-replica": return server.semiSyncReplica === SemiSync.Active ? already : ""
         case "disable-semi-sync-replica": return server.semiSyncReplica === SemiSync.None ? already : ""
         case "flush-binary-logs":
-        case "purge-binary-logs": return server.binlogFormat === "" ? qsTr("It writes no binary log.") : ""
+        case "purge-binary-logs": return server.binlogFormat === "" ? qsTr("Binary logging is off.") : ""
         case "gtid-errant-inject-empty":
-        case "gtid-errant-reset-master": return server.errantCount > 0 ? "" : qsTr("It has no errant transactions.")
+        case "gtid-errant-reset-master": return server.errantCount > 0 ? "" : qsTr("No errant transactions.")
         }
     }
 }

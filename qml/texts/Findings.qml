@@ -19,18 +19,18 @@ QtObject {
     function onlyStructure(code) { return code === "" || code === "NoProblem" || code.endsWith("StructureWarning") }
     function structure(code) {
         switch (code) {
-        case "StatementAndMixedLoggingReplicasStructureWarning": return qsTr("Some replicas log statements, others mixed.")
-        case "StatementAndRowLoggingReplicasStructureWarning": return qsTr("Some replicas log statements, others rows.")
-        case "MixedAndRowLoggingReplicasStructureWarning": return qsTr("Some replicas log mixed, others rows.")
+        case "StatementAndMixedLoggingReplicasStructureWarning": return qsTr("The replicas differ in binlog_format: STATEMENT and MIXED.")
+        case "StatementAndRowLoggingReplicasStructureWarning": return qsTr("The replicas differ in binlog_format: STATEMENT and ROW.")
+        case "MixedAndRowLoggingReplicasStructureWarning": return qsTr("The replicas differ in binlog_format: MIXED and ROW.")
         case "MultipleMajorVersionsLoggingReplicasStructureWarning": return qsTr("The replicas with binary logs have different major versions.")
-        case "NoLoggingReplicasStructureWarning": return qsTr("No replica writes a binary log.")
+        case "NoLoggingReplicasStructureWarning": return qsTr("No replica has binary logging on.")
         case "DifferentGTIDModesStructureWarning": return qsTr("The replicas have different GTID modes.")
         case "ErrantGTIDStructureWarning": return qsTr("A replica has errant transactions.")
-        case "NoFailoverSupportStructureWarning": return qsTr("No replica could take over: neither GTID nor binary logs.")
-        case "NoWriteableMasterStructureWarning": return qsTr("No server in the cluster takes writes.")
+        case "NoFailoverSupportStructureWarning": return qsTr("Failover is not possible: neither GTID nor binlogs are available.")
+        case "NoWriteableMasterStructureWarning": return qsTr("No server in the cluster is writable.")
         case "NotEnoughValidSemiSyncReplicasStructureWarning": return qsTr("The master has fewer semi-sync replicas than it waits for.")
-        case "IncompleteReplicaStructureWarning": return qsTr("A replica lacks transactions, and will not get them.")
-        case "SharedClusterAliasStructureWarning": return qsTr("Another cluster has the alias that this master suggests.")
+        case "IncompleteReplicaStructureWarning": return qsTr("A replica is missing transactions and will not receive them.")
+        case "SharedClusterAliasStructureWarning": return qsTr("This master's cluster alias is already used by another cluster.")
         }
     }
 }

@@ -14,10 +14,10 @@ QtObject {
         case "relocate": return qsTr("%1 becomes a replica of %2").arg(server).arg(other)
         case "relocate-replicas": return qsTr("The replicas of %1 become replicas of %2").arg(server).arg(other)
         case "make-co-master": return qsTr("%1 and its master replicate from each other").arg(server)
-        case "graceful-master-takeover-auto": return qsTr("%1 becomes the master in place of %2").arg(other).arg(server)
-        case "force-master-takeover": return qsTr("%1 becomes the master in place of %2, whatever state that one is in").arg(other).arg(server)
-        case "force-master-failover": return qsTr("%1 is replaced, whatever state it is in").arg(server)
-        case "undo": return qsTr("The last change of %1 is taken back").arg(server)
+        case "graceful-master-takeover-auto": return qsTr("Switchover from %2 to %1").arg(other).arg(server)
+        case "force-master-takeover": return qsTr("Force failover from %2 to %1").arg(other).arg(server)
+        case "force-master-failover": return qsTr("Force failover of %1").arg(server)
+        case "undo": return qsTr("Undo the last change of %1").arg(server)
         default: return act(change.verb) === "" ? Phrases.said(change.summary)
                                                 : qsTr("%1 · %2: %3").arg(server).arg(actGroup(groupOf(change.verb))).arg(act(change.verb))
         }
@@ -42,7 +42,7 @@ QtObject {
         case "writes": return qsTr("Writes")
         case "logs": return qsTr("Binary logs")
         case "errant": return qsTr("Errant transactions")
-        case "master": return qsTr("Replace the master by force")
+        case "master": return qsTr("Failover")
         default: return qsTr("Semi-sync")
         }
     }
@@ -50,31 +50,46 @@ QtObject {
         switch (verb) {
         case "start-replica": return qsTr("Start")
         case "stop-replica": return qsTr("Stop")
-        case "stop-replica-nice": return qsTr("Apply all, then stop")
+        case "stop-replica-nice": return qsTr("Apply relay log, then stop")
         case "restart-replica": return qsTr("Restart")
         case "skip-query": return qsTr("Skip the failed transaction")
         case "enable-gtid": return qsTr("Use GTID")
-        case "disable-gtid": return qsTr("Use coordinates")
-        case "reset-replica": return qsTr("Forget the master")
+        case "disable-gtid": return qsTr("Use binlog positions")
+        case "reset-replica": return qsTr("RESET REPLICA ALL")
         case "rejoin": return qsTr("Rejoin as replica")
         case "rebuild": return qsTr("Rebuild")
-        case "delay-replication": return qsTr("Delay")
-        case "set-read-only": return qsTr("Read-only")
-        case "set-writeable": return qsTr("Allow writes")
+        case "delay-replication": return qsTr("Set delay")
+        case "set-read-only": return qsTr("Make read-only")
+        case "set-writeable": return qsTr("Make writable")
         case "fence": return qsTr("Fence the cluster")
-        case "unfence": return qsTr("End the fence")
-        case "flush-binary-logs": return qsTr("Begin a new one")
-        case "purge-binary-logs": return qsTr("Delete old ones")
-        case "gtid-errant-inject-empty": return qsTr("Write them empty on the master")
-        case "gtid-errant-reset-master": return qsTr("Erase them from its logs")
-        case "enable-semi-sync-master": return qsTr("Wait for replicas")
-        case "disable-semi-sync-master": return qsTr("Do not wait")
-        case "enable-semi-sync-replica": return qsTr("Acknowledge")
-        case "disable-semi-sync-replica": return qsTr("Do not acknowledge")
-        case "kill-query": return qsTr("End its statement")
-        case "kill-session": return qsTr("End it")
-        case "force-master-failover": return qsTr("By the best replica")
-        case "force-master-takeover": return qsTr("By this replica")
+        case "unfence": return qsTr("Unfence the cluster")
+        case "flush-binary-logs": return qsTr("Flush binlogs")
+        case "purge-binary-logs": return qsTr("Purge binlogs")
+        case "gtid-errant-inject-empty": return qsTr("Inject empty transactions")
+        case "gtid-errant-reset-master": return qsTr("RESET MASTER (deletes all binlogs)")
+        case "enable-semi-sync-master": return qsTr("Enable as master")
+        case "disable-semi-sync-master": return qsTr("Disable as master")
+        case "enable-semi-sync-replica": return qsTr("Enable as replica")
+        case "disable-semi-sync-replica": return qsTr("Disable as replica")
+        case "kill-query": return qsTr("KILL QUERY")
+        case "kill-session": return qsTr("KILL")
+        case "force-master-failover": return qsTr("Force failover")
+        case "force-master-takeover": return qsTr("Force failover to this replica")
+        default: return ""
+        }
+    }
+    /// The label of the button that confirms a dangerous change: its statement, where it has a single one. Empty for other changes.
+    function danger(verb) {
+        switch (verb) {
+        case "gtid-errant-reset-master": return "RESET MASTER"
+        case "purge-binary-logs": return "PURGE BINARY LOGS"
+        case "skip-query": return qsTr("Skip transaction")
+        case "rebuild": return qsTr("Rebuild (deletes data)")
+        case "force-master-failover":
+        case "force-master-takeover": return qsTr("Force failover")
+        case "reset-replica":
+        case "kill-query":
+        case "kill-session": return act(verb)
         default: return ""
         }
     }
@@ -83,18 +98,18 @@ QtObject {
         if (verb === "make-co-master")
             return qsTr("co-master of %1").arg(onto)
         if (method === "take-over")
-            return qsTr("master in place of %1").arg(onto)
+            return qsTr("switchover: replaces %1").arg(onto)
         const how = methodName(method)
-        const text = (verb === "relocate-replicas" ? qsTr("below %1, all together") : qsTr("below %1")).arg(onto)
+        const text = (verb === "relocate-replicas" ? qsTr("all replicate from %1") : qsTr("replica of %1")).arg(onto)
         return how === "" ? text : text + " · " + how
     }
     function methodName(word) {
         switch (word) {
         case "gtid": return "GTID"
         case "pseudo-gtid": return "Pseudo-GTID"
-        case "coordinates": return qsTr("coordinates")
+        case "coordinates": return qsTr("binlog position")
         case "co-master": return qsTr("co-masters")
-        case "same-log": return qsTr("the same binary log")
+        case "same-log": return qsTr("same binlog")
         default: return word
         }
     }
@@ -103,46 +118,46 @@ QtObject {
         const other = Session.titleOf(otherKey)
         switch (kind) {
         case "run-hooks": return qsTr("Run hooks")
-        case "stop-receiver": return qsTr("Stop the receiver of %1").arg(target)
-        case "drain": return qsTr("Let %1 apply what it has received").arg(target)
-        case "fetch": return qsTr("Let %1 fetch from %2 what it lacks").arg(target).arg(other)
-        case "fetch-from-logs": return qsTr("Give %1 what the logs of %2 hold").arg(target).arg(other)
+        case "stop-receiver": return qsTr("Stop the IO thread of %1").arg(target)
+        case "drain": return qsTr("Apply the relay log on %1").arg(target)
+        case "fetch": return qsTr("Fetch missing transactions from %2 to %1").arg(target).arg(other)
+        case "fetch-from-logs": return qsTr("Apply the binlogs of %2 on %1").arg(target).arg(other)
         case "fence":
         case "set-read-only": return qsTr("Make %1 read-only").arg(target)
-        case "stop-replication": return qsTr("Stop the replication of %1").arg(target)
-        case "reset-replication": return qsTr("Let %1 forget its master").arg(target)
-        case "enable-semi-sync": return qsTr("Let %1 wait for acknowledgements").arg(target)
-        case "set-writeable": return qsTr("Let %1 take writes").arg(target)
-        case "end-writing": return qsTr("Make %1 read-only, and end the sessions that are in the way").arg(target)
-        case "skip-transaction": return qsTr("Let %1 leave out what it stopped at").arg(target)
-        case "change-gtid-use": return qsTr("Change how %1 finds its place").arg(target)
-        case "erase-errant": return qsTr("Begin the binary logs of %1 anew").arg(target)
-        case "inject-empty": return qsTr("Write empty transactions on %1").arg(target)
-        case "purge-logs": return qsTr("Delete binary logs of %1").arg(target)
-        case "set-delay": return qsTr("Set the delay of %1").arg(target)
+        case "stop-replication": return qsTr("Stop replication on %1").arg(target)
+        case "reset-replication": return qsTr("RESET REPLICA ALL on %1").arg(target)
+        case "enable-semi-sync": return qsTr("Enable semi-sync on %1").arg(target)
+        case "set-writeable": return qsTr("Make %1 writable").arg(target)
+        case "end-writing": return qsTr("Make %1 read-only and KILL blocking sessions").arg(target)
+        case "skip-transaction": return qsTr("Skip the failed transaction on %1").arg(target)
+        case "change-gtid-use": return qsTr("Switch %1 between GTID and binlog positions").arg(target)
+        case "erase-errant": return qsTr("RESET MASTER on %1 (deletes all binlogs)").arg(target)
+        case "inject-empty": return qsTr("Inject empty transactions on %1").arg(target)
+        case "purge-logs": return qsTr("PURGE BINARY LOGS on %1").arg(target)
+        case "set-delay": return qsTr("Set the SQL delay of %1").arg(target)
         case "change-semi-sync": return qsTr("Change semi-sync on %1").arg(target)
-        case "end-statement": return qsTr("End a statement on %1").arg(target)
-        case "end-session": return qsTr("End a session on %1").arg(target)
-        case "release-commits": return qsTr("Release the commits that wait on %1").arg(target)
-        case "put-tag": return qsTr("Mark %1").arg(target)
-        case "delete-tag": return qsTr("Remove the mark of %1").arg(target)
-        case "await-writers": return qsTr("Wait for open work on %1").arg(target)
-        case "flush-logs": return qsTr("Begin a new binary log on %1").arg(target)
-        case "clone": return qsTr("Replace all data of %1 by those of %2").arg(target).arg(other)
-        case "await-copy": return qsTr("See that %1 has nothing of its own").arg(target)
+        case "end-statement": return qsTr("KILL QUERY on %1").arg(target)
+        case "end-session": return qsTr("KILL a session on %1").arg(target)
+        case "release-commits": return qsTr("Release the waiting commits on %1").arg(target)
+        case "put-tag": return qsTr("Tag %1").arg(target)
+        case "delete-tag": return qsTr("Untag %1").arg(target)
+        case "await-writers": return qsTr("Wait for open transactions on %1").arg(target)
+        case "flush-logs": return qsTr("Flush binlogs on %1").arg(target)
+        case "clone": return qsTr("Clone %2 to %1 (replaces all its data)").arg(target).arg(other)
+        case "await-copy": return qsTr("Check %1 for errant transactions").arg(target)
         case "match":
         case "attach":
-        case "point-to": return qsTr("Let %1 replicate from %2").arg(target).arg(other)
-        case "start-replication": return qsTr("Start the replication of %1").arg(target)
-        case "await-received": return qsTr("Wait until %1 has what %2 has received").arg(other).arg(target)
-        case "align": return other === "" ? qsTr("Bring %1 to the place of its new master").arg(target)
-                                          : qsTr("Bring %1 to the place of %2").arg(target).arg(other)
-        case "reattach-master-host": return qsTr("Attach %1 to its master again").arg(target)
+        case "point-to": return qsTr("Point %1 to %2").arg(target).arg(other)
+        case "start-replication": return qsTr("Start replication on %1").arg(target)
+        case "await-received": return qsTr("Wait until %1 has all transactions that %2 received").arg(other).arg(target)
+        case "align": return other === "" ? qsTr("Wait for %1 to catch up with its new master").arg(target)
+                                          : qsTr("Wait for %1 to catch up with %2").arg(target).arg(other)
+        case "reattach-master-host": return qsTr("Reattach %1 to its master").arg(target)
         case "detach-master-host": return qsTr("Detach %1 from its master").arg(target)
-        case "begin-downtime": return qsTr("Begin a downtime of %1").arg(target)
-        case "end-downtime": return qsTr("End the downtime of %1").arg(target)
-        case "rename-cluster": return qsTr("Let the cluster's name follow its master")
-        case "checkpoint": return qsTr("Ask all servers again, and plan the rest anew")
+        case "begin-downtime": return qsTr("Begin downtime for %1").arg(target)
+        case "end-downtime": return qsTr("End downtime for %1").arg(target)
+        case "rename-cluster": return qsTr("Move the cluster alias to the new master")
+        case "checkpoint": return qsTr("Probe all servers and update the plan")
         default: return [kind, target, other].filter(word => word !== "").join(" ")
         }
     }
@@ -164,7 +179,7 @@ QtObject {
         case StepProgress.Started: return qsTr("running")
         case StepProgress.Done: return qsTr("done")
         case StepProgress.Failed: return qsTr("failed")
-        case StepProgress.Undone: return qsTr("taken back")
+        case StepProgress.Undone: return qsTr("rolled back")
         case StepProgress.Skipped: return qsTr("skipped")
         case StepProgress.Unknown: return qsTr("result unknown")
         default: return ""
@@ -173,10 +188,10 @@ QtObject {
     /// Why the service refused or did not answer; in its own words where it gave some.
     function refusal(value, message) {
         switch (value) {
-        case Refusal.NotAllowed: return qsTr("The service takes no changes here: your user may only read, or the service is read-only. Who may write is set there: HTTPAuthUser, PowerAuthUsers, PowerAuthGroups, ReadOnly.")
-        case Refusal.LeaderElsewhere: return qsTr("This node does not lead. Connect to %1.").arg(Session.leaderName)
-        case Refusal.NotReached: return message === "" ? qsTr("The service could not be asked.")
-                                                       : qsTr("The service could not be asked: %1").arg(message)
+        case Refusal.NotAllowed: return qsTr("Permission denied: your user or the service is read-only. See the settings HTTPAuthUser, PowerAuthUsers, PowerAuthGroups and ReadOnly.")
+        case Refusal.LeaderElsewhere: return qsTr("This node is not the leader. Connect to %1.").arg(Session.leaderName)
+        case Refusal.NotReached: return message === "" ? qsTr("The service is unreachable.")
+                                                       : qsTr("The service is unreachable: %1").arg(message)
         default: return Phrases.said(message)
         }
     }

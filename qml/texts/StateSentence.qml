@@ -8,16 +8,16 @@ import Baton
 QtObject {
     function of(server) {
         switch (server.state) {
-        case ServerState.Unknown: return qsTr("Baton knows its name, but it has never answered.")
-        case ServerState.Unreachable: return gone(server, qsTr("It does not answer."), qsTr("It does not answer; it last did %1."))
-        case ServerState.Hanging: return gone(server, qsTr("It accepts connections and does not answer."),
-                                              qsTr("It accepts connections and does not answer; it last did %1."))
-        case ServerState.Refusing: return qsTr("It is alive, but does not let Baton in.")
-        case ServerState.Connecting: return qsTr("It cannot reach its master %1 and goes on trying.").arg(server.parentKey)
+        case ServerState.Unknown: return qsTr("Baton has never reached this server.")
+        case ServerState.Unreachable: return gone(server, qsTr("The server is unreachable."), qsTr("The server is unreachable; last seen %1."))
+        case ServerState.Hanging: return gone(server, qsTr("The server accepts connections, but does not respond."),
+                                              qsTr("The server accepts connections, but does not respond; last seen %1."))
+        case ServerState.Refusing: return qsTr("The server is up, but refuses Baton's login.")
+        case ServerState.Connecting: return qsTr("The IO thread cannot connect to %1 and is retrying.").arg(server.parentKey)
         case ServerState.NotReplicating: return server.errorNumber > 0 ? qsTr("Replication stopped with an error.")
                                                                        : qsTr("Replication is stopped.")
         case ServerState.Offline: return qsTr("offline_mode is ON: applications cannot connect.")
-        case ServerState.Lagging: return qsTr("It is %1 behind its master.").arg(Format.lag(server.lagSeconds))
+        case ServerState.Lagging: return qsTr("Replication lag is %1.").arg(Format.lag(server.lagSeconds))
         default: return well(server)
         }
     }
@@ -26,11 +26,11 @@ QtObject {
     }
     function well(server) {
         if (Words.isTopRole(server.role))
-            return server.readOnly ? qsTr("It answers, but takes no writes.") : qsTr("It answers and takes writes.")
+            return server.readOnly ? qsTr("The server is up and read-only.") : qsTr("The server is up and writable.")
         if (!server.readOnly && server.parentKey !== "")
-            return qsTr("It replicates, and takes writes too.")
+            return qsTr("Replication is running, and the replica is writable.")
         if (server.delaySeconds > 0)
-            return qsTr("It replicates, on purpose %1 late.").arg(Format.duration(server.delaySeconds))
-        return server.parentKey === "" ? qsTr("It answers.") : qsTr("It replicates.")
+            return qsTr("Replication is running with an SQL delay of %1.").arg(Format.duration(server.delaySeconds))
+        return server.parentKey === "" ? qsTr("The server is up.") : qsTr("Replication is running.")
     }
 }

@@ -18,9 +18,9 @@ QtObject {
     }
     /// Who signs a downtime or an acknowledgement: the signed-in user, else the name that was used last.
     function owner() { return Session.user !== "" && !Session.isDemo ? Session.user : Preferences.owner }
-    function readOnly() { return qsTr("Your user may only read, or the service is read-only.") }
+    function readOnly() { return qsTr("Your user or the service is read-only.") }
     /// The reason of a recovery: its analysis code, unless an operator asked for it.
-    function occasion(recovery) { return recovery.planned ? qsTr("Planned switch") : recovery.code }
+    function occasion(recovery) { return recovery.planned ? qsTr("Switchover") : recovery.code }
     function isTopRole(value) { return value === ServerRole.Master || value === ServerRole.CoMaster || value === ServerRole.GroupPrimary }
     function role(value) {
         switch (value) {
@@ -39,14 +39,20 @@ QtObject {
         case ServerState.Lagging: return qsTr("lagging")
         case ServerState.Offline: return qsTr("offline")
         case ServerState.Connecting: return qsTr("connecting")
-        case ServerState.NotReplicating: return qsTr("not replicating")
+        case ServerState.NotReplicating: return qsTr("replication stopped")
         case ServerState.Unreachable: return qsTr("unreachable")
-        case ServerState.Hanging: return qsTr("hanging")
-        case ServerState.Refusing: return qsTr("refuses Baton")
+        case ServerState.Hanging: return qsTr("unresponsive")
+        case ServerState.Refusing: return qsTr("login refused")
         default: return qsTr("never seen")
         }
     }
-    /// The same, but empty where all is well.
+    /// A server's state, which names the replication thread if only one is stopped.
+    function status(server) {
+        if (server.state !== ServerState.NotReplicating || server.ioStopped === server.sqlStopped)
+            return state(server.state)
+        return server.sqlStopped ? qsTr("SQL thread stopped") : qsTr("IO thread stopped")
+    }
+    /// As state(), but empty where all is well.
     function stateAside(value) { return value === ServerState.Ok ? "" : state(value) }
     /// The number shown at the end of a server: that of its error, else the lag.
     function measure(server) {
@@ -55,7 +61,7 @@ QtObject {
     }
     /// A server for screen readers.
     function spoken(server) {
-        return [server.title, role(server.role), state(server.state), measure(server)].filter(part => part !== "").join(", ")
+        return [server.title, role(server.role), status(server), measure(server)].filter(part => part !== "").join(", ")
     }
     /// The icon of a state; none for OK.
     /// The second line of a server's card.
@@ -70,13 +76,13 @@ QtObject {
         if (isGone && server.lastSeenMs !== null)
             return qsTr("last seen %1").arg(Format.ago(server.lastSeenMs))
         if (server.state !== ServerState.Ok)
-            return state(server.state)
+            return status(server)
         if (server.downtimed)
             return qsTr("in downtime")
         if (server.maintenance)
             return qsTr("maintenance")
         if (!isTop && !server.readOnly)
-            return qsTr("takes writes")
+            return qsTr("writable")
         if (server.delaySeconds > 0)
             return qsTr("delayed by %1").arg(Format.duration(server.delaySeconds))
         if (isTop && server.readOnly)
@@ -114,24 +120,24 @@ QtObject {
         switch (value) {
         case Obstacle.Degraded: return qsTr("Not all servers are healthy")
         case Obstacle.Switchover: return qsTr("Switchover in progress")
-        case Obstacle.NotTold: return qsTr("Successor not known")
-        case Obstacle.NoSuccessor: return qsTr("No replica would take over")
-        case Obstacle.HeldByRecovery: return qsTr("The next failover is held up")
-        case Obstacle.SwitchedOff: return qsTr("Recoveries are switched off")
-        case Obstacle.NoWriter: return qsTr("No master takes writes")
+        case Obstacle.NotTold: return qsTr("Failover readiness unknown")
+        case Obstacle.NoSuccessor: return qsTr("Not ready for failover")
+        case Obstacle.HeldByRecovery: return qsTr("The next failover is blocked")
+        case Obstacle.SwitchedOff: return qsTr("Failover is disabled globally")
+        case Obstacle.NoWriter: return qsTr("No writable master")
         default: return ""
         }
     }
     /// Why something may be wrong though no server has a problem; empty when all is well.
     function doubt() {
-        return Session.state !== SessionState.Live ? qsTr("No news from Baton")
-             : Session.nodeHealthy && Session.failedNodes.length === 0 ? obstacle(Session.obstacle) : qsTr("Baton itself is not well")
+        return Session.state !== SessionState.Live ? qsTr("Connection to Baton lost")
+             : Session.nodeHealthy && Session.failedNodes.length === 0 ? obstacle(Session.obstacle) : qsTr("Baton is unhealthy")
     }
     function problem(value) {
         switch (value) {
-        case Problem.LastCheckInvalid: return qsTr("the last check failed")
-        case Problem.NotRecentlyChecked: return qsTr("not checked recently")
-        case Problem.NotReplicating: return qsTr("not replicating")
+        case Problem.LastCheckInvalid: return qsTr("last probe failed")
+        case Problem.NotRecentlyChecked: return qsTr("not probed recently")
+        case Problem.NotReplicating: return qsTr("replication stopped")
         case Problem.ReplicationLag: return qsTr("replication lag")
         case Problem.ErrantGtid: return qsTr("errant transactions")
         case Problem.OfflineMode: return qsTr("offline")
@@ -140,33 +146,33 @@ QtObject {
     }
     function gate(value) {
         switch (value) {
-        case Gate.Open: return qsTr("A recovery may begin")
-        case Gate.NotActionable: return qsTr("No recovery exists for this")
-        case Gate.Downtimed: return qsTr("Held: in downtime")
-        case Gate.InMaintenance: return qsTr("Held: in maintenance")
-        case Gate.NotLeader: return qsTr("Held: this node does not lead")
-        case Gate.BackendUnavailable: return qsTr("Held: the backend is away")
-        case Gate.GloballyDisabled: return qsTr("Held: recoveries are switched off")
-        case Gate.FilteredOut: return qsTr("Held: no filter names this cluster")
-        case Gate.EvidenceLacking: return qsTr("Held: the evidence is lacking")
-        case Gate.Confirming: return qsTr("Waiting for confirmation")
+        case Gate.Open: return qsTr("Recovery can start")
+        case Gate.NotActionable: return qsTr("No automatic recovery for this problem")
+        case Gate.Downtimed: return qsTr("Blocked: in downtime")
+        case Gate.InMaintenance: return qsTr("Blocked: in maintenance")
+        case Gate.NotLeader: return qsTr("Blocked: this node is not the leader")
+        case Gate.BackendUnavailable: return qsTr("Blocked: backend unavailable")
+        case Gate.GloballyDisabled: return qsTr("Failover is disabled globally")
+        case Gate.FilteredOut: return qsTr("Automatic failover is off")
+        case Gate.EvidenceLacking: return qsTr("Blocked: failure not confirmed")
+        case Gate.Confirming: return qsTr("Confirming the failure")
         case Gate.RecoveryInProgress: return qsTr("A recovery is running")
-        case Gate.AntiFlapping: return qsTr("Held: recovered a short while ago")
-        case Gate.NoCandidate: return qsTr("Held: no replica can take over")
+        case Gate.AntiFlapping: return qsTr("Blocked: recent recovery (anti-flapping)")
+        case Gate.NoCandidate: return qsTr("Blocked: no candidate")
         case Gate.ShadowMode: return qsTr("Shadow mode: the plan is only recorded")
-        case Gate.Other: return qsTr("Held")
+        case Gate.Other: return qsTr("Blocked")
         default: return ""
         }
     }
     function testimony(value) {
         switch (value) {
-        case Testimony.MasterDead: return qsTr("reports it down")
-        case Testimony.MasterAlive: return qsTr("reports it up")
+        case Testimony.MasterDead: return qsTr("master is down")
+        case Testimony.MasterAlive: return qsTr("master is up")
         case Testimony.Silent: return qsTr("receives nothing")
-        case Testimony.NoTestimony: return qsTr("cannot tell")
-        case Testimony.NotFresh: return qsTr("not asked yet")
-        case Testimony.Unreachable: return qsTr("does not answer")
-        case Testimony.Excused: return qsTr("excused")
+        case Testimony.NoTestimony: return qsTr("inconclusive")
+        case Testimony.NotFresh: return qsTr("not probed yet")
+        case Testimony.Unreachable: return qsTr("unreachable")
+        case Testimony.Excused: return qsTr("not counted")
         default: return qsTr("other")
         }
     }
@@ -202,45 +208,45 @@ QtObject {
     }
     function promotion(rule) {
         switch (rule) {
-        case "must": return qsTr("must be promoted")
-        case "prefer": return qsTr("preferred")
-        case "prefer_not": return qsTr("rather not")
-        case "must_not": return qsTr("never")
+        case "must": return qsTr("must")
+        case "prefer": return qsTr("prefer")
+        case "prefer_not": return qsTr("prefer not")
+        case "must_not": return qsTr("must not")
         default: return ""
         }
     }
     /// Why there is no picture of the service's fleet.
     function sessionError(value, address) {
         switch (value) {
-        case SessionError.BadAddress: return qsTr("'%1' is no address. Write host:port, or a URL.").arg(address)
-        case SessionError.HostUnknown: return qsTr("The host of '%1' is unknown.").arg(address)
-        case SessionError.Refused: return qsTr("Nothing listens at '%1'. Is the service running?").arg(address)
-        case SessionError.Timeout: return qsTr("'%1' did not answer in time.").arg(address)
-        case SessionError.NotAuthorized: return qsTr("The service wants a user and a password.")
-        case SessionError.Forbidden: return qsTr("This user may not read from the service.")
-        case SessionError.NotBaton: return qsTr("Something answers at '%1', but it is no Baton.").arg(address)
-        case SessionError.Tls: return qsTr("The encrypted connection failed: the certificate does not hold.")
-        case SessionError.TooMany: return qsTr("The service has no place for another reader.")
+        case SessionError.BadAddress: return qsTr("'%1' is not a valid address. Enter host:port or a URL.").arg(address)
+        case SessionError.HostUnknown: return qsTr("Cannot resolve the host of '%1'.").arg(address)
+        case SessionError.Refused: return qsTr("Connection to '%1' refused. Is the service running?").arg(address)
+        case SessionError.Timeout: return qsTr("Connection to '%1' timed out.").arg(address)
+        case SessionError.NotAuthorized: return qsTr("The service requires a valid user and password.")
+        case SessionError.Forbidden: return qsTr("This user has no read permission.")
+        case SessionError.NotBaton: return qsTr("'%1' is not a Baton service.").arg(address)
+        case SessionError.Tls: return qsTr("The TLS connection failed. Check the certificate.")
+        case SessionError.TooMany: return qsTr("The service has too many connections.")
         case SessionError.Stopped: return qsTr("The service was stopped.")
-        case SessionError.Lost: return qsTr("The connection broke.")
-        case SessionError.Protocol: return qsTr("The service sends a feed that this console does not know. Use a console of the service's version.")
+        case SessionError.Lost: return qsTr("The connection was lost.")
+        case SessionError.Protocol: return qsTr("This console is not compatible with the service. Use a console of the same version.")
         default: return ""
         }
     }
     /// The result of a request to discover a server.
     /// Empty while the keyring has not failed.
     function keyringError() {
-        return Session.keyringError === "" ? "" : qsTr("The desktop's keyring is locked or missing, so the password has to be typed: %1").arg(Session.keyringError)
+        return Session.keyringError === "" ? "" : qsTr("The keyring is locked or unavailable, so you must enter the password: %1").arg(Session.keyringError)
     }
     function discovery(value, key) {
         switch (value) {
-        case DiscoveryState.Asking: return qsTr("The service asks %1 for its master and its replicas.").arg(key)
-        case DiscoveryState.Found: return qsTr("%1 answered. What it replicates with follows by itself.").arg(key)
-        case DiscoveryState.BadKey: return qsTr("'%1' is no server. Write host or host:port.").arg(key)
-        case DiscoveryState.NotAllowed: return qsTr("The service takes no changes here: it is read-only, or this user may only read.")
-        case DiscoveryState.NotReached: return qsTr("The service could not be asked.")
-        case DiscoveryState.Failed: return qsTr("The service could not read %1.").arg(key)
-        case DiscoveryState.Demo: return qsTr("The demo fleet is recorded: there is no service that could ask a server.")
+        case DiscoveryState.Asking: return qsTr("Discovering %1…").arg(key)
+        case DiscoveryState.Found: return qsTr("Found %1. Its master and replicas are discovered automatically.").arg(key)
+        case DiscoveryState.BadKey: return qsTr("'%1' is not a valid server address. Enter host or host:port.").arg(key)
+        case DiscoveryState.NotAllowed: return qsTr("Permission denied: your user or the service is read-only.")
+        case DiscoveryState.NotReached: return qsTr("The service is unreachable.")
+        case DiscoveryState.Failed: return qsTr("The service could not probe %1.").arg(key)
+        case DiscoveryState.Demo: return qsTr("Not available in the demo.")
         default: return ""
         }
     }

@@ -111,7 +111,7 @@ class Desktop(OnScreen):
         self.launch("org.freedesktop.Notifications", "dunst", "-config", os.devnull)
         self.baton.wait_stored()
         console = self.show()
-        console.wait(lambda seen: seen["verdict"] == "All is well", 30, "all is well")
+        console.wait(lambda seen: seen["verdict"] == "All healthy", 30, "all is well")
         self.sb.fault("n1", "kill9")
 
         def told() -> list[str]:

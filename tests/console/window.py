@@ -81,7 +81,7 @@ class Window(OnScreen):
         self.assertEqual([name for name in self.names() if self.drawn(name)["role"] == MASTER], ["n1"])
         self.assertLess(self.drawn("n1")["x"], self.drawn("n2")["x"])
         self.assertLess(self.drawn("n2")["x"], self.drawn("n4")["x"])
-        console.wait(lambda seen: seen["verdict"] == "All is well", 20, "somebody would take over")
+        console.wait(lambda seen: seen["verdict"] == "All healthy", 20, "somebody would take over")
         before = console.shot("before")
         self.sb.fault("n1", "kill9")
         address = self.sb.node("n1").address
@@ -124,9 +124,9 @@ class Window(OnScreen):
         console.wait(lambda seen: " took over from " in seen["takeover"], 40, "the banner")
         successor = self.settled()
         self.sb.fault(successor.name, "kill9")
-        console.wait(lambda seen: " is dead too. " in seen["takeover"], 30, "it waits for the acknowledgement")
+        console.wait(lambda seen: " is down too. " in seen["takeover"], 30, "it waits for the acknowledgement")
         held = self.told_successor(console.seen)
-        self.assertNotEqual(console.seen["verdict"], "All is well")
+        self.assertNotEqual(console.seen["verdict"], "All healthy")
         console.shot("held")
         console.tell("press failOverNow")
         console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
@@ -294,7 +294,7 @@ class Window(OnScreen):
         self.wait(lambda: servers.one_master(self.sb.nodes) is successor, 10, "everybody follows the new master")
         console.wait(lambda seen: seen["servers"][successor.address]["role"] == MASTER
                      and seen["servers"][master.address]["x"] > seen["servers"][successor.address]["x"], 20, "the drawing shows it")
-        console.wait(lambda seen: seen["takeover"].startswith("Planned switch: "), 10, "the banner")
+        console.wait(lambda seen: seen["takeover"].startswith("Switchover: "), 10, "the banner")
         console.shot("switched")
 
     def test_servers_are_put_into_downtime_and_taken_out_on_the_screen(self):
@@ -343,6 +343,18 @@ class Window(OnScreen):
             self.assertEqual((stopped.replica_status().io, stopped.replica_status().sql), (threads, threads))
             console.shot(act)
             console.tell("press closePlan")
+
+    def test_a_result_of_the_doctor_is_shown_with_its_remedy(self):
+        console = self.open()
+        self.appears("copyRemedy:sync-binlog", 90)  # the sandbox has sync_binlog=0
+        console.shot("checkup")
+
+    def test_a_card_names_the_stopped_thread(self):
+        console = self.open()
+        for name, thread in (("n3", "SQL"), ("n5", "IO")):
+            self.sb.node(name).sql(f"STOP SLAVE {thread}_THREAD")
+        console.wait(lambda seen: [seen["servers"][self.sb.node(name).address]["stateText"] for name in ("n3", "n5")]
+                     == ["SQL thread stopped", "IO thread stopped"], 30, "both threads are named")
 
     def test_the_menu_marks_a_server_and_forgets_it(self):
         console = self.open()
@@ -403,7 +415,7 @@ class AtAFollower(OnScreen, Grouped):
     def test_a_raft_follower_shows_the_failover_and_says_when_it_has_no_quorum(self):
         self.baton = self.group.others(self.baton)[0]
         console = self.show()
-        console.wait(lambda seen: seen["session"] == LIVE and seen["verdict"] == "All is well", 30, "the fleet")
+        console.wait(lambda seen: seen["session"] == LIVE and seen["verdict"] == "All healthy", 30, "the fleet")
         console.tell(f"open {self.sb.master.address}")
         self.sb.fault("n1", "kill9")
         console.wait(lambda seen: " took over from " in seen["takeover"], 40, "the banner of the failover")
@@ -423,14 +435,14 @@ class AtAFollower(OnScreen, Grouped):
         console.wait(lambda seen: seen["session"] == LIVE and seen["atLeader"] and seen["clusters"], 60, "it has found the next leader")
         console.tell("page nodes")
         console.tell("watch node:")
-        console.wait(lambda seen: len(seen["watched"]) == len(nodes) and seen["verdict"] == "Baton itself is not well",
+        console.wait(lambda seen: len(seen["watched"]) == len(nodes) and seen["verdict"] == "Baton is unhealthy",
                      30, "the dead node is listed, too")
         console.shot("nodes")
 
     def test_the_next_leader_reports_the_result_of_a_switchover(self):
         first, candidate = self.baton, self.sb.node("n2")
         console = self.show("--connect", ",".join(node.settings["ListenAddress"] for node in self.group.nodes))
-        console.wait(lambda seen: seen["atLeader"] and seen["verdict"] == "All is well", 30, "it has found the leader")
+        console.wait(lambda seen: seen["atLeader"] and seen["verdict"] == "All healthy", 30, "it has found the leader")
         console.tell(f"open {self.sb.master.address}")
         console.wait(lambda seen: len(seen["servers"]) == self.nodes, 30, "the drawing")
         console.tell(f"drag {candidate.address} {self.sb.master.address}")
@@ -468,7 +480,7 @@ class AtAFollower(OnScreen, Grouped):
 
         def clocks(seen: dict) -> list[str]:
             return sorted("ahead" if text.startswith("10 min") and "ahead" in text else text for text in seen["watched"].values())
-        console.wait(lambda seen: clocks(seen) == ["ahead", "as this machine's", "as this machine's"], 30, "the three clocks")
+        console.wait(lambda seen: clocks(seen) == ["ahead", "in sync with this machine", "in sync with this machine"], 30, "the three clocks")
         console.shot("clocks")
 
 

@@ -47,7 +47,7 @@ Item {
                 opened()
                 compare(find("dialogTitle").text, "Downtime for 2 servers")
                 compare(find("dialogServers").text, "db-03, db-12")
-                compare(words(find("held:" + shop)), "Baton does not fail over db-03 during a downtime: if it dies, its cluster has no master until you act.")
+                compare(words(find("held:" + shop)), "Baton does not fail over db-03 during a downtime. If it fails, the cluster has no master until you intervene.")
                 verify(!find("downtimeBegin").enabled)
                 click("suggestion:backup")
                 compare(find("downtimeReason").text, "backup")
@@ -87,7 +87,7 @@ Item {
                 while (win.activeFocusItem.objectName !== "span:open")
                     keyClick(Qt.Key_Tab)
                 keyClick(Qt.Key_Return)
-                compare(find("spanEnd").text, "Ends when somebody ends it.")
+                compare(find("spanEnd").text, "No end time.")
                 keyClick(Qt.Key_Tab)
                 compare(win.activeFocusItem.objectName, "spanTyped")
                 for (const key of [Qt.Key_9, Qt.Key_0])
@@ -147,7 +147,7 @@ Item {
                 find("downtimeReason").text = "disk"
                 click("downtimeBegin")
                 waitUntil(() => find("refusalError") !== null)
-                compare(find("refusalError").text, "db-12: The service refused.\nthe backend is unavailable")
+                compare(find("refusalError").text, "db-12: The service refused the request.\nthe backend is away")
                 compare(Bench.asked().length, 3)
                 Bench.answerTo("/db-12", "")
                 click("retryButton")
@@ -164,7 +164,7 @@ Item {
                 click("downtimeBegin")
                 Navigation.dialog = ""
                 waitUntil(() => find("refusalError") !== null)
-                verify(find("refusalError").text.includes("your user may only read"))
+                verify(find("refusalError").text.includes("your user or the service is read-only"))
                 compare(find("refusalError").code, "NotAllowed")
             }
             function test_endsWhatHolds() {
@@ -201,7 +201,7 @@ Item {
                 waitUntil(() => find("forgetSure") !== null)
                 click("forgetSure")
                 waitUntil(() => find("refusalError") !== null)
-                verify(find("refusalError").text.includes("no service to ask"))
+                verify(find("refusalError").text.includes("Not available in the demo"))
             }
         }
     }

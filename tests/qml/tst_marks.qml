@@ -79,7 +79,7 @@ Item {
             }
             function test_tending() {
                 choose("tending", [preferred])
-                compare(find("dialogTitle").text, "Replication and logs of db-07")
+                compare(find("dialogTitle").text, "Replication commands for db-07")
                 waitUntil(() => find("dialogCancel").activeFocus)
                 verify(!find("act:delay-replication").enabled)
                 find("value:delay-replication").text = "600"
@@ -88,16 +88,16 @@ Item {
                 keyClick(Qt.Key_Return)
                 closed()
                 waitUntil(() => find("planSentence") !== null)
-                compare(find("planSentence").text, "db-07 · Replication: Delay")
+                compare(find("planSentence").text, "db-07 · Replication: Set delay")
                 waitUntil(() => Bench.asked().length > 0)
                 compare(Bench.asked(), ["/api/delay-replication/db-07.shop.example/3306/600?plan=1"])
                 keyClick(Qt.Key_Escape)
                 waitUntil(() => find("planSentence") === null)
             }
             function test_masterByForce_data() {
-                return [{ tag: "master", server: shop, act: "failover", path: "db-03.shop.example/3306", sentence: "db-03 is replaced, whatever state it is in" },
+                return [{ tag: "master", server: shop, act: "failover", path: "db-03.shop.example/3306", sentence: "Force failover of db-03" },
                         { tag: "replica", server: preferred, act: "takeover", path: "db-03.shop.example/3306/db-07.shop.example/3306",
-                          sentence: "db-07 becomes the master in place of db-03, whatever state that one is in" }]
+                          sentence: "Force failover from db-03 to db-07" }]
             }
             function test_masterByForce(data) {
                 choose("tending", [data.server])
@@ -132,13 +132,13 @@ Item {
                 waitForValue(Session, "state", SessionState.Live)
                 click("recoverySwitch")
                 waitUntil(() => find("dialogCancel") !== null && find("dialogCancel").activeFocus)
-                compare(find("dialogTitle").text, "Switch automatic recoveries off?")
+                compare(find("dialogTitle").text, "Disable automatic failover?")
                 Bench.answerTo("/disable", '{"Code":"ERROR","Message":"Unauthorized"}')
                 keyClick(Qt.Key_Tab)
                 verify(find("switchSure").activeFocus)
                 keyClick(Qt.Key_Return)
                 waitUntil(() => find("refusalError") !== null)
-                verify(find("refusalError").text.startsWith("The service takes no changes here"), find("refusalError").text)
+                verify(find("refusalError").text.startsWith("Permission denied"), find("refusalError").text)
                 Bench.answerTo("/disable", "")
                 click("retryButton")
                 closed()

@@ -39,7 +39,7 @@ Item {
                 waitUntil(() => find("failOverDead") === null)
             }
             function test_anOldMasterThatIsBack_data() {
-                return [{ tag: "may follow", said: answer("OK", ""), button: "letFollow", verb: "rejoin", text: "It has nothing that db-07 has not." },
+                return [{ tag: "may follow", said: answer("OK", ""), button: "letFollow", verb: "rejoin", text: "No errant transactions compared with db-07." },
                         { tag: "has more", said: answer("ERROR", "It has 3 more."), button: "copyAnew", verb: "rebuild", text: "It has 3 more." }]
             }
             function test_anOldMasterThatIsBack(row) {
@@ -75,7 +75,7 @@ Item {
                 find("canvas").forceActiveFocus()
                 keyClick(Qt.Key_Z, Qt.ControlModifier)
                 asks("/api/start-replica/db-07.shop.example/3306?plan=1")
-                compare(find("planUndoes").text, "This takes back: Stop it.")
+                compare(find("planUndoes").text, "This undoes: Stop it.")
             }
             function test_aSessionInTheWayCanBeEnded_data() {
                 return [{ tag: "named", why: master + " is in use: session 36 of app@h:1: locked tables", offered: true },
@@ -96,7 +96,7 @@ Item {
             }
             function test_whatCannotBeDoneIsGreyAndSaysWhy() {
                 serve(replica)
-                compare(find("beside:start-replica").whyNot, "It replicates already.")
+                compare(find("beside:start-replica").whyNot, "Replication is already running.")
                 click("beside:start-replica")
                 compare(find("workbench").change.state, ChangeState.Idle)
                 verify(!Acts.fits("gtid-errant-inject-empty", { flavor: "MariaDB" }) && Acts.fits("gtid-errant-inject-empty", { flavor: "MySQL" }))
@@ -162,7 +162,7 @@ Item {
             }
             function test_sentencesAreForPeople() {
                 compare(Findings.sentence("ErrantGTIDStructureWarning", "No problem found."), "A replica has errant transactions.")
-                compare(Findings.sentence("IncompleteReplicaStructureWarning", "No problem found. These lack some."), "A replica lacks transactions, and will not get them. These lack some.")
+                compare(Findings.sentence("IncompleteReplicaStructureWarning", "No problem found. These lack some."), "A replica is missing transactions and will not receive them. These lack some.")
                 compare(Phrases.of([], "Recovery 1767261600000000000:" + "ab".repeat(32) + " blocks it."), "Recovery ababab… blocks it.")
             }
         }

@@ -79,7 +79,7 @@ Item {
                 const silence = noticed.target.silence
                 silence.interval = 1
                 Bench.lose()
-                waitUntil(() => Array.from(noticed.signalArguments).some(one => one[1] === "No news from Baton"))
+                waitUntil(() => Array.from(noticed.signalArguments).some(one => one[1] === "Connection to Baton lost"))
                 Bench.lose()
                 verify(!silence.running)
             }

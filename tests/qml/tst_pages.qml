@@ -69,7 +69,7 @@ Item {
                 shown("node:baton-2")
                 compare(named("node:").map(node => node.row.leads), [true, false])
                 shown("setting:MySQLOrchestratorHost")
-                verify(search(find("setting:MySQLOrchestratorHost"), item => item.text === "It does not count: BackendDB is sqlite") !== null)
+                verify(search(find("setting:MySQLOrchestratorHost"), item => item.text === "No effect: BackendDB is sqlite") !== null)
                 compare(find("setting:InstancePollSeconds"), null)
                 find("settingSearch").text = "poll"
                 waitUntil(() => named("setting:").map(line => line.row.key).join() === "InstancePollSeconds")
@@ -103,8 +103,8 @@ Item {
                 click("beside:purge-binary-logs")
                 waitUntil(() => named("purgeBefore:").length > 1)
                 const buttons = named("purgeBefore:")
-                compare(buttons[buttons.length - 1].whyNot, "This is the oldest one.")
-                compare(buttons[buttons.length - 2].text, "Delete the older 1.0 GiB…")
+                compare(buttons[buttons.length - 1].whyNot, "This is the oldest binlog.")
+                compare(buttons[buttons.length - 2].text, "Purge older (1.0 GiB)…")
                 click(buttons[0].objectName)
                 shown("clusterName")
                 verify(!find("confirmPlan").enabled)
@@ -204,7 +204,7 @@ Item {
                 waitUntil(() => find("killMaster") !== null)
                 find("killMaster").clicked()
                 compare(Navigation.page, "topology")
-                waitUntil(() => find("demoGuide").text.includes("is the master now"))
+                waitUntil(() => find("demoGuide").text.includes("is the new master"))
             }
         }
     }

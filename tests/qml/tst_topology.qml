@@ -127,7 +127,7 @@ Item {
                 compare(Navigation.selectedKey, "bill-04.billing.example:3306")
                 waitUntil(() => find("serverInspector") !== null)
                 compare(find("inspectorTitle").text, "bill-04")
-                compare(find("stateChip").text, "not replicating")
+                compare(find("stateChip").text, "IO thread stopped")
                 verify(find("serverError").code.includes("1236"))
                 verify(find("serverError").text.includes("binary log"))
                 click("masterLink")
@@ -139,7 +139,7 @@ Item {
             }
             function test_statesHaveTheirPictures_data() {
                 return [{ tag: "lagging", host: "bill-03", picture: "lagging", measure: "5 min 41 s" },
-                        { tag: "not replicating", host: "bill-04", picture: "notReplicating", measure: "1236" },
+                        { tag: "replication stopped", host: "bill-04", picture: "notReplicating", measure: "1236" },
                         { tag: "unreachable", host: "bill-05", picture: "unreachable", measure: "2003" },
                         { tag: "well", host: "bill-02", picture: "", measure: "0 s" }]
             }
@@ -225,7 +225,7 @@ Item {
                 Bench.playOn(16500)
                 waitUntil(() => canvas.topology.get(shop).state === ServerState.Unreachable)
                 verify(find("clusterFinding") !== null)
-                compare(find("bannerNote").text, "A recovery may begin")
+                compare(find("bannerNote").text, "Recovery can start")
                 waitUntil(() => find("gateNote") !== null)
                 waitUntil(() => all(item => item.objectName.startsWith("witness:")).length > 0)
                 Theme.move = 250
@@ -254,7 +254,7 @@ Item {
                 verify(find("staleBanner") !== null)
                 compare(canvas.tokens.critical.hsvSaturation, 0)
                 compare(canvas.topology.count, 8)
-                verify(find("pictureAge").text.includes("no news since"))
+                verify(find("pictureAge").text.includes("no update since"))
                 Session.disconnectNow()
             }
         }

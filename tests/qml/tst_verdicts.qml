@@ -63,7 +63,7 @@ Item {
                 Bench.answerTo("/v2/caller", JSON.stringify({ node: { failedMembers: [{ name: "b3:10008", reachable: false }] } }))
                 Navigation.page = "nodes"
                 shows("node:b3:10008", "Unreachable")
-                compare(Words.doubt(), "Baton itself is not well")
+                compare(Words.doubt(), "Baton is unhealthy")
             }
             function test_theTitleFollowsTheAlias() {
                 serve(master)
@@ -114,7 +114,7 @@ Item {
                 const frame = stable("groupFrame")
                 const isFramed = name => frame.contains(stable("server:" + name + ":3306").mapToItem(frame, 0, 0))
                 compare(["a", "b", "c", "r"].filter(isFramed), names)
-                shows("problemsButton", "All is well")
+                shows("problemsButton", "All healthy")
             }
             function test_chineseSaysWhatEnglishSays() {
                 Languages.current = "zh_CN"
@@ -122,7 +122,7 @@ Item {
                         "没有可写的服务器：a:1 为只读；可用 set-writeable -i a:1 解除。")
                 compare(Findings.sentence("TwoWriteableMasters", "Two servers of this cluster accept writes: this one and its co-master b:1. News."),
                         "此集群有两台服务器可写：此服务器以及与它互为主库的 b:1。 News.")
-                compare(Phrases.logged("drain a:1: everything received is applied (3 ms)"), "drain a:1: 已接收的事务已全部应用 (3 ms)")
+                compare(Phrases.logged("drain a:1: everything received is applied (3 ms)"), "drain a:1: 已接收的事务已全部回放 (3 ms)")
                 compare(Phrases.said("Probe interval"), "探测间隔")
             }
             function test_theInspectorHasPositionsAndNoLagOfAMaster() {
@@ -130,7 +130,7 @@ Item {
                 tellServer("b", "a", { ReadBinlogCoordinates: { LogFile: "bin.7", LogPos: 120 }, ReplicationLagSeconds: { Int64: 0, Valid: true } },
                            { details: { superReadOnly: true, gtidCurrentPos: "0-1-8", gtidReceived: "0-1-9" } })
                 Navigation.openServer("b:3306")
-                for (const text of ["super_read_only\nON", "Received\nbin.7:120", "GTID received\n0-1-9", "GTID executed\n0-1-8"])
+                for (const text of ["super_read_only\nON", "Read position\nbin.7:120", "GTID retrieved\n0-1-9", "GTID executed\n0-1-8"])
                     shows("serverInspector", text)
                 tellServer("b", "b")
                 waitUntil(() => find("lagNow") === null)

@@ -73,7 +73,7 @@ Rectangle {
             RowFact {
                 Layout.minimumWidth: least
                 Layout.preferredWidth: 84
-                name: qsTr("Worst lag")
+                name: qsTr("Max lag")
                 value: Format.lag(card.row.worstLagSeconds)
                 digits: true
             }
@@ -81,7 +81,7 @@ Rectangle {
                 Layout.minimumWidth: least
                 Layout.preferredWidth: 124
                 visible: !card.narrow
-                name: qsTr("Automatic recovery")
+                name: qsTr("Automatic failover")
                 value: card.row.recoversMaster && card.row.recoversIntermediate ? qsTr("on")
                      : card.row.recoversMaster ? qsTr("masters only")
                      : card.row.recoversIntermediate ? qsTr("intermediate only") : qsTr("off")

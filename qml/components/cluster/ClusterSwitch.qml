@@ -16,7 +16,7 @@ BButton {
     iconAfter: true
     cuts: true
     font.pixelSize: Theme.title
-    tip: qsTr("Draw another cluster")
+    tip: qsTr("Open another cluster")
     onClicked: panel.opened ? panel.close() : panel.open()
 
     Popup {

@@ -47,7 +47,7 @@ Rectangle {
     BText {
         anchors { left: name.left; right: parent.right; rightMargin: Theme.pad; top: name.bottom; topMargin: 2 }
         text: tile.cluster.told !== "" ? tile.cluster.told : tile.obstacle !== "" ? tile.obstacle
-            : [qsTr("%n server(s)", "", tile.cluster.serverCount), tile.cluster.masterTitle, tile.byHand ? qsTr("by hand") : ""]
+            : [qsTr("%n server(s)", "", tile.cluster.serverCount), tile.cluster.masterTitle, tile.byHand ? qsTr("manual") : ""]
                   .filter(part => part !== "").join(" · ")
         cuts: true
         font.pixelSize: Theme.small

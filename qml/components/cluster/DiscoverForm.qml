@@ -35,7 +35,7 @@ Column {
             objectName: "discoverField"
             Layout.fillWidth: true
             iconName: "server"
-            placeholderText: qsTr("Server, as in db1.example.com:3306")
+            placeholderText: qsTr("Server, e.g. db1.example.com:3306")
             wrong: discovery.state === DiscoveryState.BadKey
             enabled: !form.asking
             onAccepted: form.go()
@@ -43,7 +43,7 @@ Column {
         BButton {
             objectName: "discoverButton"
             primary: true
-            text: form.asking ? qsTr("Asking…") : qsTr("Discover")
+            text: form.asking ? qsTr("Discovering…") : qsTr("Discover")
             enabled: !form.asking && field.text.trim() !== ""
             onClicked: form.go()
         }

@@ -44,7 +44,7 @@ Column {
             }
             LinkText {
                 objectName: "whyNot:" + row.key
-                text: qsTr("Why not?")
+                text: qsTr("Why no failover?")
                 visible: !row.open
                 onClicked: row.open = true
             }

@@ -17,7 +17,7 @@ ServerDialog {
 
     BText {
         width: parent.width
-        text: qsTr("Until somebody acknowledges it, or RecoveryPeriodBlockSeconds are over, it holds up the next recovery of its cluster.")
+        text: qsTr("This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.")
         color: Theme.color.muted
         wrapMode: Text.Wrap
     }

@@ -14,7 +14,7 @@ ServerDialog {
 
     BText {
         width: parent.width
-        text: qsTr("Baton stops watching, and the server is not touched. If another server still names it as its master or replica, Baton finds it again.")
+        text: qsTr("Baton stops monitoring the server and does not change it. It is discovered again if it is still the master or a replica of a monitored server.")
         wrapMode: Text.Wrap
     }
 

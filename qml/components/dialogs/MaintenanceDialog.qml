@@ -21,7 +21,7 @@ ServerDialog {
 
     BText {
         width: parent.width
-        text: qsTr("For ten minutes nobody else can begin a maintenance, and Baton does not recover the server. Baton's own plans lock servers too; those locks end with the plan.")
+        text: qsTr("Locks the server for ten minutes: nobody else can begin maintenance, and Baton does not fail it over. Baton also locks servers while it runs a plan.")
         color: Theme.color.muted
         wrapMode: Text.Wrap
     }

@@ -22,10 +22,10 @@ Column {
             objectName: "present:" + modelData.key
             width: part.width
             iconName: modelData.lostInRecovery ? "lost" : "downtimed"
-            text: modelData.endMs === null ? qsTr("%1, until somebody ends it").arg(modelData.title)
+            text: modelData.endMs === null ? qsTr("%1, no end time").arg(modelData.title)
                                            : qsTr("%1, until %2").arg(modelData.title).arg(Format.moment(modelData.endMs))
             note: modelData.lostInRecovery
-                  ? qsTr("A recovery replaced it. If you end or change this downtime, Baton no longer makes it read-only when it comes back as a master.")
+                  ? qsTr("This server was replaced in a failover. If you end or change its downtime, Baton no longer makes it read-only when it returns, which risks split brain.")
                   : modelData.owner + ": " + modelData.reason
         }
     }

@@ -10,12 +10,12 @@ ServerDialog {
     id: dialog
 
     name: "promotion"
-    title: marks.keys.length === 1 ? qsTr("Promotion of %1").arg(marks.keys[0]) : qsTr("Promotion of %n server(s)", "", marks.keys.length)
+    title: marks.keys.length === 1 ? qsTr("Promotion rule of %1").arg(marks.keys[0]) : qsTr("Promotion rule of %n server(s)", "", marks.keys.length)
     asker: MarkRequests { id: marks }
 
     BText {
         width: parent.width
-        text: qsTr("When a master dies, which of its replicas takes over? A rule costs no transaction: a preferred replica first fetches what it lacks.")
+        text: qsTr("The rule ranks the candidates in a failover. It causes no data loss: a preferred replica first fetches its missing transactions.")
         wrapMode: Text.Wrap
         color: Theme.color.muted
     }
@@ -23,10 +23,10 @@ ServerDialog {
         width: parent.width
         spacing: Theme.gap
         Repeater {
-            model: [{ rule: "prefer", text: qsTr("Prefer"), note: qsTr("before others that are as good") },
-                    { rule: "neutral", text: qsTr("No rule"), note: qsTr("as good as any") },
-                    { rule: "prefer_not", text: qsTr("Rather not"), note: qsTr("after others that are as good") },
-                    { rule: "must_not", text: qsTr("Never"), note: qsTr("it is no candidate") }]
+            model: [{ rule: "prefer", text: qsTr("Prefer"), note: qsTr("ranks above equal candidates") },
+                    { rule: "neutral", text: qsTr("Neutral"), note: qsTr("the default") },
+                    { rule: "prefer_not", text: qsTr("Prefer not"), note: qsTr("ranks below equal candidates") },
+                    { rule: "must_not", text: qsTr("Must not"), note: qsTr("is never promoted") }]
             delegate: BButton {
                 required property var modelData
                 objectName: "rule:" + modelData.rule
@@ -40,7 +40,7 @@ ServerDialog {
     }
     BText {
         width: parent.width
-        text: qsTr("The service forgets a rule after a while (CandidateInstanceExpireMinutes, 60 as shipped). Whoever needs it for longer registers it again by a job.")
+        text: qsTr("A rule expires after CandidateInstanceExpireMinutes (default 60). To keep it, run register-candidate from cron.")
         wrapMode: Text.Wrap
         font.pixelSize: Theme.small
         color: Theme.color.muted

@@ -19,7 +19,7 @@ ServerDialog {
     Flow {
         width: parent.width
         spacing: Theme.gap
-        BText { height: 6 * Theme.unit; verticalAlignment: Text.AlignVCenter; text: qsTr("Delete those older than"); color: Theme.color.muted }
+        BText { height: 6 * Theme.unit; verticalAlignment: Text.AlignVCenter; text: qsTr("Purge binlogs older than"); color: Theme.color.muted }
         Repeater {
             model: [1, 3, 7, 14, 30]
             delegate: BButton {
@@ -49,8 +49,8 @@ ServerDialog {
                 BButton {
                     objectName: "purgeBefore:" + line.row.id
                     small: true
-                    text: line.row.bytesBefore === 0 ? qsTr("Nothing is older") : qsTr("Delete the older %1…").arg(Format.bytes(line.row.bytesBefore))
-                    whyNot: !Session.mayWrite ? Words.readOnly() : line.row.bytesBefore === 0 ? qsTr("This is the oldest one.") : ""
+                    text: line.row.bytesBefore === 0 ? qsTr("No older binlogs") : qsTr("Purge older (%1)…").arg(Format.bytes(line.row.bytesBefore))
+                    whyNot: !Session.mayWrite ? Words.readOnly() : line.row.bytesBefore === 0 ? qsTr("This is the oldest binlog.") : ""
                     onClicked: if (whyNot === "") Navigation.act(logs.subject, "purge-binary-logs", line.row.id)
                 }
             }

@@ -12,19 +12,19 @@ ServerDialog {
 
     name: "recoverySwitch"
     keys: []
-    title: off ? qsTr("Switch automatic recoveries on?") : qsTr("Switch automatic recoveries off?")
+    title: off ? qsTr("Enable automatic failover?") : qsTr("Disable automatic failover?")
     asker: MarkRequests { id: marks }
 
     BText {
         width: parent.width
-        text: dialog.off ? qsTr("Baton recovers failed masters again, of all clusters that its filters name. A master that is down now may be replaced at once.")
-                         : qsTr("Baton still detects and reports failures, and recovers no cluster until somebody switches it on again.")
+        text: dialog.off ? qsTr("This applies to all clusters that match the recovery filters. A master that is down now may be failed over immediately.")
+                         : qsTr("Baton still detects and reports failures, but recovers no cluster until you enable it again.")
         wrapMode: Text.Wrap
     }
 
     buttons: BButton {
         objectName: "switchSure"
-        text: dialog.off ? qsTr("Switch on") : qsTr("Switch off")
+        text: dialog.off ? qsTr("Enable") : qsTr("Disable")
         primary: true
         enabled: !marks.asking
         onClicked: marks.switchRecoveries(dialog.off)

@@ -38,11 +38,11 @@ Column {
     }
     function sentence(reason) {
         if (Session.isDemo)
-            return qsTr("The demo fleet is recorded: there is no service to ask.")
+            return qsTr("Not available in the demo.")
         switch (reason) {
-        case Refusal.NotAllowed: return qsTr("The service takes no changes here: your user may only read, or the service is read-only. Who may write is set there: HTTPAuthUser, PowerAuthUsers, PowerAuthGroups, ReadOnly.")
-        case Refusal.NotReached: return qsTr("The service could not be asked.")
-        default: return qsTr("The service refused.")
+        case Refusal.NotAllowed: return qsTr("Permission denied: your user or the service is read-only. See the settings HTTPAuthUser, PowerAuthUsers, PowerAuthGroups and ReadOnly.")
+        case Refusal.NotReached: return qsTr("The service is unreachable.")
+        default: return qsTr("The service refused the request.")
         }
     }
 }

@@ -117,7 +117,7 @@ Popup {
                 objectName: "dialogProgress"
                 Layout.fillWidth: true
                 wrapMode: Text.Wrap
-                text: !Session.mayWrite ? Words.readOnly() : !dialog.asker.asking ? "" : qsTr("%1 of %2 answered").arg(dialog.asker.doneCount).arg(dialog.asker.total)
+                text: !Session.mayWrite ? Words.readOnly() : !dialog.asker.asking ? "" : qsTr("%1 of %2 processed").arg(dialog.asker.doneCount).arg(dialog.asker.total)
                 color: Theme.color.muted
             }
             BButton { id: cancel; objectName: "dialogCancel"; text: qsTr("Close"); onClicked: dialog.close() }

@@ -16,7 +16,7 @@ ServerDialog {
 
     SessionsModel { id: sessions; subject: server.keys[0] ?? ""; active: dialog.visible }
 
-    ReadingNote { width: parent.width; list: sessions; empty: qsTr("It has no sessions.") }
+    ReadingNote { width: parent.width; list: sessions; empty: qsTr("No sessions.") }
     RowList {
         id: list
         objectName: "sessionList"

@@ -26,7 +26,7 @@ Item {
     BText {
         width: choice.indent - Theme.gap
         height: Theme.row
-        text: qsTr("Lasts")
+        text: qsTr("Duration")
         color: Theme.color.muted
         wrapMode: Text.Wrap
     }
@@ -66,8 +66,8 @@ Item {
         BText {
             objectName: "spanEnd"
             width: parent.width
-            text: choice.endMs === null ? qsTr("Write a number and a unit: 90m, 2h, 3d, 1w.")
-                : choice.downtiming.isOpen(choice.endMs) ? qsTr("Ends when somebody ends it.")
+            text: choice.endMs === null ? qsTr("Enter a number and a unit: 90m, 2h, 3d, 1w.")
+                : choice.downtiming.isOpen(choice.endMs) ? qsTr("No end time.")
                 : qsTr("Ends %1.").arg(Format.moment(choice.endMs))
             color: choice.endMs === null ? Theme.color.critical : Theme.color.muted
             wrapMode: Text.Wrap

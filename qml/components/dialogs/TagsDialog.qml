@@ -28,7 +28,7 @@ ServerDialog {
             objectName: "tagField"
             Layout.fillWidth: true
             iconName: "tag"
-            placeholderText: qsTr("Tag, as in backup or role=etl")
+            placeholderText: qsTr("Tag, e.g. backup or role=etl")
             onAccepted: dialog.add()
         }
         BButton { objectName: "tagAdd"; text: qsTr("Add"); primary: true; enabled: field.text.trim() !== "" && !tagging.asking; onClicked: dialog.add() }
@@ -55,7 +55,7 @@ ServerDialog {
     }
     BText {
         width: parent.width
-        text: qsTr("No tags yet. Baton decides nothing by tags: they are for you, your scripts and searches.")
+        text: qsTr("No tags yet. Tags are for your scripts and searches.")
         visible: tagging.tags.length === 0
         color: Theme.color.muted
         wrapMode: Text.Wrap

@@ -10,7 +10,7 @@ ServerDialog {
     id: dialog
 
     name: "tending"
-    title: qsTr("Replication and logs of %1").arg(server.titles[0] ?? "")
+    title: qsTr("Replication commands for %1").arg(server.titles[0] ?? "")
     asker: MarkRequests { id: server }
     onBegun: question.reset()
 
@@ -45,7 +45,7 @@ ServerDialog {
             id: delay
             objectName: "value:delay-replication"
             width: parent.width - go.width - Theme.gap
-            label: qsTr("Delay (s)")
+            label: qsTr("SQL delay (s)")
             onAccepted: go.clicked()
         }
         BButton {
@@ -60,7 +60,7 @@ ServerDialog {
     }
     InspectorPart {
         width: parent.width
-        title: qsTr("Look it up")
+        title: qsTr("Search binlogs")
         Flow {
             width: parent.width
             spacing: Theme.gap
@@ -69,7 +69,7 @@ ServerDialog {
                 delegate: BButton {
                     required property string modelData
                     objectName: "question:" + modelData
-                    text: modelData === "last-pseudo-gtid" ? qsTr("Newest Pseudo-GTID entry") : qsTr("Logs with errant transactions")
+                    text: modelData === "last-pseudo-gtid" ? qsTr("Last Pseudo-GTID entry") : qsTr("Locate errant transactions")
                     enabled: Session.mayWrite && !question.asking
                     visible: modelData === "last-pseudo-gtid" || details.flavor !== "MariaDB"
                     onClicked: question.ask(modelData, server.keys[0])
@@ -79,7 +79,7 @@ ServerDialog {
         BText {
             objectName: "serverAnswer"
             width: parent.width
-            text: question.asking ? qsTr("Asking…") : question.answer !== "" ? question.answer
+            text: question.asking ? qsTr("Loading…") : question.answer !== "" ? question.answer
                 : question.refusal !== Refusal.None ? Plans.refusal(question.refusal, question.message) : ""
             visible: text !== ""
             code: question.answer !== ""

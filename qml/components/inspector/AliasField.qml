@@ -56,7 +56,7 @@ Column {
     }
     Remark {
         width: parent.width
-        text: part.editing ? qsTr("Filters for recoveries and applications may know the cluster by its alias. Enter changes it.") : ""
+        text: part.editing ? qsTr("Failover filters and applications may depend on the alias. Press Enter to save.") : ""
         font.pixelSize: Theme.small
     }
     RefusalNotes { width: parent.width; asker: request }

@@ -11,7 +11,7 @@ InspectorPart {
 
     required property PlannedChange change
 
-    title: qsTr("Possible successors")
+    title: qsTr("Candidates")
     Repeater {
         model: part.change.candidates
         delegate: MarkRow {

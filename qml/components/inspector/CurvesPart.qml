@@ -20,7 +20,7 @@ Column {
 
     SectionTitle { width: parent.width; text: qsTr("Lag over time"); visible: lag.peak >= 0 }
     Plot { id: lag; width: parent.width; curves: history; measure: "lagSeconds" }
-    SectionTitle { width: parent.width; text: qsTr("Time of answer"); visible: answer.peak >= 0 }
+    SectionTitle { width: parent.width; text: qsTr("Response time"); visible: answer.peak >= 0 }
     Plot { id: answer; width: parent.width; curves: history; measure: "answerMs" }
     Flow {
         width: parent.width

@@ -14,7 +14,7 @@ InspectorPart {
     /// It goes on from the last answer, as long as the server answers.
     readonly property real upSeconds: server.uptimeSeconds + (server.state < ServerState.Refusing ? Math.max(0, Session.nowMs - (server.lastSeenMs ?? Session.nowMs)) / 1000 : 0)
 
-    title: qsTr("Facts")
+    title: qsTr("Status")
     LinkRow { width: parent.width; name: qsTr("Replicates from"); value: part.server.parentKey; key: part.server.parentKey }
     FactRow { width: parent.width; name: qsTr("Group"); value: part.server.group; code: true }
     FactRow { width: parent.width; name: qsTr("Replicas"); value: part.server.replicaCount > 0 ? part.server.replicaCount : "" }
@@ -30,18 +30,18 @@ InspectorPart {
     FactRow { width: parent.width; name: qsTr("IO thread"); value: Words.thread(part.server.receiver) }
     FactRow { width: parent.width; name: qsTr("SQL thread"); value: Words.thread(part.server.applier) }
     ActRow { x: part.indent; width: parent.width - x; server: part.server; verbs: ["start-replica", "stop-replica"]; visible: part.server.parentKey !== "" }
-    FactRow { width: parent.width; name: qsTr("Delay"); value: part.server.delaySeconds > 0 ? Format.duration(part.server.delaySeconds) : "" }
-    FactRow { width: parent.width; name: qsTr("Received"); value: part.server.receivedPosition; code: true }
-    FactRow { width: parent.width; name: qsTr("Executed"); value: part.server.executedPosition; code: true }
-    FactRow { width: parent.width; name: qsTr("Own log"); value: part.server.binlogPosition; code: true }
-    FactRow { width: parent.width; name: qsTr("GTID received"); value: Format.gtids(part.server.gtidReceived); code: true }
+    FactRow { width: parent.width; name: qsTr("SQL delay"); value: part.server.delaySeconds > 0 ? Format.duration(part.server.delaySeconds) : "" }
+    FactRow { width: parent.width; name: qsTr("Read position"); value: part.server.receivedPosition; code: true }
+    FactRow { width: parent.width; name: qsTr("Executed position"); value: part.server.executedPosition; code: true }
+    FactRow { width: parent.width; name: qsTr("Binlog position"); value: part.server.binlogPosition; code: true }
+    FactRow { width: parent.width; name: qsTr("GTID retrieved"); value: Format.gtids(part.server.gtidReceived); code: true }
     FactRow { width: parent.width; name: qsTr("GTID executed"); value: Format.gtids(part.server.gtidExecuted); code: true }
-    FactRow { width: parent.width; name: qsTr("Promotion"); value: Words.promotion(part.server.promotionRule) }
-    FactRow { width: parent.width; name: qsTr("Filters"); value: part.server.hasFilters ? qsTr("replicates only a part") : "" }
+    FactRow { width: parent.width; name: qsTr("Promotion rule"); value: Words.promotion(part.server.promotionRule) }
+    FactRow { width: parent.width; name: qsTr("Replication filters"); value: part.server.hasFilters ? qsTr("configured") : "" }
     FactRow { width: parent.width; name: qsTr("Data centre"); value: [part.server.dataCenter, part.server.region].filter(word => word !== "").join(", ") }
-    FactRow { width: parent.width; name: qsTr("Up for"); value: part.server.uptimeSeconds > 0 ? Format.duration(part.upSeconds) : "" }
-    FactRow { width: parent.width; name: qsTr("Last answer"); value: Format.ago(part.server.lastSeenMs) }
-    FactRow { width: parent.width; name: qsTr("Took"); value: part.server.latencyMs > 0 ? Format.milliseconds(part.server.latencyMs) : "" }
-    FactRow { width: parent.width; name: qsTr("Server id"); value: part.server.serverId > 0 ? part.server.serverId.toFixed(0) : ""; code: true }
+    FactRow { width: parent.width; name: qsTr("Uptime"); value: part.server.uptimeSeconds > 0 ? Format.duration(part.upSeconds) : "" }
+    FactRow { width: parent.width; name: qsTr("Last seen"); value: Format.ago(part.server.lastSeenMs) }
+    FactRow { width: parent.width; name: qsTr("Probe time"); value: part.server.latencyMs > 0 ? Format.milliseconds(part.server.latencyMs) : "" }
+    FactRow { width: parent.width; name: qsTr("Server ID"); value: part.server.serverId > 0 ? part.server.serverId.toFixed(0) : ""; code: true }
     FactRow { width: parent.width; name: "UUID"; value: part.server.serverUuid; code: true }
 }

@@ -12,7 +12,7 @@ InspectorPart {
     required property ServerDetails server
     readonly property bool held: server.gate !== Gate.None && server.gate !== Gate.Open && server.gate !== Gate.RecoveryInProgress
 
-    title: held ? qsTr("Why not?") : qsTr("Finding")
+    title: held ? qsTr("Why no failover?") : qsTr("Analysis")
     visible: server.findingSentence !== "" || server.gate !== Gate.None
     BText {
         objectName: "findingSentence"
@@ -66,6 +66,6 @@ InspectorPart {
             note: code
         }
     }
-    FactRow { width: parent.width; name: qsTr("Lost"); value: Format.ago(part.server.lostMs) }
-    FactRow { width: parent.width; name: qsTr("Proven"); value: Format.ago(part.server.standingMs) }
+    FactRow { width: parent.width; name: qsTr("Contact lost"); value: Format.ago(part.server.lostMs) }
+    FactRow { width: parent.width; name: qsTr("Failure confirmed"); value: Format.ago(part.server.standingMs) }
 }

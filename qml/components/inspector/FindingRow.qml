@@ -33,9 +33,8 @@ Rectangle {
 
     function stateText() {
         if (state === ServerState.Lagging)
-            return qsTr("%1 behind").arg(Format.lag(lagSeconds))
-        const text = state !== ServerState.NotReplicating || ioStopped === sqlStopped ? Words.stateAside(state)
-                   : sqlStopped ? qsTr("SQL thread stopped") : qsTr("IO thread stopped")
+            return qsTr("lag %1").arg(Format.lag(lagSeconds))
+        const text = state === ServerState.Ok ? "" : Words.status(row)
         return state > ServerState.Offline && errorNumber > 0 ? qsTr("%1 (%2)").arg(text).arg(errorNumber) : text
     }
     /// Those that the state does not imply.

@@ -16,7 +16,7 @@ InspectorPart {
         objectName: "lagNow"
         width: parent.width
         wrapMode: Text.Wrap
-        text: part.server.lagSeconds === null ? qsTr("unknown while it does not replicate") : Format.lag(part.server.lagSeconds)
+        text: part.server.lagSeconds === null ? qsTr("unknown: replication is not running") : Format.lag(part.server.lagSeconds)
         digits: part.server.lagSeconds !== null
         font.pixelSize: part.server.lagSeconds === null ? Theme.body : Theme.title
         color: part.server.lagSeconds === null ? Theme.color.muted : Theme.color.text

@@ -25,7 +25,7 @@ Item {
     visible: peak >= 0
     implicitHeight: 104
     Accessible.role: Accessible.Chart
-    Accessible.name: qsTr("At most %1").arg(valueText(peak))
+    Accessible.name: qsTr("Max %1").arg(valueText(peak))
 
     Item {
         id: field

@@ -24,14 +24,14 @@ Column {
             objectName: "downtimeButton"
             iconName: "downtimed"
             text: qsTr("Downtime…")
-            tip: qsTr("Key %1").arg("D")
+            tip: qsTr("Shortcut: %1").arg("D")
             whyNot: Session.mayWrite ? "" : Words.readOnly()
             onClicked: if (whyNot === "") Navigation.dialog = "downtime"
         }
         BButton {
             objectName: "untilTomorrow"
             text: qsTr("Until tomorrow…")
-            tip: qsTr("A downtime until 9:00 tomorrow, with the reason that you gave last")
+            tip: qsTr("Downtime until 9:00 tomorrow, with your last reason")
             whyNot: Session.mayWrite ? "" : Words.readOnly()
             onClicked: if (whyNot === "") Navigation.askDowntimeUntilTomorrow()
         }
@@ -40,7 +40,7 @@ Column {
             iconName: "chevron"
             iconAfter: true
             text: qsTr("More")
-            tip: qsTr("Also the right mouse button on a server")
+            tip: qsTr("Or right-click a server")
             onClicked: Navigation.menuAsked()
         }
     }

@@ -10,7 +10,7 @@ InspectorPart {
 
     required property ServerDetails server
 
-    title: qsTr("Marks")
+    title: qsTr("Notices")
     visible: server.downtimed || server.maintenance || server.lostInRecovery || server.errantCount > 0
     MarkRow {
         width: parent.width
@@ -23,8 +23,8 @@ InspectorPart {
     MarkRow {
         width: parent.width
         iconName: "lost"
-        text: part.server.lostInRecovery ? qsTr("Lost in a recovery") : ""
-        note: qsTr("A recovery replaced it. Look at its data before you let it replicate again.")
+        text: part.server.lostInRecovery ? qsTr("Lost in a failover") : ""
+        note: qsTr("A failover left it out of the cluster. Check its data before you rejoin it.")
         ActRow { width: parent.width; topPadding: Theme.unit; server: part.server; verbs: ["rejoin", "rebuild"] }
     }
     MarkRow {

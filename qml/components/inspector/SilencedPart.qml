@@ -13,7 +13,7 @@ Column {
     required property Downtiming downtiming
 
     spacing: Theme.gap
-    SectionTitle { width: parent.width; text: qsTr("What it silences") }
+    SectionTitle { width: parent.width; text: qsTr("Effects of this downtime") }
     Repeater {
         model: part.downtiming.recoveries
         delegate: MarkRow {
@@ -41,8 +41,8 @@ Column {
     BText {
         objectName: "silencesNothing"
         width: parent.width
-        text: part.downtiming.recoveries.length > 0 ? qsTr("No problem is open there now.")
-                                                    : qsTr("No problem is open there now, and no automatic recovery depends on it.")
+        text: part.downtiming.recoveries.length > 0 ? qsTr("No current problem is silenced.")
+                                                    : qsTr("No current problem is silenced, and automatic failover is not affected.")
         visible: problems.count === 0
         color: Theme.color.muted
         wrapMode: Text.Wrap
@@ -51,8 +51,8 @@ Column {
     function sentence(what) {
         switch (what) {
         case Held.Moving: return qsTr("If %1 fails, Baton does not move its replicas.")
-        case Held.Proof: return qsTr("Then all replicas of %1 are in downtime. If it fails, no replica can confirm that, and Baton promotes none of them.")
-        default: return qsTr("Baton does not fail over %1 during a downtime: if it dies, its cluster has no master until you act.")
+        case Held.Proof: return qsTr("All replicas of %1 will be in downtime. If it fails, no replica can confirm that, so there is no failover.")
+        default: return qsTr("Baton does not fail over %1 during a downtime. If it fails, the cluster has no master until you intervene.")
         }
     }
 }

@@ -9,11 +9,11 @@ Item {
     id: block
 
     readonly property bool live: Session.state === SessionState.Live
-    readonly property string who: Session.isDemo ? qsTr("Demo fleet")
+    readonly property string who: Session.isDemo ? qsTr("Demo")
                                 : Session.leaderName !== "" && !Session.isLeader
                                   ? qsTr("%1 (leader %2)").arg(Session.nodeName).arg(Session.leaderName) : Session.nodeName
-    readonly property string age: live ? qsTr("live, heard %1").arg(Format.ago(Session.heardMs))
-                                       : qsTr("no news since %1").arg(Format.clock(Session.staleSinceMs))
+    readonly property string age: live ? qsTr("updated %1").arg(Format.ago(Session.heardMs))
+                                       : qsTr("no update since %1").arg(Format.clock(Session.staleSinceMs))
 
     implicitWidth: Math.max(whoText.implicitWidth, ageText.implicitWidth) + 10 + Theme.gap
     implicitHeight: whoText.implicitHeight + ageText.implicitHeight

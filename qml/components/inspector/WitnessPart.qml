@@ -10,7 +10,7 @@ InspectorPart {
 
     property var witnesses: []
 
-    title: qsTr("Witnesses")
+    title: qsTr("Confirming replicas")
     visible: witnesses.length > 0
     Repeater {
         model: part.witnesses

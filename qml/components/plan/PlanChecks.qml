@@ -15,9 +15,9 @@ InspectorPart {
         objectName: "outage"
         width: parent.width
         iconName: checks.change.outageMs === null && !checks.change.replacesMaster ? "ok" : "lagging"
-        text: checks.change.outageMs === null ? (checks.change.replacesMaster ? qsTr("Nobody can write until the new master is there") : qsTr("Writes go on"))
-            : checks.change.outageMs < 0 ? qsTr("Nobody can write until it is allowed again")
-                                              : qsTr("Nobody can write for about %1").arg(Format.milliseconds(checks.change.outageMs))
+        text: checks.change.outageMs === null ? (checks.change.replacesMaster ? qsTr("Writes stop until the new master is ready") : qsTr("No write outage"))
+            : checks.change.outageMs < 0 ? qsTr("Writes stop until you enable them again")
+                                              : qsTr("Write outage: about %1").arg(Format.milliseconds(checks.change.outageMs))
     }
     LossRow { width: parent.width; known: checks.change.knownLoss; whyUnknown: checks.change.unknownLoss }
     Repeater {

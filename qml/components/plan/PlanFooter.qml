@@ -29,8 +29,8 @@ Rectangle {
         BText {
             Layout.fillWidth: true
             visible: nameField.visible
-            text: (footer.change.destroys ? qsTr("This deletes data for good. Type the server's name to go on: %1")
-                                          : qsTr("Writes stop. Type the cluster's name to go on: %1")).arg(Format.unbroken(footer.change.nameToType))
+            text: (footer.change.destroys ? qsTr("This deletes data permanently. Type the server's name to continue: %1")
+                                          : qsTr("Writes will stop. Type the cluster's name to continue: %1")).arg(Format.unbroken(footer.change.nameToType))
             wrapMode: Text.Wrap
         }
         BField {
@@ -50,7 +50,7 @@ Rectangle {
             objectName: "undoWhy"
             Layout.fillWidth: true
             visible: footer.change.state === ChangeState.Done && text !== ""
-            text: footer.change.undoWhy === "" ? "" : qsTr("Cannot be taken back: %1").arg(Phrases.said(footer.change.undoWhy))
+            text: footer.change.undoWhy === "" ? "" : qsTr("Cannot be undone: %1").arg(Phrases.said(footer.change.undoWhy))
             wrapMode: Text.Wrap
             font.pixelSize: Theme.small
             color: Theme.color.muted
@@ -81,7 +81,7 @@ Rectangle {
                 visible: footer.change.confirmable || footer.change.state === ChangeState.Planning
                 enabled: footer.change.confirmable && footer.named
                 primary: true
-                text: footer.change.state === ChangeState.Changed ? qsTr("Confirm the new plan") : qsTr("Confirm")
+                text: Plans.danger(footer.change.verb) || (footer.change.state === ChangeState.Changed ? qsTr("Confirm the new plan") : qsTr("Confirm"))
                 onClicked: footer.confirm()
             }
         }

@@ -44,7 +44,7 @@ Rectangle {
             delegate: BText {
                 required property var modelData
                 width: parent.width
-                text: qsTr("No longer: %1").arg(Plans.step(modelData.kind, modelData.target, modelData.other))
+                text: qsTr("Removed: %1").arg(Plans.step(modelData.kind, modelData.target, modelData.other))
                 wrapMode: Text.Wrap
                 color: Theme.color.muted
             }

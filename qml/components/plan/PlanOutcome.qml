@@ -25,12 +25,12 @@ Column {
            : outcome.state === ChangeState.Failed || outcome.state === ChangeState.Unsure ? Theme.color.critical : Theme.color.text
         text: {
             switch (outcome.state) {
-            case ChangeState.Planning: return qsTr("The service is working out what it takes…")
-            case ChangeState.Running: return qsTr("It is being carried out")
+            case ChangeState.Planning: return qsTr("Planning…")
+            case ChangeState.Running: return qsTr("Running")
             case ChangeState.Done: return outcome.isPartial ? qsTr("Partly done") : outcome.change.measuredOutageMs === null ? qsTr("Done")
-                : qsTr("Done. Nobody could write for %1").arg(Format.milliseconds(outcome.change.measuredOutageMs))
-            case ChangeState.Refused: return outcome.mayHaveBegun ? qsTr("Failed. The audit shows whether anything was changed.") : qsTr("Refused. Everything is as it was.")
-            case ChangeState.Failed: return outcome.change.undone ? qsTr("Failed. Everything was taken back.") : qsTr("Failed")
+                : qsTr("Done. Write outage: %1").arg(Format.milliseconds(outcome.change.measuredOutageMs))
+            case ChangeState.Refused: return outcome.mayHaveBegun ? qsTr("Failed. The audit shows whether anything was changed.") : qsTr("Refused. Nothing was changed.")
+            case ChangeState.Failed: return outcome.change.undone ? qsTr("Failed. All steps were rolled back.") : qsTr("Failed")
             case ChangeState.Unsure: return outcome.change.replacesMaster ? qsTr("Result unknown: the connection was lost. Waiting for the leader's record…")
                 : qsTr("Result unknown: the connection was lost. Check the audit before you try again.")
             default: return ""
@@ -60,7 +60,7 @@ Column {
             readonly property var obstacle: outcome.change.obstacle
             objectName: "endObstacle"
             visible: obstacle !== null
-            text: qsTr("End session %1…").arg(obstacle?.session ?? "")
+            text: qsTr("KILL %1…").arg(obstacle?.session ?? "")
             onClicked: outcome.change.previewOn(obstacle.key, "kill-session", obstacle.session)
         }
     }

@@ -89,7 +89,7 @@ FocusScope {
                 width: parent.width
                 objectName: "planUndoes"
                 text: sheet.change.verb === "undo" ? Phrases.said(sheet.change.summary)
-                    : sheet.change.undoes === "" ? "" : qsTr("This takes back: %1").arg(Phrases.said(sheet.change.undoes))
+                    : sheet.change.undoes === "" ? "" : qsTr("This undoes: %1").arg(Phrases.said(sheet.change.undoes))
                 visible: text !== ""
                 wrapMode: Text.Wrap
                 color: Theme.color.muted
@@ -113,7 +113,7 @@ FocusScope {
             }
             InspectorPart {
                 width: parent.width
-                title: qsTr("As a command")
+                title: qsTr("Command line")
                 visible: sheet.change.command !== ""
                 Item {
                     width: parent.width

@@ -29,7 +29,7 @@ Column {
         Rectangle { width: parent.width; height: 2; color: Theme.color.warning }
         BText {
             width: parent.width
-            text: qsTr("From here on nothing is taken back")
+            text: qsTr("No rollback after this point")
             wrapMode: Text.Wrap
             font.pixelSize: Theme.small
             font.weight: Font.DemiBold

@@ -14,22 +14,27 @@ QtObject {
     /// it only `reads`. Without texts, so that a change of language makes no shortcut anew.
     readonly property var ofServers: [
         { name: "downtime", iconName: "downtimed", key: "D", words: "begin-downtime end-downtime" },
-        { name: "promotion", iconName: "master", key: "P", words: "register-candidate" },
+        { name: "promotion", iconName: "master", key: "P", words: "register-candidate promote" },
         { name: "tags", iconName: "tag", key: "T", words: "untag", reads: true },
         { name: "maintenance", iconName: "maintenance", words: "begin-maintenance end-maintenance" },
         { name: "move", single: true, iconName: "topology", key: "M", words: "relocate" },
         { name: "moveReplicas", single: true, iconName: "topology", key: "Shift+M", words: "relocate-replicas" },
-        { name: "switch", single: true, iconName: "master", key: "Shift+P", words: "graceful-master-takeover switch" },
-        { name: "tending", single: true, iconName: "server", key: "R", words: "start-replica stop-replica skip-query", reads: true },
+        { name: "switch", single: true, iconName: "master", key: "Shift+P", words: "graceful-master-takeover switchover promote 主从切换 主從切換" },
+        { name: "tending", single: true, iconName: "server", key: "R", words: "start-replica stop-replica skip-query delay-replication pseudo-gtid", reads: true },
         { name: "sessions", single: true, iconName: "link", key: "S", words: "processlist kill-query kill-session" },
         { name: "history", single: true, iconName: "audit", key: "H", words: "history audit", reads: true },
         { name: "undo", single: true, iconName: "undo", key: "Ctrl+Z", words: "undo" },
         { name: "forget", iconName: "close", words: "forget" },
         { name: "copy", iconName: "copy", words: "", reads: true }
     ]
-    readonly property var others: Navigation.pages.map((page, at) => ({ name: "page:" + page.name, iconName: page.iconName, key: "Ctrl+" + (at + 1), words: page.name, reads: true }))
-        .concat([{ name: "travel", iconName: "delayed", words: "topology history", reads: true },
-                 { name: "recoverySwitch", iconName: "gate", words: "disable-global-recoveries enable-global-recoveries" },
+    /// The buttons of TendingDialog; only Ctrl+K offers them.
+    readonly property var acts: Plans.acts.reduce((verbs, group) => verbs.concat(group.verbs), [])
+        .map(verb => ({ name: "act:" + verb, verb: verb, single: true, iconName: "server", words: verb }))
+    readonly property var pageWords: ({ recoveries: "failover switchover 故障切换 容錯移轉", problems: "lag errant gtid 延迟 延遲", nodes: "raft leader settings" })
+    readonly property var others: Navigation.pages.map((page, at) => ({ name: "page:" + page.name, iconName: page.iconName, key: "Ctrl+" + (at + 1), words: page.name + " " + (pageWords[page.name] ?? ""), reads: true }))
+        .concat([{ name: "travel", iconName: "delayed", words: "topology history time travel", reads: true },
+                 { name: "lag", iconName: "lagging", words: "replication lag seconds_behind_master", reads: true },
+                 { name: "recoverySwitch", iconName: "gate", words: "disable-global-recoveries enable-global-recoveries failover" },
                  { name: "window", iconName: "window", key: "Ctrl+N", words: "window connect", reads: true },
                  { name: "theme", iconName: "moon", key: "Ctrl+D", words: "theme", reads: true }])
     readonly property ServerDetails server: ServerDetails { key: Navigation.selectedKey }
@@ -38,46 +43,73 @@ QtObject {
     function text(name) {
         switch (name) {
         case "downtime": return qsTr("Downtime…")
-        case "promotion": return qsTr("Promotion…")
+        case "promotion": return qsTr("Promotion rule…")
         case "tags": return qsTr("Tags…")
         case "maintenance": return qsTr("Maintenance…")
         case "move": return qsTr("Move…")
         case "moveReplicas": return qsTr("Move its replicas…")
-        case "switch": return qsTr("Make it the master…")
-        case "tending": return qsTr("Replication and logs…")
+        case "switch": return qsTr("Promote (switchover)…")
+        case "tending": return qsTr("Replication commands…")
         case "sessions": return qsTr("Sessions…")
-        case "history": return qsTr("Who changed it")
+        case "history": return qsTr("Audit log")
         case "undo": return qsTr("Undo last change…")
         case "forget": return qsTr("Forget…")
         case "copy": return qsTr("Copy name")
-        case "travel": return qsTr("Time travel")
-        case "recoverySwitch": return qsTr("Switch automatic recoveries on or off…")
-        case "window": return qsTr("Another service in a new window")
-        case "theme": return qsTr("Dark or light")
-        default: return Words.page(name.slice(5))
+        case "travel": return qsTr("Topology history")
+        case "recoverySwitch": return qsTr("Enable or disable automatic failover…")
+        case "window": return qsTr("New window")
+        case "theme": return qsTr("Dark or light theme")
+        case "lag": return qsTr("Go to the replica with the highest lag")
+        default: return name.startsWith("act:") ? actText(name.slice(4)) : Words.page(name.slice(5))
         }
     }
-    function isPossible(command) {
-        const hasServers = Navigation.page === "topology" && !Navigation.travels && Navigation.selectedKey !== ""
-        if (ofServers.some(one => one.name === command.name) && (!hasServers || command.single && Navigation.otherKeys.length > 0))
-            return false
-        return command.name === "switch" ? Session.mayWrite && server.parentKey !== ""
-             : command.name === "travel" ? Navigation.cluster !== "" : Session.mayWrite || command.reads === true
+    function actText(verb) {
+        const group = Plans.groupOf(verb)
+        return ["replication", "semiSync"].includes(group) ? qsTr("%1: %2…").arg(Plans.actGroup(group)).arg(Plans.act(verb)) : Plans.act(verb) + "…"
     }
-    /// Those that are possible now, and have all the words.
+    function isPossible(command) { return whyNot(command) === "" }
+    /// Empty if the command can run now.
+    function whyNot(command) {
+        if (!Session.mayWrite && !command.reads)
+            return Words.readOnly()
+        if (["travel", "lag"].includes(command.name) && Navigation.cluster === "")
+            return qsTr("Open a cluster first.")
+        if (others.some(one => one.name === command.name))
+            return command.name === "lag" && mostLagging() === "" ? qsTr("No replica reports its lag.") : ""
+        if (Navigation.page !== "topology" || Navigation.travels || Navigation.selectedKey === "")
+            return qsTr("Select a server in the topology first.")
+        if (command.single && Navigation.otherKeys.length > 0)
+            return qsTr("Select only one server.")
+        if (command.verb)
+            return Acts.fits(command.verb, server) ? Acts.whyNot(command.verb, server) : qsTr("Does not apply to the selected server.")
+        return command.name === "switch" && server.parentKey === "" ? qsTr("Select a replica.") : ""
+    }
+    /// The key of the open cluster's replica with the highest lag; empty if no lag is known.
+    function mostLagging() {
+        const replicas = canvas.topology.keys().map(key => canvas.topology.get(key)).filter(one => one.lagSeconds !== null)
+        return replicas.length === 0 ? "" : replicas.reduce((worst, one) => one.lagSeconds > worst.lagSeconds ? one : worst).key
+    }
+    /// The commands that have all the words. Those that can run now come first, and among them those whose label has the words.
     function matching(typed) {
         const words = typed.trim().toLowerCase().split(/\s+/)
-        return typed.trim() === "" ? [] : ofServers.concat(others).filter(command =>
-            isPossible(command) && words.every(word => (text(command.name) + " " + command.words).toLowerCase().includes(word)))
+        const matches = label => words.every(word => label.toLowerCase().includes(word))
+        const found = typed.trim() === "" ? [] : ofServers.concat(others, acts).filter(command => matches(text(command.name) + " " + command.words))
+        const ranks = [[], [], [], []]
+        for (const command of found)
+            ranks[(isPossible(command) ? 0 : 2) + (matches(text(command.name)) ? 0 : 1)].push(command)
+        return ranks.reduce((all, rank) => all.concat(rank))
     }
     function run(name) {
         const key = Navigation.selectedKey
+        if (name.startsWith("act:"))
+            return Navigation.act(key, name.slice(4), "")
         switch (name) {
         case "move":
         case "moveReplicas": return canvas.moves.begin(key, name === "moveReplicas")
         case "switch": return change.previewSwitchTo(key)
         case "undo": return change.previewUndoOf(key)
         case "history": return Navigation.openAudit(key)
+        case "lag": return Navigation.openServer(mostLagging())
         case "travel": return Navigation.travel()
         case "window": return Navigation.anotherWindowAsked()
         case "theme": return Theme.choose(!Theme.dark)

@@ -16,10 +16,10 @@ BBanner {
     severity: ""
     iconName: "note"
     text: stage === null ? ""
-        : stage.recovering ? qsTr("The death is proven. The replica with the newest data applies what it has received, takes writes, and the others follow it.")
-        : isDying ? qsTr("The master does not answer. Baton does not trust its own view alone: it asks the replicas whether they still reach it.")
-        : isAfter ? qsTr("%1 is the master now. The dead one is marked as lost, so that it takes no writes when it returns. Recoveries has each step.").arg(stage.masterTitle)
-        : qsTr("This fleet is made up, and nothing can break. Drag a replica onto another server, or kill a master and watch.")
+        : stage.recovering ? qsTr("The failure is confirmed. The most up-to-date replica applies its relay log and is promoted. The others then replicate from it.")
+        : isDying ? qsTr("The master is unreachable. Before a failover, Baton checks whether the replicas can still reach it.")
+        : isAfter ? qsTr("%1 is the new master. If the old master returns, Baton makes it read-only. The Recoveries page lists each step.").arg(stage.masterTitle)
+        : qsTr("These servers are simulated. Drag a replica onto another server, or kill a master and watch the failover.")
 
     ClusterFacts { id: finder; name: nameOf("shop-main") }
     BButton {

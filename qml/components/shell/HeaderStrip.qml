@@ -47,7 +47,7 @@ Rectangle {
                 quiet: true
                 iconName: Session.recoveriesDisabled ? "gate" : "recovery"
                 text: Session.recoveriesDisabled ? qsTr("Enable failovers…") : qsTr("Disable failovers…")
-                tip: Session.recoveriesDisabled ? qsTr("Automatic recoveries are off") : qsTr("Automatic recoveries are on")
+                tip: Session.recoveriesDisabled ? qsTr("Automatic failover is off") : qsTr("Automatic failover is on")
                 onClicked: Navigation.dialog = "recoverySwitch"
             }
             ThemeButton {}
@@ -57,7 +57,7 @@ Rectangle {
                 objectName: "leaveButton"
                 quiet: true
                 iconName: "leave"
-                tip: Session.isDemo ? qsTr("Leave the demo fleet") : qsTr("Disconnect")
+                tip: Session.isDemo ? qsTr("Leave the demo") : qsTr("Disconnect")
                 onClicked: Session.disconnectNow()
             }
         }

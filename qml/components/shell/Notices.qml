@@ -18,7 +18,7 @@ QtObject {
     readonly property Timer silence: Timer {
         interval: 15000
         running: notices.isAway
-        onTriggered: notices.noticed("", qsTr("No news from Baton"), Words.sessionError(Session.error, Session.address), true)
+        onTriggered: notices.noticed("", qsTr("Connection to Baton lost"), Words.sessionError(Session.error, Session.address), true)
     }
 
     signal noticed(string topic, string title, string text, bool isUrgent)
@@ -33,7 +33,7 @@ QtObject {
     function tellRecovery(failedKey, successorKey, hasSucceeded) {
         const failed = Session.titleOf(failedKey)
         const text = !hasSucceeded ? qsTr("The recovery of %1 has failed.").arg(failed)
-                   : successorKey === "" ? qsTr("The recovery of %1 has ended.").arg(failed)
+                   : successorKey === "" ? qsTr("The recovery of %1 has finished.").arg(failed)
                    : qsTr("%1 took over from %2.").arg(Session.titleOf(successorKey)).arg(failed)
         noticed(failedKey, Session.aliasOf(Session.clusterOf(failedKey)) || failed, text, !hasSucceeded)
     }

@@ -15,7 +15,7 @@ BButton {
     objectName: "problemsButton"
     quiet: true
     iconName: Session.problemCount > 0 ? "problem" : doubt !== "" ? "gate" : "ok"
-    text: Session.problemCount > 0 ? qsTr("%n problem(s)", "", Session.problemCount) : doubt !== "" ? doubt : qsTr("All is well")
+    text: Session.problemCount > 0 ? qsTr("%n problem(s)", "", Session.problemCount) : doubt !== "" ? doubt : qsTr("All healthy")
     on: panel.opened
     onClicked: panel.opened ? panel.close() : panel.open()
 
@@ -60,7 +60,7 @@ BButton {
             BText {
                 id: well
                 anchors.centerIn: parent
-                text: button.doubt !== "" ? button.doubt : qsTr("Nothing is wrong.")
+                text: button.doubt !== "" ? button.doubt : qsTr("No problems.")
                 visible: findings.count === 0 && unready.count === 0
                 color: Theme.color.muted
                 padding: Theme.wide

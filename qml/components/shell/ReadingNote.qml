@@ -10,8 +10,8 @@ Remark {
     property string empty ///< what it means when there are none
 
     objectName: "readingNote"
-    text: !list.answered ? qsTr("Asking…")
-        : list.refusal === Refusal.NotAllowed ? qsTr("Only users who may write can see this.")
+    text: !list.answered ? qsTr("Loading…")
+        : list.refusal === Refusal.NotAllowed ? qsTr("You need write permission to see this.")
         : list.refusal !== Refusal.None ? Plans.refusal(list.refusal, list.message)
         : list.count === 0 ? empty : ""
 }

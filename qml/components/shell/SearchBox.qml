@@ -11,7 +11,7 @@ BField {
     id: box
 
     required property Commands commands
-    readonly property var offered: commands.matching(text).slice(0, 5)
+    readonly property var offered: commands.matching(text).slice(0, 6)
     property int chosen: 0 ///< among the clusters and servers, then among the commands
 
     /// The keyboard is free for the page again.
@@ -21,7 +21,7 @@ BField {
     iconName: "search"
     hint: "Ctrl+K"
     clears: true
-    placeholderText: qsTr("Find or do something")
+    placeholderText: qsTr("Search servers and commands")
 
     function begin() {
         forceActiveFocus(Qt.ShortcutFocusReason)
@@ -40,9 +40,11 @@ BField {
             Navigation.openCluster(hit.cluster)
         leave()
     }
-    function run(name) {
+    function run(command) {
+        if (!commands.isPossible(command))
+            return
         leave()
-        commands.run(name)
+        commands.run(command.name)
     }
 
     Keys.onDownPressed: chosen = Math.min(chosen + 1, Math.max(0, hits.count + offered.length - 1))
@@ -55,13 +57,13 @@ BField {
         if (chosen < hits.count)
             go(hits.itemAtIndex(chosen))
         else if (chosen - hits.count < offered.length)
-            run(offered[chosen - hits.count].name)
+            run(offered[chosen - hits.count])
     }
 
     Popup {
         objectName: "searchPanel"
         y: box.height + Theme.unit
-        width: Math.max(box.width, 360)
+        width: Math.max(box.width, 440)
         padding: Theme.unit
         visible: box.activeFocus && box.text.trim() !== ""
         closePolicy: Popup.NoAutoClose
@@ -96,16 +98,18 @@ BField {
                     focusPolicy: Qt.NoFocus
                     text: box.commands.text(modelData.name)
                     iconName: modelData.iconName
+                    note: box.commands.whyNot(modelData)
+                    enabled: note === ""
                     hint: modelData.key ?? ""
                     highlighted: hovered || index === box.chosen - hits.count
-                    onClicked: box.run(modelData.name)
+                    onClicked: box.run(modelData)
                 }
             }
             BText {
                 width: parent.width
                 padding: Theme.pad
                 visible: hits.count + box.offered.length === 0
-                text: qsTr("Nothing has this name.")
+                text: qsTr("No matches.")
                 horizontalAlignment: Text.AlignHCenter
                 color: Theme.color.muted
             }

@@ -8,6 +8,6 @@ BButton {
     objectName: "themeButton"
     quiet: true
     iconName: Theme.dark ? "sun" : "moon"
-    tip: Theme.dark ? qsTr("Light colours") : qsTr("Dark colours")
+    tip: Theme.dark ? qsTr("Light theme") : qsTr("Dark theme")
     onClicked: Theme.choose(!Theme.dark)
 }

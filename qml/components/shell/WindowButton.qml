@@ -16,7 +16,7 @@ BButton {
 
     BMenu {
         id: menu
-        BMenuItem { objectName: "window:another"; text: qsTr("Another service in a new window"); hint: "Ctrl+N"; onTriggered: Navigation.anotherWindowAsked() }
-        BMenuItem { objectName: "window:notifies"; text: qsTr("Notify on the desktop"); chosen: Preferences.notifies; onTriggered: Preferences.notifies = !chosen }
+        BMenuItem { objectName: "window:another"; text: qsTr("New window"); hint: "Ctrl+N"; onTriggered: Navigation.anotherWindowAsked() }
+        BMenuItem { objectName: "window:notifies"; text: qsTr("Desktop notifications"); chosen: Preferences.notifies; onTriggered: Preferences.notifies = !chosen }
     }
 }

@@ -12,7 +12,7 @@ Row {
 
     spacing: Theme.unit
     Repeater {
-        model: [qsTr("Cards"), qsTr("Chips"), qsTr("Dots")]
+        model: [qsTr("Cards"), qsTr("Compact"), qsTr("Dots")]
         delegate: BButton {
             required property int index
             required property string modelData

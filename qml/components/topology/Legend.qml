@@ -12,14 +12,14 @@ BButton {
 
     readonly property var marks: [
         ["master", qsTr("master")], ["lagging", qsTr("lagging")], ["connecting", qsTr("connecting to its master")],
-        ["notReplicating", qsTr("not replicating, with the error's number")], ["unreachable", qsTr("unreachable, on hatched ground")],
-        ["hanging", qsTr("hanging: accepts, but does not answer")], ["refusing", qsTr("alive, but refuses Baton")],
+        ["notReplicating", qsTr("replication stopped, with the error number")], ["unreachable", qsTr("unreachable (hatched)")],
+        ["hanging", qsTr("unresponsive: connects, but queries hang")], ["refusing", qsTr("up, but refuses Baton's login")],
         ["unknown", qsTr("never seen")], ["downtimed", qsTr("in downtime")], ["maintenance", qsTr("in maintenance")],
-        ["lost", qsTr("lost in a recovery")], ["errant", qsTr("errant transactions")], ["readOnly", qsTr("a master that is read-only")]
+        ["lost", qsTr("lost in a failover")], ["errant", qsTr("errant transactions")], ["readOnly", qsTr("read-only master")]
     ]
     readonly property var lines: [
-        [[], 1, qsTr("replicates")], [[], 2, qsTr("replicates, semi-synchronous")], [[5, 3.5], 1, qsTr("stopped")],
-        [[1, 2.5], 1, qsTr("connecting, or the master is not reachable")]
+        [[], 1, qsTr("replicating")], [[], 2, qsTr("replicating, semi-sync")], [[5, 3.5], 1, qsTr("stopped")],
+        [[1, 2.5], 1, qsTr("connecting, or the master is unreachable")]
     ]
 
     objectName: "legendButton"

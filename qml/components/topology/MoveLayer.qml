@@ -107,9 +107,9 @@ FocusScope {
     }
     function words() {
         if (busy)
-            return qsTr("Another change is running. It has to end first.")
+            return qsTr("Another change is running. Wait until it has finished.")
         if (destinations.asking)
-            return qsTr("Asking where it can go…")
+            return qsTr("Finding possible masters…")
         if (destinations.refusal !== Refusal.None)
             return Plans.refusal(destinations.refusal, destinations.message)
         if (fate !== null)

@@ -16,7 +16,7 @@ BBanner {
     objectName: "returnedBanner"
     visible: returned.key !== ""
     iconName: "lost"
-    text: rejoin.possible ? qsTr("The old master %1 is back. It has nothing that %2 has not.").arg(oldTitle).arg(newTitle)
+    text: rejoin.possible ? qsTr("The old master %1 is back. No errant transactions compared with %2.").arg(oldTitle).arg(newTitle)
                           : [qsTr("The old master %1 is back.").arg(oldTitle), Phrases.said(rejoin.whyNot)].filter(part => part !== "").join(" ")
     note: Phrases.said(rebuild.whyNot)
 
@@ -27,7 +27,7 @@ BBanner {
         objectName: "letFollow"
         visible: rejoin.possible
         enabled: banner.change.state !== ChangeState.Running
-        text: qsTr("Let it follow %1…").arg(banner.newTitle)
+        text: qsTr("Rejoin as replica of %1…").arg(banner.newTitle)
         onClicked: banner.change.previewOn(returned.key, "rejoin")
     }
     BButton {

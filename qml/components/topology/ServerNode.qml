@@ -15,6 +15,8 @@ Item {
     required property int severity
     required property var lagSeconds
     required property int delaySeconds
+    required property bool ioStopped
+    required property bool sqlStopped
     required property int errorNumber
     required property var lastSeenMs
     required property bool downtimed

@@ -16,9 +16,9 @@ BBanner {
     visible: latest.uid !== "" && latest.uid !== closed
     severity: latest.heldKey !== "" ? "critical" : latest.acknowledged ? "" : "warning"
     iconName: latest.heldKey !== "" ? "problem" : "recovery"
-    text: (latest.acknowledged ? qsTr("Planned switch: %1 took over from %2 %3.") : qsTr("%1 took over from %2 %3."))
+    text: (latest.acknowledged ? qsTr("Switchover: %1 took over from %2 %3.") : qsTr("%1 took over from %2 %3."))
         .arg(Session.titleOf(latest.successorKey)).arg(Session.titleOf(latest.failedKey)).arg(Format.ago(latest.endedMs))
-    note: latest.heldKey === "" ? "" : qsTr("%1 is dead too. Its failover waits until this one is acknowledged.").arg(Session.titleOf(latest.heldKey))
+    note: latest.heldKey === "" ? "" : qsTr("%1 is down too. Its failover is blocked until this one is acknowledged.").arg(Session.titleOf(latest.heldKey))
 
     LatestTakeover { id: latest }
     MarkRequests {

@@ -19,15 +19,15 @@ BButton {
 
     BMenu {
         id: menu
-        BMenuItem { objectName: "view:centers"; text: qsTr("Colours by data centre"); chosen: Navigation.showsCenters; onTriggered: Navigation.showsCenters = !chosen }
-        BMenuItem { objectName: "view:names"; text: qsTr("Hide the names in the drawing"); chosen: Navigation.hidesNames; onTriggered: Navigation.hidesNames = !chosen }
+        BMenuItem { objectName: "view:centers"; text: qsTr("Colour by data centre"); chosen: Navigation.showsCenters; onTriggered: Navigation.showsCenters = !chosen }
+        BMenuItem { objectName: "view:names"; text: qsTr("Hide server names"); chosen: Navigation.hidesNames; onTriggered: Navigation.hidesNames = !chosen }
         BMenuItem {
             objectName: "view:png"
-            text: qsTr("Save the drawing as PNG")
+            text: qsTr("Export the view as PNG")
             onTriggered: button.canvas.grabToImage(grabbed => button.files.savePng(button.fileName("png"), grabbed.image))
         }
-        BMenuItem { objectName: "view:svg"; text: qsTr("Save the whole cluster as SVG"); onTriggered: button.saveSheet("svg") }
-        BMenuItem { objectName: "view:pdf"; text: qsTr("Save it as PDF, to print"); onTriggered: button.saveSheet("pdf") }
+        BMenuItem { objectName: "view:svg"; text: qsTr("Export the cluster as SVG"); onTriggered: button.saveSheet("svg") }
+        BMenuItem { objectName: "view:pdf"; text: qsTr("Export the cluster as PDF"); onTriggered: button.saveSheet("pdf") }
     }
     Component { id: asCards; TopologyModel { moveMs: 0 } }
 

@@ -53,7 +53,7 @@ private Q_SLOTS:
         const QByteArray json = "application/json; charset=UTF-8";
         const QByteArray text = "text/plain; charset=utf-8";
         const QByteArray html = "text/html";
-        const QString nothing = u"HTTP %1, but no answer of a Baton service"_s;
+        const QString nothing = u"HTTP %1, but the response is not from Baton"_s;
         QTest::newRow("done") << Sent{"200 OK", json, R"({"Code":"OK","Message":"Moved","Details":null})", {}}
                               << ApiOutcome::Done << u"Moved"_s;
         QTest::newRow("error") << Sent{"500 Internal Server Error", json, R"({"Code":"ERROR","Message":"No"})", {}}
@@ -93,7 +93,7 @@ private Q_SLOTS:
         QTest::newRow("other JSON") << Sent{"200 OK", json, R"({"a":1})", {}} << ApiOutcome::Failed << nothing.arg(200);
         QTest::newRow("redirect")
             << Sent{"307 Temporary Redirect", html, {}, "Location: https://mgr2:3000/dba\r\n"} << ApiOutcome::Failed
-            << u"HTTP 307: this address leads to https://mgr2:3000/dba; connect to the service there"_s;
+            << u"HTTP 307: this address redirects to https://mgr2:3000/dba; connect to the service there"_s;
     }
     void answers()
     {
@@ -163,7 +163,7 @@ private Q_SLOTS:
         service.hangsUp = true;
         const ApiAnswer answer = ask(service);
         QCOMPARE(answer.outcome, ApiOutcome::NotReached);
-        QCOMPARE(answer.message, u"the connection closed before an answer came"_s);
+        QCOMPARE(answer.message, u"the connection closed before the response"_s);
         QCOMPARE(service.request.count("POST "), 1);
     }
 

@@ -54,7 +54,7 @@ void TstDiscovery::answers_data()
     QTest::newRow("no user") << QByteArray("401 Unauthorized") << QByteArray("Unauthorized")
                              << int(DiscoveryState::NotAllowed) << QString();
     QTest::newRow("not Baton") << QByteArray("404 Not Found") << QByteArray("404 page not found")
-                               << int(DiscoveryState::Failed) << words("HTTP 404, but no answer of a Baton service");
+                               << int(DiscoveryState::Failed) << words("HTTP 404, but the response is not from Baton");
 }
 
 void TstDiscovery::answers()

@@ -279,7 +279,7 @@ void TstSession::commandLines_data()
     row("--version", "");
     row("--theme blue", "dark, light");
     row("--language de", "zh_CN");
-    row("--demo --connect x", "choose one");
+    row("--demo --connect x", "cannot be combined");
     row("db-mgr", "--connect db-mgr");
     row("--conect x", "conect");
 }
