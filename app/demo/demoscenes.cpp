@@ -11,7 +11,7 @@ namespace baton {
 QJsonObject DemoScript::suspicion()
 {
     return finding(text("UnreachableMaster"),
-                   text("The master does not answer, but some of its %1 replicas say that they replicate.")
+                   text("The master does not respond, but some of its %1 replicas say that they replicate.")
                        .arg(replicasOf(m_master).size()),
                    text("gathering"), text("evidence-lacking"));
 }
@@ -48,7 +48,7 @@ void DemoScript::deathIsProven()
 {
     m_findings.last() = finding(
         text("DeadMaster"),
-        text("The master does not answer and none of its %1 replicas replicates.").arg(replicasOf(m_master).size()),
+        text("The master does not respond and none of its %1 replicas replicates.").arg(replicasOf(m_master).size()),
         text("master-dead"), text("open"));
     m_out << m_messages.change(text("finding-changed"), {{text("finding"), m_findings.last()}});
     // Prefers the replica with promotion rule `prefer`, then one that acknowledges, then the one with the least delay.

@@ -147,7 +147,7 @@ Item {
                 find("downtimeReason").text = "disk"
                 click("downtimeBegin")
                 waitUntil(() => find("refusalError") !== null)
-                compare(find("refusalError").text, "db-12: The service refused the request.\nthe backend is away")
+                compare(find("refusalError").text, "db-12: The service refused the request.\nthe backend is unavailable")
                 compare(Bench.asked().length, 3)
                 Bench.answerTo("/db-12", "")
                 click("retryButton")

@@ -27,7 +27,7 @@ private Q_SLOTS:
         const auto row = [](const char *english, const char16_t *chinese) {
             QTest::newRow(english) << QString::fromLatin1(english) << QString::fromUtf16(chinese);
         };
-        row("It follows the new master.", u"改为从新主库复制。");
+        row("It replicates from the new master.", u"改为从新主库复制。");
         row("db2:3306 has no master", u"db2:3306 没有主库");
         row("db2:3306 cannot take over from db1:3306: it is in maintenance",
             u"db2:3306 无法接替 db1:3306：它处于维护锁定");
@@ -39,7 +39,7 @@ private Q_SLOTS:
         row("has read furthest, in data centre \"east 1\", 2 errant transactions of its own",
             u"读取位点最新，位于数据中心“east 1”，有 2 个异常事务");
         row("in downtime, 3 replicas have read further", u"处于维护窗口，有 3 个从库的读取位点领先");
-        row("no replica of db1:3306 can take over: db2:3306: it does not answer; db3:3306: it has no binary log",
+        row("no replica of db1:3306 can take over: db2:3306: it does not respond; db3:3306: it has no binary log",
             u"db1:3306 的从库都无法接替：db2:3306：它没有响应；db3:3306：它没有 binlog");
         row("in the way now: session 12 of app@10.0.0.3:4711: a transaction with 3 changed rows, for 40 s",
             u"当前阻塞来源：app@10.0.0.3:4711 的会话 12：有 3 行更改的事务，已 40 秒");
