@@ -36,7 +36,7 @@ constexpr EffectRow kLacking[] = {
     {u"DiscoveryQueueCapacity", Effect::None,
      u"at most one probe per server waits, so the queue cannot grow beyond the fleet"},
     {u"RemoveTextFromHostnameDisplay", Effect::None,
-     u"Baton serves no web pages; the console shortens names by itself"},
+     u"The web page shows full names, and the console shortens them itself"},
     {u"OAuthClientId", Effect::None, kOrchestratorNeverUsed},
     {u"OAuthClientSecret", Effect::None, kOrchestratorNeverUsed},
     {u"OAuthScopes", Effect::None, kOrchestratorNeverUsed},
@@ -59,7 +59,7 @@ constexpr EffectRow kLacking[] = {
     {u"ConsulMaxKVsPerTransaction", Effect::None, kOneTransaction},
     {u"FailRecoveryOnFailedPostFailoverProcesses", Effect::None,
      u"a recovery that has promoted a master stays successful; its steps show the failed hook"},
-    {u"WebMessage", Effect::None, u"Baton serves no web pages"},
+    {u"WebMessage", Effect::None, u"The web page has no banner"},
 };
 
 } // namespace

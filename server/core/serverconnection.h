@@ -65,7 +65,8 @@ private:
     const unsigned long *m_lengths = nullptr;
 };
 
-/// A connection to a MySQL or MariaDB server, watched or backend, through Qt Sql's driver QMYSQL. In utf8mb4, by TCP. One thread at
+/// A connection to a MySQL or MariaDB server, watched or backend, through Qt Sql's driver QMYSQL. In utf8mb4, by TCP;
+/// a path with port 0 is a socket. One thread at
 /// a time, any thread.
 class ServerConnection
 {

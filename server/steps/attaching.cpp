@@ -19,12 +19,13 @@ constexpr Duration kAskBudget = 3s;
 
 Error noAccount(const InstanceKey &key, const QString &why)
 {
-    return {ErrorCode::Conflict,
-            QStringLiteral(
-                "%1 does not report by which account it replicates%2. Set ReplicationCredentialsQuery, or let the "
-                "new replica have its account already (CHANGE MASTER)")
-                .arg(key.toString(), why),
-            0};
+    return {
+        ErrorCode::Conflict,
+        QStringLiteral(
+            "%1 does not report by which account it replicates%2. Set ReplicationCredentialsQuery, or run on the new replica: "
+            "CHANGE MASTER TO MASTER_HOST='//none', MASTER_USER='…', MASTER_PASSWORD='…' (Baton replaces //none)")
+            .arg(key.toString(), why),
+        0};
 }
 
 /// Five values: user, password and three TLS files (CA, certificate, key); empty where the query returns fewer columns.
