@@ -60,7 +60,8 @@ Verdict version(const Subject &s)
 {
     const ServerVersion &own = s.instance.version;
     const ServerVersion &master = s.all.master.version;
-    const bool isSameSeries = own.isMariaDb() == master.isMariaDb() && ServerVersion::compareMajor(own, master) == 0;
+    const bool isSameSeries =
+        own.isMariaDb() == master.isMariaDb() && std::is_eq(ServerVersion::compareMajor(own, master));
     if (isSameSeries && own.patch() == master.patch())
         return {};
     return Advice{
@@ -75,7 +76,7 @@ Verdict sqlMode(const Subject &s)
     const QString name = u"sql_mode"_s;
     const auto modesOf = [&](const ServerConfig &config) {
         QStringList modes = config.value(name).split(u',', Qt::SkipEmptyParts);
-        if (s.canPersist()) // MySQL 8 always behaves so, and rejects the name
+        if (s.isMySql8()) // MySQL 8 always behaves so, and rejects the name
             modes.removeAll(u"NO_AUTO_CREATE_USER"_s);
         modes.sort();
         return modes.join(u',');

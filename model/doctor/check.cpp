@@ -58,14 +58,15 @@ void writeChecks(JsonWriter &out, const QList<Check> &checks)
 QList<Check> readChecks(const QJsonArray &array)
 {
     QList<Check> checks;
-    for (const QJsonValue &one : array) {
+    for (const auto &entry : array) {
+        const QJsonValue one = entry;
         Check check;
         check.rule = one[u"rule"].toString();
         for (const CheckSeverity severity : {CheckSeverity::Critical, CheckSeverity::Info}) {
             if (one[u"severity"].toString() == toString(severity))
                 check.severity = severity;
         }
-        for (const QJsonValue &server : one[u"servers"].toArray())
+        for (const auto &server : one[u"servers"].toArray())
             check.servers << InstanceKey::fromString(server.toString()).valueOr({});
         check.consequence = one[u"consequence"].toString();
         check.remedy = one[u"remedy"].toString();

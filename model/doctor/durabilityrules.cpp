@@ -57,7 +57,7 @@ QString installPlugins(const Subject &s)
     if (s.instance.semiSync.available || (hasMaster && hasReplica))
         return {};
     const bool newNames = hasMaster || hasReplica ? s.instance.semiSync.sourceWords
-                                                  : s.canPersist() && s.instance.version.isAtLeast(8, 0, 26);
+                                                  : s.isMySql8() && s.instance.version.isAtLeast(8, 0, 26);
     const QString install = u"INSTALL PLUGIN rpl_semi_sync_%1 SONAME 'semisync_%1.so';"_s;
     QStringList statements;
     if (!hasMaster)

@@ -15,6 +15,13 @@ const QString kNetTimeout = u"slave_net_timeout"_s;
 constexpr qint64 kUsualNetTimeout = 60;
 constexpr qint64 kSecondsPerDay = 86'400;
 
+/// Restarting replication can discard the relay log, which may then be the only copy of acknowledged writes.
+bool isSourceDown(const Subject &s)
+{
+    const ServerPtr source = s.all.cluster.find(s.instance.replication.master);
+    return source && !source->observation.valid();
+}
+
 QString setHeartbeat(const Subject &s)
 {
     const double period = double(std::min(s.config.number(kNetTimeout), kUsualNetTimeout)) / 2;
@@ -54,12 +61,13 @@ Verdict replicationStopped(const Subject &s)
         return Advice{
             QStringLiteral("It is not an online member of its group, so the group survives one failure less."),
             QStringLiteral("Find the cause in its error log, and let it rejoin the group.")};
-    if (s.isMaster || s.instance.belongsToGroup() || !s.instance.isReplica() || s.instance.replicaRunning())
+    if (s.isMaster || s.instance.belongsToGroup() || !s.instance.isReplica() || s.instance.replicaRunning()
+        || isSourceDown(s))
         return {};
     return Advice{
         QStringLiteral("Its IO thread or SQL thread is not running, so it falls behind and can be lost in a failover."),
         QStringLiteral("Fix any error in its replica status, then run: %1")
-            .arg(command(u"-c start-replica"_s, s.instance.key))};
+            .arg(s.config.statements.startReplication + u';')};
 }
 
 Verdict writableReplica(const Subject &s)
@@ -73,7 +81,7 @@ Verdict writableReplica(const Subject &s)
 Verdict heartbeat(const Subject &s)
 {
     const std::optional<double> period = s.config.heartbeatSeconds;
-    if (!period || (*period > 0 && *period < double(s.config.number(kNetTimeout))))
+    if (!period || isSourceDown(s) || (*period > 0 && *period < double(s.config.number(kNetTimeout))))
         return {};
     return Advice{
         QStringLiteral("With a heartbeat period of %1 s and %2, it cannot tell an idle master from a dead one.")
@@ -83,7 +91,7 @@ Verdict heartbeat(const Subject &s)
 
 Verdict netTimeout(const Subject &s)
 {
-    if (s.config.number(kNetTimeout) <= kUsualNetTimeout)
+    if (s.config.number(kNetTimeout) <= kUsualNetTimeout || isSourceDown(s))
         return {};
     return Advice{
         QStringLiteral(
@@ -96,8 +104,8 @@ Verdict binlog(const Subject &s)
 {
     if (s.isMaster || (s.instance.logBin && s.instance.logReplicaUpdates))
         return {};
-    const QString updates = s.canPersist() && s.instance.version.isAtLeast(8, 0, 26) ? u"log_replica_updates=ON"_s
-                                                                                     : u"log_slave_updates=ON"_s;
+    const QString updates = s.isMySql8() && s.instance.version.isAtLeast(8, 0, 26) ? u"log_replica_updates=ON"_s
+                                                                                   : u"log_slave_updates=ON"_s;
     return Advice{
         QStringLiteral(
             "It does not write replicated transactions to a binlog, so other replicas cannot catch up from it."),

@@ -27,7 +27,7 @@ struct ServerConfig {
     };
     /// In the server's dialect and for its replication channel, without the last semicolon.
     struct Statements {
-        QString restartIoThread, stopSqlThread, startSqlThread;
+        QString restartIoThread, stopSqlThread, startSqlThread, startReplication;
         QString beforeHeartbeat, afterHeartbeat; ///< the new period goes between them
     };
 
@@ -41,6 +41,7 @@ struct ServerConfig {
     QMap<ConfigPart, Failure> failures;
 
     QString value(const QString &name) const { return variables.value(name).value; }
+    bool ignoresPersisted() const { return value(QStringLiteral("persisted_globals_load")) == u"OFF"; }
     qint64 number(const QString &name) const { return value(name).toLongLong(); }
 };
 

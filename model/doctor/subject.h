@@ -26,7 +26,8 @@ struct Subject {
     bool isMaster = false;
     bool isCandidate = false;
 
-    bool canPersist() const { return instance.version.isMySqlFamily() && instance.version.isAtLeast(8); }
+    bool canPersist() const { return isMySql8() && !config.ignoresPersisted(); }
+    bool isMySql8() const { return instance.version.isMySqlFamily() && instance.version.isAtLeast(8); }
     /// `name=value` as the server has it now.
     QString setting(const QString &name) const;
     using Assignments = QList<std::pair<QString, QString>>;

@@ -7,6 +7,8 @@
 #include "server/config/draft.h"
 #include "server/config/textfile.h"
 #include "server/discovery/survey.h"
+#include "server/mysql/remedies.h"
+#include "server/mysql/servererror.h"
 
 #include <QProcessEnvironment>
 #include <QTextStream>
@@ -165,6 +167,17 @@ Result<Settings> doctorSettings(const Arguments &arguments)
     return settings;
 }
 
+/// The usual remedy for a refused login names configuration keys, which -user overrides.
+void nameLoginFlags(Checkup &checkup)
+{
+    for (auto &cluster : checkup.clusters) {
+        for (Check &check : cluster.second)
+            check.remedy.replace(
+                remedyFor(kAccessDenied),
+                u"check -user, -password-file or MYSQL_PWD, and that this account may connect from here"_s);
+    }
+}
+
 Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &ports)
 {
     if (arguments.positional.size() > 1)
@@ -185,7 +198,10 @@ Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &por
         BATON_TRY(key, InstanceKey::parse(name, int(settings.defaultInstancePort)));
         seeds << key;
     }
-    return checkUp(settings, seeds, ports);
+    Checkup checkup = checkUp(settings, seeds, ports);
+    if (arguments.given.contains(u"user"))
+        nameLoginFlags(checkup);
+    return checkup;
 }
 
 } // namespace

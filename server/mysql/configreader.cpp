@@ -20,7 +20,7 @@ QString checkedVariables()
         "rpl_semi_sync_slave_enabled rpl_semi_sync_master_timeout rpl_semi_sync_master_wait_point rpl_semi_sync_master_wait_no_slave "
         "slave_net_timeout slave_parallel_workers slave_parallel_type slave_preserve_commit_order binlog_expire_logs_seconds "
         "binlog_expire_logs_auto_purge expire_logs_days sql_mode time_zone system_time_zone character_set_server collation_server "
-        "max_connections max_allowed_packet innodb_buffer_pool_size"_s;
+        "max_connections max_allowed_packet innodb_buffer_pool_size persisted_globals_load"_s;
     const QString newer = QString(older).replace(u"master"_s, u"source"_s).replace(u"slave"_s, u"replica"_s);
     QStringList names = older.split(u' ') + newer.split(u' ');
     names.removeDuplicates();
@@ -40,7 +40,10 @@ ServerConfig::Statements remedyStatements(const Instance &replica)
     // From MySQL 5.7 on the SQL thread may keep running, which preserves the relay log.
     const bool isOnline = replica.version.isMySqlFamily() && replica.version.isAtLeast(5, 7);
     const QString head = channel.before + QString::fromLatin1(change.statement);
-    return {words.stopReceiver() + u"; "_s + words.startReceiver(), words.stopApplier(), words.startApplier(),
+    return {words.stopReceiver() + u"; "_s + words.startReceiver(),
+            words.stopApplier(),
+            words.startApplier(),
+            words.startReplication(),
             u"%1; %2 %3_HEARTBEAT_PERIOD="_s.arg(isOnline ? words.stopReceiver() : words.stopReplication(), head,
                                                  QString::fromLatin1(change.side)),
             channel.after + u"; "_s + (isOnline ? words.startReceiver() : words.startReplication())};
@@ -126,7 +129,7 @@ private:
             // super_read_only switches read_only on without changing its origin.
             const bool isImplied = variable.key() == u"read_only" && origin == u"COMPILED" && variable->value == u"ON";
             const bool isFlag = variable->value == u"ON" || variable->value == u"OFF";
-            if (const auto persisted = rows.cell(row, u"persisted")) {
+            if (const auto persisted = rows.cell(row, u"persisted"); persisted && !m_config.ignoresPersisted()) {
                 const QString flag = isOn(persisted->toUpper().toUtf8()) ? u"ON"_s : u"OFF"_s;
                 variable->atStart = isFlag ? flag : persisted->toUpper();
             } else if (origin == u"SQL" || origin == u"DYNAMIC" || isImplied) {
