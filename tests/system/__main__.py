@@ -30,7 +30,7 @@ from .network import besetting, chaos
 from .publishing import pointing
 
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "sampling", "crashing", "gates", "mistaking",
-        "splitbrain", "serversettings", "membership",
+        "splitbrain", "serversettings", "membership", "doctor",
         "marking", "naming", "joining", "backing", "refusing", "perishing", "sharing", "electing", "regrouping",
         "initializing", "quickstart", "migrating", "deploying", "enduring", "unfit", "clustered",
         "matching", "channels",
@@ -44,7 +44,7 @@ SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.
 _BY_SERVER = ("discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "mistaking", "living", "trusting", "moving",
               "matching", "channels",
-              "splitbrain", "serversettings", "membership",
+              "splitbrain", "serversettings", "membership", "doctor",
               "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing")
 SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
@@ -56,7 +56,7 @@ SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",
                          "relaying", "mending", "tending", "matching", "serversettings"),
-           "mysql57": ("discovery", "killing", "hanging", "switching", "tending"),
+           "mysql57": ("discovery", "doctor", "killing", "hanging", "switching", "tending"),
            "mysql56": _BY_SERVER}
 
 

@@ -1,0 +1,266 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/doctor/doctor.h"
+#include "model/json/jsonwriter.h"
+#include "model/readiness.h"
+#include "tests/support/fleetbuilder.h"
+#include "tests/support/testmain.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QRandomGenerator>
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A well-configured MySQL 8.4 master `m` with the replicas `a` and `b`.
+struct Patient {
+    FleetBuilder fleet;
+    ServerConfigs configs;
+    Policy policy;
+
+    Patient()
+    {
+        policy.recoverMasterFilters = {u"*"_s};
+        fleet.master(u"m"_s);
+        fleet.replica(u"a"_s);
+        fleet.replica(u"b"_s);
+        for (const char host : {'m', 'a', 'b'}) {
+            SemiSync &semiSync = is(host).semiSync;
+            semiSync.available = semiSync.waitsAfterSync = true;
+            semiSync.masterEnabled = semiSync.masterStatus = host == 'm';
+            semiSync.replicaEnabled = semiSync.replicaStatus = host != 'm';
+            semiSync.masterTimeoutMs = 3'600'000;
+            is(host).replication.user = u"repl"_s;
+            config(host).users = {u"app"_s, u"repl"_s};
+            config(host).heartbeatSeconds = 30;
+            set(host,
+                "sync_binlog=1 innodb_flush_log_at_trx_commit=1 relay_log_recovery=ON read_only=ON slave_net_timeout=60 "
+                "rpl_semi_sync_master_enabled=ON rpl_semi_sync_slave_enabled=ON rpl_semi_sync_master_timeout=3600000 "
+                "slave_parallel_workers=4 slave_preserve_commit_order=ON binlog_expire_logs_seconds=86400 sql_mode=A,B "
+                "time_zone=SYSTEM system_time_zone=UTC collation_server=utf8_bin max_connections=100 max_allowed_packet=100 "
+                "innodb_buffer_pool_size=100");
+        }
+        is('m').semiSync.clients = 2;
+    }
+    ServerBuilder &server(char host) { return fleet.find(QString(QLatin1Char(host))); }
+    Instance &is(char host) { return server(host).server().instance; }
+    ServerConfig &config(char host) { return configs[is(host).key]; }
+    void set(char host, const char *assignments)
+    {
+        for (const QString &one : QString::fromLatin1(assignments).split(u' '))
+            config(host).variables.insert(one.section(u'=', 0, 0), {one.section(u'=', 0, 0), one.section(u'=', 1)});
+    }
+    QList<Check> checks(const QStringList &silenced = {}) const
+    {
+        return checkCluster(fleet.cluster(), configs, policy, silenced);
+    }
+};
+
+QString outline(const QList<Check> &checks)
+{
+    QStringList parts;
+    for (const Check &check : checks) {
+        parts << check.rule + u' ' + toString(check.severity) + u' ';
+        for (const InstanceKey &key : check.servers)
+            parts.last() += key.host;
+    }
+    return parts.join(u"; ");
+}
+
+struct Defect {
+    const char *results;
+    std::function<void(Patient &)> cause;
+};
+
+Defect onCandidate(const char *results, const char *assignments)
+{
+    return {results, [assignments](Patient &p) { p.set('a', assignments); }};
+}
+
+// clang-format off
+const QList<Defect> kDefects{
+    onCandidate("sync-binlog warning a", "sync_binlog=100"),
+    onCandidate("flush-log warning a", "innodb_flush_log_at_trx_commit=2"),
+    onCandidate("relay-log-recovery info a", "relay_log_recovery=OFF"),
+    onCandidate("heartbeat warning a", "slave_net_timeout=30"),
+    onCandidate("net-timeout warning a", "slave_net_timeout=61"),
+    onCandidate("commit-order warning a", "slave_preserve_commit_order=OFF"),
+    onCandidate("binlog-retention warning a", "binlog_expire_logs_seconds=3599"),
+    onCandidate("sql-mode warning a", "sql_mode=A"),
+    onCandidate("time-zone warning a", "system_time_zone=CST"),
+    onCandidate("character-set warning a", "collation_server=latin1_bin"),
+    onCandidate("max-connections warning a", "max_connections=99"),
+    onCandidate("packet-size warning a", "max_allowed_packet=99"),
+    onCandidate("buffer-pool warning a", "innodb_buffer_pool_size=89"),
+    onCandidate("", "innodb_buffer_pool_size=90 max_connections=101 sql_mode=B,A time_zone=+00:00 collation_server=utf8mb3_bin"),
+    onCandidate("", "binlog_expire_logs_seconds=0 innodb_flush_log_at_trx_commit=3 slave_preserve_commit_order=OFF slave_parallel_workers=1"),
+    onCandidate("", "binlog_expire_logs_seconds=1 binlog_expire_logs_auto_purge=OFF"),
+    {"", [](Patient &p) { p.server('a').rule(PromotionRule::MustNot); p.set('a', "sync_binlog=0 sql_mode=C"); }},
+    {"unreachable critical a", [](Patient &p) { p.server('a').fails(); }},
+    {"unreachable critical m", [](Patient &p) { p.server('m').fails(); p.is('a').replication.ioThread = ThreadState::Stopped; p.config('a').heartbeatSeconds = 0; p.set('a', "slave_net_timeout=99"); }},
+    {"unknown info b", [](Patient &p) { p.configs.remove(p.is('b').key); }},
+    {"unknown info m; unknown info m", [](Patient &p) { p.config('m').failures[ConfigPart::Accounts] = {u"denied"_s}; }},
+    {"no-candidate critical m", [](Patient &p) { p.policy.promotionIgnoreHosts << QRegularExpression(u"."_s); }},
+    {"errant-transactions critical b", [](Patient &p) { p.is('b').gtidErrant = u"0-3-7"_s; }},
+    {"replication-account critical a", [](Patient &p) { p.config('a').users = {u"app"_s}; }},
+    {"accounts warning a", [](Patient &p) { p.config('a').users = {u"repl"_s}; }},
+    {"accounts warning a", [](Patient &p) { p.config('m').accounts = {u"app@%"_s}; p.config('a').accounts = {u"app@x"_s}; }},
+    {"replication-stopped warning a", [](Patient &p) { p.is('a').replication.sqlThread = ThreadState::Stopped; }},
+    {"semi-sync warning m", [](Patient &p) { p.is('m').semiSync.masterEnabled = false; }},
+    {"semi-sync warning ab", [](Patient &p) { p.is('m').semiSync.masterEnabled = p.is('a').semiSync.replicaStatus = p.is('b').semiSync.replicaStatus = false; }},
+    {"semi-sync critical m", [](Patient &p) { p.is('m').semiSync.masterStatus = false; }},
+    {"semi-sync-replicas warning b", [](Patient &p) { p.is('m').semiSync.clients = 1; p.is('b').semiSync.replicaEnabled = false; }},
+    {"semi-sync-replicas info m", [](Patient &p) { p.is('m').semiSync.waitForReplicaCount = 2; }},
+    {"semi-sync-replicas critical m", [](Patient &p) { p.is('m').semiSync.waitForReplicaCount = 3; p.is('m').semiSync.masterTimeoutMs = 1; }},
+    {"semi-sync-wait-point warning m", [](Patient &p) { p.is('m').semiSync.waitsAfterSync = false; }},
+    {"semi-sync-timeout warning m", [](Patient &p) { --p.is('m').semiSync.masterTimeoutMs; }},
+    {"semi-sync-plugin warning a", [](Patient &p) { p.is('a').semiSync.available = false; p.config('a').variables.remove(u"rpl_semi_sync_master_enabled"_s); }},
+    {"semi-sync-restart warning a", [](Patient &p) { p.config('a').variables[u"rpl_semi_sync_slave_enabled"_s].atStart = u"OFF"_s; }},
+    {"semi-sync-restart info a", [](Patient &p) { p.config('a').variables[u"rpl_semi_sync_master_timeout"_s].isSetAtRunTime = true; }},
+    {"semi-sync-stall warning a", [](Patient &p) { p.is('a').semiSync.masterEnabled = true; }},
+    {"read-only-restart warning m", [](Patient &p) { p.config('m').variables[u"read_only"_s].atStart = u"OFF"_s; }},
+    {"writable-replica warning a", [](Patient &p) { p.is('a').readOnly = false; }},
+    {"gtid warning a", [](Patient &p) { p.server('a').noGtid(4, 4); }},
+    {"binlog warning a", [](Patient &p) { p.is('a').logReplicaUpdates = false; }},
+    {"binlog-retention warning abm", [](Patient &p) { p.is('b').lagSeconds = 43'201; }},
+    {"binlog-retention critical abm", [](Patient &p) { p.is('b').replication.sqlDelay = 86'400; }},
+    {"binlog-readers warning m", [](Patient &p) { p.config('m').unidentifiedReaders = 1; }},
+    {"filters warning m", [](Patient &p) { p.config('m').binlogFilters = u"binlog_do_db=x"_s; }},
+    {"filters warning a", [](Patient &p) { p.is('a').replication.filters = u"Replicate_Do_DB=\"x\n"_s; }},
+    {"version warning b", [](Patient &p) { p.is('b').version = ServerVersion::parse(u"9.7.1"_s, u"MySQL"_s); }},
+    {"version info b", [](Patient &p) { p.is('b').version = ServerVersion::parse(u"8.4.9"_s, u"MySQL"_s); }},
+};
+// clang-format on
+
+} // namespace
+
+class TstDoctor : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void eachRuleFindsItsDefectAndNoOther()
+    {
+        QCOMPARE(outline(Patient().checks()), QString());
+        QStringList untested = doctorRuleNames();
+        for (const Defect &defect : kDefects) {
+            Patient p;
+            defect.cause(p);
+            QCOMPARE(outline(p.checks()), QString::fromLatin1(defect.results));
+            untested.removeAll(p.checks().value(0).rule);
+        }
+        QCOMPARE(untested, QStringList());
+    }
+
+    void theManualNamesEachRule()
+    {
+        QFile page(u"resources/docs/doctor.md"_s);
+        QVERIFY(page.open(QIODevice::ReadOnly));
+        const QString text = QString::fromUtf8(page.readAll());
+        for (const QString &name : doctorRuleNames())
+            QVERIFY2(text.contains(u'`' + name + u'`'), qPrintable(name));
+    }
+
+    void anyMixIsSortedSurvivesJsonAndCanBeSilenced()
+    {
+        QRandomGenerator random(42);
+        for (int round = 0; round < 300; ++round) {
+            Patient p;
+            for (int count = 0; count < 6; ++count)
+                kDefects[random.bounded(int(kDefects.size()))].cause(p);
+            const QList<Check> checks = p.checks();
+            QVERIFY(std::ranges::is_sorted(checks, {}, &Check::severity));
+            QVERIFY(std::ranges::none_of(checks, &QString::isEmpty, &Check::remedy));
+            QVERIFY(!checkLines(checks).join(u' ').contains(u'\n'));
+            JsonWriter out;
+            writeChecks(out, checks);
+            QVERIFY(readChecks(QJsonDocument::fromJson(out.result()).array()) == checks);
+            QList<Check> left = checks;
+            left.removeIf([](const Check &one) {
+                return doctorRuleNames().contains(one.rule) || one.consequence.startsWith(u"The rule");
+            });
+            QCOMPARE(outline(p.checks(doctorRuleNames())), outline(left));
+        }
+    }
+
+    void aLongerTimeoutDoesNotStallAReplica()
+    {
+        Patient p;
+        p.is('a').semiSync.masterEnabled = true;
+        p.is('a').semiSync.masterTimeoutMs = 1000;
+        QCOMPARE(p.checks().value(0).remedy,
+                 u"SET PERSIST rpl_semi_sync_master_enabled=OFF; SET PERSIST rpl_semi_sync_master_timeout=3600000;"_s);
+    }
+
+    void aServerThatIgnoresPersistedValuesGetsMyCnfLines()
+    {
+        Patient p;
+        p.set('a', "persisted_globals_load=OFF time_zone=+01:00");
+        QCOMPARE(p.checks().value(0).remedy, u"SET GLOBAL time_zone='+00:00'; -- my.cnf: default_time_zone='+00:00'"_s);
+    }
+
+    void remediesQuoteWhatServersSay()
+    {
+        Patient p;
+        p.set('m', "time_zone=x';\\");
+        QCOMPARE(p.checks().value(0).remedy, u"SET PERSIST time_zone='x'';\\\\';"_s);
+        p.is('a').key.host = u"a'$(b)"_s;
+        QCOMPARE(p.checks().last().remedy, u"baton doctor -i 'a'\\''$(b):3306'"_s);
+    }
+
+    void groupMembersGetOnlyTheirRules()
+    {
+        for (const bool isGalera : {false, true}) {
+            Patient p;
+            for (const char host : {'m', 'a', 'b'}) {
+                Instance &is = p.is(host);
+                is.replication = {};
+                is.semiSync = {};
+                is.readOnly = false;
+                is.group.name = u"g"_s;
+                is.group.memberState = u"ONLINE"_s;
+                is.group.isGalera = isGalera;
+                p.config(host).variables[u"read_only"_s].atStart = u"OFF"_s;
+            }
+            p.set('a', "sync_binlog=0 relay_log_recovery=OFF sql_mode=C");
+            QCOMPARE(outline(p.checks()),
+                     (isGalera ? QString() : u"sync-binlog warning a; "_s) + u"sql-mode warning a"_s);
+        }
+    }
+
+    void readinessSaysNothingTwice()
+    {
+        Rehearsal rehearsal;
+        rehearsal.servers[keyOf(u"m"_s)].startsWritable = true;
+        rehearsal.servers[keyOf(u"a"_s)].missingAccounts = {u"repl"_s};
+        rehearsal.servers[keyOf(u"a"_s)].reordering = u"replica_preserve_commit_order=OFF"_s;
+        const auto left = [&rehearsal](const Patient &p) {
+            GateContext context;
+            context.isLeader = true;
+            const auto readiness = readinessOf(p.fleet.cluster(), context, p.policy, at(0s), rehearsal);
+            return outline(withoutRepeats(p.checks(), readiness.value_or(Readiness())));
+        };
+        const QRegularExpression said(
+            u"^(no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only|version w)"_s);
+        for (const Defect &defect : kDefects) {
+            Patient p;
+            defect.cause(p);
+            const QString all = outline(p.checks());
+            QCOMPARE(left(p), all.contains(said) ? QString() : all);
+        }
+        Patient p;
+        p.policy.pseudoGtid.emplace();
+        for (const char host : {'a', 'b'}) {
+            p.server(host).noGtid(4, 4);
+            p.set(host, "slave_preserve_commit_order=OFF");
+        }
+        QCOMPARE(left(p), u"commit-order warning b; gtid info a; gtid info b"_s);
+    }
+};
+
+BATON_TEST(TstDoctor)
+#include "tst_doctor.moc"
