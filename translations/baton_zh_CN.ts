@@ -255,7 +255,7 @@
         <message numerus="yes">
             <source>%n not replicating</source>
             <translation>
-                <numerusform>%n 台复制已停止</numerusform>
+                <numerusform>%n 台复制中断</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -280,10 +280,6 @@
         <message>
             <source>New master</source>
             <translation>新主库</translation>
-        </message>
-        <message>
-            <source>no candidate</source>
-            <translation>无候选主库</translation>
         </message>
         <message>
             <source>Write outage</source>
@@ -356,6 +352,10 @@
         <message>
             <source>Recoveries</source>
             <translation>切换记录</translation>
+        </message>
+        <message>
+            <source>none</source>
+            <translation>无</translation>
         </message>
     </context>
     <context>
@@ -1755,7 +1755,7 @@
             <translation>方式：%1</translation>
         </message>
         <message>
-            <source>Not %1: %2</source>
+            <source>Not by %1: %2</source>
             <translation>未采用：%1（%2）</translation>
         </message>
         <message>
@@ -2847,10 +2847,6 @@
     <context>
         <name>SilencedPart</name>
         <message>
-            <source>Effects of this downtime</source>
-            <translation>维护窗口的影响</translation>
-        </message>
-        <message>
             <source>No current problem is silenced.</source>
             <translation>当前没有会被忽略的告警。</translation>
         </message>
@@ -2869,6 +2865,10 @@
         <message>
             <source>Baton does not fail over %1 during a downtime. If it fails, the cluster has no master until you intervene.</source>
             <translation>维护窗口期间，Baton 不对 %1 做故障切换：如果它宕机，在你处理之前集群没有主库。</translation>
+        </message>
+        <message>
+            <source>Suppressed during the downtime</source>
+            <translation>维护窗口期间屏蔽的告警和切换</translation>
         </message>
     </context>
     <context>

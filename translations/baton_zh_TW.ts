@@ -255,7 +255,7 @@
         <message numerus="yes">
             <source>%n not replicating</source>
             <translation>
-                <numerusform>%n 部複寫已停止</numerusform>
+                <numerusform>%n 部複寫中斷</numerusform>
             </translation>
         </message>
         <message numerus="yes">
@@ -280,10 +280,6 @@
         <message>
             <source>New master</source>
             <translation>新主節點</translation>
-        </message>
-        <message>
-            <source>no candidate</source>
-            <translation>無候選主節點</translation>
         </message>
         <message>
             <source>Write outage</source>
@@ -356,6 +352,10 @@
         <message>
             <source>Recoveries</source>
             <translation>切換紀錄</translation>
+        </message>
+        <message>
+            <source>none</source>
+            <translation>無</translation>
         </message>
     </context>
     <context>
@@ -1755,7 +1755,7 @@
             <translation>方式：%1</translation>
         </message>
         <message>
-            <source>Not %1: %2</source>
+            <source>Not by %1: %2</source>
             <translation>未採用：%1（%2）</translation>
         </message>
         <message>
@@ -2847,10 +2847,6 @@
     <context>
         <name>SilencedPart</name>
         <message>
-            <source>Effects of this downtime</source>
-            <translation>維護時段的影響</translation>
-        </message>
-        <message>
             <source>No current problem is silenced.</source>
             <translation>目前沒有會被忽略的警示。</translation>
         </message>
@@ -2869,6 +2865,10 @@
         <message>
             <source>Baton does not fail over %1 during a downtime. If it fails, the cluster has no master until you intervene.</source>
             <translation>維護時段期間，Baton 不對 %1 做容錯移轉：如果它當機，在你處理之前叢集沒有主節點。</translation>
+        </message>
+        <message>
+            <source>Suppressed during the downtime</source>
+            <translation>維護時段期間抑制的警示和切換</translation>
         </message>
     </context>
     <context>

@@ -73,7 +73,7 @@ Column {
         LinkRow {
             width: parent.width
             name: qsTr("New master")
-            value: readiness.told === null ? "" : readiness.told.ready ? readiness.told.successorTitle : qsTr("no candidate")
+            value: readiness.told === null ? "" : readiness.told.ready ? readiness.told.successorTitle : qsTr("none")
             key: readiness.told === null || !readiness.told.ready ? "" : readiness.told.successorKey
         }
         FactRow {

@@ -73,7 +73,7 @@ Rectangle {
         BText {
             width: parent.width
             text: [row.title, row.clusterAlias, Format.ago(row.sinceMs), row.code].concat(row.more).filter(part => part !== "").join(" · ")
-            cuts: true
+            wrapMode: Text.Wrap
             font.pixelSize: Theme.small
             color: Theme.color.muted
         }

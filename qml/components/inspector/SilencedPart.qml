@@ -13,7 +13,7 @@ Column {
     required property Downtiming downtiming
 
     spacing: Theme.gap
-    SectionTitle { width: parent.width; text: qsTr("Effects of this downtime") }
+    SectionTitle { width: parent.width; text: qsTr("Suppressed during the downtime") }
     Repeater {
         model: part.downtiming.recoveries
         delegate: MarkRow {

@@ -35,6 +35,6 @@ InspectorPart {
         visible: checks.change.method !== ""
         iconName: "link"
         text: qsTr("Method: %1").arg(Plans.methodName(checks.change.method))
-        note: checks.change.otherMethods.map(other => qsTr("Not %1: %2").arg(Plans.methodName(other.method)).arg(Phrases.said(other.why))).join("\n")
+        note: checks.change.otherMethods.map(other => qsTr("Not by %1: %2").arg(Plans.methodName(other.method)).arg(Phrases.said(other.why))).join("\n")
     }
 }

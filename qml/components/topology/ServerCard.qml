@@ -83,6 +83,7 @@ Rectangle {
         BText {
             id: line
             anchors { left: picture.right; leftMargin: picture.name === "" ? 0 : Theme.unit + 2; right: measure.left; rightMargin: Theme.unit; bottom: parent.bottom }
+            objectName: "cardState:" + card.node.key
             text: card.stateText
             cuts: true
             font.pixelSize: Theme.small
