@@ -126,7 +126,7 @@ private Q_SLOTS:
         QCOMPARE(m_fatal, u"db2:3306 has no log other.1"_s);
         QCOMPARE(run(u"correlate-binlog-pos -i db2 -d db2"_s), QString());
         QCOMPARE(run(u"correlate-binlog-pos -i db2 -d db1 -binlog nonsense"_s), QString());
-        QVERIFY2(m_fatal.contains(u"no binary log position"), qPrintable(m_fatal));
+        QVERIFY2(m_fatal.contains(u"not a binary log position"), qPrintable(m_fatal));
         m_servers[u"db2"_s].binlogFormat = u"STATEMENT"_s; // what it received is in the master's format
         QCOMPARE(run(u"correlate-binlog-pos -i db2 -d db1"_s), u"db1.1:304\n"_s);
     }

@@ -91,7 +91,7 @@ void TstSettings::keysMatchInAnyCaseAndTheLastWins()
     QCOMPARE(s.mySqlTopologyUser, QStringLiteral("u")); // null leaves it
     QVERIFY(s.isGiven(QStringLiteral("InstancePollSeconds")));
     QCOMPARE(s.warnings.size(), 1);
-    QVERIFY(s.warnings.first().contains(u"behind the closing '}' is ignored"));
+    QVERIFY(s.warnings.first().contains(u"after the closing '}' is ignored"));
 }
 
 void TstSettings::laterFilesWin()

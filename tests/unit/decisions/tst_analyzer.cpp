@@ -338,9 +338,9 @@ private Q_SLOTS:
         for (const Witness &witness : findings.first().evidence.witnesses)
             said << witness.key.host + u' ' + toString(witness.testimony) + u' ' + witness.said;
         QCOMPARE(said,
-                 (QStringList{QStringLiteral("m master-alive answers Baton"),
+                 (QStringList{QStringLiteral("m master-alive responds to Baton"),
                               QStringLiteral("r1 no-testimony IO thread stopped, SQL thread stopped"),
-                              QStringLiteral("r2 no-testimony receiver connecting, error 1236"),
+                              QStringLiteral("r2 no-testimony IO thread connecting, error 1236"),
                               QStringLiteral("r3 unreachable does not respond: error 2003"),
                               QStringLiteral("r4 excused in downtime (does not respond: error 2003)")}));
     }

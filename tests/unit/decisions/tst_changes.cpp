@@ -235,7 +235,7 @@ private Q_SLOTS:
         row("up to another place", "move-up a1 b",
             "move-up goes to m:3306, not to b:3306; for that: relocate -i a1:3306 -d b:3306", tidy);
         row("nobody, to a stranger", "relocate-replicas a1 x", "discover -i x:3306", tidy);
-        row("a bad pattern", "relocate-replicas a b /(/", "no regular expression", tidy);
+        row("a bad pattern", "relocate-replicas a b /(/", "not a regular expression", tidy);
         row("without a destination", "relocate a1", "needs a destination", tidy);
         row("not detached", "reattach-replica-master-host a1", "is not detached", tidy);
         row("a dead replica", "relocate a1 b", "a1:3306 does not respond: error 2003",

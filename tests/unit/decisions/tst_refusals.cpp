@@ -74,7 +74,7 @@ private Q_SLOTS:
         QCOMPARE(planned(fleet, {}, PlanPhase::Whole, b)->successor, keyOf(b));
         refuses(planned(fleet, {}, PlanPhase::Whole, c),
                 QStringLiteral("c:3306 cannot take over from m:3306: its promotion rule"));
-        refuses(planned(fleet, {}, PlanPhase::Whole, QStringLiteral("a1")), QStringLiteral("no direct replica"));
+        refuses(planned(fleet, {}, PlanPhase::Whole, QStringLiteral("a1")), QStringLiteral("not a direct replica"));
     }
 
     void vetoesComeBeforeAnythingIsTouched()

@@ -177,8 +177,8 @@ private Q_SLOTS:
             fleet.find(a).gtids(upTo(50), upTo(100)).with(stopByError);
         };
         for (const QString &command : {u"skip-query"_s, u"delay-replication"_s})
-            row(command, a, u"has received what it has not applied, and its master does not respond"_s,
-                cannotGetItAgain, u"0"_s);
+            row(command, a, u"has received what it has not applied, and its master is unreachable"_s, cannotGetItAgain,
+                u"0"_s);
         row(u"flush-binary-logs"_s, m, u"name that one or a later one"_s, nothing, u"mysql-bin.000012"_s);
         row(u"force-master-failover"_s, a, u"a:3306 is not the master of its cluster; to replace m:3306"_s, nothing);
         row(u"set-read-only"_s, m, u"does not respond"_s, [](FleetBuilder &fleet) { fleet.find(m).fails(); });

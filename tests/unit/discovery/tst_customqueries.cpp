@@ -176,9 +176,9 @@ private Q_SLOTS:
         QTest::addColumn<QString>("key");
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<QString>("says");
-        QTest::newRow("lag") << QStringLiteral("lag") << QByteArray("soon") << QStringLiteral("no number");
-        QTest::newRow("priority") << QStringLiteral("priority") << QByteArray("yes") << QStringLiteral("no number");
-        QTest::newRow("rule") << QStringLiteral("rule") << QByteArray("best") << QStringLiteral("no promotion rule");
+        QTest::newRow("lag") << QStringLiteral("lag") << QByteArray("soon") << QStringLiteral("not a number");
+        QTest::newRow("priority") << QStringLiteral("priority") << QByteArray("yes") << QStringLiteral("not a number");
+        QTest::newRow("rule") << QStringLiteral("rule") << QByteArray("best") << QStringLiteral("not a promotion rule");
         QTest::newRow("must") << QStringLiteral("rule") << QByteArray("must") << QStringLiteral("must cannot");
     }
     void answersThatMakeNoSenseAreTold()

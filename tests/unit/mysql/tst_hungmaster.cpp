@@ -18,7 +18,7 @@ private Q_SLOTS:
         QVERIFY(words.stopReplicationSoon().endsWith(QStringLiteral("END IF; STOP SLAVE; END")));
         for (const QString &text : {words.stopReceiverSoon(), words.stopReplicationSoon()}) {
             QVERIFY(text.startsWith(QStringLiteral("SET SESSION sql_mode = ''; BEGIN NOT ATOMIC ")));
-            QVERIFY(text.contains(QStringLiteral("KILL IO thread")));
+            QVERIFY(text.contains(QStringLiteral("KILL receiver")));
         }
         QCOMPARE(words.startReceiverBriefly(), words.startReceiver());
     }
