@@ -5,8 +5,8 @@
 #include <QHash>
 #include <QRegularExpression>
 #include <algorithm>
+#include <condition_variable>
 #include <iterator>
-#include <thread>
 
 namespace baton::test {
 
@@ -73,7 +73,7 @@ public:
         if (!answer.error && statements.startsWith(u"SELECT GET_LOCK('baton-promotion'"))
             takePromotionLock();
         if (!answer.error && statements.startsWith(u"SELECT RELEASE_LOCK('baton-promotion'"))
-            m_promotionLock.reset();
+            releasePromotionLock();
         return answer;
     }
     Status execute(const QString &statement) override
@@ -95,17 +95,24 @@ public:
 private:
     void takePromotionLock()
     {
-        for (Duration waited{}; waited < 3s; waited += 1ms) {
+        std::unique_lock lock(lockMutex);
+        lockReleased.wait_for(lock, 3s, [this] {
             m_fleet.with(m_key.host, [this](MemoryServer &server) {
                 if (server.promotionLock.expired())
                     server.promotionLock = m_promotionLock = std::make_shared<bool>();
             });
-            if (m_promotionLock)
-                return;
-            std::this_thread::sleep_for(1ms);
-        }
+            return m_promotionLock != nullptr;
+        });
+    }
+    void releasePromotionLock()
+    {
+        const std::lock_guard lock(lockMutex);
+        m_promotionLock = nullptr;
+        lockReleased.notify_all();
     }
 
+    static inline std::mutex lockMutex;
+    static inline std::condition_variable lockReleased;
     std::shared_ptr<void> m_promotionLock;
     MemoryFleet &m_fleet;
     const InstanceKey m_key;

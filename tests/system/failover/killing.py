@@ -44,9 +44,9 @@ class Failover(Scenario):
         self.wait(lambda: not servers.writeable(old), 20, "the old master is made read-only")
         line = self.wait(told, 10, "the recovery's steps tell of the old master")
         extra = len(servers.rows_of(old) - servers.rows_of(successor))
-        said = re.search(r"it has (nothing|\d+ transactions?)", line)
+        said = re.search(r"it has (no errant|\d+ transactions?)", line)
         self.assertIsNotNone(said, line)
-        self.assertEqual(0 if said[1] == "nothing" else int(said[1].split()[0]), extra, line)
+        self.assertEqual(0 if said[1] == "no errant" else int(said[1].split()[0]), extra, line)
         return line
 
 

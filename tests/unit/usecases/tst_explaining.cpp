@@ -95,7 +95,7 @@ private Q_SLOTS:
              text("rebuild -i db2:3302")});
         row("stopped by somebody", State::Stopped, State::Stopped, "", "", {text("start-replica -i db2:3302")});
         row("the logs are gone", State::Stopped, State::Running, "Got fatal error 1236 from master", "",
-            {text("rebuild -i db2:3302 copies")});
+            {text("rebuild -i db2:3302 clones")});
         row("it is kept out", State::Other, State::Running, "Access denied for user 'repl'", "",
             {text("receives nothing from db1:3301: Access denied"), text("tries again")});
     }
