@@ -163,10 +163,24 @@ private:
         }
     }
 
+    /// Then commits can hold the binlog's lock: on MariaDB always, on MySQL during a rotation. The last probe may be too old to show it.
+    bool lacksSemiSyncReplicas()
+    {
+        SemiSync now = m_instance.semiSync;
+        if (now.masterEnabled && !m_lost) {
+            const ResultSet status =
+                m_session.ask(u"SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_%_clients'"_s).sets.value(0);
+            const auto clients = status.named("Rpl_semi_sync_master_clients");
+            now.clients =
+                (clients ? clients : status.named("Rpl_semi_sync_source_clients")).value_or(QByteArrayView()).toInt();
+        }
+        return now.lacksReplicas();
+    }
+
     void readBinlogFilters()
     {
         const QString own = QString::fromLatin1(dialectFor(m_instance.version).binlogStatus);
-        if (own.isEmpty() && m_instance.semiSync.lacksReplicas()) { // see Dialect::binlogStatus
+        if (lacksSemiSyncReplicas()) {
             m_config.failures.insert(ConfigPart::BinlogFilters,
                                      {u"commits wait for semi-sync, which blocks SHOW MASTER STATUS"_s});
             return;
