@@ -64,7 +64,7 @@ class ByHand(Returning):
         self.sb.fault("n1", "start")
         self.wait(lambda: not servers.writeable(self.sb.master), 20, "it is read-only")
         plan = self.command("rejoin", "-i", self.address("n1"), "-dry-run")
-        self.assertIn(f"Let {self.address('n1')} follow {successor.address}", plan)
+        self.assertIn(f"Rejoin {self.address('n1')} as a replica of {successor.address}", plan)
         self.assertIsNone(servers.source_of(self.sb.master))
         self.assertEqual(self.command("rejoin", "-i", self.address("n1")).strip(), f"{self.address('n1')}<{successor.address}")
         self.assert_follows(successor)
