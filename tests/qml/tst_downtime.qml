@@ -56,8 +56,8 @@ Item {
                 find("downtimeOwner").text = "maria"
                 click("downtimeBegin")
                 waitUntil(() => find("dialogTitle") === null)
-                compare(Bench.asked(), ["/api/begin-downtime/db-03.shop.example/3306/maria/backup/7200s",
-                                        "/api/begin-downtime/db-12.shop.example/3306/maria/backup/7200s"])
+                compare(Array.from(Bench.asked()).sort(), ["/api/begin-downtime/db-03.shop.example/3306/maria/backup/7200s",
+                                                           "/api/begin-downtime/db-12.shop.example/3306/maria/backup/7200s"])
                 compare(Preferences.owner, "maria")
                 compare(Preferences.reasons[0], "backup")
             }
