@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/core/serverconnection.h"
 
+#include <QDir>
+#include <QLibraryInfo>
 #include <QSqlDriver>
 #include <QSqlError>
 #include <QSqlQuery>
@@ -40,6 +42,13 @@ constexpr unsigned kPluginInterface = 0x0100;
 thread_local const ServerLogin *t_login = nullptr; ///< of the connection that this thread is making
 thread_local bool t_hasLoggedIn = false;           ///< it has logged in, and the driver is still opening it
 
+/// The self-contained archive has the connector's authentication plugins among Qt's. Empty in other installations.
+QByteArray bundledPluginFolder()
+{
+    const QDir folder(QLibraryInfo::path(QLibraryInfo::PluginsPath) + QStringLiteral("/mariadb"));
+    return folder.exists() ? QFile::encodeName(folder.absolutePath()) : QByteArray();
+}
+
 void setOptions(MYSQL *mysql, const ServerLogin &login)
 {
     const auto connectTimeout = unsigned(login.connectTimeoutSeconds);
@@ -48,6 +57,9 @@ void setOptions(MYSQL *mysql, const ServerLogin &login)
     mysql_options(mysql, MYSQL_OPT_READ_TIMEOUT, &timeout);
     mysql_options(mysql, MYSQL_OPT_WRITE_TIMEOUT, &timeout);
     mysql_options(mysql, MYSQL_SET_CHARSET_NAME, "utf8mb4");
+    static const QByteArray plugins = bundledPluginFolder();
+    if (!plugins.isEmpty())
+        mysql_options(mysql, MYSQL_PLUGIN_DIR, plugins.constData());
     setSecurity(mysql, login.tls);
 }
 

@@ -9,6 +9,7 @@
 #include <QFile>
 #include <QSslCertificate>
 #include <mysql.h>
+#include <openssl/x509.h>
 
 namespace baton {
 
@@ -76,6 +77,20 @@ Status checkValidity(const ServerTls &tls)
                      .arg(tls.keys, tls.certificate, utcText(own.first().expiryDate()))};
 }
 
+QString authoritiesFile(const ServerTls &tls)
+{
+    if (!tls.authorities.isEmpty() || qEnvironmentVariableIsSet(X509_get_default_cert_file_env())
+        || qEnvironmentVariableIsSet(X509_get_default_cert_dir_env())
+        || QFile::exists(QFile::decodeName(X509_get_default_cert_dir())))
+        return tls.authorities;
+    for (const char *bundle : {"/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt",
+                               "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", "/etc/ssl/ca-bundle.pem"}) {
+        if (QFile::exists(QLatin1String(bundle)))
+            return QLatin1String(bundle);
+    }
+    return {};
+}
+
 void setSecurity(MYSQL *mysql, const ServerTls *tls)
 {
     const unsigned protocol = MYSQL_PROTOCOL_TCP; // `localhost` too
@@ -95,7 +110,7 @@ void setSecurity(MYSQL *mysql, const ServerTls *tls)
     if (!tls->passphrase.isEmpty())
         mysql_options(mysql, MARIADB_OPT_TLS_PASSPHRASE, tls->passphrase.toUtf8().constData());
     if (tls->verify) // with an authority the connector checks the chain, whatever the option above says
-        setFile(mysql, MYSQL_OPT_SSL_CA, tls->authorities);
+        setFile(mysql, MYSQL_OPT_SSL_CA, authoritiesFile(*tls));
 }
 
 } // namespace baton

@@ -28,6 +28,10 @@ Status checkFiles(const ServerTls &tls);
 /// An error with the date when our own certificate has expired.
 Status checkValidity(const ServerTls &tls);
 
+/// The CA file to verify against: the configured one, or else the host's bundle if OpenSSL would not find it, as in the self-contained
+/// archive on another distribution. Empty for OpenSSL's defaults.
+QString authoritiesFile(const ServerTls &tls);
+
 /// Sets options before a connection is made: TCP, TLS as in `tls` (none if null), and no LOAD DATA LOCAL, with which a server could read
 /// our files. The connector verifies certificate and name before it sends the user's name and password.
 void setSecurity(st_mysql *mysql, const ServerTls *tls);

@@ -132,10 +132,11 @@ Context context(const ServerTls &tls)
     SSL_CTX_set_options(made.get(), SSL_OP_LEGACY_SERVER_CONNECT);
     SSL_CTX_set_cipher_list(made.get(), "DEFAULT:!kDHE:@SECLEVEL=0");
     SSL_CTX_set_verify(made.get(), SSL_VERIFY_NONE, nullptr);
-    if (tls.authorities.isEmpty())
+    const QString authorities = authoritiesFile(tls);
+    if (authorities.isEmpty())
         SSL_CTX_set_default_verify_paths(made.get());
     else
-        SSL_CTX_load_verify_locations(made.get(), QFile::encodeName(tls.authorities).constData(), nullptr);
+        SSL_CTX_load_verify_locations(made.get(), QFile::encodeName(authorities).constData(), nullptr);
     return made;
 }
 
