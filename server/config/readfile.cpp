@@ -140,7 +140,9 @@ void setRow(Draft &draft, const SettingRow &row, const QString &spelling, const 
 {
     const QString name = row.name();
     const Draft::Origin before = draft.origin.value(name);
-    const bool again = draft.settings.isGiven(name) && before.spelling.compare(spelling, Qt::CaseInsensitive) != 0;
+    const bool isFromVariable = node.line == 0; // it overrides another form of the key, instead of conflicting with it
+    const bool again =
+        !isFromVariable && draft.settings.isGiven(name) && before.spelling.compare(spelling, Qt::CaseInsensitive) != 0;
     const std::optional<Settings> old = again ? std::optional(draft.settings) : std::nullopt;
     draft.origin.insert(name, {placeOf(draft, node), spelling});
     const bool scalar = row.member.index() < 3;
@@ -151,6 +153,8 @@ void setRow(Draft &draft, const SettingRow &row, const QString &spelling, const 
     if (holdsNull(node))
         draft.warn(name, QStringLiteral("null is left out"));
     draft.settings.given.insert(name);
+    if (isFromVariable)
+        draft.verbatim.insert(name);
     if (again && std::visit([&](auto member) { return (*old).*member != draft.settings.*member; }, row.member))
         draft.problem(name,
                       QStringLiteral("%1 is %2 here, but %3 is %4 at %5; they are one setting, keep one")

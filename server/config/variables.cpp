@@ -45,6 +45,16 @@ Result<QString> valueInFile(const QString &path)
     return text;
 }
 
+/// Line 0 marks a value as coming from a variable.
+void clearLines(JsonNode &node)
+{
+    node.line = 0;
+    for (JsonNode &item : node.items)
+        clearLines(item);
+    for (auto &member : node.members)
+        clearLines(member.second);
+}
+
 /// The text as the key's type if it has that form, else as a string, which setKey() then reports. `row` is null for kAccountsKey.
 Result<JsonNode> variableNode(const SettingRow *row, const QString &text)
 {
@@ -84,7 +94,7 @@ Result<JsonNode> variableNode(const SettingRow *row, const QString &text)
                      isList ? uR"(expected a JSON array, such as ["a", "b"], or one value without a comma)"_s
                             : u"expected JSON, as in the configuration file"_s};
     node = wrapped->items.first();
-    node.line = 0;
+    clearLines(node);
     return node;
 }
 
@@ -96,8 +106,6 @@ Status applyVariable(Draft &draft, const QString &key, const QString &value, boo
         return Done{};
     }
     BATON_TRY(node, variableNode(findSetting(key), text));
-    draft.settings.given.remove(key); // overrides the short form too, instead of conflicting with it
-    draft.verbatim.insert(key);
     setKey(draft, key, node);
     return Done{};
 }

@@ -17,6 +17,7 @@ private Q_SLOTS:
     void everyKeyIsReachable();
     void eachTypeIsRead();
     void aVariableOverridesTheFile();
+    void aListOfAccountsOverridesTheLongKeys();
     void aPasswordIsTakenVerbatim();
     void aSecretFileMayEndWithANewline();
     void badValuesAreRefused_data();
@@ -72,6 +73,16 @@ void TstVariables::aVariableOverridesTheFile()
     const Settings settings = files.good("{\"db\": {\"host\": \"old\", \"database\": \"kept\"}}");
     QCOMPARE(settings.mySqlOrchestratorHost, u"new"_s);
     QCOMPARE(settings.mySqlOrchestratorDatabase, u"kept"_s);
+}
+
+void TstVariables::aListOfAccountsOverridesTheLongKeys()
+{
+    Files files;
+    files.environment.insert(u"BATON_MYSQL_TOPOLOGY_CREDENTIALS"_s,
+                             u"[{\"user\": \"new\", \"password\": \"${HOME}\"}]"_s);
+    const Settings settings = files.good("{\"MySQLTopologyUser\": \"old\", \"MySQLTopologyPassword\": \"old\"}");
+    QCOMPARE(settings.mySqlTopologyUser, u"new"_s);
+    QCOMPARE(settings.mySqlTopologyPassword, u"${HOME}"_s);
 }
 
 void TstVariables::aPasswordIsTakenVerbatim()
