@@ -30,7 +30,10 @@ build() {
   local preset=$1
   local folder=build/$preset targets=() lock
   shift
-  case $preset in dev | minimal | release | asan | tsan | fuzz) ;; *) die "there is no preset '$preset': dev, minimal, release, asan, tsan or fuzz" ;; esac
+  case $preset in
+    dev | minimal | release | server | asan | tsan | fuzz) ;;
+    *) die "there is no preset '$preset': dev, minimal, release, server, asan, tsan or fuzz" ;;
+  esac
   [ $# -eq 0 ] || targets=(--target "$@")
   mkdir -p build
   exec {lock}>"$folder.lock"

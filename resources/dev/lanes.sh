@@ -9,7 +9,7 @@
 lanes_quick="lint unit contract compat qml packages"
 lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install image"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -221,6 +221,7 @@ lane_web() { python_lane web; }
 # What is in the packages does not depend on how it was optimised.
 lane_packages() { counted packages_of dev; }
 lane_install() { install_lane; }
+lane_image() { image_lane; }
 lane_chaos() {
   if ! unshare --user --map-root-user --net true 2>/dev/null && ! unshare --net true 2>/dev/null; then
     why='network namespaces cannot be made here: needs root, or unprivileged user namespaces'

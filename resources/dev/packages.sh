@@ -21,8 +21,9 @@ packages_lint="python3 python3-pymysql python3-jsonschema git clang-format shell
 packages_javascript="nodejs node-typescript"
 packages_browser="chromium chromium-driver python3-selenium fonts-noto-cjk"
 packages_tidy="clang-tidy"
-packages_package="dpkg-dev file logrotate zsh"
-packages_root="mmdebstrap"
+packages_package="dpkg-dev file logrotate zsh rpm"
+packages_root="mmdebstrap debian-archive-keyring"
+packages_image="buildah docker-compose python3-yaml"
 packages_clang="clang libclang-rt-dev lld"
 
 why_of() {
@@ -37,8 +38,9 @@ why_of() {
     npm) echo "to fetch eslint or MySQL 5.6" ;;
     javascript) echo "to check and test the web page's JavaScript" ;;
     browser) echo "to test the web page in a browser" ;;
-    package) echo "to make Debian packages" ;;
+    package) echo "to make Debian packages and the RPM" ;;
     root) echo "to try the packages on a bare Debian" ;;
+    image) echo "to build the container image, and to read the Compose file" ;;
     clang) echo "to build with sanitizers, and to make up input for what reads foreign text" ;;
     lint | tidy) echo "to check and format the sources" ;;
   esac

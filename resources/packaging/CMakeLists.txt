@@ -26,6 +26,10 @@ add_custom_command(OUTPUT ${from_help} COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/fr
   COMMENT "Generating completion, and the pages for orchestrator's names" VERBATIM)
 add_custom_target(manuals ALL DEPENDS ${manuals} ${from_help})
 
+# For archive.sh. Only built on request, because not every distribution installs a static C library.
+add_executable(baton-launcher EXCLUDE_FROM_ALL launcher.c)
+target_link_options(baton-launcher PRIVATE -static)
+
 set(state ${CMAKE_INSTALL_FULL_LOCALSTATEDIR}/lib/baton)
 set(logs ${CMAKE_INSTALL_FULL_LOCALSTATEDIR}/log/baton)
 configure_file(logrotate.in logrotate @ONLY)

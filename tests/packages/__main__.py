@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`python3 -m packages FOLDER [--then FOLDER] [--baton BIN]`: the packages in a folder.
 
-Looks into them. With --then, installs them on a bare Debian instead, and upgrades to those of the other folder.
+Looks into them. With --then, installs them on a bare Debian instead, upgrades to those of the other folder,
+and tries that folder's archive and RPM.
 Exit code 69 when a bare Debian cannot be had.
 """
 
@@ -14,7 +15,7 @@ import unittest
 
 from sandbox import CannotBeHad
 
-from . import contents, installing, using
+from . import contents, installing, portable, selfcontained, using
 
 
 def main() -> int:
@@ -25,6 +26,7 @@ def main() -> int:
     options = parser.parse_args()
     module = installing if options.then else contents
     module.OPTIONS.folder, module.OPTIONS.then, module.OPTIONS.baton = options.folder, options.then, options.baton
+    portable.OPTIONS.then = options.then
     try:
         if options.then:
             installing.check()
@@ -32,8 +34,8 @@ def main() -> int:
         print(error)
         return error.exit_code
     tests = unittest.defaultTestLoader.loadTestsFromModule(module)
-    if not options.then:
-        tests.addTests(unittest.defaultTestLoader.loadTestsFromModule(using))
+    for more in [portable] if options.then else [using, selfcontained]:
+        tests.addTests(unittest.defaultTestLoader.loadTestsFromModule(more))
     result = unittest.TextTestRunner(stream=sys.stdout, verbosity=2).run(tests)
     failed = len(result.failures) + len(result.errors)
     print(f"{result.testsRun - failed} passed, {failed} failed")

@@ -45,7 +45,7 @@ class Installing(unittest.TestCase):
     def test_a_bare_debian_gets_baton_watches_failovers_through_an_upgrade_and_gets_rid_of_it(self):
         self.starts_as_shipped()
         self.reads_its_configuration_again()
-        first = self.fails_over("n1")
+        first = self.fails_over("n1", 4)
         self.tells_others_that_they_may_not()
         self.shows_the_console()
         self.service.stop()
@@ -54,6 +54,8 @@ class Installing(unittest.TestCase):
         self.assertEqual(self.root.path(CONFIG).read_text(encoding="utf-8"), told, "an upgrade changed the configuration")
         self.service.start()
         self.assertEqual([one["UID"] for one in self.service.recoveries()], [first["UID"]], "an upgrade lost what was known")
+        self.root.path(HOOK).unlink()
+        self.fails_over("{Hostname}:{Port}".format(**first["SuccessorKey"]), 3)
         self.service.stop()
         self.goes()
         self.comes_beside_orchestrator()
@@ -87,9 +89,9 @@ class Installing(unittest.TestCase):
         process.send(self.service.pid, "/usr/bin/baton", signal.SIGHUP)
         self.service.wait_for(lambda: "MySQLTopologyUser" in self.service.log_text(), 10, "it does not read its configuration")
 
-    def fails_over(self, master: str) -> dict:
+    def fails_over(self, master: str, servers: int) -> dict:
         self.service.discover(master)
-        self.service.wait_discovered(master, 4)
+        self.service.wait_discovered(master, servers)
         self.sb.fault(master, "kill9")
         recovery = self.service.wait_recovered(master)
         self.assertTrue(recovery["IsSuccessful"], recovery)

@@ -9,12 +9,13 @@ import pathlib
 import platform
 import shutil
 import subprocess
+from collections.abc import Sequence
 
 from harness import Baton
 from sandbox import CannotBeHad, SandboxError
 from sandbox.fetch_debian import debian_mirror
 
-PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"  # systemd's own
+PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"  # systemd's own
 
 
 def check() -> None:
@@ -27,22 +28,26 @@ def check() -> None:
 
 
 class Root:
-    """A minimal Debian of this machine's release with these packages installed by its own apt, from where this machine's apt has its packages."""
+    """A minimal Debian from this machine's mirror, by default of its release.
 
-    def __init__(self, folder: pathlib.Path, packages: list[pathlib.Path]) -> None:
+    packages: files that its own apt installs. include: names of more Debian packages. options: more of mmdebstrap's.
+    """
+
+    def __init__(self, folder: pathlib.Path, packages: list[pathlib.Path], release: str = "", include: Sequence[str] = (),
+                 options: Sequence[str] = ()) -> None:
         self.folder = folder
         # How to fetch is this machine's matter: proxies, and mirrors that stand still.
-        fetching = [line for line in _run(["apt-config", "dump"]).splitlines()
+        fetching = [line for line in run(["apt-config", "dump"]).splitlines()
                     if line.startswith("Acquire::") and not line.startswith(("Acquire::IndexTargets", "Acquire::Languages"))]
         files = " ".join(f"/srv/{path.name}" for path in packages)
-        _run(["mmdebstrap", "--variant=minbase", *(f"--aptopt={line}" for line in fetching),
-              f"--customize-hook=copy-in {' '.join(map(str, packages))} /srv",
-              f'--customize-hook=chroot "$1" apt-get install --yes --no-install-recommends {files}',
-              platform.freedesktop_os_release()["VERSION_CODENAME"], str(folder), debian_mirror()])
+        hooks = [f"--customize-hook=copy-in {' '.join(map(str, packages))} /srv",
+                 f'--customize-hook=chroot "$1" apt-get install --yes --no-install-recommends {files}'] if packages else []
+        run(["mmdebstrap", "--variant=minbase", *(f"--aptopt={line}" for line in fetching), *(f"--include={name}" for name in include),
+             *options, *hooks, release or platform.freedesktop_os_release()["VERSION_CODENAME"], str(folder), debian_mirror()])
 
     def run(self, *argv: str, **environment: str) -> str:
         """The output of a command that root runs in there; raises when it fails."""
-        return _run(self.command_line(list(argv), **environment))
+        return run(self.command_line(list(argv), **environment))
 
     def command_line(self, argv: list[str], **environment: str) -> list[str]:
         """The command line that runs a command in there, with nothing of this process's environment."""
@@ -54,6 +59,13 @@ class Root:
 
     def exists(self, name: str) -> bool:
         return os.path.lexists(self.path(name))
+
+    def unit(self, name: str) -> configparser.SectionProxy:
+        """The [Service] section of a systemd unit."""
+        parser = configparser.ConfigParser(interpolation=None)
+        parser.optionxform = str
+        parser.read(self.path(name), encoding="utf-8")
+        return parser["Service"]
 
 
 class Service(Baton):
@@ -73,10 +85,7 @@ class Service(Baton):
         return self.config
 
     def command_line(self, arguments: list[str]) -> list[str]:
-        parser = configparser.ConfigParser(interpolation=None)
-        parser.optionxform = str
-        parser.read(self.root.path("/usr/lib/systemd/system/baton.service"), encoding="utf-8")
-        unit = parser["Service"]
+        unit = self.root.unit("/usr/lib/systemd/system/baton.service")
         return ["chroot", f"--userspec={unit['User']}:{unit['Group']}", str(self.root.folder),
                 "env", "-i", f"--chdir={unit['WorkingDirectory']}", f"PATH={PATH}", f"HOME={unit['WorkingDirectory']}",
                 *unit["ExecStart"].split(), *arguments]
@@ -86,7 +95,7 @@ class Service(Baton):
         return "/usr/bin/baton"
 
 
-def _run(argv: list[str]) -> str:
+def run(argv: list[str]) -> str:
     done = subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
     if done.returncode:
         raise SandboxError(f"{' '.join(argv)}: exit code {done.returncode}\n" + "\n".join((done.stdout + done.stderr).splitlines()[-30:]))

@@ -1,0 +1,40 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Baton's server and client. In the top directory of the repository:
+#   docker build -f resources/container/Dockerfile -t baton .
+ARG BASE=debian:12-slim
+
+FROM ${BASE} AS build
+WORKDIR /src
+COPY . .
+RUN ./dev package --archive \
+ && mkdir /baton \
+ && tar -xzf build/packages/server/*.tar.gz -C /baton --strip-components=1 \
+ && rm -r /baton/etc /baton/lib/systemd
+
+FROM ${BASE}
+# tini reaps what hooks leave behind. curl and jq serve the health check, hooks and the scripts of Kubernetes operators.
+# The paths with "orchestrator" are those of its own image.
+RUN apt-get update \
+ && apt-get install --yes --no-install-recommends ca-certificates curl jq tini \
+ && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin \
+ && useradd --uid 1001 --user-group --home-dir /var/lib/baton --no-create-home baton \
+ && install -d -o baton -g root -m 0770 /var/lib/baton \
+ && ln -s baton /var/lib/orchestrator \
+ && mkdir /etc/orchestrator /usr/local/orchestrator \
+ && ln -s /etc/orchestrator /usr/local/orchestrator/conf \
+ && ln -s /usr/bin/baton /usr/local/orchestrator/orchestrator \
+ && echo '{"ListenAddress": ":3000", "RaftDataDir": "/var/lib/baton"}' >/etc/orchestrator.conf.json
+COPY --from=build /baton /usr
+COPY resources/container/baton-health /usr/bin/
+
+# The default SQLite backend is in $XDG_DATA_HOME/baton.
+ENV XDG_DATA_HOME=/var/lib
+USER 1001
+WORKDIR /usr/local/orchestrator
+VOLUME /var/lib/baton
+EXPOSE 3000 10008
+HEALTHCHECK --interval=10s --timeout=10s --start-period=30s CMD ["baton-health"]
+ENTRYPOINT ["tini", "-s", "--"]
+CMD ["baton", "http"]

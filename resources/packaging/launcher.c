@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// bin/baton of the self-contained archive. It is linked statically, and runs the real program with the bundled dynamic loader and
+// libraries. Nothing is passed through the environment, because hooks inherit that and must use the host's libraries.
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { CannotRun = 127, LoaderArguments = 6, PathSize = PATH_MAX + 32 };
+
+static int fail(const char *path, const char *remedy)
+{
+    (void)fprintf(stderr, "baton: %s: %s. %s\n", path, strerror(errno), remedy);
+    return CannotRun;
+}
+
+int main(int argc, char **argv)
+{
+    char prefix[PATH_MAX];
+    if (!realpath("/proc/self/exe", prefix))
+        return fail("/proc/self/exe", "Mount /proc.");
+    for (int level = 0; level < 2; ++level) {
+        char *slash = strrchr(prefix, '/');
+        if (slash)
+            *slash = '\0';
+    }
+    char libraries[PathSize];
+    char loader[PathSize];
+    char program[PathSize];
+    (void)snprintf(libraries, sizeof libraries, "%s/lib/baton", prefix);
+    // The kernel names the process after the loader's file, so that is called baton.
+    (void)snprintf(loader, sizeof loader, "%s/lib/baton/baton", prefix);
+    (void)snprintf(program, sizeof program, "%s/lib/baton/baton.bin", prefix);
+
+    // The loader would split the path at these characters, or expand it, and then use the host's libraries.
+    if (strpbrk(libraries, ":;$")) {
+        errno = EINVAL;
+        return fail(libraries, "Move Baton to a directory without ':', ';' and '$' in its path.");
+    }
+    char **arguments = calloc((size_t)argc + LoaderArguments + 1, sizeof *arguments);
+    if (!arguments)
+        return fail(loader, "Free some memory.");
+    // The program is the client if it is called orchestrator-client, so it gets the name that the launcher was called by.
+    char *const first[LoaderArguments] = {loader, "--library-path", libraries, "--argv0", argv[0], program};
+    memcpy(arguments, first, sizeof first);
+    for (int i = 1; i < argc; ++i)
+        arguments[LoaderArguments + i - 1] = argv[i];
+    execv(loader, arguments);
+    const int status = fail(loader, "Keep bin and lib of the archive together; link to bin/baton instead of copying it.");
+    free(arguments);
+    return status;
+}
