@@ -77,11 +77,14 @@ class Marking(Scenario):
         self.assertNotIn(self.row("n3")[1], keys)
 
     def test_a_downtime_of_a_recovery_ends_when_the_server_replicates_again(self):
+        self.sb.node("n2").sql(f"STOP {self.kind.replica_word}")
+        self.wait(lambda: not self.instance("n2")["ReplicationSQLThreadRuning"], 25, "n2 is seen to be stopped")
         self.store("INSERT INTO database_instance_downtime (hostname, port, downtime_active, begin_timestamp, end_timestamp, "
-                   "owner, reason) VALUES (?, ?, 1, datetime('now', '-50 seconds'), datetime('now', '+1 hour'), 'orchestrator', "
+                   "owner, reason) VALUES (?, ?, 1, datetime('now', '-70 seconds'), datetime('now', '+1 hour'), 'orchestrator', "
                    "'lost-in-recovery')", *self.row("n2"))
         self.wait(lambda: self.instance("n2")["IsDowntimed"], 2, "n2 counts as lost")
         self.wait_printed(self.sb.node("n2").address, "which-lost-in-recovery")
+        self.sb.node("n2").sql(f"START {self.kind.replica_word}")
         self.wait(lambda: not self.instance("n2")["IsDowntimed"], 25, "n2 replicates, so that it is lost no more")
         lines = [line for line in self.baton.get("audit") if line["AuditType"] == "end-downtime"]
         self.assertEqual(len(lines), 1, json.dumps(lines))
