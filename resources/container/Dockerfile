@@ -6,12 +6,15 @@
 ARG BASE=debian:12-slim
 
 FROM ${BASE} AS build
+# For libraft, if bookworm-backports is not on the base image's mirror.
+ARG BATON_DEBIAN_MIRROR
 WORKDIR /src
 COPY . .
 RUN ./dev package --archive \
  && mkdir /baton \
  && tar -xzf build/packages/server/*.tar.gz -C /baton --strip-components=1 \
- && rm -r /baton/etc /baton/lib/systemd
+ && rm -r /baton/etc /baton/lib/systemd \
+ && install -m 755 resources/container/baton-health /baton/bin
 
 FROM ${BASE}
 # tini reaps what hooks leave behind. curl and jq serve the health check, hooks and the scripts of Kubernetes operators.
@@ -19,21 +22,20 @@ FROM ${BASE}
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends ca-certificates curl jq tini \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin \
- && useradd --uid 1001 --user-group --home-dir /var/lib/baton --no-create-home baton \
- && install -d -o baton -g root -m 0770 /var/lib/baton \
- && ln -s baton /var/lib/orchestrator \
+ && useradd --uid 1001 --user-group --home-dir /var/lib/orchestrator --no-create-home baton \
+ && install -d -o baton -g root -m 0770 /var/lib/orchestrator \
+ && ln -s orchestrator /var/lib/baton \
  && mkdir /etc/orchestrator /usr/local/orchestrator \
  && ln -s /etc/orchestrator /usr/local/orchestrator/conf \
  && ln -s /usr/bin/baton /usr/local/orchestrator/orchestrator \
- && echo '{"ListenAddress": ":3000", "RaftDataDir": "/var/lib/baton"}' >/etc/orchestrator.conf.json
+ && echo '{"ListenAddress": ":3000", "RaftDataDir": "/var/lib/orchestrator"}' >/etc/orchestrator.conf.json
 COPY --from=build /baton /usr
-COPY resources/container/baton-health /usr/bin/
 
 # The default SQLite backend is in $XDG_DATA_HOME/baton.
 ENV XDG_DATA_HOME=/var/lib
 USER 1001
 WORKDIR /usr/local/orchestrator
-VOLUME /var/lib/baton
+VOLUME /var/lib/orchestrator
 EXPOSE 3000 10008
 HEALTHCHECK --interval=10s --timeout=10s --start-period=30s CMD ["baton-health"]
 ENTRYPOINT ["tini", "-s", "--"]

@@ -31,6 +31,7 @@ services:
   baton:
     build: {context: ../.., dockerfile: resources/container/Dockerfile}
     hostname: baton
+    stop_grace_period: 90s
     ports: ["127.0.0.1:3000:3000"]
     environment:
       BATON_MYSQL_TOPOLOGY_USER: baton

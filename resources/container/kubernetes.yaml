@@ -114,7 +114,7 @@ spec:
             capabilities: {drop: [ALL]}
             seccompProfile: {type: RuntimeDefault}
           volumeMounts:
-            - {name: data, mountPath: /var/lib/baton}
+            - {name: data, mountPath: /var/lib/orchestrator}
             - {name: config, mountPath: /etc/orchestrator, readOnly: true}
             - {name: secrets, mountPath: /etc/baton-secrets, readOnly: true}
             - {name: tmp, mountPath: /tmp}

@@ -76,7 +76,7 @@ class Alone(unittest.TestCase):
     def test_it_is_small_unprivileged_and_has_one_volume(self):
         print(f"{image().size / 1e6:.0f} MB ", end="")
         self.assertLessEqual(image().size, 200_000_000)
-        self.assertEqual((image().config["User"], list(image().config["Volumes"])), ("1001", ["/var/lib/baton"]))
+        self.assertEqual((image().config["User"], list(image().config["Volumes"])), ("1001", ["/var/lib/orchestrator"]))
 
     def test_it_starts_without_configuration_logs_to_its_output_and_stops_on_sigterm(self):
         site = Site(self, ["baton"])
