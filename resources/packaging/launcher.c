@@ -31,10 +31,10 @@ int main(int argc, char **argv)
     char libraries[PathSize];
     char loader[PathSize];
     char program[PathSize];
-    (void)snprintf(libraries, sizeof libraries, "%s/lib/baton", prefix);
+    stpcpy(stpcpy(libraries, prefix), "/lib/baton");
     // The kernel names the process after the loader's file, so that is called baton.
-    (void)snprintf(loader, sizeof loader, "%s/lib/baton/baton", prefix);
-    (void)snprintf(program, sizeof program, "%s/lib/baton/baton.bin", prefix);
+    stpcpy(stpcpy(loader, libraries), "/baton");
+    stpcpy(stpcpy(program, libraries), "/baton.bin");
 
     // The loader would split the path at these characters, or expand it, and then use the host's libraries.
     if (strpbrk(libraries, ":;$")) {
@@ -46,7 +46,8 @@ int main(int argc, char **argv)
         return fail(loader, "Free some memory.");
     // The program is the client if it is called orchestrator-client, so it gets the name that the launcher was called by.
     char *const first[LoaderArguments] = {loader, "--library-path", libraries, "--argv0", argv[0], program};
-    memcpy(arguments, first, sizeof first);
+    for (int i = 0; i < LoaderArguments; ++i)
+        arguments[i] = first[i];
     for (int i = 1; i < argc; ++i)
         arguments[LoaderArguments + i - 1] = argv[i];
     execv(loader, arguments);
