@@ -6,6 +6,7 @@ import argparse
 import json
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import tempfile
@@ -87,7 +88,8 @@ class Installing(unittest.TestCase):
         self.service.settings |= ADDED
         self.service.write_config()
         process.send(self.service.pid, "/usr/bin/baton", signal.SIGHUP)
-        self.service.wait_for(lambda: "MySQLTopologyUser" in self.service.log_text(), 10, "it does not read its configuration")
+        self.service.wait_for(lambda: re.search("INFO .*MySQLTopologyUser", self.service.log_text()), 10,
+                              "it does not read its configuration")
 
     def fails_over(self, master: str, servers: int) -> dict:
         self.service.discover(master)
