@@ -41,6 +41,7 @@ set(BATON_MODEL_DECISIONS
   planning/topologywalk.cpp
   planning/failover/logservers.cpp
   planning/mixedlinks.cpp
+  planning/switchover/heldtraffic.cpp
   planning/switchover/masterswitch.cpp
   planning/failover/orderedrecovery.cpp
   planning/failover/masterrepair.cpp

@@ -33,6 +33,12 @@ constexpr RecoveryBlock kShippedBlock{std::chrono::hours(1), 3};
 /// Whether replicas are pointed to their master's virtual name: -skip-unresolve is Ignored, -skip-unresolve-check is Trusted.
 enum class VirtualNames { Checked, Trusted, Ignored };
 
+/// A configured kind of proxy in front of a cluster.
+struct ProxyUse {
+    QString alias;           ///< empty if the configuration does not say which cluster
+    QStringList missingKeys; ///< without which it does not hold traffic during a switchover
+};
+
 /// The settings that decisions read, already checked. One value per configuration; passed, never global.
 struct Policy {
     Duration instancePoll = 5s;                  ///< InstancePollSeconds
@@ -85,6 +91,9 @@ struct Policy {
     QStringList recoverMasterFilters;               ///< RecoverMasterClusterFilters, see clusterMatches()
     QStringList recoverIntermediateMasterFilters;   ///< RecoverIntermediateMasterClusterFilters
     QMap<QString, QString> clusterNameToAlias;      ///< ClusterNameToAlias: pattern → alias
+    QList<ProxyUse> proxies;
+    Duration holdDrainTimeout = 2s; ///< HoldTrafficDrainSeconds
+    bool holdKillsSessions = true;  ///< HoldTrafficTimeoutAction
     VirtualNames virtualNames = VirtualNames::Checked;
     bool trustBinlogServerNames = true; ///< SkipBinlogServerUnresolveCheck
     QString lostDowntimeOwner = QStringLiteral("orchestrator");

@@ -15,7 +15,8 @@ struct PublishedMaster {
     InstanceKey master;
     qint64 generation = 0;  ///< grows with every change, so that an older value never replaces a newer one
     QString ipv4{}, ipv6{}; ///< of the master's host; empty when it has none, or none is known
-    // The rest is not recorded, and is set only for destinations that `withdraw`.
+    // The rest is not recorded, and is set only for proxies that withdraw a master or hold its traffic.
+    bool isHeld = false;      ///< new traffic has to wait, for a switchover
     bool isWithdrawn = false; ///< the master is being replaced, and is to get no clients
     bool onlyRestores =
         false; ///< a withdrawal is to be undone, and nothing else: the master has not been seen to take writes

@@ -2109,6 +2109,14 @@
             <translation>等待 %1 上未提交的交易</translation>
         </message>
         <message>
+            <source>Hold the traffic for %1 at the proxies</source>
+            <translation>在代理處暫停送往 %1 的流量</translation>
+        </message>
+        <message>
+            <source>Release the traffic to %1</source>
+            <translation>將流量放行到 %1</translation>
+        </message>
+        <message>
             <source>Flush binlogs on %1</source>
             <translation>在 %1 上輪替 binlog</translation>
         </message>

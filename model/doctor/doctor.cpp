@@ -72,6 +72,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"max-connections", To::Candidates, Part::Variables, maxConnections, u"a candidate has a lower max_connections"},
     {u"packet-size", To::Candidates, Part::Variables, packetSize, u"a candidate has a lower max_allowed_packet"},
     {u"buffer-pool", To::Candidates, Part::Variables, bufferPool, u"a candidate has under 90% of the master's buffer pool"},
+    {u"held-traffic", To::AsyncWriters, Part::Variables, heldTraffic, u"a proxy does not hold traffic during a switchover"},
 });
 // clang-format on
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/subject.h"
+#include "model/planning/switchover/heldtraffic.h"
 #include "model/topology/fedmasters.h"
 
 #include <algorithm>
@@ -184,6 +185,17 @@ Verdict errant(const Subject &s)
             : QStringLiteral("Rebuild it, or if its data equals the master's, run: %1")
                   .arg(command(u"-c gtid-errant-inject-empty"_s, s.instance.key)),
         CheckSeverity::Critical};
+}
+
+Verdict heldTraffic(const Subject &s)
+{
+    const Cluster &cluster = s.all.cluster;
+    const QStringList missing = missingForHold(cluster.alias.isEmpty() ? cluster.name : cluster.alias, s.all.policy);
+    if (!s.isMaster || missing.isEmpty())
+        return {};
+    return Advice{QStringLiteral("A proxy does not hold traffic, so its clients get errors during a switchover."),
+                  QStringLiteral("Prepare the proxy as switching.md says, and set %1.").arg(missing.join(u", ")),
+                  CheckSeverity::Info};
 }
 
 } // namespace baton::doctor

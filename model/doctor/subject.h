@@ -76,6 +76,7 @@ Verdict binlogRetention(const Subject &s);
 Verdict gtid(const Subject &s);
 Verdict commitOrder(const Subject &s);
 Verdict errant(const Subject &s);
+Verdict heldTraffic(const Subject &s);
 
 // candidaterules.cpp
 Verdict version(const Subject &s);

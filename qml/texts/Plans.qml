@@ -142,6 +142,8 @@ QtObject {
         case "put-tag": return qsTr("Tag %1").arg(target)
         case "delete-tag": return qsTr("Untag %1").arg(target)
         case "await-writers": return qsTr("Wait for open transactions on %1").arg(target)
+        case "hold-traffic": return qsTr("Hold the traffic for %1 at the proxies").arg(target)
+        case "release-traffic": return qsTr("Release the traffic to %1").arg(target)
         case "flush-logs": return qsTr("Flush binlogs on %1").arg(target)
         case "clone": return qsTr("Clone %2 to %1 (replaces all its data)").arg(target).arg(other)
         case "await-copy": return qsTr("Check %1 for errant transactions").arg(target)

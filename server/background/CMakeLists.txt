@@ -15,6 +15,7 @@ baton_add_library(baton_background
     housekeeping/maintenancejobs.cpp
     housekeeping/markfollower.cpp
     publishing/masterpublisher.cpp
+    publishing/trafficholding.cpp
     publishing/notifier.cpp
     housekeeping/pseudogtidwriter.cpp
     checks/readinesskeeper.cpp

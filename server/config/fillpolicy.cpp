@@ -3,6 +3,7 @@
 
 #include "server/config/draft.h"
 #include "server/config/logrules.h"
+#include "server/config/proxysettings.h"
 
 #include <QRegularExpression>
 #include <algorithm>
@@ -97,6 +98,9 @@ void fillPolicy(Settings &s)
     p.recoverMasterFilters = s.recoverMasterClusterFilters;
     p.recoverIntermediateMasterFilters = s.recoverIntermediateMasterClusterFilters;
     p.clusterNameToAlias = s.clusterNameToAlias;
+    p.proxies = proxyUses(s);
+    p.holdDrainTimeout = seconds(s.holdTrafficDrainSeconds);
+    p.holdKillsSessions = s.holdTrafficTimeoutAction.trimmed().compare(u"rollback", Qt::CaseInsensitive) != 0;
 }
 
 } // namespace baton

@@ -132,6 +132,23 @@ ProxyTargets haProxyTargets(const Settings &settings)
     return haProxyKeys(settings).byProxy();
 }
 
+QList<ProxyUse> proxyUses(const Settings &settings)
+{
+    const QStringList forProxySql(settings.proxySqlHoldTraffic ? 0 : 1, u"ProxySQLHoldTraffic"_s);
+    const QStringList forHaProxy(settings.haProxyHoldTraffic ? 0 : 1, u"HAProxyHoldTraffic"_s);
+    QList<ProxyUse> uses;
+    for (const QString &alias : settings.proxySqlWriterHostgroups.keys())
+        uses << ProxyUse{alias, forProxySql};
+    if (!settings.proxySqlAdminAddress.isEmpty() && settings.proxySqlWriterHostgroup != 0)
+        uses << ProxyUse{{}, forProxySql};
+    for (const QString &alias : settings.haProxyWriterServers.keys())
+        uses << ProxyUse{alias, forHaProxy};
+    if (!settings.haProxyAgentAddress.isEmpty()
+        && settings.haProxyWriterServers.isEmpty()) // an agent check cannot hold
+        uses << ProxyUse{{}, QStringList{u"HAProxyRuntimeSockets"_s} + forHaProxy};
+    return uses;
+}
+
 void checkProxies(Draft &draft)
 {
     const ProxyKeys haProxy = haProxyKeys(draft.settings);

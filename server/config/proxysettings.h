@@ -13,6 +13,8 @@ using ProxyTargets = QMap<QString, QMap<QString, QString>>;
 ProxyTargets proxySqlTargets(const Settings &settings);
 ProxyTargets haProxyTargets(const Settings &settings);
 
+QList<ProxyUse> proxyUses(const Settings &settings);
+
 /// Checks that every cluster has a proxy, and a target there that no other cluster has.
 void checkProxies(Draft &draft);
 

@@ -26,6 +26,7 @@ Reloaded mergeReloaded(const Settings &running, const Settings &read)
     // These follow from how the process was started.
     result.settings.policy.noop = running.policy.noop;
     result.settings.policy.virtualNames = running.policy.virtualNames;
+    result.settings.policy.proxies = running.policy.proxies;
     result.settings.isOutsideRaft = running.isOutsideRaft;
     result.settings.policy.fenceOnIsolation = read.fenceMasterOnIsolation && running.raftEnabled;
     return result;

@@ -288,6 +288,10 @@ struct Settings {
     QStringList haProxyRuntimeSockets;
     QMap<QString, QString> haProxyWriterServers;
     QMap<QString, QString> haProxyClusterSockets;
+    bool haProxyHoldTraffic = false;
+    bool proxySqlHoldTraffic = true;
+    qint64 holdTrafficDrainSeconds = 2;
+    QString holdTrafficTimeoutAction = QStringLiteral("kill");
     QStringList webhookUrls;
     QString webhookSecret;
     QString webhookSslCaFile;

@@ -84,6 +84,8 @@ constexpr ValueRule kRules[] = {
     {u"ProxySQLAdminAddresses", K::Hosts},
     {u"ProxySQLAdminPort", K::Range, 1, 65535},
     {u"ProxySQLPreFailoverAction", K::Words, 0, 0, u" ,offline_hard,offline_soft,weight_zero,none"},
+    {u"HoldTrafficDrainSeconds", K::Range, 1, 6},
+    {u"HoldTrafficTimeoutAction", K::Words, 0, 0, u"kill,rollback"},
 };
 
 } // namespace

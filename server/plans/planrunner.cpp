@@ -74,26 +74,6 @@ static std::optional<Duration> outageOf(const QList<StepRecord> &steps)
     return std::nullopt;
 }
 
-Result<Plan> PlanDelegate::planAgain(const Lessons &)
-{
-    return Error{ErrorCode::Conflict, QStringLiteral("a plan of this kind is not made again"), 0};
-}
-
-Status PlanDelegate::runHooks(const Step &step)
-{
-    return Error{ErrorCode::Internal, QStringLiteral("a plan of this kind has no hooks (%1)").arg(step.hooks), 0};
-}
-
-Status PlanDelegate::fetchFromLogs(const Step &, const Coordinates &, Duration)
-{
-    return Error{ErrorCode::Internal, QStringLiteral("a plan of this kind has no hooks that read logs"), 0};
-}
-
-void PlanDelegate::note(const QString &message)
-{
-    logInfo(message);
-}
-
 Execution PlanRunner::execute(const QString &uid, const Plan &plan)
 {
     m_uid = uid;
@@ -291,8 +271,11 @@ QList<PlanRunner::Ended> PlanRunner::runStage(int index)
         return m_alreadyDone.contains(step.id) || m_result.left.contains(step.target)
             || (pointsIt && m_unprepared.contains(step.target));
     });
-    for (Step &step : steps)
+    const std::optional<Duration> left = m_result.pastNoReturn ? std::nullopt : m_delegate.timeLeft();
+    for (Step &step : steps) {
         step.starts = threadsToStart(step, m_former + m_done);
+        step.budget = std::min(step.budget, left.value_or(step.budget));
+    }
     std::vector<Ended> ended(size_t(steps.size()));
     // A recovery runs all steps of a stage at once, because clients wait for it.
     const size_t most = m_result.plan.isChange() ? size_t(std::max<qint64>(1, m_policy.mostOperations)) : ended.size();
@@ -526,6 +509,8 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         (void)isTakenOver(m_records.plans.endStep(record));
     }
     const bool begun = was == StepState::Done || was == StepState::Started || was == StepState::Failed;
+    if (begun && record.step.kind == StepKind::HoldTraffic)
+        note(QStringLiteral("Undo hold-traffic: %1").arg(m_delegate.releaseTraffic(record.step.target).text));
     if (!begun || !isServerStep(record.step.kind) || record.prior.isEmpty())
         return;
     const bool hasUndo = canBeTakenBack(record.step.kind);

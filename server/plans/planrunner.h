@@ -52,6 +52,11 @@ public:
     /// Carries out a FetchFromLogs: gives its target what the logs of the failed server hold from
     /// `from` on; empty when that place is unknown.
     virtual Status fetchFromLogs(const Step &step, const Coordinates &from, Duration left);
+    virtual StepOutcome holdTraffic(const Step &step);
+    /// Also the undo of HoldTraffic. `master` is the one that gets the traffic.
+    virtual StepOutcome releaseTraffic(const InstanceKey &master);
+    /// The most that a step on a server may take before the point of no return, if that is limited.
+    virtual std::optional<Duration> timeLeft() const { return std::nullopt; }
     /// Whether Baton is being stopped; any thread.
     virtual bool isEnding() const { return false; }
     virtual void note(const QString &message);

@@ -32,7 +32,7 @@ StepOutcome carryNamesOver(DecisionLog &decisions, const QString &originator, Wa
 
 } // namespace
 
-/// Steps on Baton's own records.
+/// Steps on Baton's own records, and on the proxies.
 StepOutcome PlanRunner::keepRecord(const Step &step)
 {
     const Wall now = m_records.clock.wall();
@@ -60,6 +60,8 @@ StepOutcome PlanRunner::keepRecord(const Step &step)
         return submit(decision::endDowntime(m_records.originator, now, step.target), QStringLiteral("no downtime"));
     case StepKind::RenameCluster:
         return carryNamesOver(m_records.decisions, m_records.originator, now, m_result.plan, step.other.toString());
+    case StepKind::HoldTraffic: return m_delegate.holdTraffic(step);
+    case StepKind::ReleaseTraffic: return m_delegate.releaseTraffic(step.target);
     // Named one by one, so that the compiler asks where a new step belongs.
     case StepKind::RunHooks:
     case StepKind::StopReceiver:

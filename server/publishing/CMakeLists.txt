@@ -9,6 +9,7 @@ baton_add_library(baton_publishing
     eventtext.cpp
     haproxy.cpp
     haproxyagent.cpp
+    haproxysessions.cpp
     hostlookups.cpp
     jsonendpoint.cpp
     keyvaluestore.cpp

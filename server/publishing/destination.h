@@ -20,6 +20,14 @@ inline bool isAway(const Error &error)
 
 struct DestinationSpec;
 
+/// A client's session that uses a proxy's connection to the master.
+struct ProxySession {
+    QString client{};         ///< empty if the proxy does not tell
+    InstanceKey origin{};     ///< the proxy's end of that connection; invalid if it does not tell
+    bool isLongLived = false; ///< it has kept the connection for more than a second
+    bool needsEnding = false; ///< the proxy cannot move it to another master between transactions
+};
+
 /// A store or a proxy that is told of masters. Made, used and destroyed on one thread; every function may block.
 class Destination
 {
@@ -30,6 +38,11 @@ public:
     virtual Status deliver(const QString &prefix, const PublishedMaster &entry) = 0;
     /// Further destinations that only this one knows of: Consul's data centres.
     virtual Result<QList<DestinationSpec>> branches();
+    /// Of a proxy that holds traffic. Without details, it leaves out what is expensive to find out.
+    virtual Result<QList<ProxySession>> sessions(const PublishedMaster &, bool /*withDetails*/)
+    {
+        return QList<ProxySession>();
+    }
 };
 
 /// A configured destination.
@@ -37,7 +50,10 @@ struct DestinationSpec {
     QString name;     ///< for people: `Consul at 127.0.0.1:8500`
     Duration recheck; ///< after this time an entry is read again, and repaired
     std::function<std::unique_ptr<Destination>()> open;
-    bool withdraws = false; ///< it takes a master out of service while that is being replaced
+    bool withdraws = false;                           ///< it takes a master out of service while that is being replaced
+    std::function<bool(const QString &name)> holds{}; ///< whether it holds that entry's traffic; empty: never
+
+    bool needsProxyEntries() const { return withdraws || holds; }
 };
 
 inline Result<QList<DestinationSpec>> Destination::branches()

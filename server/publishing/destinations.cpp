@@ -53,6 +53,7 @@ static QList<DestinationSpec> proxySqlsOf(const Settings &settings)
                             settings.proxySqlAdminUser.isEmpty() ? u"admin"_s : settings.proxySqlAdminUser,
                             settings.proxySqlAdminPassword,
                             {}};
+    options.holdsTraffic = settings.proxySqlHoldTraffic;
     if (!action.isEmpty())
         options.withdrawal = action;
     if (settings.proxySqlAdminUseTls)
@@ -84,7 +85,7 @@ QList<DestinationSpec> destinationsOf(const Settings &settings)
     QList<DestinationSpec> specs = storesOf(settings) + proxySqlsOf(settings);
     const ProxyTargets targets = haProxyTargets(settings);
     for (const auto &[socket, servers] : targets.asKeyValueRange())
-        specs << haProxyDestination({socket, servers});
+        specs << haProxyDestination({socket, servers, settings.haProxyHoldTraffic});
     return specs;
 }
 

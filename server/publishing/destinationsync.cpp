@@ -42,17 +42,36 @@ void DestinationSync::want(const std::shared_ptr<const WantedMasters> &wanted)
 bool DestinationSync::awaitDelivery(const PublishedMaster &entry, Steady::time_point deadline) const
 {
     std::unique_lock lock(m_mutex);
-    return m_answer.wait_until(lock, deadline, [&] { return m_isAway || m_answered.value(entry.name) == entry; });
+    return m_answer.wait_until(lock, deadline, [&] { return m_away || m_answered.value(entry.name) == entry; });
 }
 
-void DestinationSync::noteAnswer(const PublishedMaster &entry, bool isReached)
+Status DestinationSync::awaitApplied(const PublishedMaster &entry, Steady::time_point deadline) const
+{
+    std::unique_lock lock(m_mutex);
+    const bool hasAnswered = m_answer.wait_until(lock, deadline, [&] {
+        const PublishedMaster last = m_answered.value(entry.name);
+        return m_away || (last.master == entry.master && last.isHeld == entry.isHeld);
+    });
+    if (!hasAnswered)
+        return Error{ErrorCode::Timeout, QStringLiteral("it has not responded in time")};
+    if (m_away)
+        return *m_away;
+    const auto refusal = m_refusals.constFind(entry.name);
+    return refusal == m_refusals.cend() ? Status(Done{}) : *refusal;
+}
+
+void DestinationSync::noteAnswer(const PublishedMaster &entry, const Status &done)
 {
     const std::lock_guard lock(m_mutex);
-    m_isAway = !isReached;
-    if (isReached)
-        m_answered.insert(entry.name, entry);
-    else
+    m_away.reset();
+    m_refusals.remove(entry.name);
+    m_answered.insert(entry.name, entry);
+    if (!done.ok() && isAway(done.error())) {
+        m_away = done.error();
         m_answered.clear();
+    } else if (!done.ok()) {
+        m_refusals.insert(entry.name, done.error());
+    }
     m_answer.notify_all();
 }
 
@@ -103,9 +122,8 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
         if (m_wanted.get() != wanted || !m_leads())
             break;
         const Status done = destination.deliver(wanted->prefix, entry);
-        const bool isReached = done.ok() || !isAway(done.error());
-        noteAnswer(entry, isReached);
-        if (!isReached) {
+        noteAnswer(entry, done);
+        if (!done.ok() && isAway(done.error())) {
             m_attempts.clear(); // it may come back empty
             return done;
         }

@@ -39,10 +39,12 @@ public:
 
     /// Replaces what was wanted before: a destination that was away gets only the newest values.
     void want(const std::shared_ptr<const WantedMasters> &wanted);
-    bool withdraws() const { return m_spec.withdraws; }
+    const DestinationSpec &spec() const { return m_spec; }
     /// Waits until the destination has taken or refused this entry, but not for one that is known to be away. False when `deadline`
     /// passes first.
     bool awaitDelivery(const PublishedMaster &entry, Steady::time_point deadline) const;
+    /// The same for the entry's master and hold, with the reason why the destination has not applied them.
+    Status awaitApplied(const PublishedMaster &entry, Steady::time_point deadline) const;
     /// Begins what the destructor waits for, so that several can end at the same time.
     void finish();
     /// Its own, then those of its branches.
@@ -58,7 +60,7 @@ private:
     };
     void run();
     Status deliverDue(Destination &destination, const std::shared_ptr<const WantedMasters> &wanted);
-    void noteAnswer(const PublishedMaster &entry, bool isReached);
+    void noteAnswer(const PublishedMaster &entry, const Status &done);
     bool wasTried(const WantedMasters &wanted, const PublishedMaster &entry) const;
     Status followBranches(Destination &destination);
     void report(const WantedMasters &wanted, const Status &reached);
@@ -72,9 +74,10 @@ private:
     QHash<QString, Attempt> m_attempts; ///< by name; used by the thread alone, as is the next one
     Steady::time_point m_branchesDue;
     mutable std::condition_variable m_answer;
-    mutable std::mutex m_mutex;  ///< guards the next three
-    PublishedMasters m_answered; ///< what the destination last took or refused under each name
-    bool m_isAway = false;
+    mutable std::mutex m_mutex;       ///< guards the next four
+    PublishedMasters m_answered;      ///< what the destination last took or refused under each name
+    QHash<QString, Error> m_refusals; ///< of those
+    std::optional<Error> m_away;
     std::map<QString, std::unique_ptr<DestinationSync>> m_branches;
     std::thread m_thread;
 };

@@ -3,6 +3,7 @@
 #include "server/publishing/haproxy.h"
 
 #include "server/core/log.h"
+#include "server/publishing/haproxysessions.h"
 #include "server/publishing/socketexchange.h"
 
 #include <QHostInfo>
@@ -15,6 +16,9 @@ namespace baton {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Nothing listens there, so HAProxy retries new connections until the server has its real port again.
+constexpr int kHoldingPort = 1;
 
 /// A stats socket closes the connection after one line, the master socket only on `quit`.
 template<typename Socket>
@@ -40,8 +44,17 @@ public:
         };
         BATON_TRY(workers, listWorkers());
         BATON_TRY(before, addressIn(workers.current, server));
-        if (!isMaster(before)) {
-            BATON_CHECK(setAddress(workers.current, server, {addresses.first().toString(), entry.master.port}));
+        const bool isHeld = m_options.holdsTraffic && before.port == kHoldingPort;
+        // The master may have been replaced: only a hold on it is ended.
+        if ((entry.isWithdrawn || entry.onlyRestores) && !(isHeld && addresses.contains(QHostAddress(before.host))))
+            return Done{};
+        const InstanceKey master{addresses.first().toString(), entry.master.port};
+        if (entry.isHeld) {
+            if (!isHeld)
+                BATON_CHECK(hold(workers.current, server, before, isMaster(before)));
+        } else if (!isMaster(before)) {
+            BATON_CHECK(isHeld ? release(workers.current, server, master, isMaster)
+                               : setAddress(workers.current, server, master, true));
             if (workers.current.isEmpty() && m_delivered.value(entry.name) == entry
                 && !std::exchange(m_hasWarned, true))
                 logWarning(
@@ -63,6 +76,18 @@ public:
         return all;
     }
 
+    Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool /*withDetails*/) override
+    {
+        BATON_TRY(workers, listWorkers());
+        QList<ProxySession> open;
+        for (const QString &worker : QStringList{workers.current} + workers.old) {
+            BATON_TRY(connected, connectedSessions(worker, m_options.writerServers.value(entry.name)));
+            for (const HaProxySession &one : std::as_const(connected))
+                open << one.session;
+        }
+        return open;
+    }
+
 private:
     /// The prefixes by which the master socket passes a command on. A stats socket has none.
     struct Workers {
@@ -82,12 +107,43 @@ private:
         return workers;
     }
 
-    Status setAddress(const QString &worker, const QString &server, const InstanceKey &wanted) const
+    /// Without those that are held.
+    Result<QList<HaProxySession>> connectedSessions(const QString &worker, const QString &server) const
     {
-        // In one line, so that the sessions with the old master end even if this process does.
-        BATON_TRY(said,
-                  ask(u"%1set server %2 addr %3 port %4; %1shutdown sessions server %2"_s.arg(
-                      worker, server, wanted.host, QString::number(wanted.port))));
+        BATON_TRY(dump, ask(worker + u"show sess all"_s));
+        QList<HaProxySession> found = haProxySessionsIn(dump, server);
+        found.removeIf([](const HaProxySession &one) { return one.server.port <= kHoldingPort; });
+        return found;
+    }
+
+    /// Sessions continue if they are with the master.
+    Status hold(const QString &worker, const QString &server, const InstanceKey &before, bool isMaster) const
+    {
+        return setAddress(worker, server, {before.host, kHoldingPort}, !isMaster);
+    }
+
+    /// `shutdown sessions server` would end the held sessions too.
+    Status release(const QString &worker, const QString &server, const InstanceKey &master,
+                   const std::function<bool(const InstanceKey &)> &isMaster) const
+    {
+        // First, so that an interruption leaves the hold, and this is repeated.
+        BATON_TRY(connected, connectedSessions(worker, server));
+        QStringList stale;
+        for (const HaProxySession &one : std::as_const(connected)) {
+            if (!isMaster(one.server))
+                stale << one.id;
+        }
+        BATON_CHECK(shutDown(worker, stale));
+        return setAddress(worker, server, master, false);
+    }
+
+    Status setAddress(const QString &worker, const QString &server, const InstanceKey &wanted, bool endsSessions) const
+    {
+        QString line =
+            u"%1set server %2 addr %3 port %4"_s.arg(worker, server, wanted.host, QString::number(wanted.port));
+        if (endsSessions) // in one line, so that the sessions with the old master end even if this process does
+            line += u"; %1shutdown sessions server %2"_s.arg(worker, server);
+        BATON_TRY(said, ask(line));
         BATON_TRY(after, addressIn(worker, server));
         if (after == wanted)
             return Done{};
@@ -99,12 +155,20 @@ private:
     /// One by one, because an old worker refuses every command on a server with "Proxy is disabled".
     Status endSessions(const QString &worker, const QString &server) const
     {
-        constexpr qsizetype kCommandsPerLine = 50;
-        BATON_TRY(sessions, ask(worker + u"show sess"_s));
+        BATON_TRY(listed, ask(worker + u"show sess"_s));
         const QString route = u" be=%1 srv=%2 "_s.arg(server.section(u'/', 0, 0), server.section(u'/', 1));
+        QStringList ids;
+        for (const QString &line : listed.split(u'\n').filter(route))
+            ids << line.section(u':', 0, 0);
+        return shutDown(worker, ids);
+    }
+
+    Status shutDown(const QString &worker, const QStringList &sessionIds) const
+    {
+        constexpr qsizetype kCommandsPerLine = 50;
         QStringList commands;
-        for (const QString &line : sessions.split(u'\n').filter(route))
-            commands << worker + u"shutdown session "_s + line.section(u':', 0, 0);
+        for (const QString &id : sessionIds)
+            commands << worker + u"shutdown session "_s + id;
         for (qsizetype first = 0; first < commands.size(); first += kCommandsPerLine) {
             BATON_TRY(said, ask(commands.mid(first, kCommandsPerLine).join(u"; ")));
             if (said.contains(u"Permission denied"))
@@ -181,7 +245,11 @@ private:
 
 DestinationSpec haProxyDestination(const HaProxyOptions &options)
 {
-    return {u"HAProxy at "_s + options.socket, 1s, [options] { return std::make_unique<HaProxy>(options); }};
+    DestinationSpec spec{u"HAProxy at "_s + options.socket, 1s,
+                         [options] { return std::make_unique<HaProxy>(options); }};
+    if (options.holdsTraffic)
+        spec.holds = [servers = options.writerServers](const QString &name) { return servers.contains(name); };
+    return spec;
 }
 
 } // namespace baton

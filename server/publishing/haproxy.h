@@ -9,6 +9,7 @@ namespace baton {
 struct HaProxyOptions {
     QString socket;                       ///< its master socket or a stats socket: a path, or `host:port`
     QMap<QString, QString> writerServers; ///< `backend/server` by the name of the cluster; others are left alone
+    bool holdsTraffic = false;
 };
 
 /// One HAProxy, in which one server of a backend has the master's address.

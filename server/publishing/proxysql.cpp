@@ -82,8 +82,41 @@ public:
         return verify(entry);
     }
 
+    Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool withDetails) override
+    {
+        if (m_options.writerHostgroup != 0 && m_loaded.isEmpty())
+            BATON_CHECK(read());
+        if (!serves(entry))
+            return QList<ProxySession>();
+        const int hostgroup = hostgroupOf(entry);
+        BATON_TRY(pool,
+                  m_ask(u"SELECT SUM(ConnUsed) AS used FROM stats_mysql_connection_pool WHERE hostgroup = %1"_s.arg(
+                      hostgroup)));
+        QList<ProxySession> open = withDetails ? listedSessions(hostgroup) : QList<ProxySession>();
+        open.resize(std::max(0, pool.value(0).value(u"used"_s).toInt()));
+        return open;
+    }
+
 private:
     using Table = proxysql::Table;
+
+    /// Those that have a connection, oldest first. Reading this table slows ProxySQL down.
+    QList<ProxySession> listedSessions(int hostgroup) const
+    {
+        constexpr int kLongLivedMs = 1000;
+        const Table rows =
+            m_ask(u"SELECT user, cli_host, cli_port, l_srv_host, l_srv_port, time_ms FROM stats_mysql_processlist "
+                  "WHERE hostgroup = %1 AND srv_host <> '' ORDER BY time_ms DESC"_s.arg(hostgroup))
+                .valueOr({});
+        QList<ProxySession> listed;
+        for (const proxysql::Row &row : rows)
+            listed << ProxySession{u"%1@%2:%3"_s.arg(row[u"user"_s], row[u"cli_host"_s], row[u"cli_port"_s]),
+                                   {row[u"l_srv_host"_s], row[u"l_srv_port"_s].toInt()},
+                                   row[u"time_ms"_s].toLongLong() > kLongLivedMs};
+        return listed;
+    }
+
+    bool holds(const PublishedMaster &entry) const { return entry.isHeld && m_options.holdsTraffic; }
 
     int hostgroupOf(const PublishedMaster &entry) const
     {
@@ -157,6 +190,8 @@ private:
         const proxysql::Writer writer{entry.master, isMaster, hostgroupOf(entry), m_options.readerHostgroup};
         if (entry.isWithdrawn)
             return proxysql::withdrawn(table, writer, m_options.withdrawal);
+        if (holds(entry))
+            return proxysql::withdrawn(table, writer, u"offline_soft"_s);
         return entry.onlyRestores ? proxysql::restored(table, writer)
                                   : proxysql::withOnlyWriter(table, writer, m_loaded + m_memory);
     }
@@ -176,7 +211,8 @@ private:
         QStringList statements = proxysql::statementsBetween(m_memory, runtime);
         if (runtime != m_loaded)
             statements << u"LOAD MYSQL SERVERS TO RUNTIME"_s;
-        m_unsaved = m_unsaved || !entry.isWithdrawn; // the promotion waits for a withdrawal, and follows at once
+        // The promotion waits for a withdrawal or a hold, and follows at once.
+        m_unsaved = m_unsaved || (!entry.isWithdrawn && !holds(entry));
         if (m_unsaved)
             statements << u"SAVE MYSQL SERVERS TO DISK"_s;
         m_readingHolds = {};
@@ -245,7 +281,12 @@ DestinationSpec proxySqlDestination(const ProxySqlOptions &options)
                                 return askAdmin(*connection, options, statement);
                             });
     };
-    return {u"ProxySQL at "_s + options.admin.toString(), 4s, open, true};
+    DestinationSpec spec{u"ProxySQL at "_s + options.admin.toString(), 4s, open, true};
+    if (options.holdsTraffic)
+        spec.holds = [options](const QString &name) {
+            return options.writerHostgroup != 0 || options.writerHostgroups.contains(name);
+        };
+    return spec;
 }
 
 } // namespace baton

@@ -17,6 +17,7 @@ struct ProxySqlOptions {
     int readerHostgroup = 0;
     QString withdrawal = QStringLiteral("offline_hard"); ///< ProxySQLPreFailoverAction, in lower case
     std::optional<ServerTls> tls{};
+    bool holdsTraffic = true;
 };
 
 /// Runs one statement at the admin port.

@@ -3,6 +3,7 @@
 #include "server/recovery/plannedswitch.h"
 
 #include "model/gtid/divergence.h"
+#include "model/planning/switchover/heldtraffic.h"
 #include "server/steps/handover.h"
 
 #include <thread>
@@ -52,7 +53,8 @@ struct TurnedAway {
 
 PlannedSwitch::PlannedSwitch(const TakeoverRecord &record, const Plan &plan, ServerJobs &jobs, const HookRunner &hooks,
                              DecisionLog &decisions, const Clock &clock,
-                             std::function<void(const InstanceKey &)> promoted, std::function<bool()> isEnding)
+                             std::function<void(const InstanceKey &)> promoted, std::function<bool()> isEnding,
+                             TrafficControl *traffic)
     : m_jobs(jobs)
     , m_clock(clock)
     , m_master(record.recovery().oldMaster)
@@ -61,6 +63,30 @@ PlannedSwitch::PlannedSwitch(const TakeoverRecord &record, const Plan &plan, Ser
     , m_told(record.recovery(), record.finding(), hooks, decisions, clock,
              {{}, {}, {}, {}, {}, std::move(promoted), std::move(isEnding)}, record.command())
 {
+    if (traffic)
+        m_hold = std::make_unique<TrafficHold>(*traffic, jobs, m_master, [this](const QString &text) { note(text); });
+}
+
+StepOutcome PlannedSwitch::holdTraffic(const Step &step)
+{
+    return m_hold ? m_hold->hold(step) : PlanDelegate::holdTraffic(step);
+}
+
+StepOutcome PlannedSwitch::releaseTraffic(const InstanceKey &master)
+{
+    m_heldTooLong = timeLeft() == Duration::zero() && master == m_master;
+    return m_hold ? m_hold->release(master) : PlanDelegate::releaseTraffic(master);
+}
+
+QString PlannedSwitch::endHold()
+{
+    m_hold.reset();
+    return m_heldTooLong
+        ? QStringLiteral(
+              "traffic can be held for only %1. Move slow PreFailoverProcesses to PreGracefulTakeoverProcesses, "
+              "or turn off ProxySQLHoldTraffic and HAProxyHoldTraffic")
+              .arg(toHumanText(kLongestHold))
+        : QString();
 }
 
 Result<bool> PlannedSwitch::masterWrites()
@@ -72,6 +98,15 @@ Result<bool> PlannedSwitch::masterWrites()
 }
 
 Status PlannedSwitch::stillStands()
+{
+    BATON_CHECK(checkMaster());
+    // Without the old master there is nothing to roll back to.
+    if (timeLeft() == Duration::zero() && masterWrites().ok())
+        return Error{ErrorCode::Timeout, QStringLiteral("no time is left for the promotion")};
+    return Done{};
+}
+
+Status PlannedSwitch::checkMaster()
 {
     if (!m_hooked)
         return Done{};
@@ -90,7 +125,9 @@ Status PlannedSwitch::catchUpAgain()
     constexpr Duration kHold = 2s;
     const Status held = m_jobs.with<Done>(m_master, kHold, [](ServerJob &job) { return holdWriters(job); });
     const StepOptions options{Policy(), [](const QJsonObject &) { return Status(Done{}); }};
-    const Status caughtUp = held.ok() ? runStep(m_jobs, m_catchUp, options).status : held;
+    Step catchUp = m_catchUp;
+    catchUp.budget = std::min(catchUp.budget, timeLeft().value_or(catchUp.budget));
+    const Status caughtUp = held.ok() ? runStep(m_jobs, catchUp, options).status : held;
     return caughtUp.ok() || !masterWrites().ok() ? Status(Done{}) : caughtUp;
 }
 
@@ -147,7 +184,10 @@ Status PlannedSwitch::runHooks(const Step &step)
     // Unlock the tables first: a hook that writes there would wait for its own end.
     if (emergency)
         (void)m_jobs.with<Done>(m_master, kOneLook, [](ServerJob &job) { return freeWriters(job); });
-    const Status ran = m_told.runHooks(step);
+    HookPatience patience;
+    if (const std::optional<Duration> left = timeLeft())
+        patience.limit = std::chrono::ceil<std::chrono::milliseconds>(*left);
+    const Status ran = m_told.runHooksWithin(step, patience);
     if (ran.ok() || step.hooks != u"PreGracefulTakeoverProcesses") // their refusal keeps the switch from beginning
         m_hasToldHooks = true;
     if (ran.ok() || !emergency || masterWrites().ok())

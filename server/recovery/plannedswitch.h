@@ -4,6 +4,7 @@
 
 #include "model/topology/fleet.h"
 #include "server/recovery/takeoverrecord.h"
+#include "server/recovery/traffichold.h"
 
 namespace baton {
 
@@ -14,15 +15,21 @@ class PlannedSwitch final : public PlanDelegate
 {
 public:
     /// `record` has begun; everything passed by reference outlives this. `promoted` and `isEnding`: see FailoverQuestions.
+    /// `traffic` is null in a process that does not publish masters.
     PlannedSwitch(const TakeoverRecord &record, const Plan &plan, ServerJobs &jobs, const HookRunner &hooks,
                   DecisionLog &decisions, const Clock &clock, std::function<void(const InstanceKey &)> promoted,
-                  std::function<bool()> isEnding);
+                  std::function<bool()> isEnding, TrafficControl *traffic);
 
     Status stillStands() override;
     void passingNoReturn(const Plan &plan) override { m_told.passingNoReturn(plan); }
     void reached(const Execution &soFar) override { m_told.reached(soFar); }
     void promotedAt(const Coordinates &binlog) override;
     Status runHooks(const Step &step) override;
+    StepOutcome holdTraffic(const Step &step) override;
+    StepOutcome releaseTraffic(const InstanceKey &master) override;
+    std::optional<Duration> timeLeft() const override { return m_hold ? m_hold->timeLeft() : std::nullopt; }
+    /// After the plan, however it has ended: releases the traffic. Returns an error text if the time for holding it had run out.
+    QString endHold();
     bool isEnding() const override { return m_told.isEnding(); }
     void note(const QString &message) override { m_told.note(message); }
     /// After the switch: the transactions that only the old master has, and what to do about
@@ -35,6 +42,7 @@ private:
     /// Whether the old master takes writes; an error when it does not answer.
     Result<bool> masterWrites();
     Status catchUpAgain();
+    Status checkMaster();
 
     ServerJobs &m_jobs;
     const Clock &m_clock;
@@ -44,6 +52,8 @@ private:
     RecoveryDelegate m_told;
     std::atomic<bool> m_hooked{false}; ///< PreFailoverProcesses ran while the old master was read-only
     std::atomic<bool> m_hasToldHooks{false};
+    std::unique_ptr<TrafficHold> m_hold;
+    bool m_heldTooLong = false;
 };
 
 } // namespace baton

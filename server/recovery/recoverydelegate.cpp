@@ -69,10 +69,11 @@ Status RecoveryDelegate::objectionTo(const Step &step)
                  QStringLiteral("%1 responds and was made read-only; it is not dead").arg(step.target.toString()), 0};
 }
 
-Status RecoveryDelegate::runHooks(const Step &step)
+Status RecoveryDelegate::runHooksWithin(const Step &step, const HookPatience &patience)
 {
-    return m_hooks.run(step.hooks, {m_finding, m_recovery, m_command, m_recovery.nodeHost},
-                       step.onFailure == OnFailure::Abort, [this](const QString &message) { note(message); });
+    return m_hooks.run(
+        step.hooks, {m_finding, m_recovery, m_command, m_recovery.nodeHost}, step.onFailure == OnFailure::Abort,
+        [this](const QString &message) { note(message); }, patience);
 }
 
 Status RecoveryDelegate::fetchFromLogs(const Step &step, const Coordinates &from, Duration left)

@@ -37,7 +37,8 @@ public:
     bool keepsClosed(const InstanceKey &successor) override;
     void promotedAt(const Coordinates &binlog) override;
     Status objectionTo(const Step &step) override;
-    Status runHooks(const Step &step) override;
+    Status runHooks(const Step &step) override { return runHooksWithin(step, {}); }
+    Status runHooksWithin(const Step &step, const HookPatience &patience);
     Status fetchFromLogs(const Step &step, const Coordinates &from, Duration left) override;
     bool isEnding() const override { return m_questions.isEnding && m_questions.isEnding(); }
     void note(const QString &message) override;

@@ -197,18 +197,25 @@ Result<ServerSessions> sessionsOf(Session &session)
     return sessions;
 }
 
+Status endListedSession(Session &session, const ServerSession &one)
+{
+    if (one.isServersOwn())
+        return Error{ErrorCode::Refused,
+                     QStringLiteral("%1 belongs to replication or to the server itself").arg(titleOf(one))};
+    if (awaitsAcknowledgement(one))
+        return Error{
+            ErrorCode::Refused,
+            QStringLiteral("%1 waits for a semi-sync acknowledgement: ending it could commit what no replica has")
+                .arg(titleOf(one))};
+    return endSession(session, one.id);
+}
+
 Status endClientSession(Session &session, qint64 id)
 {
     BATON_TRY(sessions, sessionsOf(session));
     for (const ServerSession &one : std::as_const(sessions.list)) {
-        if (one.id == id && one.isServersOwn())
-            return Error{ErrorCode::Refused,
-                         QStringLiteral("%1 belongs to replication or to the server itself").arg(titleOf(one))};
-        if (one.id == id && awaitsAcknowledgement(one))
-            return Error{
-                ErrorCode::Refused,
-                QStringLiteral("%1 waits for a semi-sync acknowledgement: ending it could commit what no replica has")
-                    .arg(titleOf(one))};
+        if (one.id == id)
+            return endListedSession(session, one);
     }
     return endSession(session, id);
 }

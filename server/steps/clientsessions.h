@@ -55,6 +55,8 @@ Result<QStringList> endWaitingWriters(Session &session);
 /// Ends one session, unless it is the server's own or waits for a semi-sync acknowledgement (see Unacknowledged). One that is not there
 /// any more counts as ended.
 Status endClientSession(Session &session, qint64 id);
+/// The same for a session that has just been listed.
+Status endListedSession(Session &session, const ServerSession &one);
 
 /// Ends the scheduled events that are running.
 Status endEventBodies(Session &session);

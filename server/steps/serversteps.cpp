@@ -372,9 +372,9 @@ constexpr std::array kServerSteps{
 };
 
 /// Steps on Baton's own records, and those that PlanRunner does itself.
-constexpr std::array kOtherSteps{StepKind::RunHooks,      StepKind::PutTag,      StepKind::DeleteTag,
-                                 StepKind::BeginDowntime, StepKind::EndDowntime, StepKind::RenameCluster,
-                                 StepKind::Checkpoint};
+constexpr std::array kOtherSteps{StepKind::RunHooks,      StepKind::PutTag,         StepKind::DeleteTag,
+                                 StepKind::BeginDowntime, StepKind::EndDowntime,    StepKind::RenameCluster,
+                                 StepKind::HoldTraffic,   StepKind::ReleaseTraffic, StepKind::Checkpoint};
 
 constexpr const StepRow *rowOf(StepKind kind)
 {

@@ -10,6 +10,8 @@
 
 namespace baton {
 
+class TrafficControl;
+
 /// What TopologyChanges works with; everything outlives it.
 struct ChangeParts {
     const Clock &clock;
@@ -32,6 +34,7 @@ struct ChangeParts {
     std::function<void(const InstanceKey &)> promoted{};
     ServerJobs::Connect connect = ServerJobs::connectLink;      ///< to the servers
     std::function<void(const InstanceKey &)> awaitWithdrawal{}; ///< see Failover
+    TrafficControl *traffic = nullptr;                          ///< null in a process that does not publish masters
 };
 
 } // namespace baton

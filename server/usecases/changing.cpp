@@ -5,10 +5,12 @@
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/switchover/heldtraffic.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/readonlyrights.h"
 #include "server/core/log.h"
+#include "server/recovery/traffichold.h"
 #include "server/steps/attaching.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/freshlook.h"
@@ -218,7 +220,12 @@ Result<Plan> TopologyChanges::planFor(const FleetSnapshot &fleet, const ChangeOr
         return planUndo(fleet, last, order, policy);
     };
     BATON_TRY(plan, planned());
-    return withoutIdleHooks(std::move(plan), hooksFor(m_parts, order));
+    QStringList proxies;
+    if (m_parts.traffic && plan.isSwitch()) {
+        for (const HoldingProxy &proxy : m_parts.traffic->proxiesOf(plan.oldMaster))
+            proxies << proxy.name;
+    }
+    return withHeldTraffic(withoutIdleHooks(std::move(plan), hooksFor(m_parts, order)), proxies, policy);
 }
 
 /// Plans on the present state of all servers concerned. Each new look may concern more servers, so it goes on until all were asked.
@@ -263,6 +270,8 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     plan.warnings << accounts;
     if (plan.isSwitch())
         plan.warnings << warningsOfMaster(jobs, plan.oldMaster, isForced(order));
+    if (holdsTraffic(plan))
+        plan.warnings << trafficWarnings(*m_parts.traffic, plan.oldMaster);
     return plan;
 }
 

@@ -91,8 +91,11 @@ Execution failOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRec
 Execution handOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRecord &record, const Plan &plan,
                    const Policy &policy, const HookRunner &hooks, const std::function<bool()> &isEnding)
 {
-    PlannedSwitch planned(record, plan, jobs, hooks, parts.decisions, parts.clock, parts.promoted, isEnding);
+    PlannedSwitch planned(record, plan, jobs, hooks, parts.decisions, parts.clock, parts.promoted, isEnding,
+                          parts.traffic);
     Execution execution = PlanRunner(recordsOf(parts), jobs, policy, planned).execute(record.recovery().uid, plan);
+    if (const QString tooLong = planned.endHold(); !tooLong.isEmpty())
+        execution.errors << tooLong;
     if (planned.hasToldHooks() || execution.pastNoReturn)
         tellIfFailed(parts, record, execution, hooks);
     if (execution.handedOver || !execution.successful)

@@ -171,7 +171,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                },
                [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
                [this](const InstanceKey &key) { recoverer.noteAsMaster(key); }, ServerJobs::connectLink,
-               [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }},
+               [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }, &publisher},
               settings.of(changes, operationLink, tlsRequirements), settings.of(changes, &Settings::policy))
     , rejoiner(
           clock, [this] { return watch.fleet(); },

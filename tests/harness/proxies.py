@@ -116,15 +116,17 @@ class HaProxyOfManual(HaProxy):
     """The manual's sample below Debian's defaults, in master-worker mode as Debian runs it. Baton uses the master socket."""
 
     name = "HAProxy master"
-    _MANUAL = pathlib.Path(__file__).resolve().parents[2] / "resources/docs/applications.md"
+    _MANUAL = pathlib.Path(__file__).resolve().parents[2] / "resources/docs"
     _DEFAULTS = "defaults\n mode http\n option httplog\n timeout connect 5000\n timeout client 50000\n timeout server 50000\n"
 
     def settings(self) -> dict:
         return {"HAProxyRuntimeSockets": [str(self.folder / "m")], "HAProxyWriterServers": {"shop": "shop/master"}}
 
+    def sample(self, page: str = "applications.md") -> str:
+        return re.search(r"```haproxy\n(.*?)```", (self._MANUAL / page).read_text(encoding="utf-8"), re.DOTALL)[1]
+
     def command_line(self) -> list[str]:
-        sample = re.search(r"```haproxy\n(.*?)```", self._MANUAL.read_text(encoding="utf-8"), re.DOTALL)[1]
-        sample = sample.replace("bind :3306", f"bind {self.address}").replace("master 127.0.0.1:1", f"master {LOOPBACK}:{self.admin_port}")
+        sample = self.sample().replace("bind :3306", f"bind {self.address}").replace("master 127.0.0.1:1", f"master {LOOPBACK}:{self.admin_port}")
         config, program = self.folder / "haproxy.cfg", self.folder / "haproxy"
         config.write_text(f"global\n maxconn 200\n nbthread 1\n stats socket {self.socket} level admin\n{self._DEFAULTS}{sample}", encoding="utf-8")
         # A reload executes argv[0], which has to go through the package's loader again.
@@ -146,6 +148,16 @@ class HaProxyOfManual(HaProxy):
         process.wait_until(lambda: worker() not in (before, []), 60, "HAProxy does not reload")
 
 
+class HaProxyHolding(HaProxyOfManual):
+    """With the lines that the manual gives for holding traffic."""
+
+    def settings(self) -> dict:
+        return super().settings() | {"HAProxyHoldTraffic": True}
+
+    def sample(self, page: str = "switching.md") -> str:
+        return super().sample() + super().sample(page)
+
+
 # mysql_servers as ProxySQL 2 has it.
 _COLUMNS = """hostgroup_id INT NOT NULL DEFAULT 0, hostname VARCHAR(255) NOT NULL, port INT NOT NULL DEFAULT 3306,
     gtid_port INT NOT NULL DEFAULT 0, status VARCHAR(20) NOT NULL DEFAULT 'ONLINE', weight INT NOT NULL DEFAULT 1,
@@ -153,6 +165,13 @@ _COLUMNS = """hostgroup_id INT NOT NULL DEFAULT 0, hostname VARCHAR(255) NOT NUL
     use_ssl INT NOT NULL DEFAULT 0, max_latency_ms INT NOT NULL DEFAULT 0, comment VARCHAR(255) NOT NULL DEFAULT '',
     PRIMARY KEY (hostgroup_id, hostname, port)"""
 _COPIES = {b"LOAD MYSQL SERVERS TO RUNTIME": "runtime_mysql_servers", b"SAVE MYSQL SERVERS TO DISK": "disk_mysql_servers"}
+# A connection is in use while it has a row in `sessions`. The lock lets no client take one during a load.
+_STATISTICS = ["CREATE TABLE sessions (id INT AUTO_INCREMENT PRIMARY KEY, hostgroup INT, srv_host TEXT, srv_port INT, began DATETIME(3))",
+               "CREATE VIEW stats_mysql_connection_pool AS SELECT hostgroup, COUNT(*) AS ConnUsed FROM sessions GROUP BY hostgroup",
+               """CREATE VIEW stats_mysql_processlist AS SELECT 'app' AS user, '127.0.0.1' AS cli_host, id AS cli_port, hostgroup, srv_host,
+               '' AS l_srv_host, 0 AS l_srv_port, TIMESTAMPDIFF(MICROSECOND, began, NOW(3)) DIV 1000 AS time_ms FROM sessions"""]
+_TAKE = """DO GET_LOCK('runtime', 60); INSERT INTO sessions SELECT NULL, hostgroup_id, hostname, port, NOW(3) FROM runtime_mysql_servers
+    WHERE hostgroup_id = {} AND status = 'ONLINE' LIMIT 1; DO RELEASE_LOCK('runtime'); SELECT * FROM sessions WHERE id = LAST_INSERT_ID()"""
 _QUERY, _PREPARE = b"\x03", b"\x16"
 
 
@@ -218,9 +237,9 @@ class ProxySqlStandIn:
         statements += [f"CREATE TABLE {layer}mysql_replication_hostgroups (writer_hostgroup INT)" for layer in ("", "runtime_")]
         for table in _COPIES.values():
             statements += [f"CREATE TABLE {table} LIKE mysql_servers",
-                           f"CREATE PROCEDURE fill_{table}() BEGIN START TRANSACTION; DELETE FROM {table}; "
-                           f"INSERT INTO {table} SELECT * FROM mysql_servers; COMMIT; END"]
-        return "; ".join(statements)
+                           f"CREATE PROCEDURE fill_{table}() BEGIN DO GET_LOCK('runtime', 60); START TRANSACTION; DELETE FROM {table}; "
+                           f"INSERT INTO {table} SELECT * FROM mysql_servers; COMMIT; DO RELEASE_LOCK('runtime'); END"]
+        return "; ".join(statements + _STATISTICS)
 
     def settings(self) -> dict:
         return {"ProxySQLAdminAddresses": [self.address], "ProxySQLAdminUser": self.USER, "ProxySQLAdminPassword": self.PASSWORD,
@@ -240,6 +259,15 @@ class ProxySqlStandIn:
     def master(self, _alias: str) -> str | None:
         found = self.rows("runtime_mysql_servers")
         return found[0] if len(found) == 1 else None
+
+    @contextlib.contextmanager
+    def connection_in_use(self):
+        """Waits for an online writer as a query does, and gives its address. Meanwhile the connection counts as used."""
+        session, = process.wait_until(lambda: self.sql(_TAKE.format(self.HOSTGROUP)), process.HANG_LIMIT, "no writer is online")
+        try:
+            yield f"{session['srv_host']}:{session['srv_port']}"
+        finally:
+            self.sql(f"DELETE FROM sessions WHERE id = {session['id']}")
 
     def spawn(self) -> None:
         if not self._node.alive:

@@ -38,7 +38,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing")
-PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "paging"), ("findingslowly",)
+PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "paging"), ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.

@@ -53,6 +53,8 @@ enum class StepKind {
     EndStatement,   ///< end what session `text` executes
     EndSession,     ///< end the client's session `text`
     ReleaseCommits, ///< of a semi-sync master: let commits go on that wait for replicas which have them already
+    HoldTraffic, ///< let the proxies hold new traffic for the target, and wait for its open sessions; undo: release it
+    ReleaseTraffic, ///< wait until the proxies send the traffic to the target
     PutTag,         ///< `text`: name=value
     DeleteTag,      ///< `text`: its name
     BeginDowntime,

@@ -51,6 +51,8 @@ inline constexpr std::array kStepKinds{
     PlanWord<StepKind>{StepKind::EndStatement, u"end-statement"},
     PlanWord<StepKind>{StepKind::EndSession, u"end-session"},
     PlanWord<StepKind>{StepKind::ReleaseCommits, u"release-commits"},
+    PlanWord<StepKind>{StepKind::HoldTraffic, u"hold-traffic"},
+    PlanWord<StepKind>{StepKind::ReleaseTraffic, u"release-traffic"},
     PlanWord<StepKind>{StepKind::PutTag, u"put-tag"},
     PlanWord<StepKind>{StepKind::DeleteTag, u"delete-tag"},
     PlanWord<StepKind>{StepKind::BeginDowntime, u"begin-downtime"},

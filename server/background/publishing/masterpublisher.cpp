@@ -106,7 +106,7 @@ void MasterPublisher::awaitWithdrawal(const InstanceKey &master) const
         if (!entry.isWithdrawn || entry.master != master)
             continue;
         for (const auto &destination : destinations) {
-            if (destination->withdraws() && !destination->awaitDelivery(entry, deadline))
+            if (destination->spec().withdraws && !destination->awaitDelivery(entry, deadline))
                 logWarning(
                     QStringLiteral("%1 has not taken %2 out of service within %3; the failover goes on.")
                         .arg(destination->states().first().name, master.toString(), toHumanText(kWithdrawalWait)));
@@ -189,7 +189,7 @@ void MasterPublisher::tick(bool leads)
             m_doubts.clear();
             m_newcomers.clear();
             for (Entry &entry : m_entries) {
-                entry.isConfirmed = entry.isRestored = false;
+                entry.isConfirmed = entry.isRestored = entry.isHeld = false;
                 entry.withdrawnUntil.reset();
             }
         }
@@ -327,6 +327,7 @@ void MasterPublisher::noteDoubts(const QMap<QString, QString> &doubts)
 PublishedMaster MasterPublisher::forProxies(const Entry &entry, const FleetSnapshot &fleet) const
 {
     PublishedMaster value = entry.value;
+    value.isHeld = entry.isHeld && entry.isConfirmed && !entry.withdrawnUntil;
     value.isWithdrawn = entry.withdrawnUntil.has_value();
     value.onlyRestores = !value.isWithdrawn && !entry.isConfirmed;
     m_names.addTo(value, fleet);
@@ -338,8 +339,8 @@ PublishedMaster MasterPublisher::forProxies(const Entry &entry, const FleetSnaps
 void MasterPublisher::deliver()
 {
     const FleetPtr fleet = m_parts.fleet();
-    const bool anyWithdraws =
-        std::any_of(m_destinations.cbegin(), m_destinations.cend(), [](const auto &one) { return one->withdraws(); });
+    const bool anyWithdraws = std::any_of(m_destinations.cbegin(), m_destinations.cend(),
+                                          [](const auto &one) { return one->spec().needsProxyEntries(); });
     WantedMasters wanted{m_prefix, {}}, withdrawing{m_prefix, {}};
     for (const Entry &entry : std::as_const(m_entries)) {
         if (entry.isConfirmed)
@@ -353,7 +354,7 @@ void MasterPublisher::deliver()
             continue;
         const auto shared = std::make_shared<const WantedMasters>(now);
         for (const auto &destination : m_destinations) {
-            if (destination->withdraws() == withdraws)
+            if (destination->spec().needsProxyEntries() == withdraws)
                 destination->want(shared);
         }
     }

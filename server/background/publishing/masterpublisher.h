@@ -6,6 +6,7 @@
 #include "server/publishing/destinationsync.h"
 #include "server/publishing/hostlookups.h"
 #include "server/publishing/servernameindex.h"
+#include "server/publishing/trafficcontrol.h"
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/nametable.h"
@@ -15,7 +16,7 @@ namespace baton {
 
 /// Decides which master each cluster's name leads to, records that in the backend, and lets stores and proxies follow. A promotion counts
 /// at once; every other change is found in the fleet by the leader.
-class MasterPublisher final : public EventSink, public PublishingView
+class MasterPublisher final : public EventSink, public PublishingView, public TrafficControl
 {
 public:
     /// Callable from any thread, without waiting.
@@ -46,6 +47,10 @@ public:
     /// Gives the destinations what they lack, as far as they answer, and nothing afterwards.
     void stop();
 
+    QList<HoldingProxy> proxiesOf(const InstanceKey &master) const override;
+    void setHeld(const InstanceKey &master, bool isHeld) override;
+    QMap<QString, QString> awaitProxies(const InstanceKey &master) const override;
+
     PublishingState publishing() const override;
     /// For HAProxy's agent check: whether the name leads to that server. Nothing for a name without an entry, and while this node may have
     /// missed a change or cannot tell yet which server is meant.
@@ -62,6 +67,11 @@ private:
         bool isRestored =
             false; ///< a failover was rolled back: proxies get the master back, even if it is not confirmed
         InstanceKey predecessor{}; ///< the master before, which proxies may still have
+        bool isHeld = false;
+    };
+    struct ProxiedEntry {
+        std::shared_ptr<DestinationSync> destination;
+        PublishedMaster entry;
     };
     /// A running failover or switchover.
     struct Replacement {
@@ -81,6 +91,7 @@ private:
         QHash<QString, Newcomer> newcomers;
     };
     bool mayDeliver() const;
+    QList<ProxiedEntry> holdableEntries(const InstanceKey &master) const;
     void followPromotion(const event::RecoveryStep &step);
     void begin(const QString &uid, const Plan &plan);
     void withdraw(const QString &uid);
@@ -118,7 +129,7 @@ private:
     QSet<QString> m_agentWarnings;
     QMap<QString, QString> m_doubts;
     Mono m_read = kNever;                        ///< when the backend's entries were last asked for with success
-    WantedMasters m_wanted, m_wantedWithdrawing; ///< the latter for destinations that withdraw
+    WantedMasters m_wanted, m_wantedWithdrawing; ///< the latter for proxies that withdraw or hold
     std::vector<std::shared_ptr<DestinationSync>> m_destinations;
 };
 

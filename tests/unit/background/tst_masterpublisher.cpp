@@ -28,7 +28,11 @@ class TstMasterPublisher : public QObject
         {
             if (m_table.beforeWrite)
                 m_table.beforeWrite();
-            m_table.put(entry.name, (entry.isWithdrawn ? u"no "_s : QString()) + entry.master.host);
+            m_table.put(entry.name,
+                        (entry.isWithdrawn  ? u"no "_s
+                             : entry.isHeld ? u"held "_s
+                                            : QString())
+                            + entry.master.host);
             return Done{};
         }
 
@@ -63,7 +67,8 @@ class TstMasterPublisher : public QObject
         QString proxied() const { return proxy.value(u"main"_s); }
         DestinationSpec proxyDestination()
         {
-            return {u"proxy"_s, 1h, [this] { return std::make_unique<Proxy>(proxy); }, true};
+            return {u"proxy"_s, 1h, [this] { return std::make_unique<Proxy>(proxy); }, true,
+                    [](const QString &) { return true; }};
         }
     };
 
@@ -163,6 +168,30 @@ private Q_SLOTS:
         QTRY_COMPARE(site.proxied(), u"no a"_s);
         QTRY_COMPARE(site.stored(), u"a:3306"_s);
         node.promote(u"b"_s, u"a"_s, site.clock.wall());
+        QTRY_COMPARE(site.proxied(), u"b"_s);
+    }
+
+    void aHoldOutlastsCorrectionsAndEndsWithThePromotionOrTheLeadership()
+    {
+        Site site;
+        Node node{site};
+        QVERIFY(node.publisher.proxiesOf(keyOf(u"a"_s)).isEmpty());
+        node.tick(4);
+        QCOMPARE(node.publisher.proxiesOf(keyOf(u"a"_s)).size(), 1);
+        node.publisher.setHeld(keyOf(u"a"_s), true);
+        node.tick(3);
+        QTRY_COMPARE(site.proxied(), u"held a"_s);
+
+        node.leads = false;
+        node.tick();
+        QVERIFY(node.publisher.proxiesOf(keyOf(u"a"_s)).isEmpty());
+        Node next{site};
+        next.tick();
+        QTRY_COMPARE(site.proxied(), u"a"_s);
+
+        next.publisher.setHeld(keyOf(u"a"_s), true);
+        QTRY_COMPARE(site.proxied(), u"held a"_s);
+        next.promote(u"b"_s, u"a"_s, site.clock.wall());
         QTRY_COMPARE(site.proxied(), u"b"_s);
     }
 

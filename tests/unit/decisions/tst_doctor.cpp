@@ -133,6 +133,8 @@ const QList<Defect> kDefects{
     {"filters warning a", [](Patient &p) { p.is('a').replication.filters = u"Replicate_Do_DB=\"x\n"_s; }},
     {"version warning b", [](Patient &p) { p.is('b').version = ServerVersion::parse(u"9.7.1"_s, u"MySQL"_s); }},
     {"version info b", [](Patient &p) { p.is('b').version = ServerVersion::parse(u"8.4.9"_s, u"MySQL"_s); }},
+    {"held-traffic info m", [](Patient &p) { p.policy.proxies = {{{}, {u"HAProxyHoldTraffic"_s}}}; }},
+    {"", [](Patient &p) { p.policy.proxies = {{}, {u"another"_s, {u"HAProxyHoldTraffic"_s}}}; }},
 };
 // clang-format on
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changes.h"
+#include "model/planning/switchover/heldtraffic.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "tests/unit/decisions/planscenario.h"
@@ -93,6 +94,35 @@ private Q_SLOTS:
         QVERIFY(stored.ok());
         QCOMPARE(stored->outage, plan->outage);
         QCOMPARE(stored->hash(), plan->hash());
+    }
+
+    void trafficIsHeldOnlyWhileWritesStop()
+    {
+        FleetBuilder fleet;
+        live(fleet);
+        const QStringList proxies{u"a proxy"_s};
+        const Plan plan = withHeldTraffic(*switched(fleet, a), proxies, Policy());
+        QCOMPARE(stagesOf(plan).mid(8, 8),
+                 (QStringList{u"Catch up while writes go on: align a -> m"_s, u"Hold traffic: hold-traffic m"_s,
+                              u"Stop writes: set-read-only m -> a"_s, u"Catch up: align a -> m"_s,
+                              u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Promote!: set-writeable a"_s,
+                              u"Release traffic: release-traffic a"_s, u"Attach the old master: attach m -> a"_s}));
+        QCOMPARE(planFromJson(toJson(plan)).valueOr({}).hash(), plan.hash());
+        QVERIFY(!holdsTraffic(withHeldTraffic(*switched(fleet, a, kForceTakeoverCommand), proxies, Policy())));
+    }
+
+    void thePlanSaysWhyTrafficIsNotHeld()
+    {
+        FleetBuilder fleet;
+        live(fleet);
+        const auto warnings = [&fleet](const ProxyUse &proxy) {
+            Policy policy;
+            policy.proxies = {proxy};
+            return withHeldTraffic(*switched(fleet, a), {}, policy).warnings.join(u'\n');
+        };
+        QVERIFY(warnings({}).contains(u"only the leader"));
+        QVERIFY(warnings({{}, {u"HAProxyHoldTraffic"_s}}).endsWith(u"set HAProxyHoldTraffic"));
+        QCOMPARE(warnings({u"another cluster"_s, {u"HAProxyHoldTraffic"_s}}), QString());
     }
 
     void theOldMasterIsNotStartedUnlessThatIsAskedFor()

@@ -103,6 +103,22 @@ class TstProxySql : public QObject
     }
 
 private Q_SLOTS:
+    void aHoldIsNotSavedAndAnyNodeEndsIt()
+    {
+        PublishedMaster held = shop(u"a"_s);
+        held.isHeld = true;
+        const QString columns = u"hostname || ' ' || status || comment"_s;
+        for (const QString &master : {u"a"_s, u"b"_s}) {
+            Proxy proxy(u"(10, 'a')"_s);
+            QVERIFY(proxy.deliver(held, columns).startsWith(u"a OFFLINE_SOFT"));
+            QCOMPARE(proxy.rows(u"disk_"_s), QString());
+            QCOMPARE(proxy.deliver(shop(master), columns), master + u" ONLINE"_s);
+            proxy.options.holdsTraffic = false;
+            held.master = shop(master).master;
+            QCOMPARE(proxy.deliver(held, columns), master + u" ONLINE"_s);
+        }
+    }
+
     void aLoadChangesNoOtherClusterWhereverTheConnectionBreaks()
     {
         bool wasWhole = false;

@@ -1,0 +1,73 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Applications that write through a proxy and never retry."""
+
+import contextlib
+import itertools
+import threading
+import time
+
+import pymysql
+from sandbox import now, process
+
+from .finder import connect
+from .proxies import ProxySqlStandIn
+
+TIMEOUT = 30
+_IDS = itertools.count(1)
+
+
+class Clients:
+    """Four clients, two with autocommit and two with short transactions. Through HAProxy they connect for each transaction."""
+
+    def __init__(self, proxy, pause: float = 0.01) -> None:
+        self.errors: list[str] = []
+        self.rows: list[int] = []
+        self.times: list[float] = []  # of the acknowledgements
+        self._proxy, self._pause = proxy, pause
+        self._ended = threading.Event()
+        self._threads = [threading.Thread(target=self._run, args=(number % 2 == 0,), daemon=True) for number in range(4)]
+
+    def __enter__(self) -> "Clients":
+        for thread in self._threads:
+            thread.start()
+        self.await_writes()
+        return self
+
+    def __exit__(self, *_) -> None:
+        self._ended.set()
+        for thread in self._threads:
+            thread.join()
+
+    def await_writes(self, count: int = 8) -> None:
+        wanted = len(self.rows) + count
+        process.wait_until(lambda: len(self.rows) >= wanted, process.HANG_LIMIT, f"the clients write: {self.errors[-1:]}")
+
+    def lost(self, master) -> set[int]:
+        return set(self.rows) - {row["id"] for row in master.sql("SELECT id FROM test_baton.acknowledged")}
+
+    def _run(self, autocommit: bool) -> None:
+        pool: dict[str, pymysql.Connection] = {}
+        while not self._ended.wait(self._pause):
+            row = next(_IDS)
+            insert = f"INSERT INTO acknowledged VALUES ({row}, {time.time_ns() // 1_000_000})"
+            try:
+                with self._connection(pool) as connection:
+                    for statement in [insert] if autocommit else ["BEGIN", insert, "DO SLEEP(0.005)", "COMMIT"]:
+                        connection.cursor().execute(statement)
+                    self.rows.append(row)
+                    self.times.append(now())
+            except (pymysql.MySQLError, OSError) as error:
+                self.errors.append(str(error))
+                pool.clear()
+
+    @contextlib.contextmanager
+    def _connection(self, pool: dict):
+        if isinstance(self._proxy, ProxySqlStandIn):
+            with self._proxy.connection_in_use() as address:
+                if address not in pool:
+                    pool[address] = connect(address, TIMEOUT)
+                yield pool[address]
+        else:
+            with connect(self._proxy.address, TIMEOUT) as connection:
+                yield connection
