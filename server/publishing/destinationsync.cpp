@@ -93,6 +93,7 @@ void DestinationSync::run()
         isLast = m_wake.closed();
         const auto wanted = m_wanted.get();
         Status reached = deliverDue(*destination, wanted);
+        endAbandonedHolds(*destination, *wanted);
         if (reached.ok() && !isLast && !wanted->entries.isEmpty())
             reached = followBranches(*destination);
         report(*wanted, reached);
@@ -121,7 +122,11 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
     for (const PublishedMaster &entry : std::as_const(due)) {
         if (m_wanted.get() != wanted || !m_leads())
             break;
+        if (entry.isHeld)
+            m_held.insert(entry.name, entry);
         const Status done = destination.deliver(wanted->prefix, entry);
+        if (done.ok() && !entry.isHeld)
+            m_held.remove(entry.name);
         noteAnswer(entry, done);
         if (!done.ok() && isAway(done.error())) {
             m_attempts.clear(); // it may come back empty
@@ -132,6 +137,22 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
                           {wanted->prefix, entry, Steady::now() + (done.ok() ? m_spec.recheck : m_retry), trouble});
     }
     return Done{};
+}
+
+/// Without a backend or a quorum nobody leads, and the traffic of a healthy master would stay held.
+void DestinationSync::endAbandonedHolds(Destination &destination, const WantedMasters &wanted)
+{
+    for (PublishedMaster entry : m_held.values()) {
+        if (wanted.entries.value(entry.name).isHeld || (wanted.entries.contains(entry.name) && m_leads()))
+            continue;
+        entry.isHeld = false;
+        entry.onlyRestores = true;
+        const Status done = destination.deliver(wanted.prefix, entry);
+        noteAnswer(entry, done);
+        m_attempts.remove(entry.name);
+        if (done.ok() || !isAway(done.error()))
+            m_held.remove(entry.name);
+    }
 }
 
 Status DestinationSync::followBranches(Destination &destination)

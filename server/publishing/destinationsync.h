@@ -60,6 +60,7 @@ private:
     };
     void run();
     Status deliverDue(Destination &destination, const std::shared_ptr<const WantedMasters> &wanted);
+    void endAbandonedHolds(Destination &destination, const WantedMasters &wanted);
     void noteAnswer(const PublishedMaster &entry, const Status &done);
     bool wasTried(const WantedMasters &wanted, const PublishedMaster &entry) const;
     Status followBranches(Destination &destination);
@@ -71,7 +72,8 @@ private:
     Published<WantedMasters> m_wanted{std::make_shared<const WantedMasters>()};
     Published<DestinationState> m_state;
     Mailbox<Done> m_wake;
-    QHash<QString, Attempt> m_attempts; ///< by name; used by the thread alone, as is the next one
+    QHash<QString, Attempt> m_attempts; ///< by name; used by the thread alone, as are the next two
+    PublishedMasters m_held;            ///< the holds that it may have set
     Steady::time_point m_branchesDue;
     mutable std::condition_variable m_answer;
     mutable std::mutex m_mutex;       ///< guards the next four

@@ -6,6 +6,7 @@
 #include "server/core/serverconnection.h"
 
 #include <QDeadlineTimer>
+#include <mutex>
 
 namespace baton {
 
@@ -72,7 +73,10 @@ public:
         // Reading the runtime table locks it, so one reading serves the rechecks of all clusters.
         if (!isRecheck || m_readingHolds.hasExpired() || !isUpToDate(entry))
             BATON_CHECK(read());
-        if (!serves(entry))
+        const bool isServed = serves(entry);
+        if (m_options.noteServed)
+            m_options.noteServed(entry.name, isServed);
+        if (!isServed)
             return explainNotServed(entry, isRecheck);
         m_isOwnerSettled = true;
         if (!isUpToDate(entry)) {
@@ -84,10 +88,6 @@ public:
 
     Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool withDetails) override
     {
-        if (m_options.writerHostgroup != 0 && m_loaded.isEmpty())
-            BATON_CHECK(read());
-        if (!serves(entry))
-            return QList<ProxySession>();
         const int hostgroup = hostgroupOf(entry);
         BATON_TRY(pool,
                   m_ask(u"SELECT SUM(ConnUsed) AS used FROM stats_mysql_connection_pool WHERE hostgroup = %1"_s.arg(
@@ -273,8 +273,18 @@ std::unique_ptr<Destination> openProxySql(const ProxySqlOptions &options, ProxyS
     return std::make_unique<ProxySql>(options, std::move(admin), std::move(resolve));
 }
 
-DestinationSpec proxySqlDestination(const ProxySqlOptions &options)
+DestinationSpec proxySqlDestination(ProxySqlOptions options)
 {
+    // With ProxySQLWriterHostgroup, only ProxySQL's tables tell which cluster it serves.
+    struct Served {
+        std::mutex mutex;
+        QHash<QString, bool> byName;
+    };
+    const auto served = std::make_shared<Served>();
+    options.noteServed = [served](const QString &name, bool isServed) {
+        const std::lock_guard lock(served->mutex);
+        served->byName.insert(name, isServed);
+    };
     const auto open = [options] {
         return openProxySql(options,
                             [options, connection = std::make_shared<ServerConnection>()](const QString &statement) {
@@ -283,8 +293,9 @@ DestinationSpec proxySqlDestination(const ProxySqlOptions &options)
     };
     DestinationSpec spec{u"ProxySQL at "_s + options.admin.toString(), 4s, open, true};
     if (options.holdsTraffic)
-        spec.holds = [options](const QString &name) {
-            return options.writerHostgroup != 0 || options.writerHostgroups.contains(name);
+        spec.holds = [served, hostgroups = options.writerHostgroups](const QString &name) {
+            const std::lock_guard lock(served->mutex);
+            return hostgroups.contains(name) || served->byName.value(name);
         };
     return spec;
 }

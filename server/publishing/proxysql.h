@@ -18,6 +18,8 @@ struct ProxySqlOptions {
     QString withdrawal = QStringLiteral("offline_hard"); ///< ProxySQLPreFailoverAction, in lower case
     std::optional<ServerTls> tls{};
     bool holdsTraffic = true;
+    /// Told at each delivery whether the cluster of that name is in this ProxySQL.
+    std::function<void(const QString &, bool)> noteServed{};
 };
 
 /// Runs one statement at the admin port.
@@ -26,6 +28,6 @@ std::unique_ptr<Destination> openProxySql(const ProxySqlOptions &options, ProxyS
                                           HostLookups::Resolve resolve = {});
 
 /// One ProxySQL, in which the master is the only server of its cluster's hostgroup of writers.
-DestinationSpec proxySqlDestination(const ProxySqlOptions &options);
+DestinationSpec proxySqlDestination(ProxySqlOptions options);
 
 } // namespace baton

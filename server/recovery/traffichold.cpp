@@ -53,7 +53,11 @@ StepOutcome TrafficHold::hold(const Step &step)
     for (const auto &[name, why] : failures.asKeyValueRange())
         m_note(u"%1 does not hold traffic, so its clients may get errors: %2"_s.arg(name, why));
     m_proxies.removeIf([&failures](const HoldingProxy &proxy) { return failures.contains(proxy.name); });
-    return m_proxies.isEmpty() ? StepOutcome{Done{}, u"no proxy holds traffic"_s} : drain(step);
+    if (!m_proxies.isEmpty())
+        return drain(step);
+    m_began.reset(); // no time limit applies
+    m_released.close();
+    return {Done{}, u"no proxy holds traffic"_s};
 }
 
 StepOutcome TrafficHold::drain(const Step &step)

@@ -22,17 +22,18 @@ Result<QSet<qint64>> sessionsInTransactions(Session &session)
     return ids;
 }
 
-/// The server may show a host name or a translated address, so the host counts only if several sessions have the port. Null if in doubt.
+/// The server may show a host name instead of the address. Null if in doubt.
 const ServerSession *sessionFrom(const InstanceKey &origin, const ServerSessions &sessions)
 {
     const QString port = u':' + QString::number(origin.port);
     QList<const ServerSession *> found;
     for (const ServerSession &one : sessions.list) {
-        if (one.host.endsWith(port) && !one.isServersOwn() && one.user != sessions.account)
+        if (!one.host.endsWith(port) || one.isServersOwn() || one.user == sessions.account)
+            continue;
+        const QString host = one.host.chopped(port.size()).remove(u'[').remove(u']');
+        if (host == origin.host || !isIpAddress(host))
             found << &one;
     }
-    if (found.size() > 1)
-        found.removeIf([&](const ServerSession *one) { return one->host != origin.host + port; });
     return found.size() == 1 ? found.first() : nullptr;
 }
 

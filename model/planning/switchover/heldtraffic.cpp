@@ -73,6 +73,10 @@ Plan withHeldTraffic(Plan plan, const QStringList &proxies, const Policy &policy
                                             "it has published. Send the command to it with --api");
         return plan;
     }
+    if (policy.hasHooksBeforeFailover)
+        plan.warnings << QStringLiteral("PreFailoverProcesses run while traffic is held; after %1 they are killed, and "
+                                        "the switchover is rolled back")
+                             .arg(toHumanText(kLongestHold));
     plan.stages.insert(promotion + 1, Stage{u"Release traffic"_s, {releaseStep(plan)}});
     plan.stages.insert(stop, Stage{u"Hold traffic"_s, {holdStep(plan, proxies, policy)}});
     int id = 0;

@@ -185,9 +185,9 @@ private Q_SLOTS:
         node.leads = false;
         node.tick();
         QVERIFY(node.publisher.proxiesOf(keyOf(u"a"_s)).isEmpty());
+        QTRY_COMPARE(site.proxied(), u"a"_s); // although nobody leads
         Node next{site};
         next.tick();
-        QTRY_COMPARE(site.proxied(), u"a"_s);
 
         next.publisher.setHeld(keyOf(u"a"_s), true);
         QTRY_COMPARE(site.proxied(), u"held a"_s);
