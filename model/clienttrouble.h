@@ -17,6 +17,9 @@ enum class ClientTrouble {
     Connector, ///< the client library's own errors
 };
 
+/// Baton's own client error number: the server's name no longer resolves, and its last address accepts no connection.
+constexpr int kHostGone = 2999;
+
 /// Classifies an error of the client library by its number and its message, which ends in the errno: `… (24)`,
 /// `… (24 "Too many open files")`. EHOSTUNREACH counts as None: a server whose machine is switched off causes it, too.
 ClientTrouble clientTroubleOf(int number, QStringView said);

@@ -80,8 +80,8 @@ struct EvidencePolicy {
 /// A replica testifies to the master's death when its receiver shows a failed connect (2002, 2003) that is newer than the master's last
 /// sign of life to Baton or any replica, or when the receiver was restarted as a test and is not connected within `testPatience`. Errors
 /// like 1040 and 1045 prove the master alive, whether Baton or a replica gets them; a receiver whose refusal may be older than the loss is
-/// restarted to try again. SQL errors, 2006 or 2013 alone, an unknown host name (2005) and older errors prove nothing. A replica that
-/// cannot know (its receiver is stopped, or it refuses Baton, does not answer or is in downtime) is no witness and has no veto, but at
+/// restarted to try again. SQL errors, 2006 or 2013 alone, older errors and an unknown host name (2005, unless Baton gets kHostGone)
+/// prove nothing. A replica that cannot know (its receiver is stopped, or it refuses Baton, does not answer or is in downtime) is no witness and has no veto, but at
 /// least one proper witness is needed.
 /// (MySQL 9.7 manual, "SHOW REPLICA STATUS"; MariaDB, "SHOW REPLICA STATUS".)
 Evidence weigh(const Cluster &cluster, const InstanceKey &master, const EvidencePolicy &policy, Mono voidBefore,

@@ -42,13 +42,24 @@ bool isOpenTest(const Server &replica, const Loss &loss)
         && seen.testAnswered < seen.receiverTested;
 }
 
+/// Whether the IO thread's error shows that the master accepts no connections. An unknown host name counts only if Baton finds both the
+/// name and the last address gone, and if it was not Baton's test that closed a connection which may have worked.
+bool hasFailedToConnect(const Server &replica, const Loss &loss)
+{
+    constexpr int kUnknownHost = 2005;
+    if (linkOf(replica).lastIoErrno != kUnknownHost)
+        return foundNobody(linkOf(replica));
+    const bool wasDisconnected = isOpenTest(replica, loss) && replica.observation.testedWhileConnected;
+    return loss.master.observation.errorNumber == kHostGone && !wasDisconnected;
+}
+
 /// Whether the receiver must have tried again since the master was lost, and still is not connected. It tries once per connect_retry, and
 /// would run if an attempt had succeeded.
 bool hasTriedSince(const Server &replica, const Loss &loss)
 {
     const Replication &link = linkOf(replica);
     constexpr Duration kMargin = 5s;
-    return link.ioThread == ThreadState::Other && foundNobody(link)
+    return link.ioThread == ThreadState::Other && hasFailedToConnect(replica, loss)
         && replica.observation.lastComplete - std::max(loss.heard, loss.since)
         > std::chrono::seconds(link.connectRetrySeconds) + kMargin;
 }
@@ -129,7 +140,7 @@ Word wordOfTest(Word word, const Loss &loss)
     const bool wasConnected = replica.observation.testedWhileConnected;
     // A failure to connect that is newer than the restart is testimony at once, before testPatience is over.
     const Mono errorSeen = replica.observation.ioErrorFirstSeen;
-    if (link.ioThread != ThreadState::Running && foundNobody(link) && errorSeen > restarted)
+    if (link.ioThread != ThreadState::Running && hasFailedToConnect(replica, loss) && errorSeen > restarted)
         return dead(std::move(word), restartedText + QStringLiteral(", and could not connect"), errorSeen,
                     wasConnected);
     if (replica.observation.lastComplete < end)
@@ -137,10 +148,11 @@ Word wordOfTest(Word word, const Loss &loss)
     if (isWordOfMaster(link.lastIoErrno))
         return say(std::move(word), Testimony::MasterAlive,
                    restartedText + QStringLiteral(", and the master responded to it"));
-    const bool failed = link.lastIoErrno == 0 || foundNobody(link) || isLostConnection(link.lastIoErrno);
+    const bool failed =
+        link.lastIoErrno == 0 || hasFailedToConnect(replica, loss) || isLostConnection(link.lastIoErrno);
     if (link.ioThread == ThreadState::Other && failed)
         return dead(std::move(word), restartedText + QStringLiteral(", and did not connect"), end, wasConnected);
-    if (link.ioThread == ThreadState::Stopped && foundNobody(link))
+    if (link.ioThread == ThreadState::Stopped && hasFailedToConnect(replica, loss))
         return dead(std::move(word), restartedText + QStringLiteral(", and gave up connecting"), end, wasConnected);
     if (link.ioThread == ThreadState::Running)
         return silent(std::move(word), Silence::Listening, restartedText);
@@ -172,7 +184,7 @@ Word wordOfError(Word word, const Loss &loss)
                       text + first + QStringLiteral("; it has relay logs to apply and is not made to try again"));
     // A receiver that has given up does not try again, so it will never know.
     const Silence silence = link.ioThread == ThreadState::Stopped ? Silence::Mute : Silence::Cut;
-    if (isConnectError(link.lastIoErrno) && !foundNobody(link))
+    if (isConnectError(link.lastIoErrno) && !hasFailedToConnect(replica, loss))
         return silent(std::move(word), Silence::Mute,
                       text + first + QStringLiteral(": it cannot try to reach the master"));
     if (isConnectError(link.lastIoErrno) || isWordOfMaster(link.lastIoErrno))
@@ -199,7 +211,7 @@ Word freshWord(Word word, const Loss &loss)
     const bool running = link.ioThread == ThreadState::Running;
     if (isOpenTest(replica, loss))
         return wordOfTest(std::move(word), loss);
-    if (!running && foundNobody(link) && isFreshError(replica, loss)) {
+    if (!running && hasFailedToConnect(replica, loss) && isFreshError(replica, loss)) {
         const QString said =
             QStringLiteral("%1, first seen %2").arg(receiverText(replica), ago(seen.ioErrorFirstSeen, loss));
         return dead(std::move(word), said, seen.ioErrorFirstSeen, false);

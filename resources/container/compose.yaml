@@ -3,7 +3,7 @@
 #
 # A first try: three MySQL servers, Baton and HAProxy. Not for production: the passwords are public.
 #   docker compose up -d          then open http://127.0.0.1:3000
-#   docker compose stop db1       Baton should promote a replica; see the known fault in ../docs/containers.md
+#   docker compose stop db1       Baton promotes a replica, and HAProxy follows
 #   docker compose start db1      the old master returns as a replica
 #   docker compose down -v        removes everything
 x-mysql: &mysql

@@ -11,7 +11,7 @@ baton_add_library(baton_mysql
     galerareader.cpp
     groupreader.cpp
     heldrights.cpp
-    link.cpp
+    lastaddress.cpp link.cpp
     linksettings.cpp
     logcoverage.cpp
     logorder.cpp

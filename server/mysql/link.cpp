@@ -185,6 +185,7 @@ Status Link::open()
     m_opened = std::chrono::steady_clock::now();
     m_lacksRights = false;
     m_breaker->set(socket());
+    m_lastAddress.remember(socket());
     // A binlog server may refuse this, which does no harm: it has no transactions.
     const auto fault = m_server.ask(QString::fromLatin1(kUsualSession), {});
     if (!fault || !isConnectionError(fault->number))
@@ -323,6 +324,11 @@ Error Link::connectFailure(const ServerFault &fault, const ServerTls *tls)
     const auto &[number, said] = fault;
     if (number == kNoServerDriver)
         return {ErrorCode::LocalFault, said, number};
+    if (number == CR_UNKNOWN_HOST && m_lastAddress.isGone())
+        return {ErrorCode::Unreachable,
+                QStringLiteral("%1: its name no longer resolves, and its last IP address accepts no connection")
+                    .arg(m_key.toString()),
+                kHostGone};
     if (const ClientTrouble own = localFaultOf(number, said, m_key); own != ClientTrouble::None)
         return localFaultError(own, number, said);
     // A server that refuses our certificate may just hang up.

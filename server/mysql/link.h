@@ -8,6 +8,7 @@
 #include "server/core/serverconnection.h"
 #include "server/core/tlsexplainer.h"
 #include "server/core/tlsrequirements.h"
+#include "server/mysql/lastaddress.h"
 #include "server/mysql/probesession.h"
 
 #include <memory>
@@ -131,6 +132,7 @@ private:
     std::unique_ptr<PortProbe> m_port; ///< null until isReachable() is asked
     std::shared_ptr<LinkBreaker> m_breaker = std::make_shared<LinkBreaker>();
     TlsExplainer m_explainer;
+    LastAddress m_lastAddress;
     bool m_needsTls = false;    ///< as this link learned it; used where there is no tlsRequirements
     bool m_lacksRights = false; ///< the open connection was refused something; its rights are those of when it was made
     std::chrono::steady_clock::time_point m_opened;

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/mysql/servererror.h"
 
+#include "model/clienttrouble.h"
+
 namespace baton {
 
 /// An error that a server sent before it ended a connection: for idling (MySQL 8.0.24 and later), or because it was killed. It does not
@@ -29,6 +31,7 @@ bool isConnectionError(int number)
     case 2026:
     case 2027:
     case 2055:
+    case kHostGone:
     case 5013:
     case 5014: return true;
     default: return false;

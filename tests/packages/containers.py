@@ -29,14 +29,14 @@ class Site:
         self.hosts.touch(0o644)
         self.network = Network(f"site-{os.getpid()}", members)
         self.containers: list[Container] = []
-        self._names: dict[str, str] = {}
+        self._names: dict[str, str | None] = {}
         test.addCleanup(self.network.remove)
         self.network.create()
 
-    def name(self, host: str, member: str) -> None:
-        """Resolves the host name to that member's address."""
+    def name(self, host: str, member: str | None) -> None:
+        """Resolves the host name to that member's address; with None, not at all."""
         self._names[host] = member
-        lines = ["127.0.0.1 localhost", *(f"{self.network.address(where)} {name}" for name, where in self._names.items())]
+        lines = ["127.0.0.1 localhost", *(f"{self.network.address(where)} {name}" for name, where in self._names.items() if where)]
         # In place and in one write, because containers have this file mounted and read it at any time.
         with open(self.hosts, "r+b", buffering=0) as file:
             file.write("\n".join([*lines, ""]).ljust(1024).encode())

@@ -41,8 +41,9 @@ class Shop:
                                        environment=SERVERS[name] | {"PATH": f"{self._programs}:{PATH}"})
 
     def stop(self, name: str, number: int = signal.SIGKILL) -> None:
-        """Its name still resolves, unlike in Docker: Baton does not take an unknown host for a dead one."""
+        """The name of a stopped container does not resolve."""
         self.servers.pop(name).stop(number)
+        self.site.name(name, None)
 
     def sql(self, name: str, text: str) -> list[dict]:
         return admin.query(self._socket(name), text)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // Replicas that cannot know whether the master lives, and failed questions that say nothing about it.
+#include "model/clienttrouble.h"
 #include "tests/unit/decisions/storywords.h"
 
 using namespace baton;
@@ -88,6 +89,22 @@ private Q_SLOTS:
         story.server(r1).instance.replication.lastIoError.clear();
         story.shows(r1, kConnecting).shows(r1, kConnecting, 2003).look();
         QCOMPARE(story.trace().last(), QStringLiteral("[95.000] master-dead"));
+    }
+
+    void anUnknownHostCountsWhenBatonFindsNameAndAddressGone()
+    {
+        constexpr int kUnknownHost = 2005;
+        Story story(2);
+        story.at(5000).fails(m).allShow(kConnecting, kUnknownHost).server(m).observation.errorNumber = kUnknownHost;
+        story.look().server(m).observation.errorNumber = kHostGone;
+        story.look();
+        expect(story, {QStringLiteral("[5.000] unproven"), QStringLiteral("[5.000] master-dead")});
+        for (const QString &name : {r1, r2}) {
+            story.server(name).observation.receiverTested = story.now();
+            story.server(name).observation.testedWhileConnected = true;
+        }
+        story.at(7000).allShow(kConnecting, kUnknownHost).look();
+        QCOMPARE(story.trace().last(), QStringLiteral("[7.000] unproven"));
     }
 
     void witnessesThatCannotBeAsked()
