@@ -8,6 +8,7 @@ set(BATON_MODEL_API
   api/operations_recovery.cpp
   api/operations_node.cpp
   api/operations_changes.cpp
+  api/operations_jobs.cpp
   api/operations_marks.cpp
   api/operations_raft.cpp
   api/operations_metrics.cpp

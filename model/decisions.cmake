@@ -20,6 +20,9 @@ set(BATON_MODEL_DECISIONS
   doctor/replicationrules.cpp
   doctor/subject.cpp
   isolation.cpp
+  jobs/job.cpp
+  jobs/jobplanning.cpp
+  jobs/jobsteps.cpp
   readiness.cpp
   replicawarnings.cpp
   readonlyrights.cpp

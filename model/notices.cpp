@@ -6,8 +6,7 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
-/// Why applications should not read from it. A receiver that has only lost the dead master of the cluster is no reason: that is so for all replicas.
-static QString troubleOfReader(const Cluster &cluster, const Server &server, qint64 mostLag)
+QString troubleOfReader(const Cluster &cluster, const Server &server, qint64 mostLag)
 {
     const Replication &link = server.instance.replication;
     if (!server.observation.valid())

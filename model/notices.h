@@ -15,6 +15,10 @@ struct Notice {
     QJsonObject data;
 };
 
+/// Why applications should not read from it; empty if they can. A receiver that has only lost the dead master of the cluster is no reason:
+/// that is so for all replicas.
+QString troubleOfReader(const Cluster &cluster, const Server &server, qint64 mostLag);
+
 /// What webhooks were last told of a server.
 struct ToldServer {
     enum class Reads {

@@ -33,6 +33,14 @@ QList<std::pair<QString, QString>> keysOf(const QString &key, const PublishedMas
             {key + QStringLiteral("/ipv6"), entry.ipv6}};
 }
 
+QString readersText(const QList<InstanceKey> &readers)
+{
+    QStringList texts;
+    for (const InstanceKey &reader : readers)
+        texts << reader.toString();
+    return texts.join(u',');
+}
+
 Status checkHasOwnKeys(const QString &alias)
 {
     static const QRegularExpression clash(

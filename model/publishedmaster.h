@@ -13,8 +13,9 @@ namespace baton {
 struct PublishedMaster {
     QString name; ///< the cluster's alias; its name while it has none
     InstanceKey master;
-    qint64 generation = 0;  ///< grows with every change, so that an older value never replaces a newer one
-    QString ipv4{}, ipv6{}; ///< of the master's host; empty when it has none, or none is known
+    qint64 generation = 0;        ///< grows with every change, so that an older value never replaces a newer one
+    QString ipv4{}, ipv6{};       ///< of the master's host; empty when it has none, or none is known
+    QList<InstanceKey> readers{}; ///< recorded apart; empty unless they are published
     // The rest is not recorded, and is set only for proxies that withdraw a master or hold its traffic.
     bool isHeld = false;      ///< new traffic has to wait, for a switchover
     bool isWithdrawn = false; ///< the master is being replaced, and is to get no clients
@@ -22,6 +23,7 @@ struct PublishedMaster {
         false; ///< a withdrawal is to be undone, and nothing else: the master has not been seen to take writes
     QSet<InstanceKey> masterNames{}; ///< further names and addresses of the master, in lower case
     QSet<InstanceKey> memberNames{}; ///< those of all servers of its cluster, and of the masters that it has replaced
+    QHash<InstanceKey, QSet<InstanceKey>> readerNames{}; ///< those of each reader
     friend bool operator==(const PublishedMaster &, const PublishedMaster &) = default;
 };
 /// By name.
@@ -33,6 +35,9 @@ qint64 nextGeneration(qint64 before, Wall decided);
 
 /// `key` with `host:port`, and below it `hostname`, `port`, `ipv4` and `ipv6`: orchestrator's keys, in its order.
 QList<std::pair<QString, QString>> keysOf(const QString &key, const PublishedMaster &entry);
+
+/// `host:port,host:port`
+QString readersText(const QList<InstanceKey> &readers);
 
 /// Fails for an alias whose keys could be those of another alias: `shop/hostname`, `x/../shop`.
 Status checkHasOwnKeys(const QString &alias);

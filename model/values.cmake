@@ -36,6 +36,7 @@ set(BATON_MODEL_VALUES
   binlog/logmatching.cpp
   topology/lostservers.cpp
   notices.cpp
+  readers.cpp
   topology/placement.cpp
   policy.cpp
   publishedmaster.cpp

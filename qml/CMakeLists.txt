@@ -34,7 +34,7 @@ set(files
   components/shell/DemoGuide.qml components/topology/ForeignBanner.qml components/inspector/Plot.qml components/dialogs/PurgeDialog.qml components/shell/ReadingNote.qml
   components/topology/ReturnedBanner.qml components/shell/SavedNote.qml components/dialogs/SessionsDialog.qml components/topology/ViewButton.qml
   components/plan/LossRow.qml components/plan/PlanTrial.qml
-  components/shell/Notices.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
+  components/shell/Notices.qml components/inspector/JobsPart.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
   pages/AuditPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml
   pages/Inspector.qml pages/RecoveriesPage.qml pages/ServerInspector.qml pages/TopologyCanvas.qml pages/TopologyPage.qml)

@@ -1116,6 +1116,85 @@
         </message>
     </context>
     <context>
+        <name>JobsPart</name>
+        <message>
+            <source>scheduled</source>
+            <translation>已计划</translation>
+        </message>
+        <message>
+            <source>running</source>
+            <translation>运行中</translation>
+        </message>
+        <message>
+            <source>paused</source>
+            <translation>已暂停</translation>
+        </message>
+        <message>
+            <source>done</source>
+            <translation>已完成</translation>
+        </message>
+        <message>
+            <source>aborted</source>
+            <translation>已中止</translation>
+        </message>
+        <message>
+            <source>dropped</source>
+            <translation>已放弃</translation>
+        </message>
+        <message>
+            <source>draining</source>
+            <translation>正在排空</translation>
+        </message>
+        <message>
+            <source>restarting</source>
+            <translation>正在重启</translation>
+        </message>
+        <message>
+            <source>catching up</source>
+            <translation>正在追赶</translation>
+        </message>
+        <message>
+            <source>checking</source>
+            <translation>正在检查</translation>
+        </message>
+        <message>
+            <source>Restart %1</source>
+            <translation>重启 %1</translation>
+        </message>
+        <message>
+            <source>Switchover to %1</source>
+            <translation>计划内切换到 %1</translation>
+        </message>
+        <message>
+            <source>Maintenance jobs</source>
+            <translation>维护任务</translation>
+        </message>
+        <message>
+            <source>Switchover %1</source>
+            <translation>计划内切换 %1</translation>
+        </message>
+        <message>
+            <source>Rolling restart %1</source>
+            <translation>滚动重启 %1</translation>
+        </message>
+        <message>
+            <source>Stops after this task.</source>
+            <translation>将在此步骤后停止。</translation>
+        </message>
+        <message>
+            <source>Resume</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+        <message>
+            <source>Abort</source>
+            <translation>中止</translation>
+        </message>
+    </context>
+    <context>
         <name>LagPart</name>
         <message>
             <source>Lag</source>

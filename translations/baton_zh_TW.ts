@@ -1116,6 +1116,85 @@
         </message>
     </context>
     <context>
+        <name>JobsPart</name>
+        <message>
+            <source>scheduled</source>
+            <translation>已排程</translation>
+        </message>
+        <message>
+            <source>running</source>
+            <translation>執行中</translation>
+        </message>
+        <message>
+            <source>paused</source>
+            <translation>已暫停</translation>
+        </message>
+        <message>
+            <source>done</source>
+            <translation>已完成</translation>
+        </message>
+        <message>
+            <source>aborted</source>
+            <translation>已中止</translation>
+        </message>
+        <message>
+            <source>dropped</source>
+            <translation>已放棄</translation>
+        </message>
+        <message>
+            <source>draining</source>
+            <translation>正在排空</translation>
+        </message>
+        <message>
+            <source>restarting</source>
+            <translation>正在重新啟動</translation>
+        </message>
+        <message>
+            <source>catching up</source>
+            <translation>正在追趕</translation>
+        </message>
+        <message>
+            <source>checking</source>
+            <translation>正在檢查</translation>
+        </message>
+        <message>
+            <source>Restart %1</source>
+            <translation>重新啟動 %1</translation>
+        </message>
+        <message>
+            <source>Switchover to %1</source>
+            <translation>計畫性切換至 %1</translation>
+        </message>
+        <message>
+            <source>Maintenance jobs</source>
+            <translation>維護工作</translation>
+        </message>
+        <message>
+            <source>Switchover %1</source>
+            <translation>計畫性切換 %1</translation>
+        </message>
+        <message>
+            <source>Rolling restart %1</source>
+            <translation>滾動重新啟動 %1</translation>
+        </message>
+        <message>
+            <source>Stops after this task.</source>
+            <translation>將在此步驟後停止。</translation>
+        </message>
+        <message>
+            <source>Resume</source>
+            <translation>繼續</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暫停</translation>
+        </message>
+        <message>
+            <source>Abort</source>
+            <translation>中止</translation>
+        </message>
+    </context>
+    <context>
         <name>LagPart</name>
         <message>
             <source>Lag</source>

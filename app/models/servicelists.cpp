@@ -91,6 +91,39 @@ PolledModel::Rows PoolsModel::read(const QJsonValue &told)
     return rows;
 }
 
+PolledModel::Question JobsModel::question() const
+{
+    return {subject().isEmpty() ? QStringList() : QStringList{u"v2"_s, u"jobs"_s, subject()}};
+}
+
+PolledModel::Rows JobsModel::read(const QJsonValue &told)
+{
+    Rows rows;
+    int ended = 0;
+    for (const QJsonValue &job : told.toArray()) {
+        const bool isOpen = QStringList{u"scheduled"_s, u"running"_s, u"paused"_s}.contains(job[u"state"].toString());
+        if (!isOpen && ++ended > 1)
+            continue;
+        rows << job.toObject().toVariantMap();
+        rows.last().insert({{u"id"_s, QString::number(job[u"id"].toInteger())},
+                            {u"isOpen"_s, isOpen},
+                            {u"atMs"_s, timeOf(job[u"at"])}});
+    }
+    return rows;
+}
+
+void JobsModel::control(const QString &verb, const QString &id)
+{
+    const ApiClient *api = apiFor(*this);
+    if (!api)
+        return;
+    m_control = api->ask(ApiMethod::Post, {verb + u"-job"_s, id}, [this](const ApiAnswer &answer) {
+        m_controlError = answer.outcome == ApiOutcome::Done ? QString() : answer.message;
+        Q_EMIT controlErrorChanged();
+        askSoon();
+    });
+}
+
 /// Each node is asked itself: only it knows its machine's clock.
 void NodesModel::askClocks()
 {

@@ -68,6 +68,29 @@ private:
     Rows read(const QJsonValue &told) override;
 };
 
+/// The open jobs of the cluster `subject`, and the one that has ended last.
+class JobsModel : public PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(QString controlError MEMBER m_controlError NOTIFY controlErrorChanged)
+
+public:
+    JobsModel() : PolledModel(2s) {}
+    /// `verb`: pause, resume or abort.
+    Q_INVOKABLE void control(const QString &verb, const QString &id);
+
+Q_SIGNALS:
+    void controlErrorChanged();
+
+private:
+    Question question() const override;
+    Rows read(const QJsonValue &told) override;
+
+    ApiCall m_control;
+    QString m_controlError;
+};
+
 /// The nodes of the service.
 class NodesModel : public PolledModel
 {

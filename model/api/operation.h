@@ -10,6 +10,7 @@ namespace baton {
 
 /// One name per operation, for the code that serves, calls or prints it.
 enum class OperationId {
+    AbortJob,
     AccessToken,
     AckAllRecoveries,
     AckRecovery,
@@ -106,6 +107,8 @@ enum class OperationId {
     Instance,
     InstanceReplicas,
     InstanceTags,
+    Job,
+    Jobs,
     LastPseudoGtid,
     LbCheck,
     LeaderCheck,
@@ -131,6 +134,7 @@ enum class OperationId {
     MoveUp,
     MoveUpReplicas,
     OpenApi,
+    PauseJob,
     Ping,
     PrometheusMetrics,
     Problems,
@@ -147,6 +151,7 @@ enum class OperationId {
     RaftStatus,
     RaftYield,
     RaftYieldHint,
+    ReaderCheck,
     ReattachReplica,
     RecentlyActiveClusterRecovery,
     RecentlyActiveInstanceRecovery,
@@ -171,7 +176,10 @@ enum class OperationId {
     ResetHostnameResolveCache,
     Resolve,
     RestartReplicaStatements,
+    ResumeJob,
+    RollingRestart,
     RoutedLeaderCheck,
+    ScheduleSwitchover,
     Search,
     SetClusterAlias,
     SnapshotTopologies,

@@ -26,5 +26,6 @@ std::vector<Operation> raftRows();
 std::vector<Operation> metricsRows();
 std::vector<Operation> changeRows();
 std::vector<Operation> webRows();
+std::vector<Operation> jobRows();
 
 } // namespace baton

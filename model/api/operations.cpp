@@ -10,7 +10,7 @@ namespace baton {
 // One area per line.
 static constexpr std::vector<Operation> (*kAreas[])() = {
     clusterRows,         instanceRows, recoveryRows, nodeRows, markRows,   groupMarkRows,
-    acknowledgementRows, raftRows,     metricsRows,  webRows,  changeRows,
+    acknowledgementRows, raftRows,     metricsRows,  webRows,  changeRows, jobRows,
 };
 
 std::span<const Operation> operations()

@@ -40,6 +40,8 @@ std::vector<Operation> recoveryRows()
          "What would happen in each cluster if its master died now"},
         {OperationId::ListPublishedMasters, "published-masters", Right::Read, Where::Leader, {"/api/v2/masters"},
          {}, Packing::Bare, "PublishedMasters", "The masters that applications are notified of, and which store or proxy lacks one"},
+        {OperationId::ReaderCheck, "reader-check", Right::Read, Where::Here, {"/api/v2/reader-check/:clusterAlias/:host/:port"},
+         {}, Packing::Bare, "text", "For load balancers: 200 if the server is a published reader, else 503"},
         {OperationId::History, "history", Right::Read, Where::Leader,
          {"/api/v2/history/instance/:host/:port", "/api/v2/history/:clusterHint"}, {}, Packing::Bare, "[Happening]",
          "Recoveries and audited operations of a server or a cluster, newest first"},

@@ -39,6 +39,7 @@ Column {
         text: qsTr("Show topology")
         onClicked: Navigation.openCluster(view.cluster)
     }
+    JobsPart { width: parent.width; cluster: view.cluster; active: view.visible && Session.state === SessionState.Live }
     InspectorPart {
         width: parent.width
         title: qsTr("Status")

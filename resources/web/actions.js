@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The dialog of the page's only changes: acknowledging a recovery, and downtime.
+// The dialog of the page's only changes: acknowledging a recovery, downtime, and the control of jobs.
 import { ServiceError } from './api.js';
 import { h, patch } from './dom.js';
 import { t } from './i18n.js';
@@ -15,7 +15,7 @@ export function actionPath({ kind, target }, fields) {
   // Browsers resolve "." and ".." in a path, even encoded, which would shift the other values.
   if (Object.values(fields).some(value => /^\.{0,2}$/.test(value.trim()))) return undefined;
   if (kind === 'acknowledge') return `${path('ack-recovery/uid', ...target)}?comment=${encodeURIComponent(fields.comment)}`;
-  return kind === 'end-downtime' ? path(kind, ...target) : path(kind, ...target, fields.owner, fields.reason, fields.duration);
+  return kind === 'begin-downtime' ? path(kind, ...target, fields.owner, fields.reason, fields.duration) : path(kind, ...target);
 }
 
 /** @param {string} label @param {string} name */
@@ -25,6 +25,7 @@ const field = (label, name, value = '') => h('label', [label, h('input', [], { n
 function fieldsOf(kind, user) {
   if (kind === 'acknowledge') return [note(t('If this recovery blocks the next automatic failover, that block ends.')), field(t('Comment'), 'comment')];
   if (kind === 'end-downtime') return [note(t('If this server is down, a failover may start at once.'))];
+  if (kind !== 'begin-downtime') return [];
   const durations = [['1h', t('%1 h', 1)], ['4h', t('%1 h', 4)], ['12h', t('%1 h', 12)], ['24h', t('%1 h', 24)], ['10m', t('%1 min', 10)]];
   return [
     note(t('Baton does not fail over a server in downtime.')),

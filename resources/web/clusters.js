@@ -5,6 +5,7 @@ import { h } from './dom.js';
 import { readFleet } from './fleet.js';
 import { LEVELS, address, clusterTitle, verdict } from './health.js';
 import { t } from './i18n.js';
+import { jobsSection } from './jobs.js';
 import { badge, link, list, note, notice, pending, section, serverLink } from './parts.js';
 import { findingList, levelText, readinessList } from './problems.js';
 import { unacknowledged } from './records.js';
@@ -103,6 +104,7 @@ export function clusterView(context) {
       section(t('Topology'), topology(context, servers.value, Boolean(state) && complete && servers.fresh, state?.findings ?? [])),
       h('div', [
         unacknowledged(context, one => [one.AnalysisEntry.AnalyzedInstanceKey, one.SuccessorKey].some(key => key && members.has(address(key)))),
+        jobsSection(context, name),
         section(t('Readiness'), state ? readinessList(context, state) : notice('unknown', t('Readiness unknown'))),
         h('div.row', link(t('Recoveries'), title === name ? 'audit-recovery' : path('audit-recovery/alias', title))),
       ]),

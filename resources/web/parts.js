@@ -44,7 +44,10 @@ export function list(context, items, render) {
 }
 
 /** @param {Action['kind']} kind */
-export const actionTitle = kind => ({ acknowledge: t('Acknowledge'), 'begin-downtime': t('Begin downtime'), 'end-downtime': t('End downtime') })[kind];
+export const actionTitle = kind => ({
+  acknowledge: t('Acknowledge'), 'begin-downtime': t('Begin downtime'), 'end-downtime': t('End downtime'),
+  'pause-job': t('Pause'), 'resume-job': t('Resume'), 'abort-job': t('Abort'),
+})[kind];
 
 /** @param {Context} context @param {Action} action */
 export const actionButton = (context, action) => context.mayWrite && h('button', actionTitle(action.kind), { 'data-action': JSON.stringify(action) });

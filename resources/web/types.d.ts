@@ -44,6 +44,10 @@ interface Dossier {
 }
 interface AuditEntry { at: string; what: string; server: string; others: string[]; text: string; by: string; outcome: string }
 interface Audit { acts: AuditEntry[]; hasMarks: boolean; isWhole: boolean }
+interface Job {
+  id: number; kind: string; state: string; stop: string; phase: string; status: string; at: string;
+  tasks: { server: string; newMaster: string; ended: string }[];
+}
 interface Caller { user: string; mayWrite: boolean; node: { failedMembers?: { name: string }[] } }
 interface NodeHealth { Hostname: string; IsActiveNode: boolean; ActiveNode: { Hostname: string } | null; RaftLeader: string }
 
@@ -52,7 +56,7 @@ interface Verdict { level: Level; text: string }
 /** `servers` has those with a problem or a downtime. `complete`: all sources are loaded and current. */
 interface ClusterState { cluster: Cluster; servers: Instance[]; findings: Finding[]; readiness: Readiness[]; isGroup: boolean; complete: boolean; fromStandby: boolean }
 interface Route { view: string; args: Record<string, string> }
-interface Action { kind: 'acknowledge' | 'begin-downtime' | 'end-downtime'; subject: string; target: (string | number)[] }
+interface Action { kind: 'acknowledge' | 'begin-downtime' | 'end-downtime' | `${'pause' | 'resume' | 'abort'}-job`; subject: string; target: (string | number)[] }
 /** `value` is the last good response; `error` is about the last request. */
 interface Resource<T> { value?: T; error?: string; fresh: boolean }
 /** What a view is computed from. */

@@ -20,6 +20,7 @@ baton_add_library(baton_api
     handlers/handlers_acknowledgement.cpp handlers/handlers_groups.cpp handlers/handlers_instance.cpp handlers/handlers_marks.cpp handlers/markhandling.cpp
     format/markjson.cpp
     handlers/handlers_insight.cpp
+    handlers/handlers_jobs.cpp
     handlers/handlers_node.cpp
     handlers/handlers_metrics.cpp
     handlers/handlers_raft.cpp

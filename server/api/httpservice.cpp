@@ -42,10 +42,11 @@ struct HttpService::Parts {
 
     void bindAll(const HandlerParts &parts)
     {
-        for (const auto bind : {bindMarkHandlers, bindGroupMarkHandlers, bindAcknowledgementHandlers,
-                                bindChangeHandlers, bindClusterHandlers, bindInstanceHandlers, bindRecoveryHandlers,
-                                bindInsightHandlers, bindNodeHandlers, bindRaftHandlers, bindReplicationHandlers,
-                                bindRecordHandlers, bindServiceHandlers, bindMetricsHandlers, bindWebHandlers})
+        for (const auto bind :
+             {bindMarkHandlers, bindGroupMarkHandlers, bindAcknowledgementHandlers, bindChangeHandlers,
+              bindClusterHandlers, bindInstanceHandlers, bindRecoveryHandlers, bindInsightHandlers, bindNodeHandlers,
+              bindRaftHandlers, bindReplicationHandlers, bindRecordHandlers, bindServiceHandlers, bindMetricsHandlers,
+              bindWebHandlers, bindJobHandlers})
             bind(api, parts);
     }
 

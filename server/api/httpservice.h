@@ -24,6 +24,7 @@
 
 namespace baton {
 
+class JobBook;
 class Leadership;
 class Marking;
 class RaftLeadership;
@@ -71,6 +72,8 @@ struct HttpPorts {
     std::function<QMap<QString, int>()> pendingEvents{}; ///< by the name of the webhook
     const Curves *curves = nullptr;
     const Settings *settings = nullptr; ///< as `policy`
+    std::function<std::optional<bool>(const QString &cluster, const InstanceKey &)> isReader{};
+    JobBook *jobs = nullptr;
 };
 
 /// The HTTP API and the feed on one port. Lives in the main thread and never blocks it; stops when destroyed.

@@ -17,6 +17,8 @@ baton_add_library(baton_background
     publishing/masterpublisher.cpp
     publishing/trafficholding.cpp
     publishing/notifier.cpp
+    publishing/readerkeeper.cpp
+    jobs/jobrunner.cpp
     housekeeping/pseudogtidwriter.cpp
     checks/readinesskeeper.cpp
     checks/reasonkeeper.cpp

@@ -22,6 +22,7 @@ QString promptText()
            "  baton init                          set up Baton for a cluster\n"
            "  baton [-config FILE] http           run the service\n"
            "  baton [-config FILE] -c COMMAND ... run one command on the backend\n"
+           "  baton --api URL -c COMMAND ...      ask the service, as for rolling-restart; -h lists its commands\n"
            "  baton help [COMMAND]                list the commands, or explain one\n"
            "  baton doctor [-i HOST:PORT]         check what a failover would lose\n"
            "  baton backup FILE                   copy Baton's data\n"
@@ -77,6 +78,10 @@ static QString ownTopic(const QString &topic)
         return u"  Checks what a cluster would lose in a failover, and prints the remedies. Read-only; needs no service or backend.\n"
                "  baton doctor [-i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-json]\n"
                "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"_s;
+    if (topic == u"rolling-restart")
+        return u"  Has the running service restart or upgrade all servers of a cluster, one at a time, and shows the progress.\n"
+               "  baton [--api URL] -c rolling-restart -alias NAME [-d SERVER] [-switch-back] [-at TIME [-window 30m]] [-dry-run]\n"
+               "  See also the commands jobs, job, pause-job, resume-job and abort-job, which take -job NUMBER.\n"_s;
     if (topic == u"backup")
         return u"  Writes a consistent copy of Baton's data to a new file, also while the service runs.\n"
                "  baton backup FILE [-config FILE]\n"_s;

@@ -96,7 +96,9 @@ public:
             return kExitDone;
         }
         const bool isPlanned = m_arguments.dryRun || !m_arguments.confirm.isEmpty();
-        if (isPlanned && !hasPlan(m_arguments.command))
+        const bool startsJob =
+            m_arguments.command == u"rolling-restart" || m_arguments.command == u"schedule-switchover";
+        if (isPlanned && !startsJob && !hasPlan(m_arguments.command))
             return fail(
                 u"-dry-run and -confirm are for changes that are planned, which %1 is not"_s.arg(m_arguments.command));
         QString question = relative(*path);
@@ -110,8 +112,12 @@ public:
         if (!answer)
             return fail(answer.error().message);
         if (m_arguments.dryRun && (*answer)[u"Code"].toString() == u"OK")
-            return showPlan((*answer)[u"Details"].toObject());
-        return raw ? showRaw(*answer) : show(*answer, *command);
+            return startsJob ? showJobPlan((*answer)[u"Details"]) : showPlan((*answer)[u"Details"].toObject());
+        const int code = raw ? showRaw(*answer) : show(*answer, *command);
+        const bool followsJob = startsJob || m_arguments.command == u"job" || m_arguments.command == u"resume-job";
+        if (code != kExitDone || !followsJob)
+            return code;
+        return followJob(*endpoint, m_arguments.command == u"job" ? *answer : (*answer)[u"Details"]);
     }
 
 private:
@@ -138,6 +144,37 @@ private:
         const QString again = confirmingCommand(QCoreApplication::arguments().value(0), m_arguments, plan->hash());
         print({describePlan(*plan, again)});
         return kExitDone;
+    }
+
+    int showJobPlan(const QJsonValue &job)
+    {
+        const QString again =
+            confirmingCommand(QCoreApplication::arguments().value(0), m_arguments, job[u"hash"].toString());
+        print({job[u"text"].toString(), u"To have exactly this done: %1"_s.arg(again)});
+        return kExitDone;
+    }
+
+    /// Prints the progress until the job no longer runs. Errors are retried for a while, since the leader may change.
+    int followJob(const QString &endpoint, QJsonValue job)
+    {
+        constexpr int kMostErrors = 30;
+        const QString id = QString::number(std::as_const(job)[u"id"].toInteger());
+        for (int errors = 0; std::as_const(job)[u"state"] == u"running"_s;) {
+            std::this_thread::sleep_for(1s);
+            const Result<QJsonValue> answer = ask(chooseEndpoint().valueOr(endpoint), u"v2/job/"_s + id, "GET", false);
+            if (!answer || !(*answer)[u"line"].isString()) {
+                if (++errors == kMostErrors)
+                    return fail(u"the progress cannot be read, but the job goes on; see: job -job %1"_s.arg(id));
+                continue;
+            }
+            errors = 0;
+            if (std::exchange(job, *answer).toObject()[u"line"] != (*answer)[u"line"])
+                print({(*answer)[u"line"].toString()});
+        }
+        const QString state = std::as_const(job)[u"state"].toString();
+        if (state == u"paused")
+            return fail(u"job %1 is paused; go on with resume-job -job %1, or end it with abort-job"_s.arg(id));
+        return state == u"done" || state == u"scheduled" ? kExitDone : fail(u"job %1 was %2"_s.arg(id, state));
     }
 
     int fail(const QString &text)

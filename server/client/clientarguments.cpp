@@ -43,6 +43,9 @@ const QList<ClientFlag> &clientFlags()
         {"l pool", &A::pool, "pool name"},
         {"session", &A::session, "number of a server's session, of kill-query and kill-session"},
         {"H hostname", &A::hostname, "host name, for commands that ask for one"},
+        {"job", &A::job, "number of a rolling restart or scheduled switchover"},
+        {"at", &A::at, "schedules a switchover or rolling restart: 2027-01-31T02:00 (local time), with a zone, or +2h"},
+        {"window", &A::window, "how much later than -at it may start, 30m when not given"},
         {"confirm", &A::confirm, "a plan's hash, as -dry-run shows it: exactly that plan is carried out, or nothing"},
         {"D default-port", &A::defaultPort, "port of an instance without one, 3306"},
         {"e headers-auth", &A::authHeader, "a header that authenticates, Name:value ($ORCHESTRATOR_AUTH_USER_HEADER)"},
@@ -97,6 +100,8 @@ Status checkValue(const ClientArguments &before, const QString &name, const QStr
     // `-confirm "$HASH"` with an unset variable: without a hash, any plan that is possible now would be carried out.
     if (name == u"confirm" && value.isEmpty())
         return Error{ErrorCode::InvalidArgument, u"-confirm is empty: it takes the hash that -dry-run prints"_s};
+    if (name == u"at" && value.trimmed().isEmpty())
+        return Error{ErrorCode::InvalidArgument, u"-at is empty: leave it out to start now"_s};
     if ((name == u"d" || name == u"s" || name == u"destination") && !before.destination.isEmpty()
         && before.destination != value) {
         return Error{
@@ -130,13 +135,15 @@ bool isIdentity(const QString &name)
 
 Error noSuchFlag(const QString &name)
 {
-    QStringList names{u"-api"_s, u"-auth"_s, u"-help"_s, u"-dry-run"_s};
+    QStringList names{u"-api"_s, u"-auth"_s, u"-help"_s, u"-dry-run"_s, u"-switch-back"_s};
     for (const ClientFlag &flag : clientFlags()) {
         for (const QString &one : QString::fromLatin1(flag.names).split(u' ')) {
             if (one.size() > 1) // any two letters are similar
                 names << u'-' + one;
         }
     }
+    if (name == u"config")
+        return {ErrorCode::NotFound, u"this command asks the running service: give -api URL instead of -config"_s};
     const QString meant =
         name == u"noop" ? u"; -dry-run prints what a change would do"_s : didYouMean(u'-' + name, names);
     return {ErrorCode::NotFound, u"there is no flag -%1%2"_s.arg(name, meant)};
@@ -191,6 +198,11 @@ Result<ClientArguments> parseClientArguments(const QStringList &words, const QPr
             arguments.dryRun = body != u"dry-run=false";
             continue;
         }
+        if (name == u"switch-back") {
+            arguments.switchesBack = body != u"switch-back=false";
+            arguments.typed << word;
+            continue;
+        }
         if (!isEndpoint(name) && !isIdentity(name) && !findFlag(name))
             return noSuchFlag(name);
         const bool hasValue = body.contains(u'=');
@@ -203,6 +215,8 @@ Result<ClientArguments> parseClientArguments(const QStringList &words, const QPr
             arguments.typed << u'-' + name << withoutSecret(name, value);
     }
     arguments.command = clientCommandName(arguments.command);
+    if (arguments.command == u"graceful-master-takeover-auto" && !arguments.at.isEmpty())
+        arguments.command = u"schedule-switchover"_s;
     if (arguments.endpoints.isEmpty())
         arguments.endpoints = endpointsOf(u"http://localhost:3000"_s);
     BATON_CHECK(checkEndpoints(arguments.endpoints));
@@ -225,11 +239,17 @@ bool asksForClient(const QString &calledAs, const QStringList &words)
 {
     if (QFileInfo(calledAs).fileName() == u"orchestrator-client")
         return true;
-    for (const QString &word : words) {
+    // Only a running service carries out jobs.
+    static const QStringList jobCommands{
+        u"rolling-restart"_s, u"schedule-switchover"_s, u"jobs"_s,      u"job"_s,
+        u"pause-job"_s,       u"resume-job"_s,          u"abort-job"_s, u"cancel-job"_s};
+    for (qsizetype at = 0; at < words.size(); ++at) {
+        const QString &word = words.at(at);
         if (!word.startsWith(u'-')) // a value, or a word of baton's own
             continue;
         const QString name = word.mid(word.startsWith(u"--") ? 2 : 1).section(u'=', 0, 0);
-        if (name == u"api")
+        const QString value = word.contains(u'=') ? word.section(u'=', 1) : words.value(at + 1);
+        if (name == u"api" || name == u"at" || (name == u"c" && jobCommands.contains(value)))
             return true;
     }
     return false;
@@ -242,7 +262,8 @@ QString clientHelp()
                    "  -U, -api URL...  endpoints; of several the leader is found ($ORCHESTRATOR_API, "
                    "http://localhost:3000)\n"
                    "  -b, -auth USER:PASSWORD  ($ORCHESTRATOR_AUTH_USER, $ORCHESTRATOR_AUTH_PASSWORD)\n"_s;
-    text += u"  -dry-run  of a change: print its plan, and change nothing\n"_s;
+    text += u"  -dry-run  of a change: print its plan, and change nothing\n"
+            "  -switch-back  end a rolling restart with a switchover to the original master\n"_s;
     for (const ClientFlag &flag : clientFlags()) {
         const QString names = u"-"_s + QString::fromLatin1(flag.names).replace(u' ', u", -"_s);
         text += u"  %1  %2\n"_s.arg(names, QString::fromLatin1(flag.meaning));

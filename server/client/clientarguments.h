@@ -34,6 +34,8 @@ struct ClientArguments {
     QString pool;
     QString session;
     QString hostname;
+    QString job, at, window;
+    bool switchesBack = false;
     QString defaultPort = QStringLiteral("3306");
     QString caFile;                   ///< authorities to trust instead of the system's
     QString caVariable;               ///< the environment variable that names caFile
@@ -58,7 +60,7 @@ constexpr QStringView kClientProfile = u"/etc/profile.d/orchestrator-client.sh";
 /// a line of another kind, or with an expansion, is left out.
 QProcessEnvironment withProfile(QProcessEnvironment environment, const QString &profile);
 
-/// Whether the program is to be the client: called as `orchestrator-client`, or told an endpoint by -api.
+/// Whether the program is to be the client: called as `orchestrator-client`, told an endpoint by -api, or asked for a job.
 bool asksForClient(const QString &calledAs, const QStringList &words);
 
 /// The client's flags and commands, for help.

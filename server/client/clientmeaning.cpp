@@ -15,12 +15,18 @@ Result<ClientArguments> meantFor(const ClientCommand &command, ClientArguments a
     // Alone, -pattern has always been another name of -i, as in `search -pattern TEXT`.
     if (!takesPattern && !arguments.pattern.isEmpty() && !arguments.instanceIsTyped && arguments.alias.isEmpty())
         arguments.instance = std::exchange(arguments.pattern, {});
+    if (!arguments.at.isEmpty() && !path.contains(u"{T"))
+        return Error{ErrorCode::InvalidArgument, u"only graceful-master-takeover-auto and rolling-restart take -at"_s};
+    const QString switchBack = arguments.switchesBack ? u"true"_s : QString();
     const struct {
         QString flag;
         const QString &value;
         bool taken;
     } chosen[] = {
         {u"-pattern"_s, arguments.pattern, takesPattern},
+        {u"-window"_s, arguments.window, path.contains(u"{W")},
+        {u"-switch-back"_s, switchBack, path.contains(u"{B")},
+        {u"-job"_s, arguments.job, path.contains(u"{J")},
         {u"-d"_s, arguments.destination, path.contains(u"{d", Qt::CaseInsensitive)},
         // -a beside -i changes nothing, and scripts pass both.
         {u"-a"_s, arguments.alias, path.contains(u"{a") || path.contains(u"{c") || arguments.instanceIsTyped}};

@@ -12,10 +12,13 @@ using namespace Qt::StringLiterals;
 /// Other names, as `baton -c` has them, and what they stand for.
 static const QMap<QString, QString> &synonyms()
 {
-    static const QMap<QString, QString> names{
-        {u"relocate-below"_s, u"relocate"_s},        {u"move"_s, u"relocate"_s},
-        {u"enslave-siblings"_s, u"take-siblings"_s}, {u"enslave-master"_s, u"take-master"_s},
-        {u"multi-match"_s, u"match-replicas"_s},     {u"multi-match-replicas"_s, u"match-replicas"_s}};
+    static const QMap<QString, QString> names{{u"relocate-below"_s, u"relocate"_s},
+                                              {u"move"_s, u"relocate"_s},
+                                              {u"enslave-siblings"_s, u"take-siblings"_s},
+                                              {u"enslave-master"_s, u"take-master"_s},
+                                              {u"cancel-job"_s, u"abort-job"_s},
+                                              {u"multi-match"_s, u"match-replicas"_s},
+                                              {u"multi-match-replicas"_s, u"match-replicas"_s}};
     return names;
 }
 

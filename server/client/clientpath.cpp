@@ -5,6 +5,7 @@
 #include "model/text/simpleduration.h"
 #include "model/topology/instancekey.h"
 
+#include <QDateTime>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -44,6 +45,13 @@ Result<QString> delayOf(const ClientArguments &arguments)
     return QString::number(std::chrono::duration_cast<std::chrono::seconds>(*delay).count());
 }
 
+/// The service does not know this machine's time zone.
+QString withTimeZone(const QString &typed)
+{
+    const QDateTime time = QDateTime::fromString(typed, Qt::ISODate);
+    return time.isValid() && typed.contains(u':') ? time.toUTC().toString(Qt::ISODate) : typed;
+}
+
 QString valueOf(QChar letter, const ClientArguments &arguments)
 {
     switch (letter.unicode()) {
@@ -61,6 +69,10 @@ QString valueOf(QChar letter, const ClientArguments &arguments)
     case 'a': return arguments.alias;
     case 'p': return arguments.pattern;
     case 'k': return arguments.session;
+    case 'J': return arguments.job;
+    case 'T': return withTimeZone(arguments.at);
+    case 'W': return arguments.window;
+    case 'B': return arguments.switchesBack ? u"1"_s : QString();
     default: return {};
     }
 }
@@ -73,6 +85,8 @@ QString flagOf(QChar letter)
     case 'I': return u"-i"_s;
     case 'p': return u"-pattern"_s;
     case 'k': return u"-session"_s;
+    case 'J': return u"-job"_s;
+    case 'T': return u"-at"_s;
     default: return u'-' + QString(letter);
     }
 }
@@ -108,7 +122,7 @@ Result<QString> placeValue(const QString &place, const ClientArguments &argument
 
 Result<QString> filled(const QString &pattern, const ClientArguments &arguments)
 {
-    static const QRegularExpression places(uR"((/|[?&]\w+=|)\{(\w[?]?)\})"_s);
+    static const QRegularExpression places(uR"((/|[?&][\w-]+=|)\{(\w[?]?)\})"_s);
     QString path;
     qsizetype done = 0;
     for (auto it = places.globalMatch(pattern); it.hasNext();) {

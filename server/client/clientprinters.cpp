@@ -92,6 +92,14 @@ Result<QStringList> toldOfEach(const QJsonValue &payload, const ClientArguments 
     });
 }
 
+Result<QStringList> jobLines(const QJsonValue &payload, const ClientArguments &)
+{
+    QStringList lines;
+    for (const QJsonValue job : payload.isArray() ? payload.toArray() : QJsonArray{payload})
+        lines << job[u"line"].toString();
+    return lines;
+}
+
 Status allReady(const QJsonValue &payload)
 {
     const QJsonArray clusters = payload.toArray();

@@ -14,6 +14,8 @@ Result<QStringList> text(const QJsonValue &payload, const ClientArguments &argum
 Result<QStringList> told(const QJsonValue &payload, const ClientArguments &arguments);
 /// The member `text` of each in a list.
 Result<QStringList> toldOfEach(const QJsonValue &payload, const ClientArguments &arguments);
+/// The member `line` of a job, or of each in a list.
+Result<QStringList> jobLines(const QJsonValue &payload, const ClientArguments &arguments);
 /// Conflict when a cluster in the list is not ready for a failover.
 Status allReady(const QJsonValue &payload);
 /// Of a node's health: the host name of the raft leader, which has to be the node that answers.

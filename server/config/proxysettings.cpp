@@ -98,6 +98,34 @@ void checkProxyTargets(Draft &draft, const ProxyKeys &keys, const QString &form,
     }
 }
 
+/// A cluster's readers go to the proxies that have its writer, and need a place of their own there.
+void checkReaderTargets(Draft &draft, const ProxyKeys &writers, const QString &key,
+                        const QMap<QString, QString> &targets, const QString &form, const QString &example)
+{
+    const QRegularExpression good(QRegularExpression::anchoredPattern(form));
+    if (!targets.isEmpty() && !draft.settings.publishReaders)
+        draft.problem(key, u"needs PublishReaders, too"_s);
+    for (const auto &[cluster, target] : targets.asKeyValueRange()) {
+        if (!good.match(target).hasMatch())
+            draft.problem(key,
+                          u"expected a value such as \"%1\" for %2, found \"%3\""_s.arg(example, shownValue(cluster),
+                                                                                        shownValue(target)));
+        if (!writers.targets.contains(cluster))
+            draft.problem(key, u"needs %1 in %2, too"_s.arg(shownValue(cluster), writers.targetsKey));
+    }
+    for (const auto &proxy : writers.byProxy()) {
+        QStringList used;
+        for (const auto &[cluster, writer] : proxy.asKeyValueRange())
+            used << writer.section(u'/', 0, 0) << targets.value(cluster);
+        for (const QString &cluster : proxy.keys()) {
+            if (const QString target = targets.value(cluster); !target.isEmpty() && used.count(target) > 1)
+                return draft.problem(key,
+                                     u"\"%1\" is also used for writers or another cluster; the readers of %2 need "
+                                     "their own"_s.arg(shownValue(target), shownValue(cluster)));
+        }
+    }
+}
+
 /// The keys of ProxySQL's fork of orchestrator.
 void checkSingleProxySql(Draft &draft)
 {
@@ -155,6 +183,10 @@ void checkProxies(Draft &draft)
     checkProxyTargets(draft, proxySqlKeys(draft.settings), u"0|[1-9][0-9]{0,8}"_s, u"10"_s);
     checkProxyTargets(draft, haProxy, u"[\\w.:-]+/[\\w.:-]+"_s, u"backend/server"_s);
     checkProxyAddresses(draft, haProxy, haProxy.sharedKey, haProxy.shared);
+    checkReaderTargets(draft, proxySqlKeys(draft.settings), u"ProxySQLReaderHostgroups"_s,
+                       draft.settings.proxySqlReaderHostgroups, u"0|[1-9][0-9]{0,8}"_s, u"20"_s);
+    checkReaderTargets(draft, haProxy, u"HAProxyReaderBackends"_s, draft.settings.haProxyReaderBackends, u"[\\w.:-]+"_s,
+                       u"readers"_s);
     checkSingleProxySql(draft);
 }
 

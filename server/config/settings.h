@@ -292,6 +292,14 @@ struct Settings {
     bool proxySqlHoldTraffic = true;
     qint64 holdTrafficDrainSeconds = 2;
     QString holdTrafficTimeoutAction = QStringLiteral("kill");
+    bool publishReaders = false;
+    qint64 readerMaxLagSeconds = 0;
+    QString readerFallback = QStringLiteral("master");
+    QMap<QString, QString> proxySqlReaderHostgroups;
+    QMap<QString, QString> haProxyReaderBackends;
+    QStringList restartServerProcesses;
+    qint64 rollingRestartDrainSeconds = 10;
+    qint64 rollingRestartTimeoutSeconds = 900;
     QStringList webhookUrls;
     QString webhookSecret;
     QString webhookSslCaFile;

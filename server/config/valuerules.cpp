@@ -85,6 +85,9 @@ constexpr ValueRule kRules[] = {
     {u"ProxySQLAdminPort", K::Range, 1, 65535},
     {u"ProxySQLPreFailoverAction", K::Words, 0, 0, u" ,offline_hard,offline_soft,weight_zero,none"},
     {u"HoldTrafficDrainSeconds", K::Range, 1, 6},
+    {u"ReaderFallback", K::Words, 0, 0, u"master,best"},
+    {u"RollingRestartDrainSeconds", K::Range, 0, 3600},
+    {u"RollingRestartTimeoutSeconds", K::Range, 1, 36000},
     {u"HoldTrafficTimeoutAction", K::Words, 0, 0, u"kill,rollback"},
 };
 

@@ -28,9 +28,10 @@ QStringList eventTypesOf(WebhookFormat format)
 {
     QStringList types{u"alert.problem"_s, u"alert.recovery"_s, u"alert.replica"_s, u"alert.quorum"_s};
     if (!isPager(format))
-        types += {u"failure.detected"_s, u"recovery.begun"_s, u"recovery.ended"_s, u"switch.begun"_s,
-                  u"switch.ended"_s,     u"downtime.begun"_s, u"downtime.ended"_s, u"replica.lost"_s,
-                  u"replica.returned"_s, u"quorum.lost"_s,    u"quorum.regained"_s};
+        types +=
+            {u"failure.detected"_s, u"recovery.begun"_s, u"recovery.ended"_s, u"switch.begun"_s,     u"switch.ended"_s,
+             u"downtime.begun"_s,   u"downtime.ended"_s, u"replica.lost"_s,   u"replica.returned"_s, u"quorum.lost"_s,
+             u"quorum.regained"_s,  u"job.paused"_s,     u"job.ended"_s};
     return types;
 }
 
@@ -41,7 +42,8 @@ QStringList defaultEventsOf(WebhookFormat format)
     if (isPager(format))
         return {u"alert.*"_s};
     // alert.recovery would repeat the text of recovery.ended.
-    return {u"recovery.ended"_s, u"switch.ended"_s, u"alert.problem"_s, u"alert.replica"_s, u"alert.quorum"_s};
+    return {u"recovery.ended"_s, u"switch.ended"_s, u"alert.problem"_s,
+            u"alert.replica"_s,  u"alert.quorum"_s, u"job.*"_s};
 }
 
 bool matchesWildcards(const QStringList &patterns, const QString &text)

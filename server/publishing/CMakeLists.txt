@@ -9,7 +9,9 @@ baton_add_library(baton_publishing
     eventtext.cpp
     haproxy.cpp
     haproxyagent.cpp
+    haproxyreaders.cpp
     haproxysessions.cpp
+    haproxysocket.cpp
     hostlookups.cpp
     jsonendpoint.cpp
     keyvaluestore.cpp

@@ -52,6 +52,7 @@ struct DestinationSpec {
     std::function<std::unique_ptr<Destination>()> open;
     bool withdraws = false;                           ///< it takes a master out of service while that is being replaced
     std::function<bool(const QString &name)> holds{}; ///< whether it holds that entry's traffic; empty: never
+    std::optional<QStringList> readerNames{};         ///< the entries whose readers it takes; nothing: all
 
     bool needsProxyEntries() const { return withdraws || holds; }
 };

@@ -7,6 +7,7 @@
 #include "server/publishing/consul.h"
 #include "server/publishing/etcd.h"
 #include "server/publishing/haproxy.h"
+#include "server/publishing/haproxyreaders.h"
 #include "server/publishing/jsonendpoint.h"
 #include "server/publishing/proxysql.h"
 #include "server/publishing/zookeeper.h"
@@ -64,8 +65,11 @@ static QList<DestinationSpec> proxySqlsOf(const Settings &settings)
     for (const auto &[address, hostgroups] : targets.asKeyValueRange()) {
         ProxySqlOptions one = options;
         one.admin = InstanceKey::fromString(address).valueOr({});
-        for (const auto &[name, number] : hostgroups.asKeyValueRange())
+        for (const auto &[name, number] : hostgroups.asKeyValueRange()) {
             one.writerHostgroups.insert(name, number.toInt());
+            if (settings.proxySqlReaderHostgroups.contains(name))
+                one.readerHostgroups.insert(name, settings.proxySqlReaderHostgroups.value(name).toInt());
+        }
         specs << proxySqlDestination(one);
     }
     if (settings.proxySqlAdminAddress.isEmpty() || settings.proxySqlWriterHostgroup == 0)
@@ -84,8 +88,13 @@ QList<DestinationSpec> destinationsOf(const Settings &settings)
         return {};
     QList<DestinationSpec> specs = storesOf(settings) + proxySqlsOf(settings);
     const ProxyTargets targets = haProxyTargets(settings);
-    for (const auto &[socket, servers] : targets.asKeyValueRange())
+    for (const auto &[socket, servers] : targets.asKeyValueRange()) {
         specs << haProxyDestination({socket, servers, settings.haProxyHoldTraffic});
+        QMap<QString, QString> backends = settings.haProxyReaderBackends;
+        backends.removeIf([&writers = servers](const auto &one) { return !writers.contains(one.key()); });
+        if (!backends.isEmpty())
+            specs << haProxyReadersDestination(socket, backends);
+    }
     return specs;
 }
 

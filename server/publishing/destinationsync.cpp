@@ -60,6 +60,17 @@ Status DestinationSync::awaitApplied(const PublishedMaster &entry, Steady::time_
     return refusal == m_refusals.cend() ? Status(Done{}) : *refusal;
 }
 
+bool DestinationSync::mayReadFrom(const QString &name, const InstanceKey &server) const
+{
+    if (m_spec.readerNames && !m_spec.readerNames->contains(name))
+        return false;
+    const std::lock_guard lock(m_mutex);
+    const QList<InstanceKey> readers = m_answered.value(name).readers;
+    return readers.isEmpty() || readers.contains(server) || m_refusals.contains(name)
+        || std::any_of(m_branches.cbegin(), m_branches.cend(),
+                       [&](const auto &branch) { return branch.second->mayReadFrom(name, server); });
+}
+
 void DestinationSync::noteAnswer(const PublishedMaster &entry, const Status &done)
 {
     const std::lock_guard lock(m_mutex);

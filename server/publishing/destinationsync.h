@@ -45,6 +45,8 @@ public:
     bool awaitDelivery(const PublishedMaster &entry, Steady::time_point deadline) const;
     /// The same for the entry's master and hold, with the reason why the destination has not applied them.
     Status awaitApplied(const PublishedMaster &entry, Steady::time_point deadline) const;
+    /// False once it and its branches have accepted readers for that name without the server, or if it takes none.
+    bool mayReadFrom(const QString &name, const InstanceKey &server) const;
     /// Begins what the destructor waits for, so that several can end at the same time.
     void finish();
     /// Its own, then those of its branches.

@@ -85,6 +85,17 @@ QString lostReplicaText(const QJsonObject &data)
     return u"Replication is broken on %1. Check its IO and SQL threads."_s.arg(server);
 }
 
+QString jobEventText(const QJsonObject &data)
+{
+    const QString id = QString::number(data[u"job"].toInteger()), state = data[u"state"].toString();
+    const QString what = data[u"kind"] == u"switchover"_s ? u"scheduled switchover"_s : u"rolling restart"_s;
+    if (state == u"done")
+        return u"The %1 (job %2) is done. No action is needed."_s.arg(what, id);
+    return u"The %1 (job %2) was %3: %4. %5 -job %2"_s.arg(what, id, state, excerptOf(data[u"reason"].toString()),
+                                                           state == u"paused" ? u"Fix the cause, then run: resume-job"_s
+                                                                              : u"To see what was done, run: job"_s);
+}
+
 } // namespace
 
 QString eventText(const QString &type, const QJsonObject &data)
@@ -97,6 +108,8 @@ QString eventText(const QString &type, const QJsonObject &data)
         return recoveryEndText(data);
     if (type == u"switch.ended")
         return switchoverEndText(data);
+    if (type.startsWith(u"job."))
+        return jobEventText(data);
     if (type == u"replica.lost")
         return lostReplicaText(data);
     const QString reason = excerptOf(data[u"reason"].toString());

@@ -4,12 +4,10 @@
 
 #include "server/core/log.h"
 #include "server/publishing/haproxysessions.h"
-#include "server/publishing/socketexchange.h"
+#include "server/publishing/haproxysocket.h"
 
+#include <QDeadlineTimer>
 #include <QHostInfo>
-#include <QLocalSocket>
-#include <QNetworkProxy>
-#include <QTcpSocket>
 
 namespace baton {
 
@@ -19,14 +17,6 @@ namespace {
 
 /// Nothing listens there, so HAProxy retries new connections until the server has its real port again.
 constexpr int kHoldingPort = 1;
-
-/// A stats socket closes the connection after one line, the master socket only on `quit`.
-template<typename Socket>
-Result<QString> exchangeLine(Socket &socket, const QString &line)
-{
-    BATON_TRY(answer, exchangeOnce(socket, line.toUtf8() + "; quit\n", kDestinationTimeout));
-    return QString::fromUtf8(answer).trimmed();
-}
 
 class HaProxy final : public Destination
 {
@@ -42,7 +32,7 @@ public:
         const auto isMaster = [&](const InstanceKey &address) {
             return address.port == entry.master.port && addresses.contains(QHostAddress(address.host));
         };
-        BATON_TRY(workers, listWorkers());
+        BATON_TRY(workers, m_socket.workers());
         BATON_TRY(before, addressIn(workers.current, server));
         const bool isHeld = m_options.holdsTraffic && before.port == kHoldingPort;
         // The master may have been replaced: only a hold on it is ended.
@@ -78,7 +68,7 @@ public:
 
     Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool /*withDetails*/) override
     {
-        BATON_TRY(workers, listWorkers());
+        BATON_TRY(workers, m_socket.workers());
         QList<ProxySession> open;
         for (const QString &worker : QStringList{workers.current} + workers.old) {
             BATON_TRY(connected, connectedSessions(worker, m_options.writerServers.value(entry.name)));
@@ -89,24 +79,6 @@ public:
     }
 
 private:
-    /// The prefixes by which the master socket passes a command on. A stats socket has none.
-    struct Workers {
-        QString current;
-        QStringList old; ///< from before a reload
-    };
-
-    Result<Workers> listWorkers() const
-    {
-        BATON_TRY(table, ask(u"show proc"_s));
-        Workers workers;
-        if (table.startsWith(u"#<PID>"))
-            workers.current = u"@1 "_s;
-        const QString old = table.section(u"# old workers"_s, 1).section(u'#', 0, 0);
-        for (const QString &line : old.split(u'\n', Qt::SkipEmptyParts))
-            workers.old << u"@!%1 "_s.arg(line.section(u' ', 0, 0).toLongLong());
-        return workers;
-    }
-
     /// Without those that are held.
     Result<QList<HaProxySession>> connectedSessions(const QString &worker, const QString &server) const
     {
@@ -204,38 +176,24 @@ private:
         return all;
     }
 
-    Result<QString> ask(const QString &line) const
-    {
-        if (m_options.socket.startsWith(u'/')) {
-            QLocalSocket socket;
-            socket.connectToServer(m_options.socket);
-            return exchangeLine(socket, line);
-        }
-        BATON_TRY(place, InstanceKey::parse(m_options.socket));
-        QTcpSocket socket;
-        socket.setProxy(QNetworkProxy::NoProxy);
-        socket.connectToHost(place.host, quint16(place.port));
-        return exchangeLine(socket, line);
-    }
+    Result<QString> ask(const QString &line) const { return m_socket.ask(line); }
 
     Result<InstanceKey> addressIn(const QString &worker, const QString &server) const
     {
-        BATON_TRY(table, ask(worker + u"show servers state "_s + server.section(u'/', 0, 0)));
-        QStringList columns;
-        for (const QString &line : table.split(u'\n')) {
-            const QStringList cells = line.split(u' ');
-            const auto cell = [&](QStringView column) { return cells.value(columns.indexOf(column)); };
-            if (line.startsWith(u'#'))
-                columns = cells.mid(1);
-            else if (cell(u"srv_name") == server.section(u'/', 1))
-                return InstanceKey{QHostAddress(cell(u"srv_addr")).toString(), cell(u"srv_port").toInt()};
+        const Result<QList<HaProxyServer>> servers = m_socket.servers(worker, server.section(u'/', 0, 0));
+        if (!servers.ok() && servers.error().code != ErrorCode::NotFound)
+            return servers.error();
+        for (const HaProxyServer &one : servers.valueOr({})) {
+            if (one.name == server.section(u'/', 1))
+                return one.address;
         }
         return Error{ErrorCode::NotFound,
                      u"it shows no server %1 (HAProxyWriterServers)%2"_s.arg(
-                         server, columns.isEmpty() ? u": "_s + table.simplified().left(200) : QString())};
+                         server, servers.ok() ? QString() : u": "_s + servers.error().message)};
     }
 
     const HaProxyOptions m_options;
+    const HaProxySocket m_socket{m_options.socket};
     QHash<QString, Lookup> m_lookups; ///< by host
     PublishedMasters m_delivered;
     bool m_hasWarned = false;
@@ -247,6 +205,7 @@ DestinationSpec haProxyDestination(const HaProxyOptions &options)
 {
     DestinationSpec spec{u"HAProxy at "_s + options.socket, 1s,
                          [options] { return std::make_unique<HaProxy>(options); }};
+    spec.readerNames = QStringList();
     if (options.holdsTraffic)
         spec.holds = [servers = options.writerServers](const QString &name) { return servers.contains(name); };
     return spec;

@@ -14,9 +14,10 @@ constexpr qint64 kLongestAgentLine = 300;
 /// More connections than this are closed at once: the files that they take are needed for probes.
 constexpr qsizetype kMostAgentChecks = 512;
 
-HaProxyAgent::HaProxyAgent(int defaultPort, IsMaster isMaster)
+HaProxyAgent::HaProxyAgent(int defaultPort, HasRole isMaster, HasRole isReader)
     : m_defaultPort(defaultPort)
     , m_isMaster(std::move(isMaster))
+    , m_isReader(std::move(isReader))
 {
     m_server.setProxy(QNetworkProxy::NoProxy);
     QObject::connect(&m_server, &QTcpServer::newConnection, &m_server, [this] { accept(); });
@@ -49,15 +50,20 @@ void HaProxyAgent::answer(QTcpSocket &socket) const
 {
     if (!socket.canReadLine() || socket.state() != QAbstractSocket::ConnectedState)
         return;
-    const QString line = QString::fromUtf8(socket.readLine()).trimmed();
+    QString line = QString::fromUtf8(socket.readLine()).trimmed();
+    // The port tells this from a host called "reader".
+    const bool isOfReader = m_isReader && line.endsWith(u" reader") && line.section(u' ', -2, -2).contains(u':');
+    if (isOfReader)
+        line = line.section(u' ', 0, -2);
     const QString cluster = line.section(u' ', 0, -2).trimmed();
     const Result<InstanceKey> server = InstanceKey::parse(line.section(u' ', -1), m_defaultPort);
     if (!server.ok() || !line.contains(u' '))
         socket.write("down #agent-send must be: ALIAS HOST:PORT\n");
-    else if (const std::optional<bool> isMaster = m_isMaster(cluster, *server))
-        socket.write(*isMaster ? "up\n" : "down #not the master\n");
+    else if (const std::optional<bool> hasRole = (isOfReader ? m_isReader : m_isMaster)(cluster, *server))
+        socket.write(*hasRole ? "up\n" : isOfReader ? "down #not a reader\n" : "down #not the master\n");
     else
-        socket.write("#this node knows no master of that cluster\n");
+        socket.write(isOfReader ? "#this node knows no readers of that cluster\n"
+                                : "#this node knows no master of that cluster\n");
     socket.disconnectFromHost();
 }
 

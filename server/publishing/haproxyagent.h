@@ -14,9 +14,9 @@ namespace baton {
 class HaProxyAgent
 {
 public:
-    /// Whether a cluster's writes are to go to a server. Nothing: HAProxy is told to leave the server as it is.
-    using IsMaster = std::function<std::optional<bool>(const QString &cluster, const InstanceKey &)>;
-    HaProxyAgent(int defaultPort, IsMaster isMaster);
+    /// Whether a cluster's writes, or its reads, are to go to a server. Nothing: HAProxy is told to leave the server as it is.
+    using HasRole = std::function<std::optional<bool>(const QString &cluster, const InstanceKey &)>;
+    HaProxyAgent(int defaultPort, HasRole isMaster, HasRole isReader = {});
 
     /// `address`: HAProxyAgentAddress.
     Status listen(const QString &address);
@@ -27,7 +27,7 @@ private:
     void answer(QTcpSocket &socket) const;
 
     const int m_defaultPort;
-    const IsMaster m_isMaster;
+    const HasRole m_isMaster, m_isReader;
     QTcpServer m_server;
 };
 

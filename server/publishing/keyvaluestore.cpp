@@ -10,7 +10,10 @@ Status KeyValueStore::deliver(const QString &prefix, const PublishedMaster &entr
     BATON_CHECK(checkHasOwnKeys(entry.name));
     const QString key = prefix + entry.name;
     const std::pair guard(key + QStringLiteral("/generation"), QString::number(entry.generation));
-    const Pairs wanted = keysOf(key, entry) << guard;
+    Pairs wanted = keysOf(key, entry);
+    if (!entry.readers.isEmpty())
+        wanted << std::pair(key + QStringLiteral("/readers"), readersText(entry.readers));
+    wanted << guard;
     QStringList keys;
     for (const auto &pair : wanted)
         keys << pair.first;

@@ -180,6 +180,21 @@ private:
 
     Table changed(const Table &table, const PublishedMaster &entry)
     {
+        if (entry.readers.isEmpty() || entry.onlyRestores || !m_options.readerHostgroups.contains(entry.name))
+            return withWriter(table, entry);
+        QList<proxysql::Reader> readers;
+        for (const InstanceKey &key : entry.readers) {
+            const auto isReader = [this, key, names = entry.readerNames.value(key)](const InstanceKey &server) {
+                return server == key || isAmong(server, names);
+            };
+            readers << proxysql::Reader{key, isReader};
+        }
+        return proxysql::withOnlyReaders(withWriter(table, entry), m_options.readerHostgroups.value(entry.name),
+                                         readers);
+    }
+
+    Table withWriter(const Table &table, const PublishedMaster &entry)
+    {
         QSet<InstanceKey> names = entry.masterNames;
         const Duration patience = entry.ipv4.isEmpty() && entry.ipv6.isEmpty() ? 1s : 0s;
         for (const QString &address : m_lookups.addressesOf(entry.master.host, patience).value_or(QStringList()))
@@ -292,6 +307,7 @@ DestinationSpec proxySqlDestination(ProxySqlOptions options)
                             });
     };
     DestinationSpec spec{u"ProxySQL at "_s + options.admin.toString(), 4s, open, true};
+    spec.readerNames = options.readerHostgroups.keys();
     if (options.holdsTraffic)
         spec.holds = [served, hostgroups = options.writerHostgroups](const QString &name) {
             const std::lock_guard lock(served->mutex);

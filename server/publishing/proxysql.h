@@ -18,6 +18,7 @@ struct ProxySqlOptions {
     QString withdrawal = QStringLiteral("offline_hard"); ///< ProxySQLPreFailoverAction, in lower case
     std::optional<ServerTls> tls{};
     bool holdsTraffic = true;
+    QMap<QString, int> readerHostgroups{}; ///< by the name of the cluster
     /// Told at each delivery whether the cluster of that name is in this ProxySQL.
     std::function<void(const QString &, bool)> noteServed{};
 };

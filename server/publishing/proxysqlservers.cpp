@@ -200,4 +200,33 @@ Table withOnlyWriter(const Table &table, const Writer &writer, const Table &fall
     return result << row;
 }
 
+Table withOnlyReaders(Table table, int hostgroup, const QList<Reader> &readers)
+{
+    const auto isInGroup = [hostgroup](const Row &row) { return hostgroupOf(row) == hostgroup; };
+    for (const Reader &reader : readers) {
+        const auto isOwn = [&reader](const Row &row) { return reader.isReader(serverOf(row)); };
+        if (!firstRow(table, [&](const Row &row) { return isInGroup(row) && isOwn(row); }).isEmpty())
+            continue;
+        const Row own = firstRow(table, isOwn);
+        Row row = activeRows(table, hostgroup).value(0, own.isEmpty() ? table.value(0) : own);
+        row[kHostgroup] = QString::number(hostgroup);
+        row[kHostname] = own.value(kHostname, reader.key.host);
+        row[kPort] = own.value(kPort, QString::number(reader.key.port));
+        row[kComment].clear();
+        if (row.value(kWeight) == u"0")
+            row[kWeight] = u"1"_s;
+        table << row;
+    }
+    for (Row &row : table) {
+        if (!isInGroup(row))
+            continue;
+        if (std::any_of(readers.cbegin(), readers.cend(),
+                        [&](const Reader &one) { return one.isReader(serverOf(row)); }))
+            row[kStatus] = kOnline;
+        else if (!isRemoved(row))
+            row[kStatus] = u"OFFLINE_SOFT"_s;
+    }
+    return table;
+}
+
 } // namespace baton::proxysql

@@ -40,4 +40,12 @@ Table restored(Table table, const Writer &writer);
 /// Makes the master the only server of the hostgroup. Settings that `table` has no row for come from `fallback`.
 Table withOnlyWriter(const Table &table, const Writer &writer, const Table &fallback);
 
+struct Reader {
+    InstanceKey key;
+    std::function<bool(const InstanceKey &)> isReader; ///< by any of its names
+};
+/// Makes the readers the only servers of the hostgroup that get traffic. The others become OFFLINE_SOFT, so that their transactions end
+/// normally and their settings stay.
+Table withOnlyReaders(Table table, int hostgroup, const QList<Reader> &readers);
+
 } // namespace baton::proxysql

@@ -32,6 +32,8 @@ QSet<InstanceKey> ServerNameIndex::namesOf(const InstanceKey &server) const
 void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) const
 {
     entry.memberNames = entry.masterNames = namesOf(entry.master);
+    for (const InstanceKey &reader : std::as_const(entry.readers))
+        entry.readerNames.insert(reader, namesOf(reader));
     const ClusterPtr cluster = fleet.clusterOf(fleet.keyOf(entry.master));
     if (!cluster)
         return;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/hooks.h"
 
+#include "model/jobs/job.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/failover/deadmaster.h"
 #include "server/config/settings.h"
@@ -108,6 +109,10 @@ QList<Value> values(const HookFacts &told)
         list.append(
             hookValue("{failedLogPosition}", "ORC_FAILED_LOG_POSITION", QString::number(told.failedLog.position)));
     }
+    if (told.restarted.isValid()) {
+        list.append(hookValue("{serverHost}", "ORC_SERVER_HOST", told.restarted.host));
+        list.append(hookValue("{serverPort}", "ORC_SERVER_PORT", QString::number(told.restarted.port)));
+    }
     if (told.donor.isValid()) {
         list.append(hookValue("{donorHost}", "ORC_DONOR_HOST", told.donor.host));
         list.append(hookValue("{donorPort}", "ORC_DONOR_PORT", QString::number(told.donor.port)));
@@ -204,6 +209,8 @@ HookFacts trialFacts(const QString &list)
         told.recovery.successor = successor;
     if (list == kRebuildHooks)
         told.donor = successor;
+    if (list == kRestartHooks)
+        told.restarted = failed;
     if (list == kFetchHooks)
         told.failedLog = {QStringLiteral("binlog.000001"), 4};
     return told;
@@ -228,6 +235,7 @@ HookSettings hookSettings(const Settings &settings)
         {QStringLiteral("PostTakeMasterProcesses"), settings.postTakeMasterProcesses},
         {kRebuildHooks.toString(), settings.rebuildOldMasterProcesses},
         {kFetchHooks.toString(), settings.fetchFromOldMasterProcesses},
+        {kRestartHooks.toString(), settings.restartServerProcesses},
     };
     return hooks;
 }

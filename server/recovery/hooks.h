@@ -33,6 +33,7 @@ struct HookFacts {
     InstanceKey donor{};       ///< kRebuildHooks: the server to copy
     QString ownTransactions{}; ///< kRebuildHooks: transactions that the server has and its successor lacks
     Coordinates failedLog{};   ///< kFetchHooks: how far the successor has come in the failed server's binary log
+    InstanceKey restarted{};   ///< kRestartHooks
 };
 
 /// How long a list may take.

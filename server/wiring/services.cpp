@@ -41,6 +41,19 @@ MasterPublisher::Options publisherOptions(const Settings &settings)
     return {destinationsOf(settings), settings.kvClusterMasterPrefix};
 }
 
+ReaderRules readerRules(const Settings &settings)
+{
+    return {settings.readerMaxLagSeconds > 0 ? settings.readerMaxLagSeconds : settings.policy.reasonableLagSeconds,
+            settings.readerFallback.trimmed().compare(u"best", Qt::CaseInsensitive) != 0};
+}
+
+JobRules jobRules(const Settings &settings)
+{
+    return {settings.policy, !settings.restartServerProcesses.isEmpty(), settings.publishReaders,
+            std::chrono::seconds(settings.rollingRestartDrainSeconds),
+            std::chrono::seconds(settings.rollingRestartTimeoutSeconds)};
+}
+
 Notifier::Options notifierOptions(const Settings &settings, const Clock *clock)
 {
     return {webhooksOf(settings, *clock), settings.policy.reasonableLagSeconds, settings.raftEnabled};
@@ -152,7 +165,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                        if (discovers)
                            noteFleet(leads);
                        if (publishes)
-                           publisher.tick(leads);
+                           publish(leads);
+                       jobRunner.tick(leads);
                        notifier.tick(leads, leadership.state().noQuorum);
                        ++metrics.rounds.jobs;
                    },
@@ -220,14 +234,23 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , missingReplicas(settings.of(missingReplicas, &Settings::discoverByShowSlaveHosts))
     , topologyRecorder(*database, clock, settings.of(topologyRecorder, recordsKept))
     , publisher(publisherParts(self.host), settings.of(publisher, publisherOptions))
-    , haProxyAgent(int(settings.now().defaultInstancePort),
-                   [this](const QString &cluster, const InstanceKey &server) {
-                       // Without a quorum this node's backend misses what the others decide.
-                       return leadership.state().noQuorum.isEmpty() ? publisher.isMaster(cluster, server)
-                                                                    : std::nullopt;
-                   })
+    , readerKeeper(clock, *database, decisionLog, self.host, settings.of(readerKeeper, readerRules))
+    , haProxyAgent(
+          int(settings.now().defaultInstancePort),
+          [this](const QString &cluster, const InstanceKey &server) {
+              // Without a quorum this node's backend misses what the others decide.
+              return leadership.state().noQuorum.isEmpty() ? publisher.isMaster(cluster, server) : std::nullopt;
+          },
+          [this](const QString &cluster, const InstanceKey &server) {
+              return leadership.state().noQuorum.isEmpty() ? publisher.isReader(cluster, server) : std::nullopt;
+          })
+    , jobBook({clock, *database, decisionLog, audit, self.host, [this] { return watch.fleet(); },
+               [this] { return leadership.state().leads(clock.now()); }},
+              settings.of(jobBook, jobRules))
+    , jobRunner(jobParts(self.host))
     , notifier({clock, *database, decisionLog, self.host, [this] { return watch.fleet(); },
-                [this] { return leadership.state().leads(clock.now()); }, [this] { return monitor.findings({}); }},
+                [this] { return leadership.state().leads(clock.now()); }, [this] { return monitor.findings({}); },
+                [this] { return jobBook.held(); }},
                settings.of(notifier, notifierOptions, &clock))
     , watched(watch, monitor, readiness, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
@@ -254,11 +277,14 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
             &publisher,
             [this] { return notifier.pending(); },
             &curves,
-            &settings.now()},
+            &settings.now(),
+            [this](const QString &cluster, const InstanceKey &server) { return publisher.isReader(cluster, server); },
+            &jobBook},
            serviceOptions(settings.of(http, httpOptions), *database, marking))
     , graphite(settings.of(graphite, graphiteOptions, self.host), clock,
                [this] { return measuresOf(metrics, backendSync.node(), clock.wall()); })
     , publishes(discovers && !settings.now().policy.noop)
+    , publishesReaders(settings.now().publishReaders)
 {
     database->countInto(metrics.counters);
     settings.follow([this](const Settings &now) {
@@ -267,6 +293,10 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
         rejoiner.switchOn(now.policy.rejoinOldMaster && !now.policy.noop);
         stragglers.switchOn(now.policy.rejoinOldMaster && !now.policy.noop);
         refusedReceivers.switchOn(!now.policy.noop);
+    });
+    leadership.onChange([this](bool) {
+        jobRunner.noteLeaderChange();
+        readerKeeper.noteLeaderChange();
     });
     dispatcher.report(monitor);
     // The failure monitor comes first, so that a recovery does not wait until changes are written.
@@ -322,6 +352,28 @@ MasterPublisher::Parts Services::publisherParts(const QString &nodeHost)
             [this] { return leadership.state().leads(clock.now()); },
             [this](const QList<InstanceKey> &keys) { watch.probeSoon(keys); },
             [this] { backendSync.tickNow(); }};
+}
+
+JobRunner::Parts Services::jobParts(const QString &nodeHost)
+{
+    return {
+        clock,
+        jobBook,
+        changes,
+        marking,
+        hooks,
+        nodeHost,
+        [this] { return watch.fleet(); },
+        [this](const QList<InstanceKey> &keys) { watch.awaitSeen(keys, clock.now()); },
+        [this](const InstanceKey &master, const InstanceKey &server) { return publisher.isDrained(master, server); },
+        [this](const InstanceKey &key) { return quickLink(key, *questionLink.get()); }};
+}
+
+void Services::publish(bool leads)
+{
+    publisher.tick(leads);
+    if (publishesReaders)
+        publisher.setReaders(readerKeeper.tick(leads, *watch.fleet(), publisher.publishing().entries));
 }
 
 void Services::noteFleet(bool leads)
@@ -388,7 +440,9 @@ void Services::stop()
     if (!std::exchange(running, false))
         return;
     http.stop();
+    jobRunner.beginStopping();
     changes.stop();
+    jobRunner.stop();
     rejoiner.stop();
     stragglers.stop();
     refusedReceivers.stop();

@@ -13,9 +13,11 @@
 #include "server/background/housekeeping/pseudogtidwriter.h"
 #include "server/background/housekeeping/tlsmemory.h"
 #include "server/background/housekeeping/topologyrecorder.h"
+#include "server/background/jobs/jobrunner.h"
 #include "server/background/publishing/fleetchangepublisher.h"
 #include "server/background/publishing/masterpublisher.h"
 #include "server/background/publishing/notifier.h"
+#include "server/background/publishing/readerkeeper.h"
 #include "server/background/publishing/recoverycount.h"
 #include "server/background/repair/eventmover.h"
 #include "server/background/repair/isolationfence.h"
@@ -129,7 +131,10 @@ struct Services final : public ConfigurationReload {
     Curves curves;
     TopologyRecorder topologyRecorder;
     MasterPublisher publisher;
+    ReaderKeeper readerKeeper;
     HaProxyAgent haProxyAgent;
+    JobBook jobBook;
+    JobRunner jobRunner;
     Notifier notifier;
     WatchedFleet watched;
     StoreRecoveryHistory history;
@@ -138,13 +143,16 @@ struct Services final : public ConfigurationReload {
     HttpService http;
     Graphite graphite;
     const bool publishes; ///< it asks servers, and is not in shadow mode
-    bool listens = true;  ///< false: no HTTP API. Set before start().
+    const bool publishesReaders;
+    bool listens = true; ///< false: no HTTP API. Set before start().
     bool running = false;
 
 private:
     Result<QStringList> applyReading(const ConfigurationReading &reading);
     IsolationFence::Parts isolationParts();
     MasterPublisher::Parts publisherParts(const QString &nodeHost);
+    JobRunner::Parts jobParts(const QString &nodeHost);
+    void publish(bool leads);
     void noteFleet(bool leads);
     Duration followBackend(Wall theirs, Wall asked);
 

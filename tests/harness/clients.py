@@ -20,13 +20,16 @@ _IDS = itertools.count(1)
 class Clients:
     """Four clients, two with autocommit and two with short transactions. Through HAProxy they connect for each transaction."""
 
-    def __init__(self, proxy, pause: float = 0.01) -> None:
+    def __init__(self, proxy, pause: float = 0.01, reads: bool = False) -> None:
+        """With `reads`, a fifth one reads through the proxy's `read_address`."""
         self.errors: list[str] = []
         self.rows: list[int] = []
         self.times: list[float] = []  # of the acknowledgements
         self._proxy, self._pause = proxy, pause
         self._ended = threading.Event()
         self._threads = [threading.Thread(target=self._run, args=(number % 2 == 0,), daemon=True) for number in range(4)]
+        self._threads += [threading.Thread(target=self._read, daemon=True)] if reads else []
+        self.read_from: set[int] = set()  # ports
 
     def __enter__(self) -> "Clients":
         for thread in self._threads:
@@ -60,6 +63,15 @@ class Clients:
             except (pymysql.MySQLError, OSError) as error:
                 self.errors.append(str(error))
                 pool.clear()
+
+    def _read(self) -> None:
+        while not self._ended.wait(self._pause):
+            try:
+                with connect(self._proxy.read_address, TIMEOUT) as connection, connection.cursor() as cursor:
+                    cursor.execute("SELECT @@port")
+                    self.read_from.add(cursor.fetchone()[0])
+            except (pymysql.MySQLError, OSError) as error:
+                self.errors.append(f"reading: {error}")
 
     @contextlib.contextmanager
     def _connection(self, pool: dict):

@@ -155,7 +155,33 @@ class HaProxyHolding(HaProxyOfManual):
         return super().settings() | {"HAProxyHoldTraffic": True}
 
     def sample(self, page: str = "switching.md") -> str:
-        return super().sample() + super().sample(page)
+        return HaProxyOfManual.sample(self, "applications.md") + HaProxyOfManual.sample(self, page)
+
+
+class HaProxyReading(HaProxyHolding):
+    """With the manual's backend for readers at `read_address`, and with `checks` one that uses the agent check."""
+
+    def __init__(self, parent: pathlib.Path, servers: list[str], checks: bool = False) -> None:
+        super().__init__(parent)
+        self._servers, self.read_address, self._agent_port = servers, f"{LOOPBACK}:{free_port()}", free_port()
+        self.checks = checks
+
+    def settings(self) -> dict:
+        agent = {"HAProxyAgentAddress": f"{LOOPBACK}:{self._agent_port}"} if self.checks else {}
+        return super().settings() | agent | {"PublishReaders": True, "HAProxyReaderBackends": {"shop": "shop_readers"}}
+
+    def sample(self, page: str = "readers.md") -> str:
+        head = HaProxyOfManual.sample(self, page).split("  server ")[0].replace("bind :3307", f"bind {self.read_address}")
+        lines = [f"  server db{number} {address}" for number, address in enumerate(self._servers)]
+        if self.checks:
+            lines += ["backend asking", "  mode tcp", f"  default-server agent-check agent-addr {LOOPBACK} agent-port {self._agent_port}"]
+            lines += [f'  server db{number} {address} agent-inter 100ms agent-send "shop {address} reader\\n"'
+                      for number, address in enumerate(self._servers)]
+        return super().sample() + head + "\n".join(lines) + "\n"
+
+    def readers(self, backend: str = "shop_readers") -> set[str]:
+        rows = csv.DictReader(self.tell(f"show stat {backend} 4 -1").splitlines())
+        return {row["addr"] for row in rows if not row["status"].startswith(("DOWN", "MAINT", "DRAIN"))}
 
 
 # mysql_servers as ProxySQL 2 has it.

@@ -36,9 +36,9 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "matching", "channels",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-        "watching", "notifying")
+        "watching", "notifying", "restarting")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing")
-PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "paging"), ("findingslowly",)
+PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "reading", "rolling", "paging"), ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.
@@ -51,11 +51,11 @@ SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
                           "salvaging", "choking", "tending", "serversettings"),
            "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring"),
-           "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart"),
+           "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",
-                         "relaying", "mending", "tending", "matching", "serversettings"),
+                         "relaying", "mending", "tending", "matching", "serversettings", "restarting"),
            "mysql57": ("discovery", "doctor", "killing", "hanging", "switching", "tending"),
            "mysql56": _BY_SERVER}
 

@@ -55,6 +55,23 @@ class InBrowser(stage.Scenario):
         self.assertEqual(self.baton.recoveries()[0]["AcknowledgedComment"], HTML)
 
 
+class Jobs(InBrowser):
+    def configured(self):
+        return super().configured() | {"RestartServerProcesses": ["false"]}
+
+    def test_a_rolling_restart_is_resumed_and_aborted(self):
+        self.baton.api(f"rolling-restart/{self.baton.address('n1')}")
+        self.open(f"cluster/instance/{self.key('n1')}")
+        self.page.see(".card", "Rolling restart 1", "paused", "exit code 1", "restarting", "Switchover to")
+        self.page.screenshot("job")
+        for button, audited in (("Resume", "asks to resume"), ("Abort", "asks to abort")):
+            self.page.press(button)
+            self.page.press(button)
+            self.page.gone("dialog")
+            self.assertIn(audited, str(self.baton.get("audit")))
+        self.page.see(".card", "Rolling restart 1", "aborted")
+
+
 class Page(InBrowser):
     def test_a_master_dies(self):
         page, old = self.page, self.baton.address("n1")

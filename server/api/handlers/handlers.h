@@ -49,6 +49,7 @@ void bindGroupMarkHandlers(Api &api, const HandlerParts &parts);
 void bindAcknowledgementHandlers(Api &api, const HandlerParts &parts);
 void bindChangeHandlers(Api &api, const HandlerParts &parts);
 void bindInsightHandlers(Api &api, const HandlerParts &parts);
+void bindJobHandlers(Api &api, const HandlerParts &parts);
 void bindNodeHandlers(Api &api, const HandlerParts &parts);
 void bindRaftHandlers(Api &api, const HandlerParts &parts);
 void bindReplicationHandlers(Api &api, const HandlerParts &parts);

@@ -27,6 +27,10 @@ Result<InstanceKey> serverMeant(const HandlerParts &parts, const ApiRequest &req
 
 Result<ChangeOrder> orderOf(const HandlerParts &parts, const ApiRequest &request, const ChangeCommand &command)
 {
+    if (!request.query(QStringLiteral("at")).isEmpty())
+        return Error{
+            ErrorCode::InvalidArgument,
+            QStringLiteral("this endpoint acts at once; only schedule-switchover and rolling-restart take at")};
     BATON_TRY(server, serverMeant(parts, request));
     ChangeOrder order{
         QString::fromLatin1(command.name), server, {}, request.query(QStringLiteral("pattern")), decider(request)};

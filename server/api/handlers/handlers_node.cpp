@@ -89,15 +89,33 @@ static HttpReply publishedMasters(const PublishingState &state)
     for (const QString &name : std::as_const(names)) {
         const PublishedMaster entry = state.entries.value(name);
         const QJsonObject key{{u"host"_s, entry.master.host}, {u"port"_s, entry.master.port}};
-        masters << QJsonObject{{u"name"_s, name},
-                               {u"master"_s, entry.master.isValid() ? QJsonValue(key) : QJsonValue()},
-                               {u"generation"_s, entry.generation},
-                               {u"doubt"_s, state.doubts.value(name)}};
+        QJsonObject master{{u"name"_s, name},
+                           {u"master"_s, entry.master.isValid() ? QJsonValue(key) : QJsonValue()},
+                           {u"generation"_s, entry.generation},
+                           {u"doubt"_s, state.doubts.value(name)}};
+        QJsonArray readers;
+        for (const InstanceKey &reader : entry.readers)
+            readers << QJsonObject{{u"host"_s, reader.host}, {u"port"_s, reader.port}};
+        if (!readers.isEmpty())
+            master.insert(u"readers", readers);
+        masters << master;
     }
     for (const DestinationState &one : state.destinations)
         destinations << QJsonObject{{u"name"_s, one.name}, {u"pending"_s, one.pending}, {u"trouble"_s, one.trouble}};
     const QJsonObject both{{u"masters"_s, masters}, {u"destinations"_s, destinations}};
     return jsonReply(QJsonDocument(both).toJson(QJsonDocument::Compact));
+}
+
+static HttpReply readerCheck(const HandlerParts &parts, const ApiRequest &request)
+{
+    const Result<InstanceKey> server = request.key();
+    if (!server)
+        return errorReply(server.error());
+    const std::optional<bool> isReader =
+        parts.ports.isReader ? parts.ports.isReader(request.value("clusterAlias"), *server) : std::nullopt;
+    if (!isReader)
+        return probeReply(u"this node knows no readers of that cluster; check the alias and PublishReaders"_s);
+    return probeReply(*isReader ? QString() : u"not a reader"_s);
 }
 
 void bindNodeHandlers(Api &api, const HandlerParts &parts)
@@ -113,6 +131,7 @@ void bindNodeHandlers(Api &api, const HandlerParts &parts)
     api.bind(OperationId::HealthLeader, atOnce([parts](const ApiRequest &) {
                  return probeReply(parts.node.node().isLeader ? QString() : u"not the leader"_s);
              }));
+    api.bind(OperationId::ReaderCheck, atOnce([parts](const ApiRequest &r) { return readerCheck(parts, r); }));
     api.bind(OperationId::ListPublishedMasters, atOnce([view = parts.ports.publishing](const ApiRequest &) {
                  return publishedMasters(view ? view->publishing() : PublishingState());
              }));

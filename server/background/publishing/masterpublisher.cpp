@@ -324,9 +324,24 @@ void MasterPublisher::noteDoubts(const QMap<QString, QString> &doubts)
     m_doubts = doubts;
 }
 
-PublishedMaster MasterPublisher::forProxies(const Entry &entry, const FleetSnapshot &fleet) const
+void MasterPublisher::setReaders(const Readers &readers)
+{
+    const std::lock_guard lock(m_mutex);
+    if (std::exchange(m_readers, readers) == readers)
+        return;
+    deliver();
+}
+
+PublishedMaster MasterPublisher::withReaders(const Entry &entry) const
 {
     PublishedMaster value = entry.value;
+    value.readers = m_readers.value(value.name);
+    return value;
+}
+
+PublishedMaster MasterPublisher::forProxies(const Entry &entry, const FleetSnapshot &fleet) const
+{
+    PublishedMaster value = withReaders(entry);
     value.isHeld = entry.isHeld && entry.isConfirmed && !entry.withdrawnUntil;
     value.isWithdrawn = entry.withdrawnUntil.has_value();
     value.onlyRestores = !value.isWithdrawn && !entry.isConfirmed;
@@ -344,7 +359,7 @@ void MasterPublisher::deliver()
     WantedMasters wanted{m_prefix, {}}, withdrawing{m_prefix, {}};
     for (const Entry &entry : std::as_const(m_entries)) {
         if (entry.isConfirmed)
-            wanted.entries.insert(entry.value.name, entry.value);
+            wanted.entries.insert(entry.value.name, withReaders(entry));
         if (anyWithdraws && (entry.isConfirmed || entry.withdrawnUntil || entry.isRestored))
             withdrawing.entries.insert(entry.value.name, forProxies(entry, *fleet));
     }
@@ -400,7 +415,7 @@ PublishingState MasterPublisher::publishing() const
     const std::lock_guard lock(m_mutex);
     PublishingState state{{}, m_doubts, {}};
     for (const Entry &entry : m_entries)
-        state.entries.insert(entry.value.name, entry.value);
+        state.entries.insert(entry.value.name, withReaders(entry));
     if (!m_parts.leads()) // a follower does not know how they are
         return state;
     for (const auto &destination : m_destinations)
@@ -443,16 +458,42 @@ std::optional<bool> MasterPublisher::isMaster(const QString &name, const Instanc
             warnOfAgentCheck(QStringLiteral("the unknown cluster %1, whose servers stay as they are").arg(name));
         return std::nullopt;
     }
-    const InstanceKey master = fleet->keyOf(m_entries[name].value.master);
-    if (server == master || fleet->find(server))
-        return fleet->keyOf(server) == master;
+    return isAmong(name, server, {fleet->keyOf(m_entries[name].value.master)});
+}
+
+/// A node that may have missed a change responds all the same, since a load balancer would take silence for "down".
+std::optional<bool> MasterPublisher::isReader(const QString &name, const InstanceKey &server)
+{
+    const std::lock_guard lock(m_mutex);
+    return m_readers.contains(name) ? isAmong(name, server, m_readers.value(name)) : std::nullopt;
+}
+
+std::optional<bool> MasterPublisher::isAmong(const QString &name, const InstanceKey &server,
+                                             const QList<InstanceKey> &wanted)
+{
+    const FleetPtr fleet = m_parts.fleet();
+    if (wanted.contains(server) || fleet->find(server))
+        return wanted.contains(fleet->keyOf(server));
     const std::optional<InstanceKey> meant = serverNamed(server);
-    if (!meant || (!meant->isValid() && fleet->find(master) && !m_names.wasProbed(master)))
+    const auto mayHaveMoreNames = [&](const InstanceKey &key) { return fleet->find(key) && !m_names.wasProbed(key); };
+    if (!meant || (!meant->isValid() && std::any_of(wanted.cbegin(), wanted.cend(), mayHaveMoreNames)))
         return std::nullopt;
     if (!meant->isValid())
         warnOfAgentCheck(
             QStringLiteral("the unknown server %1 of %2, which is reported as down").arg(server.toString(), name));
-    return *meant == master;
+    return wanted.contains(*meant);
+}
+
+bool MasterPublisher::isDrained(const InstanceKey &master, const InstanceKey &server) const
+{
+    const std::lock_guard lock(m_mutex);
+    for (const PublishedMaster &entry : m_wanted.entries) {
+        const auto mayRead = [&](const auto &destination) { return destination->mayReadFrom(entry.name, server); };
+        if (entry.master == master
+            && (entry.readers.contains(server) || std::any_of(m_destinations.cbegin(), m_destinations.cend(), mayRead)))
+            return false;
+    }
+    return isPublished(master);
 }
 
 } // namespace baton

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/readers.h"
 #include "server/core/events.h"
 #include "server/publishing/destinationsync.h"
 #include "server/publishing/hostlookups.h"
@@ -47,6 +48,9 @@ public:
     /// Gives the destinations what they lack, as far as they answer, and nothing afterwards.
     void stop();
 
+    /// They are delivered with the master of the same name.
+    void setReaders(const Readers &readers);
+
     QList<HoldingProxy> proxiesOf(const InstanceKey &master) const override;
     void setHeld(const InstanceKey &master, bool isHeld) override;
     QMap<QString, QString> awaitProxies(const InstanceKey &master) const override;
@@ -55,6 +59,10 @@ public:
     /// For HAProxy's agent check: whether the name leads to that server. Nothing for a name without an entry, and while this node may have
     /// missed a change or cannot tell yet which server is meant.
     std::optional<bool> isMaster(const QString &name, const InstanceKey &server);
+    /// Nothing for a name without readers, and while this node cannot tell yet which server is meant.
+    std::optional<bool> isReader(const QString &name, const InstanceKey &server);
+    /// Whether the server is no reader of that master's cluster, and every store and proxy has accepted that.
+    bool isDrained(const InstanceKey &master, const InstanceKey &server) const;
 
 private:
     struct Entry {
@@ -98,6 +106,8 @@ private:
     void end(const QString &uid, const InstanceKey &master, bool isRolledBack);
     QString nameToAdd(const event::RecoveryStep &step) const;
     bool isPublished(const InstanceKey &master) const;
+    PublishedMaster withReaders(const Entry &entry) const;
+    std::optional<bool> isAmong(const QString &name, const InstanceKey &server, const QList<InstanceKey> &wanted);
     PublishedMaster forProxies(const Entry &entry, const FleetSnapshot &fleet) const;
     std::optional<InstanceKey> serverNamed(const InstanceKey &name);
     void warnOfAgentCheck(const QString &text);
@@ -121,6 +131,7 @@ private:
     mutable std::mutex m_mutex;     ///< guards what follows; never held while the backend is asked
     QString m_prefix;
     QMap<QString, Entry> m_entries;
+    Readers m_readers;
     QHash<QString, Newcomer> m_newcomers;
     QHash<QString, HostAddresses> m_addresses;
     QHash<QString, Replacement> m_replacements; ///< by uid

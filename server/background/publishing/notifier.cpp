@@ -140,6 +140,7 @@ QString Notifier::headOf(const Told &told)
     return jsonText({{u"sequence"_s, told.sequence},
                      {u"detections"_s, rowsJson(told.records.detections)},
                      {u"recoveries"_s, rowsJson(told.records.recoveries)},
+                     {u"jobs"_s, told.jobNotice},
                      {u"accepted"_s, accepted}});
 }
 
@@ -148,6 +149,7 @@ Notifier::Told Notifier::toldFrom(const QHash<QString, QString> &rows)
     const QJsonObject head = jsonFrom(rows.value(kHeadKey));
     Told told{
         head[u"sequence"].toInteger(), {rowsFrom(head[u"detections"]), rowsFrom(head[u"recoveries"])}, {}, {}, {}};
+    told.jobNotice = head[u"jobs"].toInteger();
     const QJsonObject accepted = head[u"accepted"].toObject();
     for (const QString &identity : accepted.keys())
         told.accepted.insert(identity, accepted[identity].toInteger());
@@ -170,6 +172,7 @@ Status Notifier::load()
     if (!rows.contains(kHeadKey)) {
         BATON_TRY(all, allRecordsTold(m_parts.database));
         told.records = all;
+        jobNotices(told.jobNotice);
     }
     for (const auto &sender : m_senders) {
         // A new webhook is not told of the past.
@@ -210,6 +213,7 @@ Status Notifier::look()
     const Wall wall = m_parts.clock.wall();
     Told after = *m_told;
     BATON_TRY(notices, recordNotices(m_parts.database, wall, after.records));
+    notices << jobNotices(after.jobNotice);
     const FleetPtr fleet = m_parts.fleet();
     notices << m_servers.look(*fleet, m_mostLag, m_parts.clock.now(), wall, after.servers);
     BATON_TRY(alerts, currentAlerts(*fleet, notices, after));
@@ -239,6 +243,29 @@ Status Notifier::look()
             sender->add(event);
     }
     return Done{};
+}
+
+/// Of the jobs that have paused or ended since. Raises `told`.
+QList<Notice> Notifier::jobNotices(qint64 &told) const
+{
+    const auto jobs = m_parts.jobs ? m_parts.jobs() : nullptr;
+    QMap<qint64, Notice> notices;
+    for (const Job &job : jobs ? *jobs : QList<Job>()) {
+        if (job.noticeNumber <= told || job.state == JobState::Running)
+            continue;
+        notices.insert(job.noticeNumber,
+                       {job.hasEnded() ? u"job.ended"_s : u"job.paused"_s,
+                        job.changed,
+                        {{u"cluster"_s, job.order.cluster},
+                         {u"server"_s, job.plan.master.toString()},
+                         {u"job"_s, job.id},
+                         {u"kind"_s, toString(job.order.kind)},
+                         {u"state"_s, toString(job.state)},
+                         {u"reason"_s, job.status}}});
+    }
+    if (!notices.isEmpty())
+        told = notices.lastKey();
+    return notices.values();
 }
 
 QJsonObject Notifier::eventOf(const Notice &notice, qint64 sequence) const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/jobs/job.h"
 #include "server/background/publishing/alerts.h"
 #include "server/background/publishing/recordnotices.h"
 #include "server/publishing/webhook.h"
@@ -22,6 +23,7 @@ public:
         std::function<FleetPtr()> fleet;
         std::function<bool()> leads; ///< any thread
         std::function<QList<FindingView>()> findings;
+        std::function<std::shared_ptr<const QList<Job>>()> jobs{}; ///< see JobBook::held()
     };
     struct Options {
         QList<WebhookSpec> webhooks; ///< they stay when it is reconfigured
@@ -45,10 +47,12 @@ private:
         ToldServers servers;
         Alerts alerts;                   ///< the open ones
         QHash<QString, qint64> accepted; ///< by the identity of the webhook
+        qint64 jobNotice = 0;            ///< the highest Job::noticeNumber
         friend bool operator==(const Told &, const Told &) = default;
     };
     Status load();
     Status look();
+    QList<Notice> jobNotices(qint64 &told) const;
     QJsonObject eventOf(const Notice &notice, qint64 sequence) const;
     Result<Alerts> currentAlerts(const FleetSnapshot &fleet, const QList<Notice> &notices, const Told &told) const;
     void tellOfQuorum(const QString &noQuorum);

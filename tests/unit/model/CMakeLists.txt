@@ -27,6 +27,7 @@ baton_add_test(unit/model
     tst_policy.cpp
     tst_printable.cpp
     tst_publishedmaster.cpp
+    tst_readers.cpp
     tst_serverstatus.cpp
     tst_serverversion.cpp
     tst_simpleduration.cpp

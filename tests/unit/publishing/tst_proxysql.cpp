@@ -119,6 +119,20 @@ private Q_SLOTS:
         }
     }
 
+    void onlyReadersAreOnlineInTheirHostgroup()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'b'), (30, 'b')"_s);
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        PublishedMaster entry = shop(u"a"_s);
+        const QString columns = u"hostgroup_id || hostname || status"_s;
+        const auto online = [&](const QString &reader) {
+            entry.readers = {shop(reader).master};
+            return proxy.deliver(entry, columns);
+        };
+        QCOMPARE(online(u"c"_s), u"10aONLINE, 20bOFFLINE_SOFT, 20cONLINE, 30bONLINE"_s);
+        QCOMPARE(online(u"b"_s), u"10aONLINE, 20bONLINE, 20cOFFLINE_SOFT, 30bONLINE"_s);
+    }
+
     void aLoadChangesNoOtherClusterWhereverTheConnectionBreaks()
     {
         bool wasWhole = false;

@@ -1,0 +1,166 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/jobs/jobplanning.h"
+
+#include "model/planning/changes/changes.h"
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/switchover/masterswitch.h"
+#include "model/planning/topologywalk.h"
+
+#include <algorithm>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A job is one row of the backend, of 64 KiB at most.
+constexpr qsizetype kMostJobServers = 100;
+
+Status checkIsAvailable(const Server &server)
+{
+    const QString name = server.key().toString();
+    if (!server.observation.valid())
+        return cannotPlan(u"%1 does not respond"_s.arg(name));
+    if (server.marks.inMaintenance)
+        return cannotPlan(u"%1 is in maintenance; end that first: end-maintenance -i %1"_s.arg(name));
+    return Done{};
+}
+
+Status checkIsSupported(const Server &server, const JobRules &rules)
+{
+    const Instance &instance = server.instance;
+    const QString name = server.key().toString();
+    if (instance.belongsToGroup() || instance.isBinlogServer() || instance.isMultiSource() || server.isCoMaster)
+        return cannotPlan(u"%1 is a co-master, group member, binlog server or multi-source replica; restart this "
+                          "cluster by hand"_s.arg(name));
+    if (!rules.hasRestartHooks && !(instance.version.isMySqlFamily() && instance.version.isAtLeast(8)))
+        return cannotPlan(u"%1 has no RESTART statement; set %2"_s.arg(name, kRestartHooks));
+    return Done{};
+}
+
+Status checkKeepsSemiSync(const FleetSnapshot &fleet, const Server &master, const InstanceKey &absent)
+{
+    const SemiSync &semiSync = master.instance.semiSync;
+    const QList<ServerPtr> replicas = fleet.replicasOf(master.key());
+    const auto left = std::count_if(replicas.cbegin(), replicas.cend(), [&absent](const ServerPtr &one) {
+        return one->key() != absent && one->instance.semiSync.replicaEnabled && one->instance.semiSync.replicaStatus;
+    });
+    const int wanted = std::max(1, semiSync.waitForReplicaCount);
+    if (!semiSync.masterEnabled || left >= wanted)
+        return Done{};
+    return cannotPlan(u"while %1 restarts, the master has %2 semi-sync replicas and needs %3; add one, or turn "
+                      "semi-sync off"_s.arg(absent.toString(), QString::number(left), QString::number(wanted)));
+}
+
+bool keepsCandidate(const FleetSnapshot &fleet, const InstanceKey &master, const InstanceKey &absent,
+                    const Policy &policy)
+{
+    const QList<Candidate> ranked = rankCandidates(clusterAround(fleet, master), master, policy);
+    return std::any_of(ranked.cbegin(), ranked.cend(), [&absent](const Candidate &one) {
+        return one.eligible && one.server->key() != absent && !one.server->marks.downtime
+            && one.server->instance.replication.sqlDelay == 0;
+    });
+}
+
+/// `detached`: the old master, which cannot replicate from an upgraded one.
+Status checkAllHealthy(const FleetSnapshot &fleet, const JobPlan &plan, const InstanceKey &detached,
+                       const JobRules &rules)
+{
+    for (const InstanceKey &key : plan.servers) {
+        const ServerPtr server = fleet.find(key);
+        if (!server)
+            return cannotPlan(u"%1 is no longer known"_s.arg(key.toString()));
+        BATON_CHECK(checkIsAvailable(*server));
+        if (key == plan.master && server->instance.readOnly)
+            return cannotPlan(u"the master %1 is read-only"_s.arg(key.toString()));
+        if (key != plan.master && key != detached)
+            BATON_CHECK(checkReplicaIsHealthy(*server, rules));
+    }
+    return Done{};
+}
+
+/// Leaves first. After the switchover the master has the same replicas as without the new master, which is among those checked.
+Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster, JobPlan plan, const JobRules &rules)
+{
+    if (cluster.servers.size() > kMostJobServers)
+        return cannotPlan(u"a rolling restart takes %1 servers at most"_s.arg(kMostJobServers));
+    QList<ServerPtr> servers = cluster.servers;
+    std::stable_sort(servers.begin(), servers.end(),
+                     [](const ServerPtr &a, const ServerPtr &b) { return a->depth > b->depth; });
+    const JobTask switchover = plan.tasks.takeFirst();
+    plan.servers.clear();
+    for (const ServerPtr &server : std::as_const(servers)) {
+        BATON_CHECK(checkIsSupported(*server, rules));
+        plan.servers << server->key();
+    }
+    BATON_CHECK(checkAllHealthy(fleet, plan, {}, rules));
+    for (const InstanceKey &key : std::as_const(plan.servers)) {
+        if (key == plan.master)
+            continue;
+        BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), key));
+        plan.lacksCandidate = plan.lacksCandidate || !keepsCandidate(fleet, plan.master, key, rules.policy);
+        plan.tasks << JobTask{key};
+    }
+    plan.tasks << switchover << JobTask{plan.master};
+    return plan;
+}
+
+} // namespace
+
+Status checkReplicaIsHealthy(const Server &replica, const JobRules &rules)
+{
+    const Instance &instance = replica.instance;
+    const QString name = replica.key().toString();
+    BATON_CHECK(checkIsAvailable(replica));
+    if (!instance.isReplica() || !instance.replicaRunning())
+        return cannotPlan(u"replication does not run on %1"_s.arg(name));
+    if (!instance.gtidErrant.isEmpty())
+        return cannotPlan(u"%1 has errant transactions"_s.arg(name));
+    if (instance.lagSeconds.value_or(0) - instance.replication.sqlDelay > rules.policy.reasonableLagSeconds)
+        return cannotPlan(u"%1 lags more than ReasonableReplicationLagSeconds"_s.arg(name));
+    return Done{};
+}
+
+Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const JobRules &rules)
+{
+    const ClusterPtr cluster = fleet.findCluster(order.cluster);
+    if (!cluster || !cluster->master())
+        return Error{ErrorCode::NotFound, u"cluster %1 is not known"_s.arg(order.cluster)};
+    BATON_TRY(
+        switchover,
+        planChange(fleet, {kSwitchAutoCommand.toString(), cluster->master()->key(), order.destination}, rules.policy));
+    const InstanceKey master = switchover.oldMaster;
+    const JobPlan only{master, {master, switchover.successor}, {{master, switchover.successor}}};
+    if (order.kind == JobKind::Switchover)
+        return only;
+    BATON_TRY(plan, withRestarts(fleet, *cluster, only, rules));
+    if (!order.switchesBack)
+        return plan;
+    const Server &original = *fleet.find(master);
+    if (original.marks.promotionRule == PromotionRule::MustNot
+        || hostMatches(rules.policy.promotionIgnoreHosts, master))
+        return cannotPlan(u"%1 must not be promoted, so there is no way back"_s.arg(master.toString()));
+    plan.tasks << JobTask{switchover.successor, master};
+    return plan;
+}
+
+Status checkMayRestart(const FleetSnapshot &fleet, const Job &job, const InstanceKey &server, const JobRules &rules)
+{
+    const JobPlan &plan = job.plan;
+    const bool followsSwitchover = plan.tasks.value(job.position() - 1).isSwitchover();
+    BATON_CHECK(checkAllHealthy(fleet, plan, followsSwitchover ? server : InstanceKey{}, rules));
+    BATON_CHECK(checkIsSupported(*fleet.find(server), rules));
+    BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), server));
+    if (!plan.lacksCandidate && !keepsCandidate(fleet, plan.master, server, rules.policy))
+        return cannotPlan(u"while %1 restarts, no replica could take over from the master"_s.arg(server.toString()));
+    for (const ServerPtr &replica : job.upgradedTo.isEmpty() ? QList<ServerPtr>() : fleet.replicasOf(server)) {
+        if (std::is_lt(ServerVersion::compareMajor(replica->instance.version, ServerVersion::parse(job.upgradedTo))))
+            return cannotPlan(u"%1 would be older than its source %2; upgrade it to %3 first"_s.arg(
+                replica->key().toString(), server.toString(), job.upgradedTo));
+    }
+    return Done{};
+}
+
+} // namespace baton

@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The rolling restarts and scheduled switchovers of a cluster.
+import { h } from './dom.js';
+import { verdict } from './health.js';
+import { parseTime, t, timeText } from './i18n.js';
+import { actionButton, badge, note, section } from './parts.js';
+import { path } from './routes.js';
+
+/** @param {Job} job */
+const isOpen = job => ['scheduled', 'running', 'paused'].includes(job.state);
+
+/** @param {Job} job */
+const stateVerdict = ({ state }) => ({
+  scheduled: verdict('info', t('scheduled')), running: verdict('info', t('running')), paused: verdict('warning', t('paused')),
+  done: verdict('ok', t('done')), aborted: verdict('warning', t('aborted')), dropped: verdict('warning', t('dropped')),
+})[state] ?? verdict('unknown', state);
+
+/** @param {Job} job */
+const phaseText = ({ phase }) => ({
+  draining: t('draining'), drained: t('draining'), restarting: t('restarting'), 'catching-up': t('catching up'), switching: t('running'),
+})[phase] ?? t('checking');
+
+/** @param {Context} context @param {Job} job */
+function jobCard(context, job) {
+  const subject = job.kind === 'switchover' ? t('Switchover %1', job.id) : t('Rolling restart %1', job.id);
+  const isUnderWay = isOpen(job) && job.state !== 'scheduled';
+  const current = isUnderWay && job.tasks.find(task => !task.ended);
+  /** @param {Action['kind']} kind */
+  const button = kind => actionButton(context, { kind, subject, target: [job.id] });
+  return h('div.card', [
+    h('div.head', [h('strong', subject), badge(stateVerdict(job))]),
+    job.state === 'scheduled' && note(timeText(parseTime(job.at))),
+    note(job.stop ? t('Stops after this task.') : job.status),
+    h('ol', job.tasks.map(task => h('li', [
+      task.newMaster ? t('Switchover to %1', task.newMaster) : t('Restart %1', task.server),
+      task.ended ? ` · ${t('done')}` : task === current && ` · ${phaseText(job)}`,
+    ]))),
+    h('div.row', [
+      isUnderWay && job.kind !== 'switchover' && button(job.state === 'paused' || job.stop ? 'resume-job' : 'pause-job'),
+      isOpen(job) && job.stop !== 'abort' && button('abort-job'),
+    ]),
+  ]);
+}
+
+/**
+ * The open jobs, and the one that has ended last.
+ * @param {Context} context @param {string} cluster
+ */
+export function jobsSection(context, cluster) {
+  /** @type {Job[]} */
+  const jobs = context.read(path('v2/jobs', cluster)).value ?? [];
+  const lastEnded = jobs.find(job => !isOpen(job));
+  return jobs.length > 0
+    && section(t('Maintenance jobs'), ...jobs.filter(job => isOpen(job) || job === lastEnded).map(job => jobCard(context, job)));
+}

@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/text/simpleduration.h"
+#include "server/api/handlers/markhandling.h"
+#include "server/usecases/jobbook.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QByteArray jobJson(const Job &job)
+{
+    return QJsonDocument(publicJson(job)).toJson(QJsonDocument::Compact);
+}
+
+HttpReply jobReply(const Job &job)
+{
+    return okReply(publicJson(job)[u"text"].toString().section(u'\n', 0, 0), jobJson(job));
+}
+
+Result<JobOrder> jobOrderOf(const HandlerParts &parts, const ApiRequest &request, JobKind kind)
+{
+    constexpr qsizetype kLongestRequestId = 200;
+    BATON_TRY(cluster, parts.clusters.byHint(request.value("clusterHint")));
+    JobOrder order{kind, cluster->alias.isEmpty() ? cluster->name : cluster->alias};
+    if (request.has("designatedHost")) {
+        BATON_TRY(key, request.key("designatedHost", "designatedPort"));
+        order.destination = parts.fleet.fleet()->keyOf(key);
+    }
+    order.switchesBack = QStringList{u"1"_s, u"true"_s}.contains(request.query(u"switch-back"_s));
+    order.by = decider(request);
+    order.requestId = request.query(u"id"_s).left(kLongestRequestId);
+    const QString window = request.query(u"window"_s);
+    // An empty `at` is an error, not "now". A `+` that was not encoded arrives as a space.
+    if (kind == JobKind::Switchover || !window.isEmpty()
+        || QUrlQuery(QString::fromUtf8(request.http.head.query)).hasQueryItem(u"at"_s)) {
+        BATON_TRY(at, parseJobTime(request.query(u"at"_s).replace(u' ', u'+'), parts.ports.clock.wall()));
+        order.at = at;
+    }
+    if (window.isEmpty())
+        return order;
+    BATON_TRY(length, parseSimpleDuration(window));
+    if (length < 10s)
+        return Error{ErrorCode::InvalidArgument, u"the window must be 10s or more"_s};
+    order.window = length;
+    return order;
+}
+
+ApiHandler submitting(const HandlerParts &parts, JobKind kind)
+{
+    return [parts, kind](const ApiRequest &request, const Responder &responder) {
+        const Result<JobOrder> order = jobOrderOf(parts, request, kind);
+        if (!order)
+            return responder.answer(errorReply(order.error()));
+        answerFrom<Job>(
+            parts, responder,
+            [book = parts.ports.jobs, order = *order, isPreview = wantsPlan(request),
+             confirmed = request.query(u"confirm"_s)] {
+                return isPreview ? book->preview(order) : book->submit(order, confirmed);
+            },
+            jobReply);
+    };
+}
+
+ApiHandler controlling(const HandlerParts &parts, JobControl control)
+{
+    return [parts, control](const ApiRequest &request, const Responder &responder) {
+        answerFrom<Job>(
+            parts, responder,
+            [book = parts.ports.jobs, id = numberOf(request, "jobId"), control, by = decider(request)] {
+                return book->control(id, control, by);
+            },
+            jobReply);
+    };
+}
+
+void answerJobs(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
+{
+    const Result<ClusterPtr> cluster =
+        request.has("clusterHint") ? parts.clusters.byHint(request.value("clusterHint")) : ClusterPtr();
+    if (!cluster)
+        return responder.answer(errorReply(cluster.error()));
+    answerFrom<QList<Job>>(
+        parts, responder, [book = parts.ports.jobs] { return book->list(); },
+        [cluster = *cluster](const QList<Job> &jobs) {
+            QJsonArray list;
+            for (const Job &job : jobs) {
+                if (!cluster || job.order.cluster == cluster->alias || cluster->find(job.plan.master))
+                    list << publicJson(job);
+            }
+            return jsonReply(QJsonDocument(list).toJson(QJsonDocument::Compact));
+        });
+}
+
+void answerJob(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
+{
+    answerFrom<Job>(
+        parts, responder, [book = parts.ports.jobs, id = numberOf(request, "jobId")] { return book->find(id); },
+        [](const Job &job) { return jsonReply(jobJson(job)); });
+}
+
+} // namespace
+
+void bindJobHandlers(Api &api, const HandlerParts &parts)
+{
+    if (parts.ports.jobs == nullptr)
+        return;
+    api.bind(OperationId::RollingRestart, submitting(parts, JobKind::RollingRestart));
+    api.bind(OperationId::ScheduleSwitchover, submitting(parts, JobKind::Switchover));
+    api.bind(OperationId::PauseJob, controlling(parts, JobControl::Pause));
+    api.bind(OperationId::ResumeJob, controlling(parts, JobControl::Resume));
+    api.bind(OperationId::AbortJob, controlling(parts, JobControl::Abort));
+    api.bind(OperationId::Jobs, later(parts, answerJobs));
+    api.bind(OperationId::Job, later(parts, answerJob));
+}
+
+} // namespace baton

@@ -1,0 +1,71 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/publishing/haproxysocket.h"
+
+#include "server/publishing/destination.h"
+#include "server/publishing/socketexchange.h"
+
+#include <QLocalSocket>
+#include <QNetworkProxy>
+#include <QTcpSocket>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+/// A stats socket closes the connection after one line, the master socket only on `quit`.
+template<typename Socket>
+static Result<QString> exchangeLine(Socket &socket, const QString &line)
+{
+    BATON_TRY(answer, exchangeOnce(socket, line.toUtf8() + "; quit\n", kDestinationTimeout));
+    return QString::fromUtf8(answer).trimmed();
+}
+
+Result<QString> HaProxySocket::ask(const QString &line) const
+{
+    if (m_address.startsWith(u'/')) {
+        QLocalSocket socket;
+        socket.connectToServer(m_address);
+        return exchangeLine(socket, line);
+    }
+    BATON_TRY(place, InstanceKey::parse(m_address));
+    QTcpSocket socket;
+    socket.setProxy(QNetworkProxy::NoProxy);
+    socket.connectToHost(place.host, quint16(place.port));
+    return exchangeLine(socket, line);
+}
+
+Result<HaProxySocket::Workers> HaProxySocket::workers() const
+{
+    BATON_TRY(table, ask(u"show proc"_s));
+    Workers workers;
+    if (table.startsWith(u"#<PID>"))
+        workers.current = u"@1 "_s;
+    const QString old = table.section(u"# old workers"_s, 1).section(u'#', 0, 0);
+    for (const QString &line : old.split(u'\n', Qt::SkipEmptyParts))
+        workers.old << u"@!%1 "_s.arg(line.section(u' ', 0, 0).toLongLong());
+    return workers;
+}
+
+Result<QList<HaProxyServer>> HaProxySocket::servers(const QString &worker, const QString &backend) const
+{
+    BATON_TRY(table, ask(worker + u"show servers state "_s + backend));
+    QStringList columns;
+    QList<HaProxyServer> servers;
+    for (const QString &line : table.split(u'\n')) {
+        const QStringList cells = line.split(u' ');
+        const auto cell = [&](QStringView column) { return cells.value(columns.indexOf(column)); };
+        if (line.startsWith(u'#'))
+            columns = cells.mid(1);
+        else if (!cell(u"srv_name").isEmpty())
+            servers << HaProxyServer{cell(u"srv_name"),
+                                     {QHostAddress(cell(u"srv_addr")).toString(), cell(u"srv_port").toInt()},
+                                     cell(u"srv_admin_state").toInt()};
+    }
+    constexpr qsizetype kLongestQuote = 200;
+    if (columns.isEmpty())
+        return Error{ErrorCode::NotFound, table.simplified().left(kLongestQuote)};
+    return servers;
+}
+
+} // namespace baton

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/instancekey.h"
+
+#include <QStringList>
+
+namespace baton {
+
+/// A row of `show servers state`.
+struct HaProxyServer {
+    QString name;
+    InstanceKey address;
+    int adminState = 0; ///< HAProxy's SRV_ADMF_* bits
+};
+
+/// HAProxy's runtime API. Every function blocks, on a connection of its own.
+class HaProxySocket
+{
+public:
+    /// Its master socket or a stats socket: a path, or `host:port`.
+    explicit HaProxySocket(QString address) : m_address(std::move(address)) {}
+
+    /// The prefixes by which the master socket passes a command on. A stats socket has none.
+    struct Workers {
+        QString current;
+        QStringList old; ///< from before a reload
+    };
+    Result<QString> ask(const QString &line) const;
+    Result<Workers> workers() const;
+    /// NotFound, with HAProxy's response, if it has no such backend.
+    Result<QList<HaProxyServer>> servers(const QString &worker, const QString &backend) const;
+
+private:
+    QString m_address;
+};
+
+} // namespace baton

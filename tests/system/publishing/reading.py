@@ -1,0 +1,60 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The readers of a cluster reach real stores, a real HAProxy by socket and by agent check, the stand-in for ProxySQL and the HTTP check."""
+
+import contextlib
+
+from harness import ways
+from harness.finder import connect
+from harness.program import AWAY
+from harness.proxies import HaProxyReading, ProxySqlStandIn
+from harness.ways import ALIAS
+
+from ..stage import OPTIONS
+from .finding import LIMIT, Published, is_ended
+
+HOSTGROUP = 20
+
+
+class Reading(Published):
+    nodes, needs = 3, ("haproxy",)
+
+    def make_ways(self) -> list:
+        self.haproxy = HaProxyReading(self.sb.folder, [node.address for node in self.sb.nodes], checks=True)
+        self.proxysql = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS)
+        return [*ways.stores(self.sb.folder, OPTIONS.missing), self.haproxy, self.proxysql]
+
+    def readers_everywhere(self) -> list[set[str]]:
+        checked = {node.address for node in self.sb.nodes
+                   if self.baton.client.raw(f"v2/reader-check/{ALIAS}/{node.host}/{node.port}")[0] == 200}
+        listed = {f"{one['host']}:{one['port']}" for entry in self.masters()["masters"] for one in entry.get("readers", [])}
+        stored = [set((store.get(f"{store.prefix}{ALIAS}/readers") or "").split(",")) for store in self.stores]
+        return [checked, listed, *stored, self.haproxy.readers(), self.haproxy.readers("asking"),
+                set(self.proxysql.rows("runtime_mysql_servers", HOSTGROUP))]
+
+    def await_readers(self, *names: str) -> None:
+        def agree() -> bool:
+            with contextlib.suppress(*AWAY):
+                return all(found == set(map(self.address, names)) for found in self.readers_everywhere())
+            return False
+        self.wait(agree, LIMIT, f"the readers are not {names} everywhere")
+
+    def test_readers_follow_tags_faults_a_restart_and_a_failover(self):
+        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(HOSTGROUP)})
+        self.await_readers("n2", "n3")
+        self.command("tag", "-i", self.address("n2"), "-tag", "baton-drained")
+        self.await_readers("n3")
+        pooled = connect(self.haproxy.read_address, LIMIT)
+        self.sb.node("n3").sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+        self.await_readers("n1")
+        self.wait(lambda: is_ended(pooled), LIMIT, "a pooled connection goes on reading from a stopped replica")
+
+        self.baton.restart()
+        self.haproxy.reload()
+        self.await_readers("n1")
+        self.sb.node("n3").sql(f"START {self.kind.replica_word} SQL_THREAD")
+        self.command("untag", "-i", self.address("n2"), "-tag", "baton-drained")
+        self.await_readers("n2", "n3")
+        self.sb.fault("n1", "kill9")
+        self.baton.wait_recovered("n1")
+        self.await_readers(*{"n2", "n3"} - {self.settled().name})

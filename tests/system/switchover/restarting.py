@@ -1,0 +1,154 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Rolling restarts and scheduled switchovers on real servers."""
+
+import os
+import re
+import subprocess
+import threading
+
+from harness.restarter import Restarter
+from sandbox import process
+from sandbox.flavours import flavour
+
+from .. import servers
+from ..publishing.notifying import Notified
+from .switching import AUTO, Switcher
+
+LIMIT = 300  # seconds for a whole job
+
+
+class WithJobs:
+    """`class X(WithJobs, Switcher)`"""
+
+    def client(self, code: int, *arguments: str) -> str:
+        """All that a command prints, which must end with that exit code."""
+        argv = [self.baton.binary, "--api", self.baton.settings["ListenAddress"], "-c", *arguments]
+        done = subprocess.run(argv, capture_output=True, text=True, timeout=LIMIT, check=False)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr)
+        return done.stdout + done.stderr
+
+    def await_job(self, number: int, state: str) -> dict:
+        def reached() -> dict | None:
+            job = self.baton.get(f"v2/job/{number}")
+            self.assertIn(job["state"], (state, "running", "scheduled"), job["text"])
+            return job if job["state"] == state else None
+        return self.wait(reached, LIMIT, f"job {number} is not {state}")
+
+    def await_no_downtime(self, *but: str) -> None:
+        self.wait(lambda: {one["Key"]["Port"] for one in self.baton.get("downtimed")} <= {self.sb.node(name).port for name in but},
+                  process.HANG_LIMIT, "a downtime is left")
+
+
+class Restarting(WithJobs, Switcher):
+    nodes, semi_sync = 3, None
+
+    def configured(self) -> dict:
+        self.restarter = self.enterContext(Restarter(self.sb))
+        self.veto = self.sb.folder / "veto"
+        return super().configured() | {"RestartServerProcesses": [f"test ! -e {self.veto}", self.restarter.hook]}
+
+    def test_a_failed_hook_pauses_it_and_it_ends_with_the_way_back(self):
+        order = ("rolling-restart", "-i", self.address("n1"), "-d", self.address("n2"), "-switch-back")
+        preview = self.client(0, *order, "-dry-run")
+        self.assertIn(f"5. switchover from {self.address('n2')} to {self.address('n1')}", preview)
+        self.veto.touch()
+        with self.sb.writer(rate=50) as writer:
+            self.assertIn("exit code 1 (hook 1)", self.client(1, *order, "-confirm", re.search(r"-confirm (\w+)", preview)[1]))
+            self.assertIn("job 1 is active", self.client(1, *order))
+            self.veto.unlink()
+            self.assertIn("Job 1, rolling-restart", self.client(0, "resume-job", "-job", "1"))
+        self.assertEqual((sorted(self.restarter.restarted[:2]), self.restarter.restarted[2:]), (["n2", "n3"], ["n1"]))
+        self.assert_master("n1")
+        self.assertEqual(writer.lost("n1"), [])
+        self.assertEqual([servers.waits_for_replicas(node) for node in self.sb.nodes], [self.acknowledging, False, False])
+        self.await_no_downtime()
+
+    def test_it_yields_to_a_failover(self):
+        replaced = threading.Event()
+        self.restarter.between = lambda _node: replaced.wait(LIMIT)
+        self.addCleanup(replaced.set)
+        with self.sb.writer(rate=50) as writer:
+            self.baton.api(f"rolling-restart/{self.address('n1')}")
+            self.wait(lambda: self.restarter.restarted, LIMIT, "no server is restarted")
+            writer.await_ack(self.sb.fault("n1", "kill9"), process.HANG_LIMIT)
+        replaced.set()
+        self.assertIn("is no longer the master", self.await_job(1, "aborted")["status"])
+        restarted, = self.restarter.restarted
+        master, = {"n2", "n3"} - {restarted}
+        self.assertEqual(writer.lost(master) if self.acknowledging else [], [])
+        self.wait(lambda: self.baton.instance(restarted)["IsLastCheckValid"], LIMIT, "the server is not back")
+        self.client(0, "rejoin", "-i", self.address(restarted))
+        self.await_no_downtime("n1")
+
+
+class RestartingByStatement(WithJobs, Switcher):
+    flavors, begins = ("mysql84",), False
+
+    def test_restart_needs_a_privilege_and_no_hook(self):
+        for node in self.sb.nodes:
+            node.fault("stop")
+            node.argv = ["env", f"MYSQLD_PARENT_PID={os.getpid()}", *node.argv]
+            node.fault("start")
+        for node in self.sb.nodes[1:]:
+            node.sql("STOP REPLICA; START REPLICA")
+        self.begin()
+        with Restarter(self.sb, supervises=True) as supervisor:
+            self.assertIn("SHUTDOWN privilege", self.client(1, "rolling-restart", "-i", self.address("n1"), "-d", self.address("n3")))
+            self.sb.master.sql(f"GRANT SHUTDOWN ON *.* TO {self.baton.settings['MySQLTopologyUser']}")
+            self.client(0, "resume-job", "-job", "1")
+        self.assertEqual(sorted(supervisor.restarted), ["n1", "n2", "n3"])
+        self.assert_master("n3")
+
+
+class Upgrading(WithJobs, Switcher):
+    flavors, semi_sync, begins = ("mysql8020",), True, False
+
+    def test_from_mysql_80_to_84_no_replica_is_older_than_its_source(self):
+        newer = flavour("mysql84")
+        newer.fetch(lambda _: None)
+        own = [*self.kind.server_argv(), "--no-defaults", *self.kind.base_options()]
+
+        def upgrade(node) -> None:
+            node.argv = [*newer.server_argv(), "--no-defaults", *newer.base_options(), *node.argv[len(own):]]
+            node.flavor = newer.name
+
+        def is_done() -> bool:
+            job = self.baton.get("v2/job/1")
+            self.assertIn(job["state"], ("running", "done"), job["text"])
+            if "n1" not in restarter.restarted:
+                self.assertIsNone(servers.source_of(self.sb.node("n1")))
+            return job["state"] == "done"
+        with Restarter(self.sb) as restarter, self.sb.writer(rate=50) as writer:
+            restarter.between = upgrade
+            self.begin(RestartServerProcesses=[restarter.hook])
+            self.baton.api(f"rolling-restart/{self.address('n1')}/{self.address('n2').replace(':', '/')}")
+            self.wait(is_done, LIMIT, "the upgrade does not end")
+        self.assert_master("n2")
+        self.assertEqual({node.value("SELECT @@version")[:3] for node in self.sb.nodes}, {"8.4"})
+        self.assertEqual(writer.lost("n2"), [])
+        self.await_no_downtime()
+
+
+class Scheduling(Notified, WithJobs, Switcher):
+    def schedule(self, to: str, *more: str) -> str:
+        return self.client(0, AUTO, "-i", self.address("n1"), "-d", self.address(to), *more)
+
+    def test_switchovers_are_cancelled_dropped_and_run_after_a_restart(self):
+        self.assertIn("not within the next year", self.client(1, AUTO, "-i", self.address("n1"), "-at", "2020-01-31T02:00"))
+        self.assertIn("take -at", self.client(1, "graceful-master-takeover", "-i", self.address("n1"), "-at", "+1h"))
+        self.assertIn("scheduled for", self.schedule("n2", "-at", "+1h"))
+        self.schedule("n2", "-at", "+20s", "-window", "10s")
+        self.baton.api(f"begin-maintenance/{self.address('n2').replace(':', '/')}/ann/disk")
+        self.baton.kill9()
+        self.baton.start()
+        self.assertEqual(self.client(0, "jobs").count("scheduled for"), 2)
+        self.assertIn("aborted", self.client(0, "cancel-job", "-job", "1"))
+        self.assertIn("in maintenance", self.told("job.ended", job=2, state="dropped")["data"]["reason"])
+        self.assert_master("n1")
+
+        self.baton.api(f"end-maintenance/{self.address('n2').replace(':', '/')}")
+        self.schedule("n3", "-at", "+3s")
+        self.baton.restart()
+        self.told("job.ended", job=3, state="done")
+        self.assert_master("n3")
