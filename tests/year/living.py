@@ -57,6 +57,8 @@ def live(given: Circumstances, life: Life, baton: str, say: Callable[[str], None
             complaints = at_rest(fleet)
             word = "FAILED" if complaints else "skipped" if left_out == len(group) else "ok"
             say(f"{word:7} Year: {written(group)} ({time.monotonic() - began:.1f} s)")
+            if 0 < left_out < len(group):
+                say(f"skipped Year: {left_out} of {written(group)}")
             for line in fleet.lines[typed:]:
                 say(f"        {line}")
             skipped += left_out
