@@ -41,9 +41,9 @@ class Shop:
                                        environment=SERVERS[name] | {"PATH": f"{self._programs}:{PATH}"})
 
     def stop(self, name: str, number: int = signal.SIGKILL) -> None:
-        """The name of a stopped container does not resolve."""
-        self.servers.pop(name).stop(number)
+        """The name of a stopped container does not resolve. It goes first, so that replicas see only an unknown host."""
         self.site.name(name, None)
+        self.servers.pop(name).stop(number)
 
     def sql(self, name: str, text: str) -> list[dict]:
         return admin.query(self._socket(name), text)
