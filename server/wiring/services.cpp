@@ -54,6 +54,13 @@ JobRules jobRules(const Settings &settings)
             std::chrono::seconds(settings.rollingRestartTimeoutSeconds)};
 }
 
+/// Also true while the jobs are not known.
+bool isInActiveJob(const JobBook &book, const InstanceKey &server)
+{
+    const auto jobs = book.held();
+    return !jobs || otherActiveJob(*jobs, {0, {}, {server}}) != 0;
+}
+
 Notifier::Options notifierOptions(const Settings &settings, const Clock *clock)
 {
     return {webhooksOf(settings, *clock), settings.policy.reasonableLagSeconds, settings.raftEnabled};
@@ -193,7 +200,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
               return changes.carryOut({kRejoinCommand.toString(), former, {}, {}, kRejoinsByItself.toString()}).status;
           },
           [this](const InstanceKey &former) -> std::optional<Status> {
-              if (!hooks.hasHooks(kRebuildHooks.toString()))
+              // In an upgrade, the old master cannot rejoin until its job has restarted it.
+              if (!hooks.hasHooks(kRebuildHooks.toString()) || isInActiveJob(jobBook, former))
                   return std::nullopt;
               const ChangeEnd end =
                   changes.carryOut({kRebuildCommand.toString(), former, {}, {}, kRejoinsByItself.toString()});

@@ -2,11 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Rolling restarts and scheduled switchovers on real servers."""
 
+import contextlib
 import os
 import re
 import subprocess
 import threading
 
+import pymysql
 from harness.restarter import Restarter
 from sandbox import process
 from sandbox.flavours import flavour
@@ -116,17 +118,19 @@ class Upgrading(WithJobs, Switcher):
         def is_done() -> bool:
             job = self.baton.get("v2/job/1")
             self.assertIn(job["state"], ("running", "done"), job["text"])
-            if "n1" not in restarter.restarted:
-                self.assertIsNone(servers.source_of(self.sb.node("n1")))
+            with contextlib.suppress(pymysql.OperationalError):
+                self.assertTrue(servers.source_of(self.sb.master) is None or "n1" in restarter.restarted, "8.0 replicates from 8.4")
             return job["state"] == "done"
         with Restarter(self.sb) as restarter, self.sb.writer(rate=50) as writer:
             restarter.between = upgrade
-            self.begin(RestartServerProcesses=[restarter.hook])
+            cloned = self.sb.folder / "cloned"
+            self.begin(RestartServerProcesses=[restarter.hook], RejoinOldMaster=True, RebuildOldMasterProcesses=[f"touch {cloned}"])
             self.baton.api(f"rolling-restart/{self.address('n1')}/{self.address('n2').replace(':', '/')}")
             self.wait(is_done, LIMIT, "the upgrade does not end")
         self.assert_master("n2")
         self.assertEqual({node.value("SELECT @@version")[:3] for node in self.sb.nodes}, {"8.4"})
         self.assertEqual(writer.lost("n2"), [])
+        self.assertFalse(cloned.exists())
         self.await_no_downtime()
 
 

@@ -15,6 +15,7 @@ baton_add_test(unit/api
     tst_forwarding.cpp
     tst_httpservice.cpp tst_marks.cpp
     tst_insight.cpp
+    tst_jobroutes.cpp
     tst_recovering.cpp
     tst_requesthead.cpp
     tst_router.cpp

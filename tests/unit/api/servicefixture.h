@@ -5,6 +5,7 @@
 #include "server/api/httpservice.h"
 #include "server/config/settings.h"
 #include "server/ha/backendlease.h"
+#include "server/usecases/jobbook.h"
 #include "tests/unit/api/markstore.h"
 #include "tests/unit/api/rawclient.h"
 #include "tests/unit/api/twins.h"
@@ -29,11 +30,11 @@ struct ServiceFixture {
             change(options);
         if (prepare)
             prepare(*this);
-        service = std::make_unique<HttpService>(HttpPorts{fleet,   discovery,     history,     node,       clock,
-                                                          policy,  store.marking, &leadership, &records,   &servers,
-                                                          &names,  &metrics,      &reload,     recovering, changing,
-                                                          nullptr, nullptr,       {},          &curves,    &settings},
-                                                options);
+        service = std::make_unique<HttpService>(
+            HttpPorts{fleet,    discovery, history, node,      clock,   policy,     store.marking, &leadership,
+                      &records, &servers,  &names,  &metrics,  &reload, recovering, changing,      nullptr,
+                      nullptr,  {},        &curves, &settings, {},      &jobs},
+            options);
         const Status status = service->listen();
         if (!status.ok())
             qFatal("%s", qPrintable(status.error().message));
@@ -123,6 +124,17 @@ struct ServiceFixture {
     Metrics metrics;
     Curves curves;
     Settings settings;
+    StoreDecisionLog jobLog{*store.database};
+    AuditTable jobAudit{*store.database};
+    std::atomic<bool> leads = true;
+    JobBook jobs{{clock,
+                  *store.database,
+                  jobLog,
+                  jobAudit,
+                  {},
+                  [this] { return fleet.fleet(); },
+                  [this] { return leads.load(); }},
+                 {Policy(), true}};
     ReloadTwin reload;
     RecoveryByHand *recovering = nullptr; ///< set it in `prepare`
     ChangesByHand *changing = nullptr;    ///< this one, too

@@ -164,6 +164,8 @@ private Q_SLOTS:
         QVERIFY(asksForClient(u"/usr/bin/orchestrator-client"_s, {}));
         QVERIFY(asksForClient(u"baton"_s, {u"--api"_s, u"x"_s, u"-c"_s, u"clusters"_s}));
         QVERIFY(asksForClient(u"baton"_s, {u"-c"_s, u"clusters"_s, u"-api=x"_s}));
+        QVERIFY(asksForClient(u"baton"_s, {u"-c"_s, u"rolling-restart"_s}));
+        QVERIFY(asksForClient(u"baton"_s, {u"-c"_s, u"graceful-master-takeover-auto"_s, u"-at=+1h"_s}));
         QVERIFY(!asksForClient(u"baton"_s, {u"-c"_s, u"api"_s}));
         QVERIFY(!asksForClient(u"orchestrator"_s, {u"-c"_s, u"clusters"_s}));
     }

@@ -92,6 +92,12 @@ void TstValues::badValues_data()
     row("\"HAProxyWriterServers\": {\"shop\": \"a/b\"}", "or shop in HAProxyClusterSockets");
     row("\"HAProxyClusterSockets\": {\"shop\": \"/a,b\"}", "or host:port, found \"b\"");
     row("\"ProxySQLClusterAddresses\": {\"shop\": \"p\"}", "needs shop in ProxySQLWriterHostgroups");
+    row("\"HAProxyReaderBackends\": {\"shop\": \"r\"}", "needs PublishReaders, too");
+    row("\"HAProxyReaderBackends\": {\"shop\": \"r; disable\"}", "expected a value such as \"readers\"");
+    row("\"ProxySQLReaderHostgroups\": {\"shop\": \"2\"}", "needs shop in ProxySQLWriterHostgroups");
+    row("\"ProxySQLAdminAddresses\": [\"p\"], \"ProxySQLWriterHostgroups\": {\"a\": \"1\"}, "
+        "\"ProxySQLReaderHostgroups\": {\"a\": \"1\"}",
+        "the readers of a need their own");
     row("\"ProxySQLPreFailoverAction\": \"drain\"", "weight_zero or none");
     row("\"ProxySQLAdminAddress\": \"p\", \"ProxySQLWriterHostgroup\": 1, \"ProxySQLReaderHostgroup\": 1",
         "must differ");

@@ -108,7 +108,7 @@ private Q_SLOTS:
         QCOMPARE(shop.effects.join(u", "),
                  u"restart c, restart a, restart b, graceful-master-takeover-auto m, restart m, set-read-only m, "
                  "graceful-master-takeover-auto a"_s);
-        QCOMPARE(shop.job.state, JobState::Done);
+        QCOMPARE(toString(shop.job.state), toString(JobState::Done));
         QVERIFY(!shop.job.isActive());
         QCOMPARE(jobFrom(toJson(shop.job)), shop.job);
     }
@@ -120,7 +120,7 @@ private Q_SLOTS:
         shop.start();
         shop.run(200);
         QCOMPARE(shop.effects.mid(4).join(u", "), u"restart m, set-read-only m, rejoin m"_s);
-        QCOMPARE(shop.job.state, JobState::Done);
+        QCOMPARE(toString(shop.job.state), toString(JobState::Done));
     }
 
     void aSourceIsNotUpgradedAboveItsReplica()
@@ -168,7 +168,7 @@ private Q_SLOTS:
         shop.hookWorks = true;
         shop.control(JobControl::Resume);
         shop.run(200);
-        QCOMPARE(shop.job.state, JobState::Done);
+        QCOMPARE(toString(shop.job.state), toString(JobState::Done));
     }
 
     void pauseAndAbortWaitUntilTheServerIsBack()
@@ -181,7 +181,8 @@ private Q_SLOTS:
             shop.control(control);
             shop.run(200);
             QCOMPARE(shop.effects.last(), u"set-read-only m"_s);
-            QCOMPARE(shop.job.state, control == JobControl::Pause ? JobState::Paused : JobState::Aborted);
+            QCOMPARE(toString(shop.job.state),
+                     toString(control == JobControl::Pause ? JobState::Paused : JobState::Aborted));
             QVERIFY(!shop.server(u"m"_s).marks.downtime);
         }
     }
@@ -226,7 +227,7 @@ private Q_SLOTS:
         shop.job.state = JobState::Paused;
         shop.run(5);
         QCOMPARE(shop.effects.last(), u"set-read-only m"_s);
-        QCOMPARE(shop.job.state, JobState::Paused);
+        QCOMPARE(toString(shop.job.state), toString(JobState::Paused));
     }
 
     void anInterruptedSwitchoverIsNotRunAfterItsWindow()
@@ -258,7 +259,7 @@ private Q_SLOTS:
             QVERIFY(shop.effects.isEmpty() && shop.job.status.endsWith(u"it is in maintenance"));
             shop.server(u"a"_s).marks.inMaintenance = false;
             shop.run(10);
-            QCOMPARE(shop.job.state, blockedSeconds == 650 ? JobState::Done : JobState::Dropped);
+            QCOMPARE(toString(shop.job.state), toString(blockedSeconds == 650 ? JobState::Done : JobState::Dropped));
         }
     }
 

@@ -129,8 +129,8 @@ private Q_SLOTS:
             entry.readers = {shop(reader).master};
             return proxy.deliver(entry, columns);
         };
-        QCOMPARE(online(u"c"_s), u"10aONLINE, 20bOFFLINE_SOFT, 20cONLINE, 30bONLINE"_s);
-        QCOMPARE(online(u"b"_s), u"10aONLINE, 20bONLINE, 20cOFFLINE_SOFT, 30bONLINE"_s);
+        QCOMPARE(online(u"c"_s), u"10aONLINE 20bOFFLINE_SOFT 20cONLINE 30bONLINE"_s);
+        QCOMPARE(online(u"b"_s), u"10aONLINE 20bONLINE 20cOFFLINE_SOFT 30bONLINE"_s);
     }
 
     void aLoadChangesNoOtherClusterWhereverTheConnectionBreaks()

@@ -130,8 +130,9 @@ private Q_SLOTS:
         settings.postTakeMasterProcesses = {QStringLiteral("PostTakeMasterProcesses")};
         settings.rebuildOldMasterProcesses = {QStringLiteral("RebuildOldMasterProcesses")};
         settings.fetchFromOldMasterProcesses = {QStringLiteral("FetchFromOldMasterProcesses")};
+        settings.restartServerProcesses = {QStringLiteral("RestartServerProcesses")};
         const HookSettings hooks = hookSettings(settings);
-        QCOMPARE(hooks.lists.size(), 11);
+        QCOMPARE(hooks.lists.size(), 12);
         for (auto list = hooks.lists.cbegin(); list != hooks.lists.cend(); ++list)
             QCOMPARE(list.value(), QStringList{list.key()});
     }
