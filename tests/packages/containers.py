@@ -93,10 +93,14 @@ class Container:
         site.test.addCleanup(os.close, self._handle)
         site.test.addCleanup(self.stop, signal.SIGKILL)
 
-    def stop(self, number: int = signal.SIGTERM) -> int:
-        """Signals process 1, and returns its exit code."""
+    def send(self, number: int) -> None:
+        """Signals process 1."""
         with contextlib.suppress(ProcessLookupError):
             signal.pidfd_send_signal(self._handle, number)
+
+    def stop(self, number: int = signal.SIGTERM) -> int:
+        """The same, and returns its exit code."""
+        self.send(number)
         return self._parent.wait(180)
 
     def run(self, *argv: str) -> subprocess.CompletedProcess:

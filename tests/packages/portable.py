@@ -116,13 +116,13 @@ class Portable(unittest.TestCase):
         shop = Shop(self.site, ("--require-secure-transport=ON", f"--ssl-cert={self.site.folder}/server.pem",
                                 f"--ssl-key={self.site.folder}/server.key"))
         self.assertEqual(shop.sql("db1", "SELECT plugin FROM mysql.user WHERE user = 'baton'"), [{"plugin": "caching_sha2_password"}])
-        Container(self.site, "baton", "dns", ["dnsmasq", "--no-daemon", "--no-resolv", "--domain-needed"], root=root.folder)
+        dns = Container(self.site, "baton", "dns", ["dnsmasq", "--no-daemon", "--no-resolv", "--domain-needed"], root=root.folder)
         root.path(CONFIG).write_text(json.dumps(json.loads(root.path(CONFIG).read_bytes()) | SETTINGS), encoding="utf-8")
         began = root.run("date", "+%F %R").strip()
         service = self.start_service(root, prefix)
         self.site.wait_for(lambda: service.run("orchestrator-client", "-c", "topology", "-i", "db1").stdout.count(",ok,") == len(SERVERS),
                            "Baton discovers the servers")
-        master = shop.fail_over()
+        master = shop.fail_over(dns)
         self.site.wait_for(lambda: root.exists("/tmp/hook"), "the hook runs")
         self.assertEqual(service.output("orchestrator-client", "-c", "which-cluster-master", "-i", master), f"{master}:3306\n")
         self.assertIn(f"{master}:3306", service.output("orchestrator", "-c", "all-instances"))

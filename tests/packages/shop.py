@@ -67,10 +67,12 @@ class Shop:
             return writable[0] if writable and sources == writable * (len(self.servers) - 1) else None
         return self.site.wait_for(master, "one server is the master of the others")
 
-    def fail_over(self) -> str:
-        """Kills db1 after a write; returns the new master, which must have that write."""
+    def fail_over(self, dns: Container | None = None) -> str:
+        """Kills db1 after a write; returns the new master, which must have that write. `dns`: a dnsmasq that serves the site's names."""
         self.sql("db1", "CREATE TABLE shop.orders (id INT PRIMARY KEY); INSERT INTO shop.orders VALUES (1)")
         self.stop("db1")
+        if dns:
+            dns.send(signal.SIGHUP)
         master = self.wait_master()
         self.site.test.assertEqual(self.sql(master, "SELECT id FROM shop.orders"), [{"id": 1}])
         return master
