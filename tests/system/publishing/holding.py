@@ -123,3 +123,16 @@ class HoldingWithRaft(Held, Grouped):
         self.follow_leader()
         self.await_published(self.sb.master)
         self.assert_master("n1")
+
+    def test_a_leader_that_loses_its_quorum_releases_the_traffic(self):
+        self.baton.settings["PreFailoverProcesses"] = ["sleep 20"]
+        self.begin_published()
+        self.switch_until_held()
+        followers = self.group.others(self.baton)
+        for node in followers:
+            node.kill9()
+        self.await_published(self.sb.master)
+        for node in followers:
+            node.start()
+        self.follow_leader()
+        self.assert_master("n1")
