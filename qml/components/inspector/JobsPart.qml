@@ -6,7 +6,8 @@ import Baton
 import Baton.Ui
 
 /// The rolling restarts and scheduled switchovers of a cluster.
-InspectorPart {
+// In Qt 6.4, qmllint does not find the base class of JobsModel, which is in a namespace.
+InspectorPart { // qmllint disable
     id: part
 
     property alias cluster: jobs.subject
@@ -46,9 +47,9 @@ InspectorPart {
 
     objectName: "jobs"
     title: qsTr("Maintenance jobs")
-    visible: jobs.count > 0
+    visible: jobs.count > 0 // qmllint disable
 
-    JobsModel { id: jobs }
+    JobsModel { id: jobs } // qmllint disable
     Repeater {
         model: jobs
         delegate: Column {
