@@ -58,3 +58,16 @@ class Reading(Published):
         self.sb.fault("n1", "kill9")
         self.baton.wait_recovered("n1")
         self.await_readers(*{"n2", "n3"} - {self.settled().name})
+
+    def test_the_lag_limit_and_the_fallback_are_those_of_the_configuration(self):
+        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(HOSTGROUP)}, ReaderMaxLagSeconds=2, ReaderFallback="best")
+        self.await_readers("n2", "n3")
+        self.command("delay-replication", "-i", self.address("n2"), "-duration", "5s")
+        self.await_readers("n3")
+        self.command("tag", "-i", self.address("n3"), "-tag", "baton-drained")
+        self.await_readers("n1")
+        self.command("stop-replica", "-i", self.address("n3"))
+        self.command("untag", "-i", self.address("n3"), "-tag", "baton-drained")
+        self.await_readers("n3")
+        self.command("start-replica", "-i", self.address("n3"))
+        self.command("delay-replication", "-i", self.address("n2"), "-duration", "0s")

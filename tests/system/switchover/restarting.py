@@ -10,11 +10,12 @@ import threading
 
 import pymysql
 from harness.restarter import Restarter
-from sandbox import process
+from sandbox import now, process
 from sandbox.flavours import flavour
 
 from .. import servers
 from ..publishing.notifying import Notified
+from ..stage import same_everywhere
 from .switching import AUTO, Switcher
 
 LIMIT = 300  # seconds for a whole job
@@ -64,6 +65,14 @@ class Restarting(WithJobs, Switcher):
         self.assert_master("n1")
         self.assertEqual(writer.lost("n1"), [])
         self.assertEqual([servers.waits_for_replicas(node) for node in self.sb.nodes], [self.acknowledging, False, False])
+        self.await_no_downtime()
+
+    @same_everywhere
+    def test_a_hook_is_killed_at_the_time_limit(self):
+        self.baton.restart(RestartServerProcesses=["sleep 600"], RollingRestartTimeoutSeconds=1)
+        self.baton.wait_discovered("n1", self.nodes)
+        self.assertIn("RestartServerProcesses: ended after 1", self.client(1, "rolling-restart", "-i", self.address("n1")))
+        self.client(0, "abort-job", "-job", "1")
         self.await_no_downtime()
 
     def test_it_yields_to_a_failover(self):
@@ -142,11 +151,14 @@ class Scheduling(Notified, WithJobs, Switcher):
         self.assertIn("not within the next year", self.client(1, AUTO, "-i", self.address("n1"), "-at", "2020-01-31T02:00"))
         self.assertIn("take -at", self.client(1, "graceful-master-takeover", "-i", self.address("n1"), "-at", "+1h"))
         self.assertIn("scheduled for", self.schedule("n2", "-at", "+1h"))
+        began = now()
         self.schedule("n2", "-at", "+20s", "-window", "10s")
         self.baton.api(f"begin-maintenance/{self.address('n2').replace(':', '/')}/ann/disk")
         self.baton.kill9()
         self.baton.start()
-        self.assertEqual(self.client(0, "jobs").count("scheduled for"), 2)
+        listed = self.client(0, "jobs")
+        self.assert_in_time(now() - began, 20, "all that must precede the job's time")
+        self.assertEqual(listed.count("scheduled for"), 2)
         self.assertIn("aborted", self.client(0, "cancel-job", "-job", "1"))
         self.assertIn("in maintenance", self.told("job.ended", job=2, state="dropped")["data"]["reason"])
         self.assert_master("n1")
