@@ -6,6 +6,7 @@ set(BATON_MODEL_DECISIONS
   analysis/codes.cpp
   analysis/evidence.cpp
   analysis/facts.cpp
+  analysis/failoverbrake.cpp
   analysis/gate.cpp
   analysis/hangingwrites.cpp
   analysis/phrase.cpp

@@ -73,6 +73,8 @@ struct Policy {
     Duration failureConfirmation = Duration::zero(); ///< FailureConfirmationMilliseconds (Baton's own)
     Duration silentMasterWait = 8s;                  ///< SilentMasterWaitMilliseconds (Baton's own)
     Duration silentLosslessMasterWait = Duration::zero(); ///< SilentLosslessMasterWaitMilliseconds (Baton's own)
+    qint64 brakeMasters = 0;                              ///< FailoverBrakeMasters (Baton's own); 0: off
+    Duration brakeWindow = 60s;                           ///< FailoverBrakeWindowSeconds (Baton's own)
     RecoveryBlock recoveryBlock = kShippedBlock;          ///< RecoveryPeriodBlockSeconds
     Duration detectionBlock = 3600s;                      ///< FailureDetectionPeriodBlockMinutes
     Duration drainTimeout = 10s;                          ///< InstanceBulkOperationsWaitTimeoutSeconds

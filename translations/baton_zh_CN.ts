@@ -1683,6 +1683,26 @@
             <translation>执行 enable-global-recoveries，或强制切换。</translation>
         </message>
         <message>
+            <source>%1 has paused automatic failover (%2).</source>
+            <translation>%1 已暂停自动故障切换（%2）。</translation>
+        </message>
+        <message>
+            <source>%1 has paused automatic failover until %3 UTC (%2).</source>
+            <translation>%1 已暂停自动故障切换，直到 %3 UTC（%2）。</translation>
+        </message>
+        <message>
+            <source>The failover brake engaged at %1 UTC, because %2 masters failed within a short time.</source>
+            <translation>短时间内有 %2 个主库故障，故障切换已于 %1 UTC 熔断。</translation>
+        </message>
+        <message>
+            <source>Run resume-failover -alias %1, or force the recovery.</source>
+            <translation>执行 resume-failover -alias %1，或强制切换。</translation>
+        </message>
+        <message>
+            <source>Check the network, then run release-failover-brake -alias %1, or -alias '*' for all clusters.</source>
+            <translation>请检查网络，然后执行 release-failover-brake -alias %1；-alias '*' 表示所有集群。</translation>
+        </message>
+        <message>
             <source>Add the cluster or "*" to %1, or force the recovery.</source>
             <translation>将该集群或 "*" 加入 %1，或强制切换。</translation>
         </message>
@@ -3503,6 +3523,14 @@
         <message>
             <source>Blocked: backend unavailable</source>
             <translation>已阻止：后端存储不可用</translation>
+        </message>
+        <message>
+            <source>Automatic failover is paused</source>
+            <translation>自动故障切换已暂停</translation>
+        </message>
+        <message>
+            <source>The failover brake is engaged</source>
+            <translation>故障切换已熔断</translation>
         </message>
         <message>
             <source>Failover is disabled globally</source>

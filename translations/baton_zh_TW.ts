@@ -1683,6 +1683,26 @@
             <translation>執行 enable-global-recoveries，或強制切換。</translation>
         </message>
         <message>
+            <source>%1 has paused automatic failover (%2).</source>
+            <translation>%1 已暫停自動容錯移轉（%2）。</translation>
+        </message>
+        <message>
+            <source>%1 has paused automatic failover until %3 UTC (%2).</source>
+            <translation>%1 已暫停自動容錯移轉，直到 %3 UTC（%2）。</translation>
+        </message>
+        <message>
+            <source>The failover brake engaged at %1 UTC, because %2 masters failed within a short time.</source>
+            <translation>短時間內有 %2 個主節點故障，容錯移轉已於 %1 UTC 熔斷。</translation>
+        </message>
+        <message>
+            <source>Run resume-failover -alias %1, or force the recovery.</source>
+            <translation>執行 resume-failover -alias %1，或強制切換。</translation>
+        </message>
+        <message>
+            <source>Check the network, then run release-failover-brake -alias %1, or -alias '*' for all clusters.</source>
+            <translation>請檢查網路，然後執行 release-failover-brake -alias %1；-alias '*' 表示所有叢集。</translation>
+        </message>
+        <message>
             <source>Add the cluster or "*" to %1, or force the recovery.</source>
             <translation>將該叢集或 "*" 加入 %1，或強制切換。</translation>
         </message>
@@ -3503,6 +3523,14 @@
         <message>
             <source>Blocked: backend unavailable</source>
             <translation>已阻止：後端儲存無法使用</translation>
+        </message>
+        <message>
+            <source>Automatic failover is paused</source>
+            <translation>自動容錯移轉已暫停</translation>
+        </message>
+        <message>
+            <source>The failover brake is engaged</source>
+            <translation>容錯移轉已熔斷</translation>
         </message>
         <message>
             <source>Failover is disabled globally</source>

@@ -72,6 +72,10 @@ Obstacle::Value obstacleAmong(const QVariantList &blockers)
         const auto gate = valueOf(blocker.toMap()[QStringLiteral("gate")].toString(), ui::Gate::Other);
         if (gate == ui::Gate::GloballyDisabled)
             continue;
+        if (gate == ui::Gate::Paused)
+            return Obstacle::Paused;
+        if (gate == ui::Gate::FailoverBrake)
+            return Obstacle::Braked;
         if (gate != ui::Gate::AntiFlapping)
             return Obstacle::NoSuccessor;
         found = Obstacle::HeldByRecovery;

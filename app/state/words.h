@@ -101,6 +101,8 @@ enum Value {
     NotLeader,
     BackendUnavailable,
     GloballyDisabled,
+    Paused,
+    FailoverBrake,
     FilteredOut,
     EvidenceLacking,
     Confirming,
@@ -123,7 +125,9 @@ enum Value {
     NotTold,        ///< the service has not said which replica would take over
     Switchover,     ///< one is running
     NoSuccessor,    ///< no replica would take over
+    Paused,         ///< by pause-failover
     HeldByRecovery, ///< until the last recovery is acknowledged
+    Braked,         ///< the failover brake is engaged
     SwitchedOff,    ///< recoveries are, for all clusters
     NoWriter,       ///< no master takes writes
 };

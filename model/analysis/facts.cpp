@@ -162,6 +162,7 @@ void takeOwnFacts(const Cluster &cluster, const Server &server, const ClusterFac
     facts.clusterAlias = cluster.alias.isEmpty() ? cluster.name : cluster.alias;
     facts.clusterDomain = cluster.domain.isEmpty() ? cluster.name : cluster.domain;
     facts.formerClusterNames = cluster.formerNames + cluster.outerNames;
+    facts.failoverPause = known.failoverPause;
     facts.dataCenter = instance.dataCenter;
     facts.region = instance.region;
     facts.physicalEnvironment = instance.physicalEnvironment;
@@ -278,6 +279,7 @@ WriteTrouble writeTroubleOf(const Server &server)
 
 ClusterFacts::ClusterFacts(const Cluster &cluster, const Policy &policy)
 {
+    failoverPause = cluster.failoverPause();
     for (const ServerPtr &server : cluster.servers) {
         const InstanceKey &master = server->instance.replication.master;
         if (!master.host.isEmpty() && master != server->key())

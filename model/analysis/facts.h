@@ -15,6 +15,7 @@ struct ClusterFacts {
     ClusterFacts(const Cluster &cluster, const Policy &policy);
 
     QHash<InstanceKey, QList<ServerPtr>> replicasOf;
+    std::optional<FailoverPause> failoverPause;
     bool hasAutomatedMasterRecovery = false;
     bool hasAutomatedIntermediateMasterRecovery = false;
 };

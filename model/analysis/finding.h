@@ -81,6 +81,7 @@ struct Facts {
     QString clusterAlias;
     QString clusterDomain;
     QStringList formerClusterNames;
+    std::optional<FailoverPause> failoverPause;
     QString dataCenter, region, physicalEnvironment;
     Coordinates binlog;
     bool isMaster = false;

@@ -102,6 +102,20 @@ GateVerdict serviceGate(const Question &q)
     return {};
 }
 
+GateVerdict pauseGate(const Question &q)
+{
+    const Facts &facts = q.finding.facts;
+    return facts.failoverPause && !q.context.forced ? pausedBy(*facts.failoverPause, facts.clusterAlias)
+                                                    : GateVerdict{};
+}
+
+GateVerdict brakeGate(const Question &q)
+{
+    const Facts &facts = q.finding.facts;
+    const bool holds = !q.context.forced && q.context.brake.holds(facts.clusterName, facts.formerClusterNames);
+    return holds ? brakedBy(q.context.brake, facts.clusterAlias) : GateVerdict{};
+}
+
 GateVerdict filterGate(const Question &q)
 {
     if (q.context.forced)
@@ -247,6 +261,8 @@ constexpr std::array kGateNames{
     GateName{Gate::NotLeader, u"not-leader"},
     GateName{Gate::BackendUnavailable, u"backend-unavailable"},
     GateName{Gate::GloballyDisabled, u"globally-disabled"},
+    GateName{Gate::Paused, u"paused"},
+    GateName{Gate::Braked, u"failover-brake"},
     GateName{Gate::FilteredOut, u"filtered-out"},
     GateName{Gate::EvidenceLacking, u"evidence-lacking"},
     GateName{Gate::Confirming, u"confirming"},
@@ -262,6 +278,20 @@ GateVerdict blockedBy(const QString &uid, const QString &clusterName, Duration l
 {
     return closed(Gate::AntiFlapping, say("recovered-lately", {uid, clusterName, toHumanText(left)}),
                   say("acknowledge"), left);
+}
+
+GateVerdict pausedBy(const FailoverPause &pause, const QString &cluster)
+{
+    return closed(Gate::Paused,
+                  pause.end == Wall{} ? say("paused", {pause.owner, pause.reason})
+                                      : say("paused-until", {pause.owner, pause.reason, toSqlText(pause.end)}),
+                  say("resume", {cluster}));
+}
+
+GateVerdict brakedBy(const FailoverBrake &brake, const QString &cluster)
+{
+    return closed(Gate::Braked, say("braked", {toSqlText(brake.since), QString::number(brake.failedMasters)}),
+                  say("release-brake", {cluster}));
 }
 
 Duration silenceLeft(const Finding &finding, const Policy &policy, Mono now)
@@ -284,7 +314,8 @@ QList<GateVerdict> obstaclesTo(const Finding &finding, const GateContext &contex
 {
     const Question question{finding, context, policy, now};
     QList<GateVerdict> closed;
-    for (auto *ask : {marksGate, serviceGate, filterGate, evidenceGate, recoveryGate, historyGate, shadowGate}) {
+    for (auto *ask : {marksGate, serviceGate, pauseGate, brakeGate, filterGate, evidenceGate, recoveryGate, historyGate,
+                      shadowGate}) {
         if (const GateVerdict verdict = ask(question); !verdict.open())
             closed << verdict;
     }

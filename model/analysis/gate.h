@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/analysis/failoverbrake.h"
 #include "model/analysis/finding.h"
 #include "model/analysis/phrase.h"
 #include "model/policy.h"
@@ -20,6 +21,8 @@ enum class Gate {
     NotLeader,
     BackendUnavailable,
     GloballyDisabled,
+    Paused,             ///< pause-failover
+    Braked,             ///< FailoverBrakeMasters
     FilteredOut,        ///< no Recover…ClusterFilters names the cluster
     EvidenceLacking,    ///< Evidence.why
     Confirming,         ///< FailureConfirmationMilliseconds not over yet
@@ -53,10 +56,14 @@ struct GateContext {
     Duration standsFor = Duration::max(); ///< how long the finding has been the same; unknown counts as long enough
     QString noQuorum{};                   ///< of a raft node without one: why
     Mono nodesHeard = Mono::max(); ///< every raft node has answered since then; counts with FenceMasterOnIsolation
+    FailoverBrake brake{};
 };
 
 /// The verdict for a cluster that is still in the block period of its last recovery.
 GateVerdict blockedBy(const QString &uid, const QString &clusterName, Duration left);
+
+GateVerdict pausedBy(const FailoverPause &pause, const QString &cluster);
+GateVerdict brakedBy(const FailoverBrake &brake, const QString &cluster);
 
 /// How much longer a master that looks dead may be silent before it is replaced. Zero when it refuses connections.
 Duration silenceLeft(const Finding &finding, const Policy &policy, Mono now);

@@ -73,6 +73,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"packet-size", To::Candidates, Part::Variables, packetSize, u"a candidate has a lower max_allowed_packet"},
     {u"buffer-pool", To::Candidates, Part::Variables, bufferPool, u"a candidate has under 90% of the master's buffer pool"},
     {u"held-traffic", To::AsyncWriters, Part::Variables, heldTraffic, u"a proxy does not hold traffic during a switchover"},
+    {u"failover-brake", To::Writers, Part::Variables, failoverBrake, u"20 or more clusters have no failover brake"},
 });
 // clang-format on
 
@@ -188,14 +189,27 @@ bool isSaid(const QStringList &statements, QStringView words, const InstanceKey 
 } // namespace
 } // namespace doctor
 
+FleetSize fleetSizeOf(const QList<ClusterPtr> &clusters)
+{
+    FleetSize size;
+    for (const ClusterPtr &cluster : clusters) {
+        if (cluster->servers.size() < 2)
+            continue;
+        size.firstCluster = size.clusters == 0 ? cluster->name : std::min(size.firstCluster, cluster->name);
+        ++size.clusters;
+    }
+    return size;
+}
+
 QList<Check> checkCluster(const Cluster &cluster, const ServerConfigs &configs, const Policy &policy,
-                          const QStringList &silenced)
+                          const QStringList &silenced, const FleetSize &fleet)
 {
     const ServerPtr master = cluster.master();
     if (!master)
         return {};
     QList<Check> checks;
-    const doctor::Overview all = doctor::overviewOf(cluster, *master, configs, policy);
+    doctor::Overview all = doctor::overviewOf(cluster, *master, configs, policy);
+    all.fleet = fleet;
     const std::vector<doctor::Subject> subjects = doctor::subjectsOf(all, configs, checks);
     for (const doctor::DoctorRule &rule : doctor::kDoctorRules) {
         if (silenced.contains(rule.name))

@@ -12,9 +12,16 @@ namespace baton {
 struct Readiness;
 using ServerConfigs = QHash<InstanceKey, ServerConfig>;
 
+/// For advice about the whole fleet, which is given once.
+struct FleetSize {
+    qsizetype clusters = 0; ///< those with replicas
+    QString firstCluster;   ///< by name; its results carry that advice
+};
+FleetSize fleetSizeOf(const QList<ClusterPtr> &clusters);
+
 /// Applies all rules but the silenced ones. Worst first; servers with the same result share one.
 QList<Check> checkCluster(const Cluster &cluster, const ServerConfigs &configs, const Policy &policy,
-                          const QStringList &silenced = {});
+                          const QStringList &silenced = {}, const FleetSize &fleet = {});
 
 /// Leaves out what the text or the warnings of `readiness` say already.
 QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness);

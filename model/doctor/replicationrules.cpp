@@ -198,4 +198,16 @@ Verdict heldTraffic(const Subject &s)
                   CheckSeverity::Info};
 }
 
+Verdict failoverBrake(const Subject &s)
+{
+    constexpr qsizetype kLargeFleet = 20;
+    const FleetSize &fleet = s.all.fleet;
+    if (!s.isMaster || s.all.policy.brakeMasters > 0 || fleet.clusters < kLargeFleet
+        || fleet.firstCluster != s.all.cluster.name)
+        return {};
+    return Advice{QStringLiteral("A network fault could start failovers in %1 clusters at once.").arg(fleet.clusters),
+                  QStringLiteral("Set FailoverBrakeMasters to the most masters that share one host or rack."),
+                  CheckSeverity::Info};
+}
+
 } // namespace baton::doctor

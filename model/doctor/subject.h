@@ -15,6 +15,7 @@ struct Overview {
     QList<ServerPtr> replicas{};         ///< the master's reachable ones
     QList<ServerPtr> candidates{};       ///< those that may be promoted, or the other members of its group
     QHash<InstanceKey, qint64> behind{}; ///< by source: the greatest lag or delay of its replicas, in seconds
+    FleetSize fleet{};
 };
 
 /// The reachable server that a rule looks at.
@@ -77,6 +78,7 @@ Verdict gtid(const Subject &s);
 Verdict commitOrder(const Subject &s);
 Verdict errant(const Subject &s);
 Verdict heldTraffic(const Subject &s);
+Verdict failoverBrake(const Subject &s);
 
 // candidaterules.cpp
 Verdict version(const Subject &s);

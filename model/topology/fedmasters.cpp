@@ -55,6 +55,7 @@ Cluster treeLedBy(const InstanceKey &server, const Cluster &cluster)
     tree.name = tree.alias = root->key().toString();
     tree.formerNames = cluster.formerNamesWithin.value(tree.name);
     tree.outerNames = QStringList{cluster.name, cluster.alias} + cluster.formerNames;
+    tree.outerPause = cluster.failoverPause();
     QList<ServerPtr> members{root};
     addBelow(cluster, root->key(), members);
     for (const ServerPtr &member : std::as_const(members)) {

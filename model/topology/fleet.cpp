@@ -25,6 +25,15 @@ QList<ServerPtr> Cluster::replicasOf(const InstanceKey &key) const
     return replicas;
 }
 
+std::optional<FailoverPause> Cluster::failoverPause() const
+{
+    for (const ServerPtr &server : servers) {
+        if (server->marks.failoverPause)
+            return server->marks.failoverPause;
+    }
+    return outerPause;
+}
+
 ServerPtr Cluster::master() const
 {
     // Smaller is better; a co-master of depth 1 may be the writable one.

@@ -49,8 +49,9 @@ struct Cluster {
     QString successorCluster;
     /// For a cluster without an alias: another cluster that has the one which this one's master suggests. Empty otherwise.
     QString aliasHolder;
-    QList<OtherMaster> otherMasters; ///< ordered by key
-    QList<ServerPtr> servers;        ///< ordered by key
+    QList<OtherMaster> otherMasters;           ///< ordered by key
+    QList<ServerPtr> servers;                  ///< ordered by key
+    std::optional<FailoverPause> outerPause{}; ///< that of the whole cluster around treeLedBy()
 
     /// Null when the key is not a member.
     ServerPtr find(const InstanceKey &key) const;
@@ -58,6 +59,7 @@ struct Cluster {
     QList<ServerPtr> replicasOf(const InstanceKey &key) const;
     /// The root: depth 0, writable before read-only; null for an empty cluster.
     ServerPtr master() const;
+    std::optional<FailoverPause> failoverPause() const;
 };
 /// The master of a tree's root, when the root replicates from a server outside the cluster. Invalid for every other server.
 InstanceKey feederOf(const Cluster &cluster, const Server &server);

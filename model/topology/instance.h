@@ -190,6 +190,15 @@ struct Downtime {
     bool operator==(const Downtime &) const = default;
 };
 
+/// Stops automatic recoveries in the whole cluster of the server that has it.
+struct FailoverPause {
+    QString owner;
+    QString reason;
+    Wall begin;
+    Wall end; ///< Wall{}: until it is resumed
+    bool operator==(const FailoverPause &) const = default;
+};
+
 /// What people decided about a server: authoritative in the store, carried in the snapshot.
 struct Marks {
     std::optional<Downtime> downtime; ///< active only
@@ -197,6 +206,7 @@ struct Marks {
     PromotionRule promotionRule = PromotionRule::Neutral;
     QMap<QString, QString> tags; ///< by name; only kFenceTag decides anything
     QString virtualName;         ///< the host name that its replicas are given (hostname_unresolve); empty for none
+    std::optional<FailoverPause> failoverPause{}; ///< active only
     bool operator==(const Marks &) const = default;
 };
 

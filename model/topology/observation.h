@@ -89,7 +89,7 @@ struct Observation {
     /// Only read from the store: since when its binary log has not moved while its semi-sync commits wait.
     Wall semiSyncStuckWall;
 
-    Wall lastSeenWall; ///< for records and the wire only
+    Wall lastSeenWall; ///< for records, the wire, and the failover brake
     Wall lastCheckedWall;
     Wall lastAttemptedWall;
     Duration latency = Duration::zero(); ///< of the newest complete answer

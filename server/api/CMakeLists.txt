@@ -21,6 +21,7 @@ baton_add_library(baton_api
     format/markjson.cpp
     handlers/handlers_insight.cpp
     handlers/handlers_jobs.cpp
+    handlers/handlers_pauses.cpp
     handlers/handlers_node.cpp
     handlers/handlers_metrics.cpp
     handlers/handlers_raft.cpp

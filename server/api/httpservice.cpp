@@ -46,7 +46,7 @@ struct HttpService::Parts {
              {bindMarkHandlers, bindGroupMarkHandlers, bindAcknowledgementHandlers, bindChangeHandlers,
               bindClusterHandlers, bindInstanceHandlers, bindRecoveryHandlers, bindInsightHandlers, bindNodeHandlers,
               bindRaftHandlers, bindReplicationHandlers, bindRecordHandlers, bindServiceHandlers, bindMetricsHandlers,
-              bindWebHandlers, bindJobHandlers})
+              bindWebHandlers, bindJobHandlers, bindPauseHandlers})
             bind(api, parts);
     }
 

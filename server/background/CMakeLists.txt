@@ -6,6 +6,7 @@ baton_add_library(baton_background
     housekeeping/analysislog.cpp
     repair/attempts.cpp
     housekeeping/backendsync.cpp
+    repair/brakekeeper.cpp
     repair/eventmover.cpp
     checks/checkups.cpp
     checks/failovertrials.cpp

@@ -16,6 +16,7 @@ baton_add_library(baton_cli
     commandsmarks.cpp
     commandsmeta.cpp
     commandsnames.cpp
+    commandspauses.cpp
     commandsplanning.cpp
     commandssearch.cpp
     commandswebhooks.cpp

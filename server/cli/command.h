@@ -105,6 +105,7 @@ QList<CommandSpec> markCommands();
 QList<CommandSpec> groupMarkCommands();
 QList<CommandSpec> metaCommands();
 QList<CommandSpec> nameCommands();
+QList<CommandSpec> pauseCommands();
 QList<CommandSpec> planningCommands();
 QList<CommandSpec> searchCommands();
 QList<CommandSpec> webhookCommands();

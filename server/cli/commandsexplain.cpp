@@ -31,6 +31,7 @@ public:
     {
         m_context.isLeader = leader.isLeader;
         m_context.globallyDisabled = leader.globallyDisabled;
+        m_context.brake = leader.brake;
     }
 
     FleetPtr fleet() const override { return m_stored.fleet; }
@@ -68,6 +69,8 @@ Result<NodeFacts> leadingNode(const CommandContext &context)
     }
     BATON_TRY(disabled, CliMarks(context).book().globalRecoveriesDisabled());
     node.globallyDisabled = disabled;
+    BATON_TRY(brake, CliMarks(context).book().failoverBrake());
+    node.brake = brake;
     return node;
 }
 
@@ -119,6 +122,7 @@ Status readiness(const CommandContext &context)
         GateContext gates;
         gates.isLeader = node.isLeader;
         gates.globallyDisabled = node.globallyDisabled;
+        gates.brake = node.brake;
         heldUpBy(standing, *cluster, policy.recoveryBlock, context.stored.wallNow, gates);
         BATON_TRY(attempts, attemptsToReplace(cluster->master(), context));
         auto told = readinessOf(*cluster, gates, policy, context.stored.now, rehearsal, attempts);

@@ -49,9 +49,11 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
     Checkup checkup;
     checkup.silenced = settings.doctorSilencedRules;
     checkup.silenced.removeDuplicates();
+    const FleetSize fleet = fleetSizeOf(survey.clusters);
     bool reachedAny = false;
     for (const ClusterPtr &cluster : survey.clusters) {
-        checkup.clusters.append({cluster, checkCluster(*cluster, survey.configs, settings.policy, checkup.silenced)});
+        checkup.clusters.append(
+            {cluster, checkCluster(*cluster, survey.configs, settings.policy, checkup.silenced, fleet)});
         reachedAny |=
             std::ranges::any_of(cluster->servers, [](const ServerPtr &one) { return one->observation.valid(); });
     }
@@ -124,7 +126,7 @@ QString checkupJson(const Checkup &checkup)
 Result<Settings> readDoctorSettings(const QString &file)
 {
     static const QRegularExpression used(
-        u"^(MySQL(Topology|Connect|Discovery)|Discovery|DefaultInstancePort|Doctor|PromotionIgnore|EnforceExact|SkipMaxScale)|PseudoGTID"_s,
+        u"^(MySQL(Topology|Connect|Discovery)|Discovery|DefaultInstancePort|Doctor|FailoverBrake|PromotionIgnore|EnforceExact|SkipMaxScale)|PseudoGTID"_s,
         QRegularExpression::CaseInsensitiveOption);
     Draft draft =
         readSettings(file.isEmpty() ? QStringList() : QStringList{file}, QProcessEnvironment::systemEnvironment());

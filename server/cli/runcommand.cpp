@@ -8,6 +8,7 @@
 #include "server/cli/command.h"
 #include "server/cli/help.h"
 #include "server/cli/registration.h"
+#include "server/config/accountresolver.h"
 #include "server/config/settings.h"
 #include "server/core/log.h"
 #include "server/core/sharedclock.h"
@@ -23,7 +24,7 @@ const QList<CommandSpec> &commandSpecs()
     static const QList<CommandSpec> specs = clusterCommands() + searchCommands() + controlCommands()
         + instanceCommands() + planningCommands() + binlogCommands() + logCommands() + historyCommands()
         + nameCommands() + explainCommands() + metaCommands() + webhookCommands() + markCommands() + groupMarkCommands()
-        + changeCommandSpecs();
+        + pauseCommands() + changeCommandSpecs();
     return specs;
 }
 
@@ -67,6 +68,8 @@ static Status runOnStore(const CommandSpec &spec, const Arguments &arguments, co
     BATON_TRY(told, NodeTable(*database).now(asked));
     clock.follow(told, asked);
     BATON_TRY(stored, loadFleet(*database, clock.wall()));
+    if (settings.accountResolver)
+        settings.accountResolver->useFleet([fleet = stored.fleet] { return fleet; });
     std::optional<RunRegistration> registration;
     if (!arguments.skipContinuousRegistration)
         registration.emplace(*database, clock, QString::fromLatin1(spec.name));

@@ -59,6 +59,7 @@ QString valueOf(QChar letter, const ClientArguments &arguments)
     case 'o': return arguments.owner;
     case 'r': return arguments.reason;
     case 'u': return arguments.duration;
+    case 'U': return arguments.durationIsTyped ? arguments.duration : QString();
     case 'R': return arguments.promotionRule;
     case 'q': return arguments.query;
     case 'n': return arguments.binlog;

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_library(baton_config
   SOURCES
+    accountresolver.cpp
     adjust.cpp
     checkcompany.cpp
     checkvalues.cpp

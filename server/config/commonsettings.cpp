@@ -25,6 +25,8 @@ constexpr std::array kCommonKeys{
     u"EnforceExactSemiSyncReplicas",
     u"FailMasterPromotionIfSQLThreadNotUpToDate",
     u"FailMasterPromotionOnLagMinutes",
+    u"FailoverBrakeMasters",
+    u"FailoverBrakeWindowSeconds",
     u"FailureConfirmationMilliseconds",
     u"SilentMasterWaitMilliseconds",
     u"SilentLosslessMasterWaitMilliseconds",

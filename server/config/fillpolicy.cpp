@@ -40,6 +40,8 @@ void fillNumbers(const Settings &s, Policy &p)
     p.failureConfirmation = std::chrono::milliseconds(s.failureConfirmationMilliseconds);
     p.silentMasterWait = std::chrono::milliseconds(s.silentMasterWaitMilliseconds);
     p.silentLosslessMasterWait = std::chrono::milliseconds(s.silentLosslessMasterWaitMilliseconds);
+    p.brakeMasters = s.failoverBrakeMasters;
+    p.brakeWindow = std::chrono::seconds(s.failoverBrakeWindowSeconds);
     // A file that sets the period gets orchestrator's meaning: one failover in it.
     const bool isWritten = s.isGiven(QStringLiteral("RecoveryPeriodBlockSeconds"))
         || s.isGiven(QStringLiteral("RecoveryPeriodBlockMinutes"));

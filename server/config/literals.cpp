@@ -42,7 +42,8 @@ void warnOfLiterals(Draft &draft)
     }
     for (const ServerAccount &account : draft.settings.serverAccounts) {
         if (account.password.contains(u"${"))
-            draft.warn(u"mysqlTopologyCredentials"_s, u"%1: "_s.arg(account.host) + advice);
+            draft.warn(u"mysqlTopologyCredentials"_s,
+                       u"%1: "_s.arg(account.host.isEmpty() ? account.cluster : account.host) + advice);
     }
 }
 

@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "server/config/accountresolver.h"
 #include "server/config/draft.h"
+#include "server/config/literals.h"
 
 #include "server/config/effects.h"
 #include "server/config/jsonreader.h"
@@ -187,28 +189,50 @@ void setParts(Draft &draft, const QString &key, const JsonNode &node, const QMap
     }
 }
 
-/// The account for one server, where the entry names that; false when it names none.
+/// False for an entry with only a user and a password, which sets MySQLTopologyUser and MySQLTopologyPassword.
 bool setServerAccount(Draft &draft, const QString &key, const JsonNode &node)
 {
+    static const QMap<QString, QString ServerAccount::*> texts = {
+        {QStringLiteral("host"), &ServerAccount::host},
+        {QStringLiteral("cluster"), &ServerAccount::cluster},
+        {QStringLiteral("user"), &ServerAccount::user},
+        {QStringLiteral("password"), &ServerAccount::password},
+        {QStringLiteral("passwordfile"), &ServerAccount::passwordFile},
+        {QStringLiteral("passwordcommand"), &ServerAccount::passwordCommand}};
     ServerAccount account;
-    bool namesServer = false;
+    QStringList unknown;
+    bool isPlain = true, lacksValue = false;
     for (const auto &[name, value] : node.members) {
         const QString part = name.toLower();
-        namesServer = namesServer || part == u"host";
-        QString *const text = part == u"host" ? &account.host
-            : part == u"user"                 ? &account.user
-            : part == u"password"             ? &account.password
-                                              : nullptr;
-        if (text && value.kind == JsonNode::Kind::String)
-            *text = value.text;
-        if (part == u"port")
+        if (part == u"port") {
             account.port = value.text.toInt();
+        } else if (const auto member = texts.value(part, nullptr)) {
+            account.*member = value.kind == JsonNode::Kind::String ? value.text : QString();
+            isPlain = isPlain && (part == u"user" || part == u"password");
+            lacksValue = lacksValue || (part != u"password" && (account.*member).isEmpty());
+        } else {
+            unknown << (isWord(name) ? QStringLiteral("\"%1\"").arg(name) : QStringLiteral("a part"));
+        }
     }
-    if (!namesServer)
+    if (isPlain)
         return false;
-    if (account.host.isEmpty() || account.user.isEmpty())
-        draft.problem(key, QStringLiteral("an entry for one server needs \"host\", \"user\" and \"password\""));
+    if (lacksValue || account.user.isEmpty())
+        draft.problem(key, QStringLiteral("an entry needs \"user\", and only its \"password\" may be empty"));
+    if (QStringList{account.password, account.passwordFile, account.passwordCommand}.count(QString()) < 2)
+        draft.problem(key,
+                      QStringLiteral("an entry takes one of \"password\", \"passwordFile\" and \"passwordCommand\""));
+    for (const QString &name : std::as_const(unknown))
+        draft.warn(key,
+                   QStringLiteral("%1 is ignored; an entry has host, port, cluster, user, and password, "
+                                  "passwordFile or passwordCommand")
+                       .arg(name));
+    // Only a warning: one team's missing file must not keep Baton from serving the others.
+    if (!account.passwordFile.isEmpty()) {
+        if (const auto read = readPasswordFile(account.passwordFile); !read)
+            draft.warn(key, read.error().within(account.passwordFile).message + literalNote(account.passwordFile));
+    }
     draft.settings.serverAccounts.append(account);
+    draft.settings.accountResolver = std::make_shared<AccountResolver>();
     return true;
 }
 

@@ -28,6 +28,8 @@ Reloaded mergeReloaded(const Settings &running, const Settings &read)
     result.settings.policy.virtualNames = running.policy.virtualNames;
     result.settings.policy.proxies = running.policy.proxies;
     result.settings.isOutsideRaft = running.isOutsideRaft;
+    if (running.accountResolver)
+        result.settings.accountResolver = running.accountResolver;
     result.settings.policy.fenceOnIsolation = read.fenceMasterOnIsolation && running.raftEnabled;
     return result;
 }

@@ -13,8 +13,11 @@
 #include <QSet>
 #include <QString>
 #include <QStringList>
+#include <memory>
 
 namespace baton {
+
+class AccountResolver;
 
 /// The configuration as read and adjusted: one field per key, in the key's own unit (the key's name ends with it). The
 /// initialisers are the defaults; what each key means and may be is a row in settingsrows.h. A plain value, never global.
@@ -260,6 +263,8 @@ struct Settings {
     qint64 failureConfirmationMilliseconds = 0;
     qint64 silentMasterWaitMilliseconds = 8000;
     qint64 silentLosslessMasterWaitMilliseconds = 0;
+    qint64 failoverBrakeMasters = 0;
+    qint64 failoverBrakeWindowSeconds = 60;
     QStringList doctorSilencedRules;
     bool everyAddressIsAServer = false;
     QStringList hookHiddenVariables;
@@ -312,9 +317,11 @@ struct Settings {
     QStringList files;                   ///< that were read, in order; empty for the built-in defaults
     QSet<QString> given;                 ///< keys that a file set, in their canonical spelling
     QHash<QString, QString> places;      ///< `FILE:LINE` of each of them
-    QList<ServerAccount> serverAccounts; ///< mysqlTopologyCredentials, where an entry names a server
+    QList<ServerAccount> serverAccounts; ///< mysqlTopologyCredentials, except a plain user and password for all
     QString sslKeyPassphrase;            ///< of SSLPrivateKeyFile, from the environment
     QStringList warnings;                ///< sentences for the log: unknown keys, patterns that do not compile, …
+    /// For serverAccounts; null without them. Shared by all copies of the settings.
+    std::shared_ptr<AccountResolver> accountResolver;
 
     bool usesSqlite() const { return backendDb.contains(QStringLiteral("sqlite"), Qt::CaseInsensitive); }
     bool isGiven(const QString &key) const { return given.contains(key); }

@@ -86,6 +86,8 @@ constexpr ValueRule kRules[] = {
     {u"ProxySQLPreFailoverAction", K::Words, 0, 0, u" ,offline_hard,offline_soft,weight_zero,none"},
     {u"HoldTrafficDrainSeconds", K::Range, 1, 6},
     {u"ReaderFallback", K::Words, 0, 0, u"master,best"},
+    {u"FailoverBrakeMasters", K::Range, 0, 1000000},
+    {u"FailoverBrakeWindowSeconds", K::Range, 1, 86400},
     {u"RollingRestartDrainSeconds", K::Range, 0, 3600},
     {u"RollingRestartTimeoutSeconds", K::Range, 1, 36000},
     {u"HoldTrafficTimeoutAction", K::Words, 0, 0, u"kill,rollback"},

@@ -52,6 +52,7 @@ struct NodeFacts {
     QString noQuorum;              ///< with raft: why there is none; empty while there is one
     Mono nodesHeard = Mono::max(); ///< every raft node has answered since then
     bool isUnfit = false;          ///< not healthy, although its backend works
+    FailoverBrake brake{};
 };
 
 /// What happened, as values: the code that publishes them need not know the API's feed or other subscribers. Publish an event only after

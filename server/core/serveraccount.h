@@ -6,11 +6,13 @@
 
 namespace baton {
 
-/// The account for one server, where it differs from the one for all servers.
+/// An entry of mysqlTopologyCredentials. One without a host and a cluster is for all servers that no other entry names.
 struct ServerAccount {
-    QString host;
+    QString host; ///< `*` matches any text
     int port = 0; ///< 0: any
     QString user, password;
+    QString cluster{}; ///< an alias
+    QString passwordFile{}, passwordCommand{};
     friend bool operator==(const ServerAccount &, const ServerAccount &) = default;
 };
 

@@ -4,6 +4,7 @@
 
 #include "model/gtid/errantgtids.h"
 #include "model/topology/identity.h"
+#include "server/config/accountresolver.h"
 #include "server/config/settings.h"
 #include "server/core/workerpool.h"
 #include "server/discovery/fleetstate.h"
@@ -28,6 +29,7 @@ public:
     Surveyor(const Settings &settings, const SurveyConnect &connect, const Clock &clock)
         : m_connect(connect)
         , m_clock(clock)
+        , m_accounts(settings.accountResolver)
         , m_asksMaxScale(!settings.skipMaxScaleCheck)
         , m_ignored(hostAndPortFilters(settings.discoveryIgnoreHostnameFilters))
         , m_ignoredReplicas(m_ignored + hostAndPortFilters(settings.discoveryIgnoreReplicaHostnameFilters))
@@ -37,20 +39,20 @@ public:
 
     Survey run(const QList<InstanceKey> &seeds)
     {
-        for (QList<InstanceKey> next = seeds; !next.isEmpty();)
+        for (QList<InstanceKey> next = seeds; !next.isEmpty();) {
             next = visit(next);
+            if (m_accounts)
+                m_accounts->useFleet([fleet = fleetSoFar()] { return fleet; });
+        }
         for (Surveyed &one : m_found)
             nameNeighbours(one.server.instance);
         for (Surveyed &one : m_found)
             claimUnreachable(one);
         findErrant();
         Survey survey;
-        FleetState state;
-        for (const Surveyed &one : std::as_const(m_found)) {
-            state.put(one.server);
+        for (const Surveyed &one : std::as_const(m_found))
             survey.configs.insert(one.server.key(), one.config);
-        }
-        const FleetPtr fleet = state.commit().fleet;
+        const FleetPtr fleet = fleetSoFar();
         for (const InstanceKey &seed : seeds) {
             if (const ClusterPtr cluster = fleet->clusterOf(keyOf(seed)); !survey.clusters.contains(cluster))
                 survey.clusters << cluster;
@@ -60,6 +62,14 @@ public:
 
 private:
     InstanceKey keyOf(const InstanceKey &address) const { return m_keys.value(address, address); }
+
+    FleetPtr fleetSoFar() const
+    {
+        FleetState state;
+        for (const Surveyed &one : m_found)
+            state.put(one.server);
+        return state.commit().fleet;
+    }
 
     Surveyed read(const InstanceKey &address) const
     {
@@ -209,6 +219,7 @@ private:
 
     const SurveyConnect &m_connect;
     const Clock &m_clock;
+    const std::shared_ptr<AccountResolver> m_accounts; ///< may be null
     const bool m_asksMaxScale;
     const QList<QRegularExpression> m_ignored, m_ignoredReplicas, m_ignoredMasters;
     QMap<InstanceKey, Surveyed> m_found;    ///< by the first address at which each server was met

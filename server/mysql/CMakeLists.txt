@@ -28,4 +28,4 @@ baton_add_library(baton_mysql
     restartstatements.cpp
     resultset.cpp
     servererror.cpp
-  LINK baton_core PkgConfig::MARIADB)
+  LINK baton_core baton_config PkgConfig::MARIADB)

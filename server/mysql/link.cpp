@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/mysql/link.h"
 
+#include "server/config/accountresolver.h"
 #include "server/mysql/localfault.h"
 #include "server/mysql/portprobe.h"
 #include "server/mysql/remedies.h"
@@ -29,6 +30,14 @@ constexpr auto kUntilNewRights = 1min;
 /// else. It is replaced by a comma, since sql_mode may have empty items.
 constexpr auto kUsualSession = "SET SESSION autocommit = 1, sql_mode = REPLACE(@@SESSION.sql_mode,"
                                " 'NO_BACKSLASH_ESCAPES', ',')";
+
+/// Whether other credentials may be accepted: the password is wrong, missing or expired, or the account is locked.
+bool refusesAccount(int error)
+{
+    constexpr int kNoPassword = 1698, kExpired = 1862, kLockedOnMySql = 3118, kLockedOnMariaDb = 4151;
+    return error == kAccessDenied || error == kNoPassword || error == kExpired || error == kLockedOnMySql
+        || error == kLockedOnMariaDb;
+}
 
 /// One index of columns serves all answers to the same question (ResultSet::columnsOf).
 ResultSet readSet(ServerRows &rows, qsizetype most = std::numeric_limits<qsizetype>::max())
@@ -113,16 +122,32 @@ Status Link::connect(const ServerTls *tls)
         if (const Status files = checkFiles(*tls); !files.ok())
             return files.error().within(m_key.toString());
     }
+    const ServerCredentials general{m_options.user, m_options.password};
+    std::optional<ServerFault> fault;
+    const auto attempt = [&](const ServerCredentials &credentials) {
+        using Login = AccountResolver::Login;
+        fault = logIn(credentials, tls);
+        return !fault ? Login::Accepted : refusesAccount(fault->number) ? Login::Denied : Login::Failed;
+    };
+    QStringList errors;
+    if (m_options.accountResolver)
+        errors = m_options.accountResolver->logIn(m_key, m_options.accounts, general, attempt);
+    else
+        attempt(general);
+    if (!fault)
+        return Done{};
+    Error error = connectFailure(*fault, tls);
+    error.message = (QStringList{error.message} + errors).join(QStringLiteral("; "));
+    return error;
+}
+
+std::optional<ServerFault> Link::logIn(const ServerCredentials &credentials, const ServerTls *tls)
+{
     ServerLogin login;
     login.host = m_key.host;
     login.port = m_key.port;
-    const auto own =
-        std::find_if(m_options.accounts.cbegin(), m_options.accounts.cend(), [this](const ServerAccount &account) {
-            return account.host.compare(m_key.host, Qt::CaseInsensitive) == 0
-                && (account.port == 0 || account.port == m_key.port);
-        });
-    login.user = own == m_options.accounts.cend() ? m_options.user : own->user;
-    login.password = own == m_options.accounts.cend() ? m_options.password : own->password;
+    login.user = credentials.user;
+    login.password = credentials.password;
     login.connectTimeoutSeconds = m_options.connectTimeoutSeconds;
     login.timeoutSeconds = m_options.readTimeoutSeconds;
     login.tls = tls;
@@ -130,8 +155,7 @@ Status Link::connect(const ServerTls *tls)
     std::optional<WaitingConnect> patient;
     if (m_options.patient)
         login.beforehand = [&](st_mysql *mysql) { patient.emplace(mysql, *m_breaker); };
-    const auto fault = m_server.open(login);
-    return fault ? Status(connectFailure(*fault, tls)) : Status(Done{});
+    return m_server.open(login);
 }
 
 Status Link::connectAsNeeded()

@@ -18,6 +18,8 @@
 namespace baton {
 
 class PortProbe;
+class AccountResolver;
+struct ServerCredentials;
 
 /// Which servers are spoken to with TLS.
 enum class TlsUse {
@@ -30,7 +32,8 @@ enum class TlsUse {
 struct LinkOptions {
     QString user;
     QString password;
-    QList<ServerAccount> accounts{}; ///< for single servers, instead of user and password
+    QList<ServerAccount> accounts{};                    ///< instead of user and password, where one applies
+    std::shared_ptr<AccountResolver> accountResolver{}; ///< chooses among them; null: they are not used
     int connectTimeoutSeconds = 2;
     int readTimeoutSeconds = 10;
     int lifetimeSeconds = 0; ///< an older idle connection is replaced; 0: none is too old
@@ -109,6 +112,7 @@ public:
 
 private:
     Status connect(const ServerTls *tls);
+    std::optional<ServerFault> logIn(const ServerCredentials &credentials, const ServerTls *tls);
     Status connectAsNeeded();
     /// After a refusal without TLS: tries again with TLS if that may help.
     Status connectAfter(Error refusal);

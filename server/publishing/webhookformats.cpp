@@ -28,8 +28,11 @@ struct Message {
 
     bool isFiring() const { return data[u"status"] == u"firing"_s; }
     QString chatText() const { return (line + u' ' + link).trimmed(); }
-    /// The server, or for an alert about Baton its node.
-    QString source() const { return data[u"server"].toString(event[u"node"].toString()); }
+    /// The server, or for an alert about Baton its node. The brake belongs to no node, since the next leader may resolve its alert.
+    QString source() const
+    {
+        return event[u"type"] == u"alert.brake"_s ? u"fleet"_s : data[u"server"].toString(event[u"node"].toString());
+    }
 };
 
 QString cutToBytes(const QString &text, qsizetype most)

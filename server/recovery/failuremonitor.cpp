@@ -148,6 +148,7 @@ GateVerdict FailureMonitor::gateOf(const Finding &finding, const Known &known, M
     context.noQuorum = m_standing.noQuorum;
     context.backendAvailable = m_standing.backendAvailable;
     context.globallyDisabled = m_standing.globallyDisabled;
+    context.brake = m_standing.brake;
     context.inProgress = m_busy.contains(scope);
     const GateVerdict verdict = admit(finding, context, *m_policy.get(), now);
     if (finding.code == AnalysisCode::TwoWriteableMasters && !finding.onlyTold && demoted.wasClosed) {

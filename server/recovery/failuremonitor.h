@@ -32,6 +32,7 @@ struct Standing {
     bool backendAvailable = false;
     bool globallyDisabled = false;
     QString noQuorum{}; ///< of a raft node without one: why
+    FailoverBrake brake{};
 };
 
 /// Analyses what has changed, keeps the findings with the reasons why nothing is done about them, and

@@ -3,6 +3,7 @@
 #include "server/steps/cloning.h"
 
 #include "model/planning/changes/rejoining.h"
+#include "server/config/accountresolver.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/steps/attaching.h"
@@ -176,15 +177,26 @@ StepOutcome takeBackReadiness(ServerJob &job, const QJsonObject &prior)
                  QStringLiteral("read-only as before"));
 }
 
+/// The account with which Baton logs in to the donor. A new connection finds the password that is valid now.
+static ServerCredentials donorCredentials(const ServerJobs::Line &donor)
+{
+    ServerCredentials general{donor.options.user, donor.options.password};
+    if (!donor.options.accountResolver)
+        return general;
+    (void)donor.connect()->ask(QStringLiteral("SELECT 1")); // CLONE reports a donor that is down
+    return donor.options.accountResolver->lastAccepted(donor.key).value_or(general);
+}
+
 StepOutcome cloneFrom(ServerJobs &jobs, const Step &step, const StepOptions &options, Deadline deadline)
 {
     const Clock &clock = jobs.clock();
     ServerJobs::Line patient = jobs.lineTo(step.target);
     patient.options.readTimeoutSeconds = int(std::chrono::duration_cast<std::chrono::seconds>(step.budget).count());
     const std::unique_ptr<Session> link = patient.connect();
+    const ServerCredentials donor = donorCredentials(jobs.lineTo(step.other));
     const QString statement = QStringLiteral("CLONE INSTANCE FROM %1@%2:%3 IDENTIFIED BY %4")
-                                  .arg(sqlQuoted(patient.options.user), sqlQuoted(step.other.host),
-                                       QString::number(step.other.port), sqlQuoted(patient.options.password));
+                                  .arg(sqlQuoted(donor.user), sqlQuoted(step.other.host),
+                                       QString::number(step.other.port), sqlQuoted(donor.password));
     std::future<Copying> pending = std::async(std::launch::async, [&] { return copyAll(*link, statement); });
     while (pending.wait_for(kPause) != std::future_status::ready) {
         if (const auto end = endOfPatience(options, step.target, clock, deadline)) {
@@ -193,7 +205,7 @@ StepOutcome cloneFrom(ServerJobs &jobs, const Step &step, const StepOptions &opt
         }
     }
     const Copying copying = pending.get();
-    const Error why = copying.status.ok() ? Error{} : withoutSecret(copying.status.error(), patient.options.password);
+    const Error why = copying.status.ok() ? Error{} : withoutSecret(copying.status.error(), donor.password);
     if (!copying.hasBegun)
         return failed(refusal(why));
     if (why.native == kNotSupervised)

@@ -33,6 +33,7 @@ baton_add_library(baton_store
     schema/mysqlservice.cpp
     tables/nametable.cpp
     tables/nodetable.cpp
+    tables/pausetable.cpp
     recoveries/planhistory.cpp
     recoveries/plantable.cpp
     tables/pooltable.cpp

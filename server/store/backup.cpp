@@ -8,6 +8,7 @@
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/maintenancetable.h"
 #include "server/store/tables/nodetable.h"
+#include "server/store/tables/pausetable.h"
 
 #include <QCryptographicHash>
 #include <QIODevice>
@@ -24,8 +25,8 @@ namespace {
 constexpr int kBackupFormat = 1;
 constexpr QStringView kServersTable = u"database_instance";
 
-/// Left out: leases, locks of plans, access tokens, raft's state, observations, and kv_store. That holds what Baton has concluded about
-/// the servers, such as the published masters, which may be wrong by the time of a restore.
+/// Left out: leases, locks of plans, access tokens, raft's state, observations, and kv_store but for the failover pauses. That holds what
+/// Baton has concluded about the servers, such as the published masters, which may be wrong by the time of a restore.
 QStringList backupTables()
 {
     return {kServersTable.toString(),
@@ -47,9 +48,18 @@ QStringList backupTables()
             u"host_attributes"_s,
             u"hostname_unresolve"_s,
             u"hostname_unresolve_history"_s,
+            u"kv_store"_s,
             u"topology_failure_detection"_s,
             u"topology_recovery"_s,
             u"topology_recovery_steps"_s};
+}
+
+/// The WHERE clause for a table of which a backup has only some rows.
+QString backedUpRowsOf(const QString &table)
+{
+    if (table == u"kv_store")
+        return u" where store_key like '"_s + kPausesUnder.toString() + u"%'"_s;
+    return table == u"database_instance_maintenance" ? u" where "_s + kAskedFor : QString();
 }
 
 QByteArray backupLine(const QJsonDocument &json)
@@ -79,8 +89,7 @@ public:
         QStringList columns = table == kServersTable ? QStringList{u"hostname"_s, u"port"_s} : known.values();
         columns.sort();
         add(QJsonDocument(QJsonObject{{u"table"_s, table}, {u"columns"_s, QJsonArray::fromStringList(columns)}}));
-        const QString condition = table == u"database_instance_maintenance" ? u" where "_s + kAskedFor : QString();
-        return database.read(u"select %1 from %2%3"_s.arg(columns.join(u','), table, condition), {},
+        return database.read(u"select %1 from %2%3"_s.arg(columns.join(u','), table, backedUpRowsOf(table)), {},
                              [&](const Row &row) {
                                  QJsonArray values;
                                  for (int column = 0; column < columns.size(); ++column)
@@ -117,7 +126,9 @@ Status checkIsUnused(Database &database, Wall now)
                      u"Baton on %1 is using %2; stop it, and try again after three seconds"_s.arg(running.first().host,
                                                                                                   database.name())};
     for (const QString &table : backupTables()) {
-        BATON_TRY(rows, database.read(u"select 1 from %1 limit 1"_s.arg(table), {}, [](const Row &) {}));
+        BATON_TRY(
+            rows,
+            database.read(u"select 1 from %1%2 limit 1"_s.arg(table, backedUpRowsOf(table)), {}, [](const Row &) {}));
         if (rows > 0)
             return Error{ErrorCode::Conflict,
                          u"%1 is not empty (%2 has rows); restore into a new SQLite file or a new database"_s.arg(

@@ -80,6 +80,13 @@ QList<GateState> gatesOf(const Server &server, const Cluster &cluster, const QLi
          QStringLiteral("enable-global-recoveries")},
         filterGate(server, cluster, policy),
         {Gate::ShadowMode, !policy.noop, QStringLiteral("Baton runs with --noop: nothing is changed"), {}}};
+    const auto add = [&gates](const GateVerdict &closed) {
+        gates.append({closed.gate, false, closed.why, closed.remedy});
+    };
+    if (const auto pause = cluster.failoverPause())
+        add(pausedBy(*pause, cluster.alias));
+    if (node.brake.holds(cluster.name, cluster.formerNames))
+        add(brakedBy(node.brake, cluster.alias));
     for (const FindingView &view : findings) {
         if (!view.gate.open() && view.finding.key() == server.key())
             put(gates, {view.gate.gate, false, view.gate.why, view.gate.remedy});

@@ -91,6 +91,8 @@ QString preconditionName(Gate gate)
     case Gate::NotLeader: return u"Leader"_s;
     case Gate::BackendUnavailable: return u"Backend available"_s;
     case Gate::GloballyDisabled: return u"Recoveries enabled"_s;
+    case Gate::Paused: return u"Not paused"_s;
+    case Gate::Braked: return u"Failover brake released"_s;
     case Gate::FilteredOut: return u"Automatic failover on"_s;
     case Gate::ShadowMode: return u"Not in shadow mode"_s;
     case Gate::RecoveryInProgress: return u"No recovery running"_s;

@@ -7,6 +7,7 @@
 #include "server/publishing/destinations.h"
 #include "server/store/tables/accesstokentable.h"
 #include "server/store/tables/instancetable.h"
+#include "server/store/tables/pausetable.h"
 #include "server/store/tables/tagtable.h"
 
 #include <algorithm>
@@ -115,6 +116,11 @@ Result<bool> MarkBook::globalRecoveriesDisabled() const
 {
     BATON_TRY(rows, m_database.read(QStringLiteral("select 1 from global_recovery_disable"), {}, [](const Row &) {}));
     return rows > 0;
+}
+
+Result<FailoverBrake> MarkBook::failoverBrake() const
+{
+    return PauseTable(m_database).brake();
 }
 
 Result<QList<AuditEntry>> MarkBook::audit(int page, const std::optional<InstanceKey> &key) const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/analysis/failoverbrake.h"
 #include "model/topology/fleet.h"
 #include "model/topology/tag.h"
 #include "server/core/mailbox.h"
@@ -75,6 +76,7 @@ public:
                                              const QString &pool) const;
 
     Result<bool> globalRecoveriesDisabled() const;
+    Result<FailoverBrake> failoverBrake() const;
     /// Newest first, 20 per page from 0.
     Result<QList<AuditEntry>> audit(int page, const std::optional<InstanceKey> &key) const;
     Result<QList<BlockedRecovery>> blockedRecoveries(const QString &clusterName) const;

@@ -64,10 +64,11 @@ Result<QJsonObject> Marking::decide(const Decision &decision, const About &about
 /// A failure is only logged: the decision holds without a line in the audit.
 AuditEntry Marking::audit(const Decision &decision, const About &about)
 {
+    const QString type = about.type.isEmpty() ? toString(decision.kind) : about.type;
     logInfo(QStringLiteral("%1 %2 by %3: %4")
-                .arg(toString(decision.kind), about.key.isValid() ? about.key.toString() : about.clusterName,
-                     decision.originator, about.message));
-    AuditEntry entry{0, decision.at, toString(decision.kind), about.key, about.clusterName, about.message};
+                .arg(type, about.key.isValid() ? about.key.toString() : about.clusterName, decision.originator,
+                     about.message));
+    AuditEntry entry{0, decision.at, type, about.key, about.clusterName, about.message};
     if (entry.clusterName.isEmpty() && about.key.isValid()) {
         (void)m_database.read(
             QStringLiteral("select cluster_name from database_instance where hostname = ? and port = ?"),

@@ -67,6 +67,12 @@ public:
     Result<int> acknowledge(const QString &by, const AckScope &scope, const QString &comment);
     Status disableGlobalRecoveries(const QString &by);
     Status enableGlobalRecoveries(const QString &by);
+    /// Replaces the cluster's pause. With a duration of zero it lasts until it is resumed.
+    Result<FailoverPause> pauseFailover(const QString &by, const Cluster &cluster, const QString &owner,
+                                        const QString &reason, Duration duration);
+    Status resumeFailover(const QString &by, const Cluster &cluster);
+    /// `hints`: clusters, separated by commas, or `*` for the whole brake. Returns the brake as it is afterwards.
+    Result<FailoverBrake> releaseFailoverBrake(const QString &by, const QString &hints, const FleetSnapshot &fleet);
     /// The name people give a cluster; empty withdraws it.
     Status setClusterAlias(const QString &by, const QString &clusterName, const QString &alias);
     /// NotFound for an unknown server.
@@ -87,11 +93,13 @@ private:
         InstanceKey key;
         QString clusterName;
         QString message; ///< for the audit
+        QString type{};  ///< likewise; empty: the kind of the decision
     };
     Result<QJsonObject> decide(const Decision &decision, const About &about,
                                ErrorCode ifRejected = ErrorCode::Conflict);
     AuditEntry audit(const Decision &decision, const About &about);
     Result<Downtime> span(const QString &owner, const QString &reason, Duration duration) const;
+    Result<QList<KeyValue>> rowsThatResume(const Cluster &cluster) const;
     Result<std::optional<PublishedMaster>> entryOf(const Cluster &cluster, const PublishedMasters &recorded) const;
 
     Database &m_database;

@@ -30,6 +30,7 @@ static LinkOptions link(const Settings &settings, qint64 readTimeoutSeconds, con
     options.user = settings.mySqlTopologyUser;
     options.password = settings.mySqlTopologyPassword;
     options.accounts = settings.serverAccounts;
+    options.accountResolver = settings.accountResolver;
     options.connectTimeoutSeconds = int(std::max<qint64>(1, settings.mySqlConnectTimeoutSeconds));
     options.readTimeoutSeconds = int(std::max<qint64>(1, readTimeoutSeconds));
     options.lifetimeSeconds = int(std::max<qint64>(0, settings.mySqlConnectionLifetimeSeconds));

@@ -4,6 +4,7 @@
 
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
+#include "server/config/accountresolver.h"
 #include "server/core/log.h"
 #include "server/core/randomtoken.h"
 #include "server/publishing/destinations.h"
@@ -114,6 +115,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                  events, self.host, self.token, ServerJobs::connectLink,
                  [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }})
     , demotedMasters(clock, recoverer)
+    , brake({clock, *database, decisionLog, events, self.host, [this] { return watch.fleet(); }},
+            settings.of(brake, &Settings::policy))
     , dispatcher(clock, recoverer, demotedMasters)
     , monitor(settings.of(monitor, &Settings::policy), {}, dispatcher, demotedMasters, events)
     , changePublisher(store, events, discovers)
@@ -298,6 +301,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     settings.follow([this](const Settings &now) {
         database->setAuditOutputs(auditOutputs(now));
         configureMetrics(now, metrics);
+        if (now.accountResolver)
+            now.accountResolver->useFleet([this] { return watch.fleet(); });
         rejoiner.switchOn(now.policy.rejoinOldMaster && !now.policy.noop);
         stragglers.switchOn(now.policy.rejoinOldMaster && !now.policy.noop);
         refusedReceivers.switchOn(!now.policy.noop);
@@ -307,6 +312,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
         readerKeeper.noteLeaderChange();
     });
     dispatcher.report(monitor);
+    dispatcher.checkWith([this](const Finding &finding) { return brake.admit(finding); });
     // The failure monitor comes first, so that a recovery does not wait until changes are written.
     watch.addListener(monitor);
     if (raft) {

@@ -19,6 +19,7 @@
 #include "server/background/publishing/notifier.h"
 #include "server/background/publishing/readerkeeper.h"
 #include "server/background/publishing/recoverycount.h"
+#include "server/background/repair/brakekeeper.h"
 #include "server/background/repair/eventmover.h"
 #include "server/background/repair/isolationfence.h"
 #include "server/background/repair/recoverydispatcher.h"
@@ -102,6 +103,7 @@ struct Services final : public ConfigurationReload {
     Watch watch;
     Recoverer recoverer;
     DemotedMasters demotedMasters;
+    BrakeKeeper brake;
     RecoveryDispatcher dispatcher;
     FailureMonitor monitor;
     FleetChangePublisher changePublisher;

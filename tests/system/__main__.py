@@ -36,7 +36,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "matching", "channels",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-        "watching", "notifying", "restarting")
+        "watching", "notifying", "restarting", "pausing", "accounts")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing")
 PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "reading", "rolling", "paging"), ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
@@ -50,7 +50,7 @@ SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
                           "salvaging", "choking", "tending", "serversettings"),
-           "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring"),
+           "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts"),
            "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.

@@ -80,6 +80,12 @@ groups:
         annotations:
           summary: 'Recoveries of {{ $labels.job }} have been off for an hour. Run: orchestrator-client -c enable-global-recoveries'
 
+      - alert: BatonFailoverBrake
+        expr: max by (job) (baton_failover_brake and on (job, instance) baton:trusted_node) == 1
+        labels: {severity: critical}
+        annotations:
+          summary: 'Too many masters of {{ $labels.job }} have failed, so none is replaced. Check the network, then: orchestrator-client -c failover-brake'
+
       - alert: BatonDeadMasterNotRecovered
         expr: baton:dead_master unless on (job, server) baton:downtimed
         for: 1m
@@ -135,6 +141,7 @@ groups:
             unless on (job, server) baton:downtimed
             unless on (job, server) baton:dead_master
             unless on (job) (baton_recoveries_disabled == 1 and on (job, instance) baton:trusted_node)
+            unless on (job) (baton_failover_brake == 1 and on (job, instance) baton:trusted_node)
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -51,6 +51,7 @@ void addNodeMetrics(MetricFamilies &out, const NodeFacts &node)
     out.add("nodes_available", "Nodes that this one has recently had contact with, itself included.",
             double(node.available.size()));
     out.add("recoveries_disabled", "1 while automatic recoveries are switched off everywhere.", node.globallyDisabled);
+    out.add("failover_brake", "1 while the failover brake is engaged.", node.brake.isEngaged());
     if (node.isRaft)
         out.add("raft_quorum", "1 while this node belongs to a majority that has a leader.", node.noQuorum.isEmpty());
 }

@@ -50,6 +50,7 @@ void bindAcknowledgementHandlers(Api &api, const HandlerParts &parts);
 void bindChangeHandlers(Api &api, const HandlerParts &parts);
 void bindInsightHandlers(Api &api, const HandlerParts &parts);
 void bindJobHandlers(Api &api, const HandlerParts &parts);
+void bindPauseHandlers(Api &api, const HandlerParts &parts);
 void bindNodeHandlers(Api &api, const HandlerParts &parts);
 void bindRaftHandlers(Api &api, const HandlerParts &parts);
 void bindReplicationHandlers(Api &api, const HandlerParts &parts);

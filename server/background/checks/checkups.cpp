@@ -47,6 +47,7 @@ void Checkups::tick(const FleetSnapshot &fleet, bool probes)
     }
     m_probes = probes;
     m_nextSync = m_clock.now() + kSyncInterval;
+    m_fleetSize = fleetSizeOf(fleet.clusters.values());
     if (probes)
         forgetWhatIsGone(fleet);
 }
@@ -77,7 +78,7 @@ QList<Check> Checkups::of(const Cluster &cluster)
         if (const auto reading = m_readings.constFind(server->key()); reading != m_readings.cend())
             configs.insert(server->key(), reading->config);
     }
-    QList<Check> checks = checkCluster(cluster, configs, *m_policy.get(), *m_silenced.get());
+    QList<Check> checks = checkCluster(cluster, configs, *m_policy.get(), *m_silenced.get(), m_fleetSize);
     // Just after a master has failed, its failover needs the backend.
     if (master->observation.valid() || master->observation.failingSince < m_clock.now() - 5s)
         note(cluster.name, checks);

@@ -44,6 +44,7 @@ private:
     bool m_probes = false;
     Duration m_interval = Duration::zero(); ///< between two reads of one server
     Mono m_nextSync = kNever;
+    FleetSize m_fleetSize;
     NotedChecks::ByCluster m_noted; ///< what the backend has
     std::mutex m_mutex;
     QHash<InstanceKey, Reading> m_readings; ///< guarded by m_mutex

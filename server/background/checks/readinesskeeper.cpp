@@ -30,6 +30,7 @@ GateContext ReadinessKeeper::contextFor(const Cluster &cluster, const NodeFacts 
     context.noQuorum = node.noQuorum;
     context.nodesHeard = node.nodesHeard;
     context.globallyDisabled = node.globallyDisabled;
+    context.brake = node.brake;
     heldUpBy(standing, cluster, m_policy.get()->recoveryBlock, m_clock.wall(), context);
     return context;
 }
@@ -124,7 +125,8 @@ void ReadinessKeeper::tick(bool leads)
     note(rehearsal, leads);
     if (leads)
         m_trials.tryHooks();
-    const Circumstances circumstances{leads, node.globallyDisabled, standing->size(), m_policy.get(), rehearsal};
+    const Circumstances circumstances{leads,     node.globallyDisabled, standing->size(), m_policy.get(), rehearsal,
+                                      node.brake};
     if (std::exchange(m_circumstances, circumstances) != circumstances)
         m_judged.clear();
     // A node that has handed over because it was refused goes on trying, so that it can get the lead again.

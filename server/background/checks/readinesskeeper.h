@@ -41,6 +41,7 @@ private:
         qsizetype standingRecoveries = 0;
         std::shared_ptr<const Policy> policy;
         Rehearsal rehearsal;
+        FailoverBrake brake;
         bool operator==(const Circumstances &) const = default;
     };
     /// A cluster that pauses, as it was seen last.

@@ -180,6 +180,7 @@ Status BackendSync::readDecisions()
     const std::lock_guard lock(m_reading);
     BATON_TRY(decisions, m_parts.decisions.readAll(m_parts.clock.wall()));
     m_globallyDisabled = decisions.globallyDisabled;
+    m_brake.set(std::make_shared<const FailoverBrake>(decisions.brake));
     m_parts.watch.setMarks({decisions.marks, decisions.clusterAlias, decisions.clusterDomain, decisions.aliasOverride,
                             decisions.virtualNames, decisions.formerNames});
     return Done{};
@@ -278,6 +279,7 @@ void BackendSync::conclude(const Status &status)
     standing.leaderUntil = nodes.leadsUntil;
     standing.backendAvailable = status.ok() && m_parts.store.state().available;
     standing.globallyDisabled = m_globallyDisabled;
+    standing.brake = *m_brake.get();
     standing.noQuorum = nodes.noQuorum;
     stand(standing);
 
@@ -293,6 +295,7 @@ void BackendSync::conclude(const Status &status)
     facts.version = m_parts.self.version;
     facts.backend = m_parts.self.backend;
     facts.globallyDisabled = m_globallyDisabled;
+    facts.brake = standing.brake;
     facts.isRaft = nodes.isRaft;
     facts.noQuorum = nodes.noQuorum;
     facts.nodesHeard = nodes.nodesHeard;

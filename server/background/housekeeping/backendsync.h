@@ -89,6 +89,7 @@ private:
     std::atomic<bool> m_pending{false};
     std::atomic<bool> m_isTickWanted{false};
     std::atomic<bool> m_globallyDisabled{false};
+    Published<FailoverBrake> m_brake{std::make_shared<const FailoverBrake>()};
     std::mutex m_reading;  ///< an older reading must not replace a newer one
     Mono m_asked = kNever; ///< when the tick under way began; the ticking thread only
     Published<Standing> m_standing{std::make_shared<const Standing>()}; ///< as the failure monitor was told

@@ -158,6 +158,16 @@ Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open)
     return alerts;
 }
 
+Alerts brakeAlerts(const FailoverBrake &brake)
+{
+    if (!brake.isEngaged())
+        return {};
+    const GateVerdict verdict = brakedBy(brake, u"CLUSTER"_s);
+    return {{alertKey(u"alert.brake", {}),
+             alertData({}, true, u"failover brake engaged"_s,
+                       u"No automatic recovery starts: %1. Remedy: %2"_s.arg(verdict.why, verdict.remedy))}};
+}
+
 QList<Notice> AlertTracker::update(const Alerts &current, Mono now, Wall wall, Alerts &open)
 {
     QList<Notice> notices;

@@ -29,6 +29,9 @@ Alerts replicaAlerts(const QList<Notice> &lost, const FleetSnapshot &fleet, cons
 /// acknowledged.
 Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open);
 
+/// One alert while the brake is engaged.
+Alerts brakeAlerts(const FailoverBrake &brake);
+
 /// Turns the conditions that hold now into the events that open and resolve alerts.
 class AlertTracker
 {

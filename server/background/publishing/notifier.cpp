@@ -8,6 +8,7 @@
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/keyvaluetable.h"
+#include "server/store/tables/pausetable.h"
 
 #include <QUuid>
 
@@ -196,6 +197,8 @@ Result<Alerts> Notifier::currentAlerts(const FleetSnapshot &fleet, const QList<N
     Alerts current = problemAlerts(m_parts.findings(), fleet, told.alerts);
     current.insert(
         replicaAlerts(m_servers.lostReplicas(fleet, m_parts.clock.wall(), told.servers), fleet, told.alerts));
+    BATON_TRY(brake, PauseTable(m_parts.database).brake());
+    current.insert(brakeAlerts(brake));
     const Alerts recoveries = recoveryAlerts(notices, told.alerts);
     for (const auto &[key, data] : recoveries.asKeyValueRange()) {
         RecoveryFilter filter;

@@ -34,7 +34,9 @@ void RecoveryDispatcher::recover(const FindingView &view, const ClusterPtr &clus
 {
     m_pool.post([this, view, cluster, admitted] {
         const QString scope = scopeOf(view.finding);
-        const RecoveryEnd end = recoverFrom(view, cluster, admitted, std::nullopt);
+        const GateVerdict verdict = m_admit ? m_admit(view.finding) : GateVerdict{};
+        const RecoveryEnd end =
+            verdict.open() ? recoverFrom(view, cluster, admitted, std::nullopt) : RecoveryEnd{false, false, verdict};
         if (!end.begun) {
             const bool blocks = end.verdict.gate == Gate::AntiFlapping;
             m_monitor->refuse(scope, end.verdict, m_clock.now() + (blocks ? kBlockedFor : kAskAgainAfter));

@@ -21,6 +21,8 @@ public:
     }
     /// To be called once the failure monitor exists: it is made after the dispatcher, which it needs.
     void report(FailureMonitor &monitor) { m_monitor = &monitor; }
+    /// Before the watch starts. `admit` may refuse an automatic recovery, on that recovery's thread.
+    void checkWith(std::function<GateVerdict(const Finding &)> admit) { m_admit = std::move(admit); }
 
     void recordDetection(const FindingView &view, const ClusterPtr &cluster) override;
     void recover(const FindingView &view, const ClusterPtr &cluster, Mono admitted) override;
@@ -44,6 +46,7 @@ private:
     Recoverer &m_recoverer;
     DemotedMasters &m_demoted;
     FailureMonitor *m_monitor = nullptr;
+    std::function<GateVerdict(const Finding &)> m_admit;
     /// For automatic recoveries and those by hand: the failed master counts as replaced from the point of no return on.
     RecoveryEnd recoverFrom(const FindingView &view, const ClusterPtr &cluster, Mono admitted,
                             const std::optional<RecoveryOrder> &order);

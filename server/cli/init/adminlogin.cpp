@@ -23,6 +23,7 @@ Settings withLogin(Settings settings, const Credentials &login)
 {
     settings.mySqlTopologyUser = login.user;
     settings.mySqlTopologyPassword = login.password;
+    settings.serverAccounts.removeIf([](const ServerAccount &account) { return account.host.isEmpty(); });
     return settings;
 }
 

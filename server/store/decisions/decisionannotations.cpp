@@ -58,14 +58,10 @@ Result<Outcome> applyPutHostAttribute(Database &database, const Decision &decisi
 
 Result<Outcome> applyPutKeyValues(Database &database, const Decision &decision)
 {
-    const QString sql = database.upsertSql(
-        QStringLiteral("kv_store"), {QStringLiteral("store_key")},
-        {QStringLiteral("store_key"), QStringLiteral("store_value"), QStringLiteral("last_updated")});
-    QList<Binds> rows;
+    QList<KeyValue> pairs;
     for (const QJsonValue &pair : decision.body[u"pairs"].toArray())
-        rows.append({database.asciiText(pair[u"key"].toString()), sqlText(pair[u"value"].toString()),
-                     sqlTimeNotNull(decision.at)});
-    BATON_CHECK(database.writeEach(sql, rows));
+        pairs.append({pair[u"key"].toString(), pair[u"value"].toString()});
+    BATON_CHECK(KeyValueTable(database).put(pairs, decision.at));
     return applied();
 }
 

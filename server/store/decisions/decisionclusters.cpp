@@ -6,6 +6,7 @@
 #include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/keyvaluetable.h"
+#include "server/store/tables/pausetable.h"
 
 namespace baton {
 namespace {
@@ -136,6 +137,7 @@ Result<Outcome> applyRenameCluster(Database &database, const Decision &decision)
         BATON_TRY(older, formerNamesOf(database, name));
         names += older;
         pairs << KeyValue{kFormerNamesUnder.toString() + name, {}};
+        BATON_CHECK(PauseTable(database).movePause(name, now));
     }
     names.removeDuplicates();
     names.removeAll(now);

@@ -7,6 +7,7 @@
 #include "server/store/tables/accesstokentable.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/maintenancetable.h"
+#include "server/store/tables/pausetable.h"
 #include "server/store/tables/pooltable.h"
 
 #include <array>
@@ -45,6 +46,17 @@ Status readServerMarks(Database &database, Wall now, StandingDecisions &d)
     return Done{};
 }
 
+Status readPausesAndBrake(Database &database, Wall now, StandingDecisions &d)
+{
+    PauseTable table(database);
+    BATON_TRY(pauses, table.pauses(now));
+    for (const auto &[master, pause] : pauses.asKeyValueRange())
+        d.marks[master].failoverPause = pause;
+    BATON_TRY(brake, table.brake());
+    d.brake = brake;
+    return Done{};
+}
+
 /// Aliases, domains and former names.
 Status readClusterNames(Database &database, StandingDecisions &d)
 {
@@ -80,6 +92,7 @@ Result<StandingDecisions> DecisionTable::readAll(Wall now)
         d = {};
         BATON_CHECK(readServerMarks(m_database, now, d));
         BATON_CHECK(readClusterNames(m_database, d));
+        BATON_CHECK(readPausesAndBrake(m_database, now, d));
         BATON_CHECK(m_database.read(QStringLiteral("select hostname, unresolved_hostname from hostname_unresolve"), {},
                                     [&](const Row &row) { d.virtualNames.insert(row.text(0), row.text(1)); }));
         BATON_CHECK(m_database.read(QStringLiteral("select 1 from global_recovery_disable"), {},
@@ -128,7 +141,7 @@ Status DecisionTable::rename(const InstanceKey &was, const InstanceKey &now, boo
                     QStringLiteral("update %1 set hostname = ?, port = ? where hostname = ? and port = ?").arg(table),
                     {now.host, now.port, was.host, was.port}));
         }
-        return Done{};
+        return PauseTable(m_database).movePause(was.toString(), now.toString());
     });
 }
 

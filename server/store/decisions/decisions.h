@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/analysis/failoverbrake.h"
 #include "model/topology/instance.h"
 #include "server/store/sql/database.h"
 
@@ -19,6 +20,7 @@ struct StandingDecisions {
     QHash<QString, QString> virtualNames;    ///< host → the name to replicate from instead (hostname_unresolve)
     QHash<QString, QStringList> formerNames; ///< cluster name → those it had before its master was replaced
     bool globallyDisabled = false;           ///< global_recovery_disable has a row
+    FailoverBrake brake;
 };
 
 /// Reads them. Any thread. Writing goes through DecisionLog.

@@ -70,6 +70,14 @@ Result<QList<Recovery>> RecoveryQuestions::endedSince(const QString &clusterName
     return recoveries(QStringLiteral("cluster_name = ? and end_recovery >= ?"), {clusterName, sqlTimeNotNull(since)});
 }
 
+Result<QList<Recovery>> RecoveryQuestions::ofMastersSince(Wall since)
+{
+    constexpr int kMost = 10'000;
+    BATON_TRY(found, recoveries(QStringLiteral("start_active_period >= ?"), {sqlTimeNotNull(since)}, kMost));
+    found.removeIf([](const Recovery &one) { return recoveryClassOf(one.code) != RecoveryClass::Master; });
+    return found;
+}
+
 Result<QList<Recovery>> RecoveryQuestions::promotedSince(const InstanceKey &successor, Wall since)
 {
     return recoveries(QStringLiteral("successor_hostname = ? and successor_port = ? and end_recovery >= ?"),

@@ -33,6 +33,8 @@ public:
     Result<QList<Recovery>> unfinished(const QString &clusterName);
     /// Recoveries of a cluster that ended at `since` or later.
     Result<QList<Recovery>> endedSince(const QString &clusterName, Wall since);
+    /// Recoveries of masters that began at `since` or later.
+    Result<QList<Recovery>> ofMastersSince(Wall since);
     /// Recoveries that ended at `since` or later and promoted `successor`.
     Result<QList<Recovery>> promotedSince(const InstanceKey &successor, Wall since);
     /// Recoveries of, or with, a server as failed one or as successor; newest first, at most 20.

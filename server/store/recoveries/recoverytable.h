@@ -46,8 +46,8 @@ struct RegistrationRules {
 struct Registration {
     bool registered = false;
     Recovery recovery; ///< with its id and number, when registered
-    /// When not: NotLeader, Downtimed, InMaintenance, NoCandidate (the server is fenced), GloballyDisabled, RecoveryInProgress or
-    /// AntiFlapping.
+    /// When not: NotLeader, Downtimed, InMaintenance, NoCandidate (the server is fenced), GloballyDisabled, Paused,
+    /// RecoveryInProgress or AntiFlapping.
     Gate gate = Gate::Open;
     QString why;
     QString blockingUid;

@@ -6,6 +6,7 @@
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/tables/maintenancetable.h"
 #include "server/store/tables/nodetable.h"
+#include "server/store/tables/pausetable.h"
 
 namespace baton {
 namespace {
@@ -147,6 +148,11 @@ Result<std::optional<Registration>> refusedByMarks(Database &database, const Rec
     BATON_TRY(disabled, exists(database, QStringLiteral("select 1 from global_recovery_disable"), {}));
     if (disabled)
         return std::optional(refused(Gate::GloballyDisabled, QStringLiteral("recoveries are globally disabled")));
+    BATON_TRY(pauses, PauseTable(database).pauses(recovery.start));
+    for (const auto &[master, pause] : pauses.asKeyValueRange()) {
+        if (master == recovery.oldMaster || master.toString() == recovery.clusterName)
+            return std::optional(refused(Gate::Paused, pausedBy(pause, recovery.clusterName).why));
+    }
     return std::optional<Registration>();
 }
 

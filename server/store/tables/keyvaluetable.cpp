@@ -20,6 +20,18 @@ Result<std::optional<QString>> KeyValueTable::value(const QString &key)
     return value;
 }
 
+Status KeyValueTable::put(const QList<KeyValue> &pairs, Wall at)
+{
+    const QString sql = m_database.upsertSql(
+        QStringLiteral("kv_store"), {QStringLiteral("store_key")},
+        {QStringLiteral("store_key"), QStringLiteral("store_value"), QStringLiteral("last_updated")});
+    QList<Binds> rows;
+    for (const KeyValue &pair : pairs)
+        rows.append({m_database.asciiText(pair.key), sqlText(pair.value), sqlTimeNotNull(at)});
+    BATON_CHECK(m_database.writeEach(sql, rows));
+    return Done{};
+}
+
 Result<QHash<QString, QString>> KeyValueTable::valuesUnder(const QString &prefix)
 {
     QHash<QString, QString> values;

@@ -27,6 +27,9 @@ public:
     explicit KeyValueTable(Database &database) : m_database(database) {}
     Result<std::optional<QString>> value(const QString &key);
 
+    /// Only inside the transaction of a decision.
+    Status put(const QList<KeyValue> &pairs, Wall at);
+
     /// By key. `prefix` is ASCII, not empty, and has neither `%` nor `_`.
     Result<QHash<QString, QString>> valuesUnder(const QString &prefix);
 

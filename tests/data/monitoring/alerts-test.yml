@@ -136,6 +136,19 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonRecoveriesDisabled"}', value: 1}
 
+  - name: the failover brake is one alert, though no cluster is ready
+    interval: 1m
+    input_series:
+      - *scraped
+      - *a_leads
+      - {series: 'baton_failover_brake{job="baton", instance="a"}', values: 1x70}
+      - {series: 'baton_cluster_ready{job="baton", instance="a", cluster="shop", server="db1"}', values: 0x70}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 20m
+        exp_samples:
+          - {labels: '{alertname="BatonFailoverBrake"}', value: 1}
+
   - name: a dead master is one alert, whatever its gate and whichever node leads
     interval: 1m
     input_series:

@@ -8,6 +8,7 @@ baton_add_test(unit/background
     tst_analysislog.cpp
     tst_attempts.cpp
     tst_backendsync.cpp
+    tst_brakekeeper.cpp
     tst_checkups.cpp
     tst_eventmover.cpp
     tst_failovertrials.cpp

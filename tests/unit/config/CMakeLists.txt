@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_test(unit/config
   SOURCES
+    tst_accountresolver.cpp
     tst_adjustments.cpp
     tst_effects.cpp
     tst_goexpressions.cpp

@@ -21,6 +21,7 @@ struct Patient {
     FleetBuilder fleet;
     ServerConfigs configs;
     Policy policy;
+    FleetSize fleetSize;
 
     Patient()
     {
@@ -56,7 +57,7 @@ struct Patient {
     }
     QList<Check> checks(const QStringList &silenced = {}) const
     {
-        return checkCluster(fleet.cluster(), configs, policy, silenced);
+        return checkCluster(fleet.cluster(), configs, policy, silenced, fleetSize);
     }
 };
 
@@ -135,6 +136,10 @@ const QList<Defect> kDefects{
     {"version info b", [](Patient &p) { p.is('b').version = ServerVersion::parse(u"8.4.9"_s, u"MySQL"_s); }},
     {"held-traffic info m", [](Patient &p) { p.policy.proxies = {{{}, {u"HAProxyHoldTraffic"_s}}}; }},
     {"", [](Patient &p) { p.policy.proxies = {{}, {u"another"_s, {u"HAProxyHoldTraffic"_s}}}; }},
+    {"failover-brake info m", [](Patient &p) { p.fleetSize = fleetSizeOf(QList<ClusterPtr>(20, std::make_shared<const Cluster>(p.fleet.cluster()))); }},
+    {"", [](Patient &p) { p.fleetSize = {19, u"m:3306"_s}; }},
+    {"", [](Patient &p) { p.fleetSize = {20, u"another:3306"_s}; }},
+    {"", [](Patient &p) { p.fleetSize = {20, u"m:3306"_s}; p.policy.brakeMasters = 3; }},
 };
 // clang-format on
 

@@ -139,6 +139,25 @@ private Q_SLOTS:
             "globally disabled", [](Request &r) { r.context.globallyDisabled = true; }, "globally-disabled", "open",
             "disable-global-recoveries");
         row(
+            "paused",
+            [](Request &r) {
+                r.finding.facts.failoverPause = {QStringLiteral("anna"), {}, {}, {}};
+            },
+            "paused", "open", "anna has paused");
+        row(
+            "braked",
+            [](Request &r) {
+                r.context.brake = {Wall(1s), 7, {QStringLiteral("x:3306")}, {}};
+            },
+            "failover-brake", "open", "7 masters failed");
+        row(
+            "released under its former name",
+            [](Request &r) {
+                r.finding.facts.formerClusterNames = {QStringLiteral("x:3306")};
+                r.context.brake = {Wall(1s), 7, {QStringLiteral("x:3306")}, {}};
+            },
+            "open", "open", "");
+        row(
             "filtered", [](Request &r) { r.policy.recoverMasterFilters.clear(); }, "filtered-out", "open",
             "RecoverMasterClusterFilters does not name cluster m:3306 (alias main)");
         row(

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/config/accountresolver.h"
 #include "server/mysql/link.h"
 #include "tests/support/fakeserver.h"
 #include "tests/support/testmain.h"
@@ -33,6 +34,7 @@ public:
         LinkOptions options;
         options.user = u"everywhere"_s;
         options.accounts = accounts;
+        options.accountResolver = std::make_shared<AccountResolver>();
         Link link(m_key, options);
         (void)link.open();
         door.join();

@@ -8,10 +8,11 @@ baton_add_test(unit/usecases
     tst_changing.cpp
     tst_clusters.cpp
     tst_explaining.cpp
-    tst_marking.cpp
+    tst_marking.cpp tst_pausing.cpp
     tst_records.cpp
     tst_recoveries.cpp
     tst_replicationtrouble.cpp
     tst_tendinginmemory.cpp
     tst_wakeup.cpp
+  ALONE tst_pausing.cpp
   LINK baton_usecases baton_memoryfleet)

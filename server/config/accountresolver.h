@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/fleet.h"
+#include "server/core/serveraccount.h"
+
+#include <chrono>
+#include <functional>
+#include <future>
+#include <map>
+#include <mutex>
+#include <optional>
+
+namespace baton {
+
+struct ServerCredentials {
+    QString user, password;
+    bool operator==(const ServerCredentials &) const = default;
+};
+
+/// The entries that apply to a server, in the order of the configuration.
+QList<ServerAccount> accountsOf(const InstanceKey &server, const QList<ServerAccount> &accounts,
+                                const FleetSnapshot &fleet);
+
+/// One password per line. The error does not name the file.
+Result<QStringList> readPasswordFile(const QString &path);
+
+/// Finds the credentials that a server accepts. It lasts through reloads, and remembers what each server accepted last. Any thread.
+class AccountResolver
+{
+public:
+    enum class Login { Accepted, Denied, Failed };
+    using Attempt = std::function<Login(const ServerCredentials &)>;
+    struct CommandLimits {
+        std::chrono::milliseconds timeout = std::chrono::seconds(5);
+        std::chrono::milliseconds interval = std::chrono::seconds(1);        ///< between two runs of one command
+        std::chrono::milliseconds patience = std::chrono::milliseconds(250); ///< how long a denied login waits for it
+        std::chrono::milliseconds lifetime = std::chrono::seconds(30); ///< older output is renewed in the background
+    };
+
+    AccountResolver() = default;
+    explicit AccountResolver(CommandLimits limits) : m_limits(limits) {}
+
+    /// Where the clusters of servers are looked up.
+    void useFleet(std::function<FleetPtr()> fleet);
+    /// Calls `attempt` until a login is not denied, and at least once. `fallback` is for a server without an entry. Returns the errors of
+    /// password files and commands.
+    QStringList logIn(const InstanceKey &server, const QList<ServerAccount> &accounts,
+                      const ServerCredentials &fallback, const Attempt &attempt);
+    std::optional<ServerCredentials> lastAccepted(const InstanceKey &server) const;
+
+private:
+    struct CommandOutput {
+        QStringList passwords; ///< of the last successful run
+        QString error;         ///< of the last run
+        std::optional<std::chrono::steady_clock::time_point> ended;
+    };
+    struct Command {
+        CommandOutput output;
+        std::shared_future<CommandOutput> run; ///< valid until its result is taken
+        void takeResult();
+    };
+    FleetPtr fleet() const;
+    CommandOutput outputOf(const QString &command, bool refresh);
+    QList<ServerCredentials> credentialsOf(const QList<ServerAccount> &accounts, bool refresh, QStringList &errors);
+
+    const CommandLimits m_limits{};
+    mutable std::mutex m_mutex;
+    std::function<FleetPtr()> m_fleet;
+    std::map<QString, Command> m_commands;
+    QHash<InstanceKey, ServerCredentials> m_accepted;
+};
+
+} // namespace baton

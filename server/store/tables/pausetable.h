@@ -1,0 +1,37 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/analysis/failoverbrake.h"
+#include "server/store/decisions/decisionlog.h"
+#include "server/store/sql/database.h"
+
+namespace baton {
+
+/// Before a server's name: the key of its cluster's pause. The value is empty after a resume.
+constexpr QStringView kPausesUnder = u"baton/pauses/";
+
+/// Failover pauses and the failover brake, which are rows of `kv_store`. The static functions make rows for decision::putKeyValues().
+/// Any thread.
+class PauseTable
+{
+public:
+    explicit PauseTable(Database &database) : m_database(database) {}
+
+    /// Those that hold at `now`, by the server that was the cluster's master.
+    Result<QHash<InstanceKey, FailoverPause>> pauses(Wall now);
+    static KeyValue pauseRow(const InstanceKey &master, const std::optional<FailoverPause> &pause);
+    /// Inside the transaction of a decision that gives a cluster or a server another name. Of two pauses the longer one stays.
+    Status movePause(const QString &from, const QString &to);
+
+    Result<FailoverBrake> brake();
+    static KeyValue engageRow(Wall now, qint64 failedMasters);
+    /// A release names the engagement that it ends, so it cannot end a later one.
+    static KeyValue releaseRow(const FailoverBrake &brake, const QString &clusterName);
+    static KeyValue releaseAllRow(const FailoverBrake &brake, Wall now);
+
+private:
+    Database &m_database;
+};
+
+} // namespace baton
