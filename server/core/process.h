@@ -5,7 +5,7 @@
 namespace baton {
 
 /// Prepares this process for thousands of connections and hundreds of threads. Raises the limit of open files to the most that the system
-/// allows: a service commonly gets 1024, and every watched server takes two. Limits the number of malloc's heaps: one for each thread would
+/// allows: a service commonly gets 1024, and every watched server takes one. Limits the number of malloc's heaps: one for each thread would
 /// keep all memory that the thread ever needed.
 void prepareProcess();
 

@@ -77,11 +77,32 @@ LinkBreaker::~LinkBreaker()
 
 void LinkBreaker::set(int socket)
 {
+    replace(socket < 0 ? -1 : ::fcntl(socket, F_DUPFD_CLOEXEC, 0), true);
+}
+
+void LinkBreaker::borrow(int socket)
+{
+    replace(socket, false);
+}
+
+void LinkBreaker::replace(int socket, bool isCopy)
+{
     const std::lock_guard lock(m_mutex);
-    if (m_socket >= 0)
+    if (m_isCopy && m_socket >= 0)
         ::close(m_socket);
-    // A copy of the descriptor: the connector closes its own on errors, and the number may belong to another file a moment later.
-    m_socket = socket < 0 ? -1 : ::fcntl(socket, F_DUPFD_CLOEXEC, 0);
+    m_socket = socket;
+    m_isCopy = isCopy;
+}
+
+/// The connector closes its descriptor on errors, and the number may belong to another file a moment later. So the breaker has a copy
+/// during the call, but only then: an idle connection takes one descriptor.
+template<typename Call>
+auto Link::breakable(const Call &call)
+{
+    m_breaker->set(socket());
+    auto result = call();
+    m_breaker->borrow(socket());
+    return result;
 }
 
 Link::Link(InstanceKey key, LinkOptions options) : m_key(std::move(key)), m_options(std::move(options)) {}
@@ -208,10 +229,9 @@ Status Link::open()
     BATON_CHECK(connectAsNeeded());
     m_opened = std::chrono::steady_clock::now();
     m_lacksRights = false;
-    m_breaker->set(socket());
     m_lastAddress.remember(socket());
     // A binlog server may refuse this, which does no harm: it has no transactions.
-    const auto fault = m_server.ask(QString::fromLatin1(kUsualSession), {});
+    const auto fault = breakable([this] { return m_server.ask(QString::fromLatin1(kUsualSession), {}); });
     if (!fault || !isConnectionError(fault->number))
         return Done{};
     close();
@@ -247,13 +267,14 @@ std::optional<Answer> Link::along(int patience)
     constexpr int kMostRows = 1000;
     int rowsLeft = kMostRows;
     Answer answer;
-    auto fault = m_server.readRest([&](ServerRows &rows) {
+    const auto take = [&](ServerRows &rows) {
         answer.sets.append(readSet(rows, 1));
         while (rowsLeft > 0 && rows.next())
             --rowsLeft;
         if (rowsLeft == 0) // it may go on for ever
             m_breaker->breakNow();
-    });
+    };
+    auto fault = breakable([&] { return m_server.readRest(take); });
     if (rowsLeft == 0)
         fault = ServerFault{CR_SERVER_LOST, QStringLiteral("more than %1 rows").arg(kMostRows)};
     if (fault) {
@@ -269,7 +290,8 @@ bool Link::askAhead(const QString &statements)
     const QString along = std::exchange(m_along, {});
     if (!endAlong())
         return false;
-    if (!m_server.send(along.isEmpty() ? statements : statements + QStringLiteral("; ") + along)) {
+    const QString all = along.isEmpty() ? statements : statements + QStringLiteral("; ") + along;
+    if (!breakable([&] { return m_server.send(all); })) {
         close();
         return false;
     }
@@ -311,11 +333,12 @@ template<typename Ask>
 Answer Link::answerTo(const Ask &ask)
 {
     Answer answer;
-    const auto fault = ask([&answer](ServerRows &rows) {
+    const auto take = [&answer](ServerRows &rows) {
         ResultSet set = readSet(rows);
         if (rows.areWhole())
             answer.sets.append(std::move(set));
-    });
+    };
+    const auto fault = breakable([&] { return ask(take); });
     if (!fault)
         return answer;
     answer.error = failure(*fault, QStringLiteral("asking"));

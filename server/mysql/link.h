@@ -54,12 +54,17 @@ public:
     LinkBreaker &operator=(const LinkBreaker &) = delete;
     /// Shuts the socket down if there is one.
     void breakNow();
-    /// The socket of the connection that is open now; -1 for none.
+    /// The socket of the connection that is open now; -1 for none. It keeps a copy of the descriptor.
     void set(int socket);
+    /// The same without a copy. The socket must stay open until the next call.
+    void borrow(int socket);
 
 private:
+    void replace(int socket, bool isCopy);
+
     std::mutex m_mutex;
     int m_socket = -1;
+    bool m_isCopy = false;
 };
 
 /// One connection to a watched server. Any thread may use it, one at a time; call lease() before each use.
@@ -119,6 +124,9 @@ private:
     void learn(bool required);
     /// Ends the wait for the query that takeAlong() added: closes the connection if its result has not come. Returns isOpen().
     bool endAlong();
+    /// Makes a call to the connector during which the link can be broken.
+    template<typename Call>
+    auto breakable(const Call &call);
     /// Runs `ask` with a function that collects the result sets. Closes the connection if it broke.
     template<typename Ask>
     Answer answerTo(const Ask &ask);

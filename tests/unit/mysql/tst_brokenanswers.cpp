@@ -4,6 +4,8 @@
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testmain.h"
 
+#include <filesystem>
+
 using namespace baton;
 using namespace baton::test;
 using namespace Qt::StringLiterals;
@@ -73,6 +75,21 @@ private Q_SLOTS:
         QCOMPARE(link.ask(u"SELECT 1"_s).sets.size(), 1);
         QVERIFY2(!link.awaitsAlong(), "it goes along once");
         QCOMPARE(server.visits(), 1);
+    }
+
+    void anIdleConnectionTakesOneDescriptor()
+    {
+        const ScriptedServer server({ScriptedServer::Visit{ScriptedServer::kAll}});
+        Link link(server.key(), patientOptions());
+        QVERIFY(!link.ask(u"SELECT 1"_s).error);
+        const std::filesystem::path files("/proc/self/fd");
+        const std::filesystem::path socket = std::filesystem::read_symlink(files / std::to_string(link.socket()));
+        int copies = 0;
+        for (const auto &file : std::filesystem::directory_iterator(files)) {
+            std::error_code closedMeanwhile;
+            copies += int(std::filesystem::read_symlink(file, closedMeanwhile) == socket);
+        }
+        QCOMPARE(copies, 1);
     }
 
     void aPortWithoutAServerIsNotReachable()
