@@ -8,7 +8,6 @@ baton_add_library(baton_api
     auth/accessoptions.cpp
     api.cpp
     auth/certificateguard.cpp
-    format/detailsjson.cpp
     auth/failurelimit.cpp
     feed/feedhub.cpp
     feed/feedsession.cpp
@@ -18,7 +17,6 @@ baton_add_library(baton_api
     handlers/handlers_changes.cpp
     handlers/handlers_cluster.cpp
     handlers/handlers_acknowledgement.cpp handlers/handlers_groups.cpp handlers/handlers_instance.cpp handlers/handlers_marks.cpp handlers/markhandling.cpp
-    format/markjson.cpp
     handlers/handlers_insight.cpp
     handlers/handlers_jobs.cpp
     handlers/handlers_pauses.cpp
@@ -36,7 +34,6 @@ baton_add_library(baton_api
     listenertls.cpp
     format/openapi.cpp
     format/prometheustext.cpp
-    format/recordjson.cpp
     feed/recoveryboard.cpp
     reply.cpp
     router.cpp

@@ -3,8 +3,8 @@
 #include "server/api/feed/feedsource.h"
 
 #include "model/json/recoveryjson.h"
-#include "server/api/format/detailsjson.h"
-#include "server/api/format/recordjson.h"
+#include "server/usecases/json/detailsjson.h"
+#include "server/usecases/json/recordjson.h"
 
 namespace baton {
 

@@ -3,9 +3,9 @@
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/destinations.h"
 #include "server/api/edge/forwarding.h"
-#include "server/api/format/recordjson.h"
 #include "server/api/handlers/handlers.h"
 #include "server/api/handlers/markhandling.h"
+#include "server/usecases/json/recordjson.h"
 
 namespace baton {
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/recoveryjson.h"
 #include "model/topology/fleetquestions.h"
-#include "server/api/format/recordjson.h"
 #include "server/api/handlers/handlers.h"
+#include "server/usecases/json/recordjson.h"
 
 namespace baton {
 

@@ -3,10 +3,10 @@
 #include "model/analysis/analyzer.h"
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
-#include "server/api/format/recordjson.h"
 #include "server/api/handlers/handlers.h"
 #include "server/recovery/findingviews.h"
 #include "server/recovery/hooks.h"
+#include "server/usecases/json/recordjson.h"
 
 namespace baton {
 

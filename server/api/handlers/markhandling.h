@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/api/format/markjson.h"
 #include "server/api/handlers/handlers.h"
+#include "server/usecases/json/markjson.h"
 
 namespace baton {
 

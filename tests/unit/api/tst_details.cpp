@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/api/format/detailsjson.h"
+#include "server/usecases/json/detailsjson.h"
 #include "tests/support/testmain.h"
 
 #include <QJsonArray>

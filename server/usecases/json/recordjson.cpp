@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/api/format/recordjson.h"
+#include "server/usecases/json/recordjson.h"
 
 #include "model/analysis/rules.h"
 #include "model/json/clusterjson.h"
 #include "model/json/evidencejson.h"
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
-#include "server/api/format/detailsjson.h"
 #include "server/recovery/findingviews.h"
+#include "server/usecases/json/detailsjson.h"
 
 #include <QJsonDocument>
 
