@@ -4,7 +4,7 @@
 
 namespace baton {
 
-static void write(JsonWriter &out, const NodeHealth &node, TimeForm timeForm)
+void write(JsonWriter &out, const NodeHealth &node, TimeForm timeForm)
 {
     out.beginObject();
     out.text("Hostname", node.hostname);

@@ -34,6 +34,7 @@ struct HealthStatus {
     QStringList raftHealthyMembers;
 };
 
+void write(JsonWriter &out, const NodeHealth &node, TimeForm timeForm);
 /// AvailableNodes and RaftHealthyMembers are null when empty, Error is null or `{}`.
 void write(JsonWriter &out, const HealthStatus &health, TimeForm timeForm);
 QByteArray toJson(const HealthStatus &health, TimeForm timeForm);

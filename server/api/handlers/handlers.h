@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/json/jsonlist.h"
 #include "model/json/wire.h"
 #include "server/api/api.h"
 #include "server/api/format/fleettext.h"
@@ -95,18 +96,6 @@ inline QByteArray textJson(const QString &text)
 {
     JsonWriter out;
     out.text(text);
-    return out.take();
-}
-
-/// `[write(item), …]`
-template<typename List, typename Write>
-QByteArray jsonList(const List &list, Write write)
-{
-    JsonWriter out;
-    out.beginArray();
-    for (const auto &item : list)
-        write(out, item);
-    out.endArray();
     return out.take();
 }
 

@@ -33,14 +33,7 @@ static void tags(const HandlerParts &parts, const ApiRequest &request, const Res
         return responder.answer(errorReply(key.error()));
     answerFrom<Tags>(
         parts, responder, [&book = parts.marking.book(), key = *key] { return book.tags(key); },
-        [](const Tags &found) {
-            QStringList texts;
-            for (auto it = found.cbegin(); it != found.cend(); ++it)
-                texts.append(it.key() + u'=' + *it);
-            JsonWriter out;
-            writeTexts(out, texts);
-            return jsonReply(out.take());
-        });
+        [](const Tags &found) { return jsonReply(tagsToJson(found)); });
 }
 
 static void tagValue(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)

@@ -86,17 +86,9 @@ void recentlyPromoted(const HandlerParts &parts, const ApiRequest &request, cons
 template<typename Subject>
 void answerHistory(const HandlerParts &parts, const Subject &subject, const Responder &responder)
 {
-    const auto writeOne = [](JsonWriter &out, const Happening &one) {
-        out.beginObject();
-        out.text("at", toIsoText(one.at));
-        out.text("server", one.server);
-        out.text("what", one.what);
-        out.text("text", one.text);
-        out.endObject();
-    };
     parts.work.ask<QList<Happening>>([records = parts.ports.records, subject] { return records->happenings(subject); },
-                                     [responder, writeOne](const Result<QList<Happening>> &found) {
-                                         responder.answer(found ? jsonReply(jsonList(*found, writeOne))
+                                     [responder](const Result<QList<Happening>> &found) {
+                                         responder.answer(found ? jsonReply(jsonList(*found, writeHappening))
                                                                 : errorReply(found.error()));
                                      });
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/handlers/handlers.h"
 #include "server/ha/leadership.h"
+#include "server/usecases/json/markjson.h"
 
 #include <map>
 
@@ -46,14 +47,8 @@ HttpReply resolveCache(const HandlerParts &parts)
     out.beginObject();
     QList<HostnameResolver::Cached> cached = parts.ports.names->cache();
     std::sort(cached.begin(), cached.end(), [](const auto &a, const auto &b) { return a.host < b.host; });
-    for (const HostnameResolver::Cached &entry : cached) {
-        out.anyName(entry.host);
-        out.beginObject();
-        out.text("Object", entry.resolved);
-        out.number("Expiration",
-                   std::chrono::duration_cast<std::chrono::nanoseconds>(entry.expires.time_since_epoch()).count());
-        out.endObject();
-    }
+    for (const HostnameResolver::Cached &entry : cached)
+        writeCachedName(out, entry.host, entry.resolved, entry.expires);
     out.endObject();
     return okReply(QStringLiteral("Cache retrieved"), out.result());
 }

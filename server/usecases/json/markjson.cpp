@@ -61,6 +61,25 @@ void write(JsonWriter &out, const KeyValue &pair)
     out.endObject();
 }
 
+void writeCachedName(JsonWriter &out, const QString &host, const QString &resolved, Wall expires)
+{
+    out.anyName(host);
+    out.beginObject();
+    out.text("Object", resolved);
+    out.number("Expiration", std::chrono::duration_cast<std::chrono::nanoseconds>(expires.time_since_epoch()).count());
+    out.endObject();
+}
+
+QByteArray tagsToJson(const Tags &tags)
+{
+    QStringList texts;
+    for (auto it = tags.cbegin(); it != tags.cend(); ++it)
+        texts.append(it.key() + u'=' + *it);
+    JsonWriter out;
+    writeTexts(out, texts);
+    return out.take();
+}
+
 QByteArray poolsToJson(const QList<PooledServer> &members)
 {
     QMap<QString, QList<InstanceKey>> pools;

@@ -14,6 +14,10 @@ void write(JsonWriter &out, const PromotionMark &mark, Duration expiry, const Wi
 void write(JsonWriter &out, const AuditEntry &entry, const WireContext &context);
 void write(JsonWriter &out, const BlockedRecovery &blocked, const WireContext &context);
 void write(JsonWriter &out, const KeyValue &pair);
+/// One member of the object that hostname-resolve-cache returns.
+void writeCachedName(JsonWriter &out, const QString &host, const QString &resolved, Wall expires);
+/// `["name=value"]`
+QByteArray tagsToJson(const Tags &tags);
 /// PoolInstancesMap: pool → members, `{}` for none.
 QByteArray poolsToJson(const QList<PooledServer> &members);
 QByteArray toJson(const InstanceKey &key);

@@ -282,6 +282,16 @@ void writeAudit(JsonWriter &out, const AuditLine &line)
     out.endObject();
 }
 
+void writeHappening(JsonWriter &out, const Happening &happening)
+{
+    out.beginObject();
+    out.text("at", toIsoText(happening.at));
+    out.text("server", happening.server);
+    out.text("what", happening.what);
+    out.text("text", happening.text);
+    out.endObject();
+}
+
 void writeNode(JsonWriter &out, const NodeFacts &node)
 {
     out.beginObject();

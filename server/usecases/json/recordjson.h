@@ -33,6 +33,8 @@ void writeMarks(JsonWriter &out, const Marks &marks);
 void writeAudit(JsonWriter &out, const AuditLine &line);
 /// `{"cluster","alias","ready","master","successor" or null,"expectedOutageMs","worstOutageMs","mayLoseWrites","blockers","text"}`
 void writeReadiness(JsonWriter &out, const Readiness &readiness);
+/// `{"at","server","what","text"}`
+void writeHappening(JsonWriter &out, const Happening &happening);
 /// `{"healthy","why","hostname","isLeader","leader","version","recoveriesDisabled"}`
 void writeNode(JsonWriter &out, const NodeFacts &node);
 QByteArray planToJson(const Plan &plan);
