@@ -28,7 +28,7 @@ rows() {
 # flag_rows SIDE: of lines such as `  -R, -promotion-rule  prefer, neutral or must_not`, a row for each name, and for each choice.
 flag_rows() {
   awk -v side="$1" -F '  +' '/^  -/ {
-    choices = $3 ~ /^([a-z_]+, )+[a-z_]+ or [a-z_]+$/ ? split($3, choice, /, | or /) : 0
+    choices = $3 ~ /^([a-z_]+, )*[a-z_]+ or [a-z_]+$/ ? split($3, choice, /, | or /) : 0
     names = split($2, name, /,? /)
     for (i = 1; i <= names && name[i] ~ /^-/; i++) {
       print side "-flag", name[i], $3

@@ -33,6 +33,7 @@ baton_add_library(baton_cli
     init/dialog.cpp
     init/initcommand.cpp
     init/missinggrants.cpp
+    jsonoutput.cpp
     manual.cpp
     owncommands.cpp
     plantext.cpp

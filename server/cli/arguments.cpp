@@ -36,6 +36,12 @@ Result<FlagWord> takeApart(const QString &word)
     return FlagWord{body.left(equals), body.mid(equals + 1), true};
 }
 
+bool isOutputFlag(const QString &word)
+{
+    const Result<FlagWord> flag = takeApart(word);
+    return flag && flag->name == u"output";
+}
+
 /// The spellings of true and false that upstream's flags know.
 Result<bool> parseBool(const FlagWord &flag)
 {
@@ -77,6 +83,8 @@ Result<bool> store(Arguments &into, const FlagSpec &spec, const FlagWord &flag, 
         into.hasConfigAsCommand = true;
         return !flag.hasValue;
     }
+    if (flag.name == u"output" && value != u"text" && value != u"json")
+        return Error{ErrorCode::InvalidArgument, u"-output is text or json, not '%1'"_s.arg(value)};
     QString &text = into.*(std::get<QString Arguments::*>(spec.member));
     // These flags name servers or a cluster, so two different values are a mistake. Of other flags the last one counts, so that a
     // wrapper script's defaults can be overridden.
@@ -101,10 +109,9 @@ Result<Arguments> parseArguments(const QStringList &words)
     Arguments arguments;
     qsizetype at = 0;
     for (; at < words.size(); ++at) {
-        if (!isFlag(words[at])) {
-            const bool isFirst = arguments.positional.isEmpty();
-            if (isFirst && !followedByFlags.contains(words[at]))
-                break;
+        const bool readsOwnFlags =
+            !arguments.positional.isEmpty() && !followedByFlags.contains(arguments.positional.first());
+        if (!isFlag(words[at]) || (readsOwnFlags && !isOutputFlag(words[at]))) {
             arguments.positional << words[at];
             continue;
         }

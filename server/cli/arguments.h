@@ -36,6 +36,7 @@ struct Arguments {
     QString http;
     QString passwordFile;
     QString silence;
+    QString output = QStringLiteral("text");
     bool json = false;
     QString adminUser;
     QString adminPasswordFile;
@@ -61,6 +62,8 @@ struct Arguments {
     bool help = false;               ///< -h or -help was met
     QStringList given;               ///< names of the flags with a text, empty ones too
     QStringList positional;          ///< from the first word that is no flag
+
+    bool wantsJson() const { return output == u"json"; }
 };
 
 /// One flag: its name, where it goes, what it means.
@@ -77,7 +80,7 @@ QString flagsText();
 
 /// Reads flags up to the first positional word; one or two dashes are equal, `-name=value` and `-name value` both work,
 /// a boolean is set by its name and needs `=` to be false. InvalidArgument says what is wrong (exit code 2). `words`
-/// does not hold the program's name.
+/// does not hold the program's name. `-output` is read after positional words, too.
 Result<Arguments> parseArguments(const QStringList &words);
 
 /// `-i` holds several instances, separated by commas or white space.

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/checkflags.h"
 
+#include "server/cli/jsonoutput.h"
+
 #include <algorithm>
 
 namespace baton {
@@ -83,6 +85,8 @@ bool looksAt(const CommandSpec &spec, const QString &flag)
 Status checkFlags(const CommandSpec &spec, const Arguments &arguments)
 {
     BATON_CHECK(checkPlanning(spec, arguments));
+    if (arguments.wantsJson() && !hasJsonOutput(spec, arguments))
+        return noJsonOutput(QString::fromLatin1(spec.name));
     return checkNames(spec, arguments);
 }
 

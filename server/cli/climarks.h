@@ -27,6 +27,7 @@ public:
     explicit CliMarks(const CommandContext &context)
         : m_clock(context.stored)
         , m_log(context.database)
+        // NOLINTNEXTLINE(clang-analyzer-optin.cplusplus.UninitializedObject): Marking's constructor binds them
         , m_marking(context.database, m_log, m_clock, markingPolicy(context.settings))
     {
     }

@@ -47,6 +47,8 @@ struct CommandContext {
     QString originator; ///< the author of a decision: -owner, else the system's user
     /// The instance this run is for; nothing when `-i` was not given (then the local host counts, see instanceKey()).
     std::optional<QString> instance;
+    /// With `-output json`, where the command puts its result; what it writes to `out` is then discarded. Null for text.
+    QByteArray *json = nullptr;
 
     const FleetSnapshot &fleet() const { return *stored.fleet; }
 };
@@ -59,7 +61,7 @@ enum class Runs {
 
 /// What a command without a plan does.
 enum class Effect {
-    Reads,
+    Reads,  ///< and takes `-output json`, see hasJsonOutput()
     Writes, ///< at once: a mark, a name, what is watched
 };
 
@@ -148,8 +150,9 @@ Result<Duration> givenDuration(const CommandContext &context);
 /// What the active node has noted of its findings, by server; nothing while no node is active.
 Result<QHash<InstanceKey, FindingView>> activeNodesWords(const CommandContext &context);
 
-/// One line with its name; one line for each.
+/// One line with the name of each server. With `-output json`: an InstanceKey, an Instance, a list of Instances.
 void print(const CommandContext &context, const InstanceKey &key);
+void print(const CommandContext &context, const ServerPtr &server);
 void print(const CommandContext &context, const QList<ServerPtr> &servers);
 
 } // namespace baton

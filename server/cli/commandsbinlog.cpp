@@ -4,6 +4,7 @@
 #include "model/gtid/errant.h"
 #include "model/planning/changes/rejoining.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/mysql/logsearch.h"
 
 namespace baton {
@@ -66,11 +67,9 @@ Status whichErrant(const CommandContext &context)
     BATON_TRY(errant, askErrant(context));
     if (errant.server.instance.version.isMariaDb()) {
         BATON_TRY(gtids, onlyThere(context, errant.server));
-        context.out << gtids << u'\n';
-        return Done{};
+        return printString(context, gtids);
     }
-    context.out << errant.set.toString() << u'\n';
-    return Done{};
+    return printString(context, errant.set.toString());
 }
 
 Status locateErrant(const CommandContext &context)
@@ -96,8 +95,7 @@ Status locateErrant(const CommandContext &context)
         return Error{ErrorCode::NotFound,
                      u"No binary log of %1 begins with %2"_s.arg(instance.key.toString(), wanted.toString())};
     }
-    context.out << names.join(u'\n') << u'\n';
-    return Done{};
+    return printStrings(context, names);
 }
 
 } // namespace

@@ -4,12 +4,14 @@
 #include "model/planning/failover/orderedrecovery.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/cli/plantext.h"
 #include "server/config/settings.h"
 #include "server/core/log.h"
 #include "server/steps/freshlook.h"
 #include "server/store/tables/instancetable.h"
 #include "server/usecases/changing.h"
+#include "server/usecases/json/recordjson.h"
 
 #include <QSysInfo>
 #include <QUuid>
@@ -204,6 +206,8 @@ Status change(const CommandContext &context)
     CliChanges changes(context);
     if (context.arguments.dryRun) {
         BATON_TRY(plan, changes->preview(order));
+        if (context.json)
+            return printJson(context, planToJson(plan));
         context.out << planText(plan, context.arguments.config) << u'\n';
         return Done{};
     }

@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
+#include "model/json/findingjson.h"
 #include "model/text/printable.h"
 #include "model/text/textwidth.h"
 #include "model/text/topologytext.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
 #include "server/store/tables/topologyhistory.h"
 #include "server/usecases/clusters.h"
@@ -32,12 +34,20 @@ Status clusters(const CommandContext &context)
     QStringList names;
     for (const ClusterPtr &cluster : sortedClusters(context.fleet()))
         names << cluster->name;
+    if (context.json)
+        return printStrings(context, names);
     context.out << names.join(u'\n') << u'\n';
     return Done{};
 }
 
 Status clustersAlias(const CommandContext &context)
 {
+    if (context.json) {
+        return printJson(
+            context, jsonList(sortedClusters(context.fleet()), [&context](JsonWriter &out, const ClusterPtr &cluster) {
+                write(out, clusterInfo(*cluster, context.settings.policy));
+            }));
+    }
     for (const ClusterPtr &cluster : sortedClusters(context.fleet()))
         context.out << cluster->name << u'\t' << printable(cluster->alias.isEmpty() ? cluster->name : cluster->alias)
                     << u'\n';
@@ -46,11 +56,13 @@ Status clustersAlias(const CommandContext &context)
 
 Status allClustersMasters(const CommandContext &context)
 {
+    QList<ServerPtr> masters;
     for (const ClusterPtr &cluster : sortedClusters(context.fleet())) {
         const Result<ServerPtr> master = knownMaster(*cluster);
         if (master.ok() && !master.value()->instance.readOnly)
-            context.out << master.value()->key().toString() << u'\n';
+            masters << *master;
     }
+    print(context, masters);
     return Done{};
 }
 
@@ -86,8 +98,7 @@ Status draw(const CommandContext &context, decltype(&drawTopology) drawing)
     } else if (cluster) {
         text = drawing(*cluster, context.settings.policy, context.stored.now, context.stored.wallNow);
     }
-    context.out << text << u'\n';
-    return Done{};
+    return printString(context, text);
 }
 
 Status topology(const CommandContext &context)
@@ -105,40 +116,45 @@ Status topologyTags(const CommandContext &context)
     return draw(context, drawTopologyTags);
 }
 
+/// One property of a cluster; in JSON, all that cluster-info returns.
+Status printOfCluster(const CommandContext &context, const ClusterPtr &cluster, const QString &property)
+{
+    if (context.json)
+        return printJson(context,
+                         cluster ? toJson(clusterInfo(*cluster, context.settings.policy)) : QByteArray("null"));
+    return printString(context, property);
+}
+
 Status whichCluster(const CommandContext &context)
 {
     BATON_TRY(cluster, chosenCluster(context));
-    context.out << (cluster ? cluster->name : QString()) << u'\n';
-    return Done{};
+    return printOfCluster(context, cluster, cluster ? cluster->name : QString());
 }
 
 Status whichClusterAlias(const CommandContext &context)
 {
     BATON_TRY(cluster, neededCluster(context));
-    context.out << printable(cluster->alias.isEmpty() ? cluster->name : cluster->alias) << u'\n';
-    return Done{};
+    return printOfCluster(context, cluster, printable(cluster->alias.isEmpty() ? cluster->name : cluster->alias));
 }
 
 Status whichClusterDomain(const CommandContext &context)
 {
     BATON_TRY(cluster, neededCluster(context));
-    context.out << printable(cluster->domain) << u'\n';
-    return Done{};
+    return printOfCluster(context, cluster, printable(cluster->domain));
 }
 
 Status whichClusterMaster(const CommandContext &context)
 {
     BATON_TRY(cluster, neededCluster(context));
     BATON_TRY(master, knownMaster(*cluster));
-    context.out << master->key().toString() << u'\n';
+    print(context, master);
     return Done{};
 }
 
 Status whichClusterInstances(const CommandContext &context)
 {
     BATON_TRY(cluster, chosenCluster(context));
-    for (const ServerPtr &server : cluster ? cluster->servers : QList<ServerPtr>())
-        context.out << server->key().toString() << u'\n';
+    print(context, cluster ? cluster->servers : QList<ServerPtr>());
     return Done{};
 }
 
@@ -159,6 +175,11 @@ Status replicationAnalysis(const CommandContext &context)
     // Servers in downtime or maintenance are not listed here; the API and explain show them.
     findings.removeIf(
         [](const Finding &finding) { return finding.skippableDueToDowntime || finding.skippableDueToMaintenance; });
+    if (context.json) {
+        const WireContext wire = wireContext(context);
+        return printJson(context,
+                         jsonList(findings, [&wire](JsonWriter &out, const Finding &one) { write(out, one, wire); }));
+    }
     for (const Finding &finding : findings) {
         context.out << u"%1 (cluster %2): %3\n"_s.arg(finding.key().toString(), finding.facts.clusterName,
                                                       finding.codesText());

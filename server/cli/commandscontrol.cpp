@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/fleetquestions.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
 
 namespace baton {
@@ -13,16 +14,14 @@ namespace {
 Status oscReplicasOf(const CommandContext &context)
 {
     BATON_TRY(cluster, chosenCluster(context));
-    if (cluster)
-        print(context, oscReplicas(*cluster, context.settings.policy));
+    print(context, cluster ? oscReplicas(*cluster, context.settings.policy) : QList<ServerPtr>());
     return Done{};
 }
 
 Status ghostReplicasOf(const CommandContext &context)
 {
     BATON_TRY(cluster, chosenCluster(context));
-    if (cluster)
-        print(context, ghostReplicas(*cluster));
+    print(context, cluster ? ghostReplicas(*cluster) : QList<ServerPtr>());
     return Done{};
 }
 
@@ -34,6 +33,8 @@ Status heuristicLag(const CommandContext &context)
         return Error{ErrorCode::NotFound,
                      u"Cluster %1 has no replica whose lag could stand for the others'"_s.arg(cluster->name)};
     }
+    if (context.json)
+        return printJson(context, QByteArray::number(*lag));
     context.out << *lag << u'\n';
     return Done{};
 }

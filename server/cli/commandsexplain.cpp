@@ -2,12 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
 #include "model/doctor/doctor.h"
+#include "model/json/instancejson.h"
 #include "model/readiness.h"
 #include "model/topology/fedmasters.h"
 #include "server/cli/climarks.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
 #include "server/usecases/analysing.h"
+#include "server/usecases/json/recordjson.h"
 #include "server/usecases/notedchecks.h"
 #include "server/usecases/notedfindings.h"
 #include "server/usecases/notedrehearsal.h"
@@ -107,6 +110,20 @@ Result<QList<Recovery>> attemptsToReplace(const ServerPtr &master, const Command
     return RecoveryQuestions(context.database).ofServer(master->key());
 }
 
+void printReadiness(const CommandContext &context, Readiness told, const QList<Check> &checks, JsonWriter &json)
+{
+    if (context.json) {
+        told.checks = withoutRepeats(checks, told);
+        writeReadiness(json, told);
+        return;
+    }
+    context.out << toText(told) << u'\n';
+    if (!told.ready()) // its text has no warnings then
+        told.warnings.clear();
+    for (const QString &line : checkLines(withoutRepeats(checks, told)))
+        context.out << line << u'\n';
+}
+
 Status readiness(const CommandContext &context)
 {
     BATON_TRY(node, leadingNode(context));
@@ -118,6 +135,8 @@ Status readiness(const CommandContext &context)
     BATON_TRY(standing, RecoveryTable(context.database).standing());
     const Policy &policy = context.settings.policy;
     int notReady = 0;
+    JsonWriter json;
+    json.beginArray();
     for (const ClusterPtr &cluster : clusters) {
         GateContext gates;
         gates.isLeader = node.isLeader;
@@ -133,12 +152,11 @@ Status readiness(const CommandContext &context)
                 blocker = nobodyLeads();
         }
         notReady += told->ready() ? 0 : 1;
-        context.out << toText(*told) << u'\n';
-        if (!told->ready()) // its text has no warnings then
-            told->warnings.clear();
-        for (const QString &line : checkLines(withoutRepeats(checks.value(cluster->name), *told)))
-            context.out << line << u'\n';
+        printReadiness(context, *told, checks.value(cluster->name), json);
     }
+    json.endArray();
+    if (context.json)
+        *context.json = json.take();
     if (notReady == 0)
         return Done{};
     const QString text = notReady == 1 ? u"1 cluster is not ready"_s : u"%1 clusters are not ready"_s.arg(notReady);
@@ -156,6 +174,13 @@ Status explain(const CommandContext &context)
     BATON_TRY(told, explanationOf(context, analysing, node));
     const InstantClock clock(context.stored);
     BATON_TRY(history, Records(context.database, clock).historyOf(told, policy.recoveryBlock));
+    if (context.json) {
+        const WireContext wire = wireContext(context);
+        const QByteArray instance = told.server ? toJson(*told.server, wire) : QByteArray();
+        JsonWriter out;
+        writeExplanation(out, told, history, clusters.info(*told.cluster), instance, wire);
+        return printJson(context, out.take());
+    }
     context.out << explanationText(told, history, context.stored.now);
     return Done{};
 }

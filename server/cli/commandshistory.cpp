@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/store/tables/topologyhistory.h"
 #include "server/usecases/happenings.h"
+#include "server/usecases/json/recordjson.h"
 
 namespace baton {
 
@@ -23,6 +25,8 @@ Result<QList<Happening>> happeningsAskedFor(const CommandContext &context)
 Status history(const CommandContext &context)
 {
     BATON_TRY(found, happeningsAskedFor(context));
+    if (context.json)
+        return printJson(context, jsonList(found, writeHappening));
     for (const Happening &one : std::as_const(found))
         context.out << toSqlText(one.at) << u'\t' << one.server << u'\t' << one.what << u'\t' << one.text << u'\n';
     return Done{};

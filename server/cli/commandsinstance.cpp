@@ -4,6 +4,7 @@
 #include "model/topology/fleetquestions.h"
 #include "server/cli/climarks.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/nametable.h"
@@ -45,7 +46,7 @@ Status forget(const CommandContext &context)
 Status whichInstance(const CommandContext &context)
 {
     BATON_TRY(server, knownInstance(context));
-    print(context, server->key());
+    print(context, server);
     return Done{};
 }
 
@@ -55,6 +56,8 @@ Status whichMaster(const CommandContext &context)
     const InstanceKey &master = server->instance.replication.master;
     if (master.isValid())
         print(context, master);
+    else if (context.json)
+        return printJson(context, "null");
     return Done{};
 }
 
@@ -72,7 +75,10 @@ Status instanceStatus(const CommandContext &context)
 {
     BATON_TRY(server, knownInstance(context));
     const StoredFleet &stored = context.stored;
-    context.out << describeInstance(*server, context.settings.policy, stored.now, stored.wallNow) << u'\n';
+    if (context.json)
+        print(context, server);
+    else
+        context.out << describeInstance(*server, context.settings.policy, stored.now, stored.wallNow) << u'\n';
     return Done{};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/config/logrules.h"
 #include "server/config/settings.h"
 #include "server/core/clock.h"
@@ -42,6 +43,29 @@ Result<Coordinates> givenPosition(const CommandContext &context)
     return Coordinates::parse(context.arguments.binlog);
 }
 
+Status printPosition(const CommandContext &context, const Coordinates &position)
+{
+    if (!context.json)
+        return printString(context, position.toString());
+    JsonWriter out;
+    write(out, position);
+    return printJson(context, out.take());
+}
+
+QByteArray relayEventJson(const LogEvent &event)
+{
+    JsonWriter out;
+    out.beginObject();
+    out.name("Coordinates");
+    write(out, event.at, LogType::Relay);
+    out.number("NextEventPos", event.next);
+    out.number("EndLogPos", event.end);
+    out.text("EventType", event.type);
+    out.text("Info", event.text);
+    out.endObject();
+    return out.take();
+}
+
 Status lastPseudoGtid(const CommandContext &context)
 {
     BATON_TRY(rules, pseudoGtidRules(context.settings));
@@ -51,6 +75,8 @@ Status lastPseudoGtid(const CommandContext &context)
     BATON_TRY(found, findLast(logs, [&](const LogEvent &event) { return rules.isEntry(event); }));
     if (!found)
         return Error{ErrorCode::NotFound, u"No Pseudo-GTID entry in the logs of %1"_s.arg(asked.name())};
+    if (context.json)
+        return printString(context, found->text);
     context.out << found->at.toString() << u':' << found->text << u'\n';
     return Done{};
 }
@@ -66,8 +92,7 @@ Status findEntry(const CommandContext &context)
     BATON_TRY(found, findLast(logs, [&](const LogEvent &event) { return event.text == text; }));
     if (!found)
         return Error{ErrorCode::NotFound, u"No such entry in the binary logs of %1"_s.arg(key.toString())};
-    context.out << found->at.toString() << u'\n';
-    return Done{};
+    return printPosition(context, found->at);
 }
 
 Status lastRelayEntry(const CommandContext &context)
@@ -75,6 +100,8 @@ Status lastRelayEntry(const CommandContext &context)
     BATON_TRY(asked, witness(context));
     BATON_TRY(logs, relayLogs(*asked.session, asked.instance, logChunk(context.settings)));
     BATON_TRY(last, lastExecuted(logs));
+    if (context.json)
+        return printJson(context, relayEventJson(last));
     context.out << u"{file:%1 pos:%2 type:%3 end_log_pos:%4 info:%5}:%6\n"_s.arg(last.at.file)
                        .arg(last.at.position)
                        .arg(last.type)
@@ -102,6 +129,8 @@ Status correlateRelay(const CommandContext &context)
     BATON_TRY(entry, position.isEmpty() ? lastExecuted(logs) : eventAt(logs, position));
     BATON_TRY(otherLogs, relayLogs(*other.session, other.instance, chunk));
     BATON_TRY(twin, sameRelayed(otherLogs, entry));
+    if (context.json)
+        return printJson(context, '[' + relayEventJson(entry) + ',' + relayEventJson(twin) + ']');
     context.out << entry.at.toString() << u';' << twin.at.toString() << u';'
                 << Coordinates{twin.at.file, twin.next}.toString() << u'\n';
     return Done{};
@@ -162,8 +191,7 @@ Status correlateBinlog(const CommandContext &context)
     const auto place = correlate(from, to, rules, context.settings.skipBinlogEventsContaining);
     if (!place)
         return place.error().within(u"%1 below %2"_s.arg(one.name(), other.name()));
-    context.out << place->toString() << u'\n';
-    return Done{};
+    return printPosition(context, *place);
 }
 
 Status masterPosWait(const CommandContext &context)

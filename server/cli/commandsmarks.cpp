@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/json/healthjson.h"
 #include "model/text/printable.h"
 #include "model/topology/fleetquestions.h"
 
 #include "server/cli/climarks.h"
+#include "server/cli/jsonoutput.h"
 #include "server/cli/registration.h"
 #include "server/config/settings.h"
 #include "server/core/log.h"
@@ -70,10 +72,9 @@ Status inMaintenance(const CommandContext &context)
 {
     BATON_TRY(key, instanceKey(context));
     BATON_TRY(locked, CliMarks(context).book().inMaintenance(key));
-    if (locked)
-        return printKey(context, key);
-    BATON_CHECK(known(context, key));
-    return Done{};
+    if (!locked)
+        BATON_CHECK(known(context, key));
+    return printIf(context, locked, key);
 }
 
 /// What is recorded of an unknown server holds once that server is discovered; a misspelt one never is.
@@ -95,6 +96,13 @@ Status registerCandidate(const CommandContext &context)
 Status bulkPromotionRules(const CommandContext &context)
 {
     BATON_TRY(candidates, CliMarks(context).book().candidates());
+    if (context.json) {
+        const WireContext wire = wireContext(context);
+        const Duration expiry = markingPolicy(context.settings).candidateExpiry;
+        return printJson(context, jsonList(candidates, [&](JsonWriter &out, const PromotionMark &mark) {
+                             write(out, mark, expiry, wire);
+                         }));
+    }
     QStringList lines;
     for (const PromotionMark &candidate : candidates)
         lines << candidate.key.toString() + u' ' + toString(candidate.rule);
@@ -105,6 +113,8 @@ Status bulkPromotionRules(const CommandContext &context)
 
 Status bulkInstances(const CommandContext &context)
 {
+    if (context.json)
+        return printJson(context, toJson(context.fleet().servers.keys()));
     QStringList lines;
     for (auto it = context.fleet().servers.keyBegin(); it != context.fleet().servers.keyEnd(); ++it)
         lines << it->toString();
@@ -165,6 +175,8 @@ Status enableGlobalRecoveries(const CommandContext &context)
 Status checkGlobalRecoveries(const CommandContext &context)
 {
     BATON_TRY(disabled, CliMarks(context).book().globalRecoveriesDisabled());
+    if (context.json)
+        return printString(context, disabled ? u"disabled"_s : u"enabled"_s);
     context.out << u"OK: Global recoveries disabled: %1\n"_s.arg(disabled ? u"true"_s : u"false"_s);
     return Done{};
 }
@@ -222,6 +234,8 @@ Status tags(const CommandContext &context)
     BATON_TRY(found, CliMarks(context).book().tags(key));
     if (found.isEmpty()) // a forgotten server keeps its tags
         BATON_CHECK(known(context, key));
+    if (context.json)
+        return printJson(context, tagsToJson(found));
     for (auto it = found.cbegin(); it != found.cend(); ++it)
         context.out << printable(it.key()) << u'=' << printable(*it) << u'\n';
     return Done{};
@@ -232,11 +246,12 @@ Status tagValue(const CommandContext &context)
     BATON_TRY(key, instanceKey(context));
     BATON_TRY(tag, Tag::parse(context.arguments.tag));
     BATON_TRY(value, CliMarks(context).book().tagValue(key, tag.name));
-    if (!value) {
+    if (!value)
         BATON_CHECK(known(context, key));
-        return Done{};
-    }
-    context.out << printable(*value) << u'\n';
+    if (context.json)
+        return printJson(context, value ? toJson(*value) : QByteArray("null"));
+    if (value)
+        context.out << printable(*value) << u'\n';
     return Done{};
 }
 
@@ -244,6 +259,8 @@ Status tagged(const CommandContext &context)
 {
     BATON_TRY(query, TagQuery::parse(context.arguments.tag));
     BATON_TRY(keys, CliMarks(context).book().tagged(query));
+    if (context.json)
+        return printJson(context, toJson(keys));
     printKeys(context, keys);
     return Done{};
 }
@@ -288,9 +305,27 @@ Status submitPoolInstances(const CommandContext &context)
     return Done{};
 }
 
+/// What the endpoint returns for one cluster, by the name of each cluster that has pools.
+QByteArray poolsByCluster(const QList<PooledServer> &members)
+{
+    QMap<QString, QList<PooledServer>> clusters;
+    for (const PooledServer &member : members)
+        clusters[member.server->clusterName] << member;
+    JsonWriter out;
+    out.beginObject();
+    for (auto it = clusters.cbegin(); it != clusters.cend(); ++it) {
+        out.anyName(it.key());
+        out.raw(poolsToJson(*it));
+    }
+    out.endObject();
+    return out.take();
+}
+
 Status clusterPoolInstances(const CommandContext &context)
 {
     BATON_TRY(members, CliMarks(context).book().pooled(context.fleet(), {}, {}));
+    if (context.json)
+        return printJson(context, poolsByCluster(members));
     for (const PooledServer &member : members) {
         context.out << QStringList{member.server->clusterName, printable(member.clusterAlias), printable(member.pool),
                                    member.server->key().toString()}
@@ -304,11 +339,10 @@ Status heuristicClusterPoolInstances(const CommandContext &context)
 {
     BATON_TRY(cluster, chosenCluster(context));
     if (!cluster)
-        return Done{};
+        return printStrings(context, {});
     BATON_TRY(servers,
               CliMarks(context).book().reachablePooled(context.fleet(), cluster->name, context.arguments.pool));
-    for (const ServerPtr &server : servers)
-        printKeys(context, {server->key()});
+    print(context, servers);
     return Done{};
 }
 
@@ -316,7 +350,7 @@ Status whichHeuristicDomainInstance(const CommandContext &context)
 {
     BATON_TRY(cluster, neededCluster(context));
     BATON_TRY(writer, CliMarks(context).book().domainWriter(*cluster));
-    printKeys(context, {writer});
+    print(context, writer);
     return Done{};
 }
 
@@ -359,6 +393,14 @@ Status accessToken(const CommandContext &context)
 Status activeNodes(const CommandContext &context)
 {
     BATON_TRY(nodes, CliMarks(context).book().activeNodes());
+    if (context.json) {
+        const TimeForm form = wireContext(context).timeForm;
+        return printJson(context, jsonList(nodes, [form](JsonWriter &out, const Node &node) {
+                             const NodeHealth health{node.host,     node.token, node.version, node.firstSeen,
+                                                     node.lastSeen, node.mode,  node.command, node.backend};
+                             write(out, health, form);
+                         }));
+    }
     for (const Node &node : nodes)
         context.out << node.host << u':' << node.token << u'\n';
     return Done{};

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/climarks.h"
+#include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
 #include "server/discovery/namelookup.h"
 #include "server/store/tables/nametable.h"
@@ -41,6 +42,15 @@ Status resetCache(const CommandContext &context)
 Status showResolves(const CommandContext &context)
 {
     BATON_TRY(names, NameTable(context.database).resolves());
+    if (context.json) {
+        const std::chrono::minutes expiry(std::max<qint64>(1, context.settings.expiryHostnameResolvesMinutes));
+        JsonWriter out;
+        out.beginObject();
+        for (const ResolvedName &name : names)
+            writeCachedName(out, name.host, name.resolved, name.at + expiry);
+        out.endObject();
+        return printJson(context, out.take());
+    }
     for (const ResolvedName &name : names)
         context.out << name.host << u' ' << name.resolved << u'\n';
     return Done{};
@@ -49,6 +59,16 @@ Status showResolves(const CommandContext &context)
 Status showVirtualNames(const CommandContext &context)
 {
     BATON_TRY(names, NameTable(context.database).virtualNames());
+    if (context.json) {
+        JsonWriter out;
+        out.beginObject();
+        for (const VirtualName &name : names) {
+            out.anyName(name.host);
+            out.text(name.virtualName);
+        }
+        out.endObject();
+        return printJson(context, out.take());
+    }
     for (const VirtualName &name : names)
         context.out << name.host << u' ' << name.virtualName << u'\n';
     return Done{};

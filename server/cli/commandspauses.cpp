@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/climarks.h"
+#include "server/cli/jsonoutput.h"
 #include "server/usecases/pausing.h"
+
+#include <QJsonDocument>
 
 namespace baton {
 
@@ -9,8 +12,13 @@ namespace {
 
 Status printText(const CommandContext &context, const QJsonValue &shown)
 {
-    for (const QJsonValue &one : shown.isArray() ? shown.toArray() : QJsonArray{shown})
-        context.out << one[u"text"].toString() << u'\n';
+    const QJsonArray all = shown.isArray() ? shown.toArray() : QJsonArray{shown};
+    if (context.json)
+        return printJson(
+            context,
+            (shown.isArray() ? QJsonDocument(all) : QJsonDocument(shown.toObject())).toJson(QJsonDocument::Compact));
+    for (const auto &one : all)
+        context.out << one.toObject().value(u"text").toString() << u'\n';
     return Done{};
 }
 

@@ -4,6 +4,7 @@
 #include "model/planning/failover/replacement.h"
 #include "model/topology/fleetquestions.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
 #include "server/mysql/restartstatements.h"
 #include "server/store/tables/instancetable.h"
@@ -18,18 +19,14 @@ Status canReplicate(const CommandContext &context)
 {
     BATON_TRY(replica, knownInstance(context));
     BATON_TRY(master, knownDestination(context));
-    if (canReplicateFrom(*replica, *master, context.settings.policy))
-        print(context, master->key());
-    return Done{};
+    return printIf(context, canReplicateFrom(*replica, *master, context.settings.policy).ok(), master->key());
 }
 
 Status isReplicating(const CommandContext &context)
 {
     BATON_TRY(server, knownInstance(context));
     BATON_TRY(instance, InstanceTable(context.database).withThreadStates(server->instance));
-    if (instance.replicaRunning())
-        print(context, server->key());
-    return Done{};
+    return printIf(context, instance.replicaRunning(), server->key());
 }
 
 Status isReplicationStopped(const CommandContext &context)
@@ -37,9 +34,8 @@ Status isReplicationStopped(const CommandContext &context)
     BATON_TRY(server, knownInstance(context));
     BATON_TRY(instance, InstanceTable(context.database).withThreadStates(server->instance));
     const Replication &link = instance.replication;
-    if (link.ioThread == ThreadState::Stopped && link.sqlThread == ThreadState::Stopped)
-        print(context, server->key());
-    return Done{};
+    const bool isStopped = link.ioThread == ThreadState::Stopped && link.sqlThread == ThreadState::Stopped;
+    return printIf(context, isStopped, server->key());
 }
 
 Status getCandidate(const CommandContext &context)
@@ -48,7 +44,7 @@ Status getCandidate(const CommandContext &context)
     if (!context.fleet().find(key) && context.fleet().replicasOf(key).isEmpty())
         return notKnown(context, key);
     BATON_TRY(candidate, candidateReplica(context.fleet(), key, context.settings.policy));
-    print(context, candidate->key());
+    print(context, candidate);
     return Done{};
 }
 
@@ -59,16 +55,14 @@ Status suggestPromoted(const CommandContext &context)
     BATON_TRY(dead, instanceKey(context));
     BATON_TRY(promoted, destinationKey(context));
     BATON_TRY(chosen, suggestReplacement(context.fleet(), dead, promoted, context.settings.policy));
-    print(context, chosen->key());
+    print(context, chosen);
     return Done{};
 }
 
 Status printRestart(const CommandContext &context)
 {
     BATON_TRY(server, knownInstance(context));
-    for (const QString &statement : restartStatements(server->instance, context.arguments.statement))
-        context.out << statement << u'\n';
-    return Done{};
+    return printStrings(context, restartStatements(server->instance, context.arguments.statement));
 }
 
 } // namespace

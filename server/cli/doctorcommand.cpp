@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/doctorcommand.h"
 
+#include "model/json/jsonlist.h"
 #include "model/json/jsonwriter.h"
 #include "model/text/printable.h"
 #include "server/config/draft.h"
@@ -122,6 +123,17 @@ QString checkupJson(const Checkup &checkup)
     return QString::fromUtf8(out.result());
 }
 
+QString doctorRulesJson()
+{
+    const auto writeRule = [](JsonWriter &out, const QString &line) {
+        out.beginObject();
+        out.text("rule", line.section(u' ', 0, 0));
+        out.text("finds", line.section(u' ', 1).trimmed());
+        out.endObject();
+    };
+    return QString::fromUtf8(jsonList(doctorRulesText().split(u'\n', Qt::SkipEmptyParts), writeRule)) + u'\n';
+}
+
 /// The file may belong to a service on another host, so problems with keys that the doctor does not use are no obstacle.
 Result<Settings> readDoctorSettings(const QString &file)
 {
@@ -186,7 +198,7 @@ Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &por
         return Error{ErrorCode::InvalidArgument,
                      u"doctor is followed by flags, or by `rules`; name a server with -i"_s};
     for (const QString &flag : arguments.given) {
-        if (!QStringList{u"config"_s, u"i"_s, u"user"_s, u"password-file"_s, u"silence"_s}.contains(flag))
+        if (!QStringList{u"config"_s, u"i"_s, u"user"_s, u"password-file"_s, u"silence"_s, u"output"_s}.contains(flag))
             return Error{ErrorCode::InvalidArgument, u"doctor does not use -%1; see `baton help doctor`"_s.arg(flag)};
     }
     BATON_TRY(settings, doctorSettings(arguments));
@@ -211,7 +223,7 @@ Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &por
 int runDoctor(const Arguments &arguments, const Streams &streams, const CliPorts &ports)
 {
     if (arguments.positional.mid(1) == QStringList{u"rules"_s}) {
-        streams.out << doctorRulesText();
+        streams.out << (arguments.wantsJson() ? doctorRulesJson() : doctorRulesText());
         return kExitDone;
     }
     const Result<Checkup> checkup = requestedCheckup(arguments, ports);
@@ -219,7 +231,7 @@ int runDoctor(const Arguments &arguments, const Streams &streams, const CliPorts
         streams.err << checkup.error().message << u'\n';
         return kExitUnknown;
     }
-    streams.out << (arguments.json ? checkupJson(*checkup) : checkupText(*checkup)) << u'\n';
+    streams.out << (arguments.json || arguments.wantsJson() ? checkupJson(*checkup) : checkupText(*checkup)) << u'\n';
     return checkup->exitCode;
 }
 

@@ -7,6 +7,7 @@
 #include "server/cli/doctorcommand.h"
 #include "server/cli/help.h"
 #include "server/cli/hookscommand.h"
+#include "server/cli/jsonoutput.h"
 #include "server/cli/owncommands.h"
 #include "server/cli/runcommand.h"
 #include "server/config/settings.h"
@@ -81,6 +82,20 @@ Result<Settings> settingsFor(const Arguments &arguments)
     return settings;
 }
 
+/// Refuses `-output json` for the program's own words that print no JSON. checkFlags() does it for commands.
+Status checkOutput(const Arguments &arguments)
+{
+    const QString word = arguments.positional.value(0);
+    const bool isCommand = word.isEmpty() || word == u"cli";
+    const bool hasJson = arguments.version || word == u"version" || word == u"doctor"
+        || arguments.positional == QStringList{u"hooks"_s}
+        || (word == u"config" && arguments.positional.value(1).section(u'=', 0, 0).endsWith(u"check"))
+        || (isCommand && !arguments.command.isEmpty() && arguments.command != u"help");
+    if (hasJson || !arguments.wantsJson())
+        return Done{};
+    return noJsonOutput(isCommand ? u"help"_s : word == u"hooks" ? u"hooks --try"_s : word);
+}
+
 /// Refuses surplus and unknown words, which would otherwise start something else than was meant.
 Status checkWords(const Arguments &arguments)
 {
@@ -91,7 +106,7 @@ Status checkWords(const Arguments &arguments)
     static const QStringList known{u"http"_s,  u"serve"_s,   u"cli"_s,    u"help"_s, u"grants"_s, u"config"_s,
                                    u"hooks"_s, u"version"_s, u"doctor"_s, u"init"_s, u"backup"_s, u"restore"_s};
     if (first.isEmpty() || known.contains(first))
-        return Done{};
+        return checkOutput(arguments);
     if (findCommand(first))
         return Error{ErrorCode::InvalidArgument, u"Commands follow -c: baton -c %1"_s.arg(first)};
     if (!arguments.command.isEmpty())
@@ -111,7 +126,7 @@ int dispatch(const Arguments &arguments, const Settings &settings, const Streams
     if (word == u"backup" || word == u"restore")
         return runBackupCommand(arguments, settings, streams, ports.clock);
     if (word == u"hooks")
-        return runHooks(arguments.positional.mid(1), settings, streams);
+        return runHooks(arguments, settings, streams);
     if (arguments.command.isEmpty()) {
         streams.out << promptText();
         return kExitDone;

@@ -76,7 +76,7 @@ static QString ownTopic(const QString &topic)
                    grantFlavors().join(u", "_s));
     if (topic == u"doctor")
         return u"  Checks what a cluster would lose in a failover, and prints the remedies. Read-only; needs no service or backend.\n"
-               "  baton doctor [-i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-json]\n"
+               "  baton doctor [-i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-output json]\n"
                "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"_s;
     if (topic == u"rolling-restart")
         return u"  Has the running service restart or upgrade all servers of a cluster, one at a time, and shows the progress.\n"

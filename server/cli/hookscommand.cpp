@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/hookscommand.h"
 
+#include "model/json/wire.h"
 #include "model/text/nearestword.h"
 #include "server/recovery/hooks.h"
 
@@ -48,11 +49,28 @@ static int tryHooks(const HookSettings &hooks, const QString &list, const Stream
     return failed == 0 ? kExitDone : kExitFatal;
 }
 
-int runHooks(const QStringList &words, const Settings &settings, const Streams &streams)
+static QString hooksJson(const HookSettings &hooks, const QStringList &lists)
 {
+    JsonWriter out;
+    out.beginObject();
+    for (const QString &list : lists) {
+        out.anyName(list);
+        writeTexts(out, hooks.lists.value(list));
+    }
+    out.endObject();
+    return QString::fromUtf8(out.result());
+}
+
+int runHooks(const Arguments &arguments, const Settings &settings, const Streams &streams)
+{
+    const QStringList words = arguments.positional.mid(1);
     const HookSettings hooks = hookSettings(settings);
     QStringList lists = hooks.lists.keys();
     lists.sort();
+    if (words.isEmpty() && arguments.wantsJson()) {
+        streams.out << hooksJson(hooks, lists) << u'\n';
+        return kExitDone;
+    }
     if (words.isEmpty()) {
         for (const QString &list : std::as_const(lists)) {
             for (const QString &command : hooks.lists.value(list))

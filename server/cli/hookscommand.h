@@ -6,7 +6,7 @@
 
 namespace baton {
 
-/// `baton hooks`, and `baton hooks --try LIST`. `words`: those after `hooks`. Gives the exit code.
-int runHooks(const QStringList &words, const Settings &settings, const Streams &streams);
+/// `baton hooks`, and `baton hooks --try LIST`. Gives the exit code.
+int runHooks(const Arguments &arguments, const Settings &settings, const Streams &streams);
 
 } // namespace baton

@@ -19,6 +19,10 @@ constexpr auto kIntroduction =
 - `-i` defaults to this host. With several instances, the command runs for each in order until one fails. Commands that only
   read also accept a unique part of a host name.
 - Name a cluster with `-alias` (name or alias), or one of its servers with `-i`.
+- With `-output json`, commands that only read, `-dry-run`, `doctor`, `hooks` and `version` print one JSON document; others refuse
+  the flag. It is the matching endpoint's response without the `Code` wrapper: servers are whole instances, and a topology is
+  one string. Empty lists are `[]`; `is-`, `in-` and `can-` commands print `true` or `false`. Several instances in `-i` give
+  a list of results. Exit codes are unchanged.
 )";
 
 QStringList sections()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/owncommands.h"
 
+#include "model/json/jsontext.h"
 #include "server/cli/doctorcommand.h"
 #include "server/cli/help.h"
 #include "server/cli/init/initcommand.h"
@@ -10,6 +11,7 @@
 #include "server/core/randomtoken.h"
 #include "server/mysql/grants.h"
 
+#include <QJsonArray>
 #include <QProcessEnvironment>
 #include <QTextStream>
 
@@ -47,9 +49,26 @@ int runGrants(const Arguments &arguments, const Streams &streams)
     return show(grantText(arguments.positional.value(1), own.user, own.host, password), streams);
 }
 
-int showCheck(const FileCheck &check, const Streams &streams)
+QJsonObject checkJson(const FileCheck &check)
 {
-    (check.good ? streams.out : streams.err) << check.text;
+    QJsonObject json{{u"good"_s, check.good}};
+    for (const QString &kind : {u"error"_s, u"warning"_s, u"note"_s}) {
+        QJsonArray texts;
+        for (const QString &line : check.text.split(u'\n')) {
+            if (line.startsWith(kind + u": "_s))
+                texts << line.mid(kind.size() + 2);
+        }
+        json.insert(kind + u's', texts);
+    }
+    return json;
+}
+
+int showCheck(const FileCheck &check, bool asJson, const Streams &streams)
+{
+    if (asJson)
+        streams.out << jsonText(checkJson(check)) << u'\n';
+    else
+        (check.good ? streams.out : streams.err) << check.text;
     return check.good ? kExitDone : kExitFatal;
 }
 
@@ -72,7 +91,8 @@ int runConfig(const Arguments &arguments, const Streams &streams, const CliPorts
         const QStringList named = QStringList{value} + arguments.positional.mid(3);
         const QStringList &files = value.isEmpty() ? asked : named;
         const SlowReadingNotice notice(files);
-        return showCheck(checkFiles(files, QProcessEnvironment::systemEnvironment(), ports.supports), streams);
+        return showCheck(checkFiles(files, QProcessEnvironment::systemEnvironment(), ports.supports),
+                         arguments.wantsJson(), streams);
     }
     return usageError(u"config is followed by --print-sample, --print-manual, --explain [KEY] or --check [FILE…]"_s,
                       streams);
@@ -84,7 +104,12 @@ std::optional<int> runOwnCommand(const Arguments &arguments, const Streams &stre
 {
     const QString word = arguments.positional.value(0);
     if (arguments.version || word == u"version") {
-        streams.out << QStringLiteral(BATON_VERSION) << u'\n' << QStringLiteral(BATON_COMMIT) << u'\n';
+        const QString version = QStringLiteral(BATON_VERSION);
+        const QString commit = QStringLiteral(BATON_COMMIT);
+        if (arguments.wantsJson())
+            streams.out << jsonText({{u"version"_s, version}, {u"commit"_s, commit}}) << u'\n';
+        else
+            streams.out << version << u'\n' << commit << u'\n';
         return kExitDone;
     }
     if (word == u"init")

@@ -59,6 +59,40 @@ static QList<std::optional<QString>> instancesFor(const CommandSpec &spec, const
     return instances;
 }
 
+static Status runForText(const CommandSpec &spec, CommandContext context)
+{
+    for (const std::optional<QString> &instance : instancesFor(spec, context.arguments)) {
+        context.instance = instance;
+        BATON_CHECK(spec.run(context));
+        context.out.flush();
+    }
+    return Done{};
+}
+
+/// Prints one document: the result, or for several instances a list of the results up to the first failure. Without any result,
+/// nothing is printed.
+static Status runForJson(const CommandSpec &spec, CommandContext context, QTextStream &out)
+{
+    const QList<std::optional<QString>> instances = instancesFor(spec, context.arguments);
+    QByteArrayList results;
+    Status status = Done{};
+    for (qsizetype at = 0; status && at < instances.size(); ++at) {
+        QByteArray json;
+        context.instance = instances.at(at);
+        context.json = &json;
+        status = spec.run(context);
+        if (!json.isEmpty())
+            results << json;
+        else if (status)
+            status = Error{ErrorCode::Internal, u"%1 produced no JSON: leave out -output"_s.arg(context.command)};
+    }
+    if (!results.isEmpty()) {
+        const QByteArray document = instances.size() == 1 ? results.first() : QByteArray('[' + results.join(',') + ']');
+        out << QString::fromUtf8(document) << u'\n';
+    }
+    return status;
+}
+
 static Status runOnStore(const CommandSpec &spec, const Arguments &arguments, const Settings &settings,
                          const Streams &streams, const CliPorts &ports)
 {
@@ -74,24 +108,22 @@ static Status runOnStore(const CommandSpec &spec, const Arguments &arguments, co
     if (!arguments.skipContinuousRegistration)
         registration.emplace(*database, clock, QString::fromLatin1(spec.name));
     const QString user = arguments.owner.isEmpty() ? systemUser() : arguments.owner;
-    for (const std::optional<QString> &instance : instancesFor(spec, arguments)) {
-        const CommandContext context{arguments,
-                                     settings,
-                                     *database,
-                                     stored,
-                                     ports.probe,
-                                     ports.connect,
-                                     ports.link,
-                                     ports.connectForChange,
-                                     clock,
-                                     streams.out,
-                                     QString::fromLatin1(spec.name),
-                                     user,
-                                     instance};
-        BATON_CHECK(spec.run(context));
-        streams.out.flush();
-    }
-    return Done{};
+    QString discarded;
+    QTextStream discarding(&discarded);
+    const CommandContext context{arguments,
+                                 settings,
+                                 *database,
+                                 stored,
+                                 ports.probe,
+                                 ports.connect,
+                                 ports.link,
+                                 ports.connectForChange,
+                                 clock,
+                                 arguments.wantsJson() ? discarding : streams.out,
+                                 QString::fromLatin1(spec.name),
+                                 user,
+                                 std::nullopt};
+    return arguments.wantsJson() ? runForJson(spec, context, streams.out) : runForText(spec, context);
 }
 
 /// ` (/api/…)` for a command that has a route of its name.

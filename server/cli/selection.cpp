@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/json/instancejson.h"
 #include "model/text/simpleduration.h"
 #include "model/topology/fleetquestions.h"
 #include "server/cli/checkflags.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
 #include "server/core/log.h"
 #include "server/mysql/session.h"
@@ -188,11 +190,28 @@ Result<Duration> givenDuration(const CommandContext &context)
 
 void print(const CommandContext &context, const InstanceKey &key)
 {
-    context.out << key.toString() << u'\n';
+    if (context.json)
+        *context.json = toJson(key);
+    else
+        context.out << key.toString() << u'\n';
+}
+
+void print(const CommandContext &context, const ServerPtr &server)
+{
+    if (context.json)
+        *context.json = toJson(*server, wireContext(context));
+    else
+        print(context, server->key());
 }
 
 void print(const CommandContext &context, const QList<ServerPtr> &servers)
 {
+    if (context.json) {
+        const WireContext wire = wireContext(context);
+        *context.json =
+            jsonList(servers, [&wire](JsonWriter &out, const ServerPtr &server) { write(out, *server, wire); });
+        return;
+    }
     for (const ServerPtr &server : servers)
         print(context, server->key());
 }

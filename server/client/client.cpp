@@ -7,6 +7,7 @@
 #include "model/planning/changes/changetext.h"
 #include "model/planning/failover/orderedrecovery.h"
 #include "server/client/clientcommands.h"
+#include "server/client/clientjson.h"
 #include "server/client/clienttls.h"
 #include "server/client/httpcaller.h"
 
@@ -59,6 +60,11 @@ QString withQuery(const QString &path, const QString &parameter)
     return path + (path.contains(u'?') ? u'&' : u'?') + parameter;
 }
 
+QString noJsonText(const QString &command)
+{
+    return u"%1 has no JSON output: leave out -output, which is for lists, reports and -dry-run"_s.arg(command);
+}
+
 class Client
 {
 public:
@@ -81,6 +87,10 @@ public:
         if (!meant)
             return fail(meant.error().message);
         m_arguments = std::move(*meant);
+        if (m_arguments.wantsJson() && !hasJsonOutput(*command) && !m_arguments.dryRun)
+            return fail(noJsonText(m_arguments.command));
+        if (m_arguments.wantsJson() && m_arguments.command == u"instance-status") // its text is cut from a drawing
+            command = findClientCommand(u"instance"_s);
         const bool raw = m_arguments.command == u"api";
         if (raw && m_arguments.path.isEmpty())
             return fail(u"-P is missing: the path below /api"_s);
@@ -91,10 +101,8 @@ public:
         const Result<QString> endpoint = chooseEndpoint();
         if (!endpoint)
             return fail(endpoint.error().message);
-        if (m_arguments.command == u"which-api") {
-            m_out << *endpoint << u'\n';
-            return kExitDone;
-        }
+        if (m_arguments.command == u"which-api")
+            return show(*endpoint, *command);
         const bool isPlanned = m_arguments.dryRun || !m_arguments.confirm.isEmpty();
         const bool startsJob =
             m_arguments.command == u"rolling-restart" || m_arguments.command == u"schedule-switchover";
@@ -111,8 +119,10 @@ public:
         const Result<QJsonValue> answer = ask(*endpoint, question, isPlanned ? "POST" : "GET", isChange);
         if (!answer)
             return fail(answer.error().message);
-        if (m_arguments.dryRun && (*answer)[u"Code"].toString() == u"OK")
-            return startsJob ? showJobPlan((*answer)[u"Details"]) : showPlan((*answer)[u"Details"].toObject());
+        if (m_arguments.dryRun && (*answer)[u"Code"].toString() == u"OK") {
+            const QJsonValue plan = (*answer)[u"Details"];
+            return m_arguments.wantsJson() ? showRaw(plan) : startsJob ? showJobPlan(plan) : showPlan(plan.toObject());
+        }
         const int code = raw ? showRaw(*answer) : show(*answer, *command);
         const bool followsJob = startsJob || m_arguments.command == u"job" || m_arguments.command == u"resume-job";
         if (code != kExitDone || !followsJob)
@@ -154,11 +164,14 @@ private:
         return kExitDone;
     }
 
-    /// Prints the progress until the job no longer runs. Errors are retried for a while, since the leader may change.
+    /// Prints the progress until the job no longer runs. Errors are retried for a while, since the leader may change. JSON is
+    /// one document, so there is no progress to wait for.
     int followJob(const QString &endpoint, QJsonValue job)
     {
         constexpr int kMostErrors = 30;
         const QString id = QString::number(std::as_const(job)[u"id"].toInteger());
+        if (m_arguments.wantsJson() && std::as_const(job)[u"state"] == u"running"_s)
+            return kExitDone;
         for (int errors = 0; std::as_const(job)[u"state"] == u"running"_s;) {
             std::this_thread::sleep_for(1s);
             const Result<QJsonValue> answer = ask(chooseEndpoint().valueOr(endpoint), u"v2/job/"_s + id, "GET", false);
@@ -295,11 +308,15 @@ private:
         const QJsonValue payload = wrapped ? answer[u"Details"] : answer;
         if (wrapped && answer[u"Code"].toString() == u"ERROR") {
             // The error may name the server that it is about.
-            if (const auto lines = command.print(payload, m_arguments); !payload.isNull() && lines)
+            if (const auto lines = command.print(payload, m_arguments);
+                !payload.isNull() && lines && !m_arguments.wantsJson())
                 print(*lines);
             return fail(answer[u"Message"].toString());
         }
-        const Result<QStringList> lines = command.print(payload, m_arguments);
+        if (m_arguments.wantsJson() && !hasJsonOutput(command))
+            return fail(u"the service returned something other than a plan"_s);
+        const Result<QStringList> lines =
+            m_arguments.wantsJson() ? printAsJson(command, payload, m_arguments) : command.print(payload, m_arguments);
         if (!lines) {
             const int failed = fail(lines.error().message);
             return lines.error().code == ErrorCode::Internal ? kExitShape : failed;
@@ -331,6 +348,10 @@ int runClient(const QStringList &words, const QProcessEnvironment &environment, 
     const Result<ClientArguments> arguments = parseClientArguments(words, environment);
     if (!arguments) {
         err << u"orchestrator-client: "_s << arguments.error().message << u" (-h lists the flags)\n"_s;
+        return kExitFailed;
+    }
+    if (arguments->command == u"help" && arguments->wantsJson()) {
+        err << u"orchestrator-client: "_s << noJsonText(arguments->command) << u'\n';
         return kExitFailed;
     }
     if (arguments->help || arguments->command == u"help") {

@@ -47,6 +47,7 @@ const QList<ClientFlag> &clientFlags()
         {"at", &A::at, "schedules a switchover or rolling restart: 2027-01-31T02:00 (local time), with a zone, or +2h"},
         {"window", &A::window, "how much later than -at it may start, 30m when not given"},
         {"confirm", &A::confirm, "a plan's hash, as -dry-run shows it: exactly that plan is carried out, or nothing"},
+        {"output", &A::output, "text or json"},
         {"D default-port", &A::defaultPort, "port of an instance without one, 3306"},
         {"e headers-auth", &A::authHeader, "a header that authenticates, Name:value ($ORCHESTRATOR_AUTH_USER_HEADER)"},
     };
@@ -100,6 +101,8 @@ Status checkValue(const ClientArguments &before, const QString &name, const QStr
     // `-confirm "$HASH"` with an unset variable: without a hash, any plan that is possible now would be carried out.
     if (name == u"confirm" && value.isEmpty())
         return Error{ErrorCode::InvalidArgument, u"-confirm is empty: it takes the hash that -dry-run prints"_s};
+    if (name == u"output" && value != u"text" && value != u"json")
+        return Error{ErrorCode::InvalidArgument, u"-output is text or json, not '%1'"_s.arg(value)};
     if (name == u"at" && value.trimmed().isEmpty())
         return Error{ErrorCode::InvalidArgument, u"-at is empty: leave it out to start now"_s};
     if ((name == u"d" || name == u"s" || name == u"destination") && !before.destination.isEmpty()

@@ -42,8 +42,11 @@ struct ClientArguments {
     QString certificateFile, keyFile; ///< to show to a service that asks for a certificate
     QString confirm;                  ///< the hash of a plan
     QStringList typed; ///< every flag with its value, but for -dry-run, -confirm and what is secret: to be typed again
+    QString output = QStringLiteral("text");
     bool dryRun = false;
     bool help = false;
+
+    bool wantsJson() const { return output == u"json"; }
 };
 
 /// Long flags take one or two dashes, their value as the next word or behind `=`. InvalidArgument says what is wrong.

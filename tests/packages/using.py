@@ -34,6 +34,8 @@ TYPED = {
     "baton -c=redeploy-i": "nternal-db",
     "baton -c relocate -i db1:3306 --dry": "-run",
     "baton -c register-candidate -promotion-rule mu": "st_not",
+    "baton -c clusters --output j": "son",
+    "orchestrator-client -c clusters --output j": "son",
     "baton -reason gra": "",
     "baton -c which-ap": "",
     "baton --api http://b:3000 -c which-ap": "i",

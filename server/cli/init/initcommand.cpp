@@ -25,7 +25,7 @@ Status checkUsage(const Arguments &arguments, bool isInteractive)
 {
     const auto wrong = [](const QString &text) { return Error{ErrorCode::InvalidArgument, text}; };
     const QStringList known =
-        u"config i alias user host password-file admin-user admin-password-file auto-failover"_s.split(u' ');
+        u"config i alias user host password-file admin-user admin-password-file auto-failover output"_s.split(u' ');
     for (const FlagSpec &spec : flagSpecs()) {
         const QString name = QString::fromLatin1(spec.name);
         if (!arguments.given.contains(name))

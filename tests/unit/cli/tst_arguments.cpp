@@ -122,7 +122,7 @@ private Q_SLOTS:
         for (const FlagSpec &spec : flagSpecs()) {
             const QString name = QString::fromLatin1(spec.name);
             const bool isText = std::holds_alternative<QString Arguments::*>(spec.member);
-            QVERIFY2(parseArguments({u"-"_s + name + (isText ? u"=x"_s : u"=false"_s)}), spec.name);
+            QVERIFY2(parseArguments({u"-"_s + name + (isText ? u"=json"_s : u"=false"_s)}), spec.name);
             QVERIFY2(flagsText().contains(u"  -"_s + name + (isText ? u" text"_s : u" "_s)), spec.name);
         }
     }

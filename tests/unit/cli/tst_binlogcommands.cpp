@@ -73,6 +73,8 @@ private Q_SLOTS:
     {
         QCOMPARE(run({u"-c"_s, u"which-gtid-errant"_s, u"-i"_s, u"db2"_s}), kReplica + u":1-2\n"_s);
         QCOMPARE(run({u"-c"_s, u"which-gtid-errant"_s, u"-i"_s, u"db1"_s}), u"\n"_s);
+        QCOMPARE(run({u"-c"_s, u"which-gtid-errant"_s, u"-i"_s, u"db2,db1"_s, u"-output=json"_s}),
+                 u"[\"%1:1-2\",\"\"]\n"_s.arg(kReplica));
         QCOMPARE(run({u"-c"_s, u"which-gtid-errant"_s, u"-i"_s, u"db9"_s}), QString());
         QVERIFY2(m_fatal.contains(u"nobody at db9:3306"_s), qPrintable(m_fatal));
     }
@@ -98,6 +100,7 @@ private Q_SLOTS:
             session.then({logs()}).then({events({{u"Format_desc"_s, {}}, {u"Previous_gtids"_s, kMaster + u":1-9"_s}})});
         };
         QCOMPARE(run({u"-c"_s, u"locate-gtid-errant"_s, u"-i"_s, u"db2"_s}), u"bin.7\n"_s);
+        QCOMPARE(run({u"-c"_s, u"locate-gtid-errant"_s, u"-i"_s, u"db2"_s, u"-output=json"_s}), u"[\"bin.7\"]\n"_s);
         QCOMPARE(run({u"-c"_s, u"locate-gtid-errant"_s, u"-i"_s, u"db1"_s}), QString());
         QCOMPARE(m_fatal, u"db1:3306 has no errant transactions"_s);
         m_servers[{u"db2"_s, 3306}].instance.gtidPurged = kReplica + u":1-5"_s;

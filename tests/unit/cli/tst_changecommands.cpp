@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/json/jsontext.h"
 #include "server/mysql/probescript.h"
 #include "tests/support/memoryfleet.h"
 #include "tests/unit/cli/commandtest.h"
@@ -49,6 +50,15 @@ private Q_SLOTS:
         QCOMPARE(run(u"which-master -i c"_s), u"b:3306"_s);
         QCOMPARE(run(u"undo -i c"_s), u"c:3306"_s);
         QCOMPARE(m_servers->picture(), u"a* b<a c<a"_s);
+    }
+
+    void onlyThePlanIsPrintedAsJson()
+    {
+        QCOMPARE(run(u"relocate -i c -d b -output json"_s), QString());
+        QVERIFY2(m_fatal.startsWith(u"relocate has no JSON output"), qPrintable(m_fatal));
+        const QString hash = jsonFrom(run(u"relocate -i c -d b -dry-run -output json"_s)).value(u"hash").toString();
+        QCOMPARE(m_servers->picture(), u"a* b<a c<a"_s);
+        QCOMPARE(run(u"relocate -i c -d b -confirm "_s + hash), u"c:3306<b:3306"_s);
     }
 
     void onlyTheChosenReplicasAreMoved()

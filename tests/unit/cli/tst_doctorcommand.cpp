@@ -75,6 +75,11 @@ private Q_SLOTS:
         QVERIFY2(p.printed.contains(u"CRITICAL unreachable: a:3306\n"), qPrintable(p.printed));
         QCOMPARE(p.run(u"-user u -i a -json"_s), kExitUnknown);
         QVERIFY(p.printed.startsWith(u"{\"status\":\"unknown\""));
+        const QString json = p.printed;
+        QCOMPARE(p.run(u"-user u -i a --output json"_s), kExitUnknown);
+        QCOMPARE(p.printed, json);
+        QCOMPARE(p.run(u"-user u -i a --output yaml"_s), kExitUnknown);
+        QVERIFY2(p.printed.startsWith(u"-output is text or json, not 'yaml'"), qPrintable(p.printed));
     }
 
     void takesTheLoginFromFlagsOrFromAnotherHostsConfiguration()

@@ -142,6 +142,8 @@ private Q_SLOTS:
         };
         answer(u"3"_s);
         QCOMPARE(run(u"master-pos-wait -i db2 -binlog db1.1:104"_s), u"db2:3306\n"_s);
+        QCOMPARE(run(u"master-pos-wait -i db2 -binlog db1.1:104 -output json"_s),
+                 u"{\"Hostname\":\"db2\",\"Port\":3306}\n"_s);
         QCOMPARE(run(u"master-pos-wait -i db2"_s), QString());
         QCOMPARE(m_fatal, u"No position given: -binlog file:pos"_s);
         answer({});
@@ -151,6 +153,21 @@ private Q_SLOTS:
         link.ioThread = link.sqlThread = ThreadState::Running;
         QCOMPARE(run(u"master-pos-wait -i db2 -binlog mysql-bin.1:4"_s), QString());
         QCOMPARE(m_fatal, u"db2:3306 cannot wait for mysql-bin.1:4: its master writes to db1.1"_s);
+    }
+
+    void printsJson()
+    {
+        const auto position = [](const QString &file, int at, int type) {
+            return u"{\"LogFile\":\"%1\",\"LogPos\":%2,\"Type\":%3}"_s.arg(file).arg(at).arg(type);
+        };
+        QCOMPARE(run(u"last-pseudo-gtid -i db1 -output json"_s), u'"' + kMark + u"\"\n"_s);
+        QCOMPARE(run(u"find-binlog-entry -i db1 -pattern a -output json"_s), position(u"db1.1"_s, 104, 0) + u'\n');
+        QCOMPARE(run(u"correlate-binlog-pos -i db2 -d db1 -output json"_s), position(u"db1.1"_s, 204, 0) + u'\n');
+        const QString event =
+            u"{\"Coordinates\":%1,\"NextEventPos\":304,\"EndLogPos\":304,\"EventType\":\"Query\",\"Info\":\"b\"}"_s.arg(
+                position(u"relay.1"_s, 204, 1));
+        QCOMPARE(run(u"last-executed-relay-entry -i db2 -output json"_s), event + u'\n');
+        QCOMPARE(run(u"correlate-relaylog-pos -i db2 -d db3 -output json"_s), u"[%1,%1]\n"_s.arg(event));
     }
 
     void tellsErrorsOfServers()

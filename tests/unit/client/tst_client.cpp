@@ -79,6 +79,65 @@ private Q_SLOTS:
         QCOMPARE(done.exit, 0);
     }
 
+    void printsJson_data()
+    {
+        QTest::addColumn<QString>("words");
+        QTest::addColumn<QString>("path");
+        QTest::addColumn<QByteArray>("response");
+        QTest::addColumn<QByteArray>("printed");
+        QTest::addColumn<int>("exit");
+        const auto row = [](const char *words, const char *path, const char *response, const char *printed, int exit) {
+            QTest::newRow(words) << QString::fromLatin1(words) << QString::fromLatin1(path) << j(response) << j(printed)
+                                 << exit;
+        };
+        row("all-clusters-masters", "masters", "null", "[]\n", 0);
+        row("all-instances", "all-instances", "{}", "", 5);
+        row("instance -i db2", "instance/db2/3306", "{'Code':'ERROR','Details':{'Hostname':'db2','Port':3306}}", "", 1);
+        row("which-broken-replicas -i db1", "instance-replicas/db1/3306", "[{'LastIOError':''},{'LastIOError':'gone'}]",
+            "[{'LastIOError':'gone'}]\n", 0);
+        row("readiness", "v2/readiness", "[{'ready':false,'text':'no'}]", "[{'ready':false,'text':'no'}]\n", 1);
+        row("job -job 1", "v2/job/1", "{'id':1,'state':'running','text':'a'}",
+            "{'id':1,'state':'running','text':'a'}\n", 0);
+        row("job -job 2", "v2/job/2", "{'id':2,'state':'paused','text':'a'}", "{'id':2,'state':'paused','text':'a'}\n",
+            1);
+        row("raft-leader", "raft-leader", "'n1:10008'", "'n1:10008'\n", 0);
+        row("raft-health", "raft-health", "'healthy'", "'healthy'\n", 0);
+        row("raft-leader-hostname", "status", "{'Code':'OK','Details':{'IsRaftLeader':true,'Hostname':'n1'}}", "'n1'\n",
+            0);
+        row("last-pseudo-gtid -i db1", "last-pseudo-gtid/db1/3306", "{'Code':'OK','Details':'drop view'}",
+            "'drop view'\n", 0);
+        row("locate-gtid-errant -i db1", "locate-gtid-errant/db1/3306", "{'Code':'OK','Details':['bin.7']}",
+            "['bin.7']\n", 0);
+        row("move-up -i db2 -dry-run", "move-up/db2/3306?plan=1", "{'Code':'OK','Details':{'hash':'abc'}}",
+            "{'hash':'abc'}\n", 0);
+    }
+
+    void printsJson()
+    {
+        QFETCH(QString, words);
+        QFETCH(QString, path);
+        QFETCH(QByteArray, response);
+        QFETCH(QByteArray, printed);
+        QFETCH(int, exit);
+        AnsweringService server;
+        server.on(u"/api/"_s + path, response);
+        const Run done = run(QStringList{u"-U"_s, server.address(), u"--output=json"_s, u"-c"_s} + words.split(u' '));
+        QCOMPARE(done.out.toUtf8(), printed);
+        QCOMPARE(done.exit, exit);
+        QCOMPARE(done.err.isEmpty(), exit == 0);
+        QCOMPARE(server.asked().size(), 1);
+    }
+
+    void refusesJsonBeforeItSendsAChange()
+    {
+        AnsweringService server;
+        const QStringList forget{u"-U"_s, server.address(), u"-c"_s, u"forget"_s, u"-i"_s, u"db1"_s};
+        QVERIFY(run(forget + QStringList{u"-output=json"_s}).err.contains(u"forget has no JSON output"));
+        QVERIFY(run(forget + QStringList{u"-output=yaml"_s}).err.contains(u"-output is text or json, not 'yaml'"));
+        QCOMPARE(run(forget + QStringList{u"-output=json"_s, u"-dry-run"_s}).exit, 1);
+        QCOMPARE(server.asked().size(), 0);
+    }
+
     void takesOneEndpointAsItIs()
     {
         const Run done = run({u"-c"_s, u"which-api"_s}, {u"ORCHESTRATOR_API=https://a.example:8443/orc/"_s});

@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/api/operation.h"
 #include "server/cli/command.h"
+#include "server/cli/jsonoutput.h"
 #include "server/client/clientcommands.h"
+#include "server/client/clientjson.h"
 #include "tests/support/testmain.h"
 
 #include <QFile>
@@ -24,6 +27,20 @@ static const QByteArray kRunning = j(
 static const QByteArray kStopped =
     j("{'Key':{'Hostname':'::1','Port':3306},'MasterKey':{'Hostname':'','Port':0},"
       "'ReplicationIOThreadState':0,'ReplicationSQLThreadState':0,'GtidErrant':'','LastSQLError':'duplicate'}");
+
+/// Whether the command's endpoint needs no permission to write.
+static bool onlyReads(const ClientCommand &command)
+{
+    static const QRegularExpression parameters(u"/?[{?#:].*"_s);
+    const QString endpoint = u"/api/"_s + QString::fromLatin1(command.path).remove(parameters);
+    for (const Operation &row : operations()) {
+        for (const std::string_view path : row.paths) {
+            if (QString::fromLatin1(path.data(), qsizetype(path.size())).remove(parameters) == endpoint)
+                return row.right == Right::Read;
+        }
+    }
+    return false;
+}
 
 class TstClientCommands : public QObject
 {
@@ -213,6 +230,19 @@ private Q_SLOTS:
         for (const QString &name : backendCommands()) {
             QVERIFY2(findCommand(name), qPrintable(name));
             QVERIFY2(manual.contains(u'`' + name + u'`'), qPrintable(name));
+        }
+    }
+
+    void everyCommandThatOnlyReadsHasJson()
+    {
+        for (const ClientCommand &command : clientCommands()) {
+            const QString name = QString::fromLatin1(command.name);
+            if (const CommandSpec *spec = findCommand(name)) {
+                QVERIFY2(hasJsonOutput(command) == hasJsonOutput(*spec, {}), command.name);
+                continue;
+            }
+            // api and which-api have no endpoint of their own.
+            QVERIFY2(hasJsonOutput(command) == (command.path.isEmpty() || onlyReads(command)), command.name);
         }
     }
 
