@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/agents/agentservice.h"
 #include "server/cli/frontdoor.h"
 #include "server/client/client.h"
 #include "server/client/clientarguments.h"
@@ -60,6 +61,7 @@ int main(int argc, char **argv)
                                       [](const baton::Settings &settings) { return baton::operationLink(settings); },
                                       {},
                                       baton::checkSupported,
-                                      baton::forceRaftGroup});
+                                      baton::forceRaftGroup,
+                                      baton::runAgentCommand});
     return finished(code, out, err);
 }

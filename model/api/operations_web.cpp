@@ -76,8 +76,9 @@ std::vector<Operation> webRows()
           "/api/agent-abort-seed/:seedId",
           "/api/agent-custom-command/:host/:command",
           "/api/seeds"},
-         {}, Packing::Response, "null",
-         "Agents, which this version does not serve"},
+         {{"lv", "for agent-mount and agent-removelv: the path of the logical volume"}}, Packing::Bare,
+         "Agent|[Agent]|[SeedOperation]|[SeedOperationState]|number|boolean|string",
+         "Agents and their seeds; needs ServeAgentsHttp"},
     };
 }
 // clang-format on

@@ -18,7 +18,7 @@ function statusView({ read }) {
   return [
     h('h1', t('Status')),
     health.value ? h('div.card', facts([[t('Node'), health.value.Hostname], [t('Leader'), leaderOf(health.value)]])) : pending(health),
-    note(t('Add servers with baton-console or baton -c discover. Agents and seeds are not supported.')),
+    note(t('Add servers with baton-console or baton -c discover. Agents and seeds are managed through the API.')),
     h('div.row', link('OpenAPI', '../api/openapi.json')),
   ];
 }

@@ -159,6 +159,11 @@ HttpService::HttpService(HttpPorts ports, HttpOptions options)
 
 HttpService::~HttpService() = default;
 
+void HttpService::bind(OperationId id, ApiHandler handler)
+{
+    m_parts->api.bind(id, std::move(handler));
+}
+
 Status HttpService::listen()
 {
     BATON_CHECK(checkAccess(m_parts->options.access));

@@ -28,6 +28,7 @@ class JobBook;
 class Leadership;
 class Marking;
 class RaftLeadership;
+struct ApiRequest;
 
 /// The settings of the HTTP service, already checked.
 struct HttpOptions {
@@ -83,6 +84,8 @@ public:
     HttpService(HttpPorts ports, HttpOptions options);
     ~HttpService();
 
+    /// Replaces the handler of an operation, for a part of the service that is outside this module.
+    void bind(OperationId id, std::function<void(const ApiRequest &, const Responder &)> handler);
     /// Binds and begins to answer. The error says what is wrong with the address and what to do.
     Status listen();
     /// The bound port; 0 before listen().

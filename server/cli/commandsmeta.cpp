@@ -47,12 +47,17 @@ Result<int> raftForceNewGroup(const AloneContext &context)
     return kExitDone;
 }
 
-Result<int> customCommand(const AloneContext &)
+Result<int> customCommand(const AloneContext &context)
 {
-    return Error{
-        ErrorCode::Forbidden,
-        u"custom-command is run by an agent on the host, and this version speaks to no agents; run the command "
-        "there yourself"_s};
+    const Arguments &arguments = context.arguments;
+    if (arguments.hostname.isEmpty() || arguments.pattern.isEmpty())
+        return Error{ErrorCode::InvalidArgument,
+                     u"custom-command needs the agent's host in -hostname, and the command's name in -pattern"_s};
+    if (!context.ports.runAgentCommand)
+        return Error{ErrorCode::Internal, u"this program was built without the service"_s};
+    BATON_TRY(output, context.ports.runAgentCommand(context.settings, arguments.hostname, arguments.pattern));
+    context.out << output << Qt::endl;
+    return kExitDone;
 }
 
 } // namespace
@@ -71,8 +76,8 @@ QList<CommandSpec> metaCommands()
          nullptr,
          "Stop the node first. Everything in its log is kept. Refused while another node has a leader or a longer log.",
          Effect::Writes, raftForceNewGroup},
-        {"custom-command", "", "Agent", "-hostname -pattern", "Refused: agents are not supported", Runs::Alone, nullptr,
-         "", Effect::Reads, customCommand},
+        {"custom-command", "", "Agent", "-hostname -pattern", "Run the command -pattern on a host's agent", Runs::Alone,
+         nullptr, "", Effect::Writes, customCommand},
     };
 }
 

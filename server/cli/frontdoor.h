@@ -45,6 +45,8 @@ struct CliPorts {
     std::function<Status(const Settings &)> supports{};
     /// Carries out raft-force-new-group.
     std::function<Status(const Settings &)> forceRaftGroup{};
+    /// Carries out custom-command, and returns the output.
+    std::function<Result<QString>(const Settings &, const QString &host, const QString &name)> runAgentCommand{};
 };
 
 /// The program's front door: reads the words after the program's name, does what they say, returns the exit code. Fatal

@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/config/draft.h"
-#include "server/config/effects.h"
 #include "server/config/literals.h"
 #include "server/config/shownvalue.h"
 
@@ -102,8 +101,6 @@ void checkCompany(Draft &draft)
     if (method == u"proxy" && s.authUserHeader.isEmpty())
         draft.problem(QStringLiteral("AuthUserHeader"),
                       QStringLiteral("must name a header when AuthenticationMethod is proxy"));
-    for (const auto &[key, advice] : missedKeys(s))
-        draft.warn(key, advice);
     checkAllowedAddresses(draft);
     checkBuildOptions(draft);
     warnOfLiterals(draft);

@@ -16,6 +16,14 @@ std::optional<TlsFiles> listenerFiles(const Settings &settings)
                     settings.useMutualTls ? settings.sslCaFile : QString(), settings.sslKeyPassphrase};
 }
 
+std::optional<TlsFiles> agentListenerFiles(const Settings &settings)
+{
+    if (!settings.agentsUseSsl)
+        return std::nullopt;
+    return TlsFiles{settings.agentSslCertFile, settings.agentSslPrivateKeyFile,
+                    settings.agentsUseMutualTls ? settings.agentSslCaFile : QString(), settings.sslKeyPassphrase};
+}
+
 QString keyOf(QString TlsFiles::*file)
 {
     if (file == &TlsFiles::certificate)
@@ -43,19 +51,45 @@ static void checkTogether(const Settings &settings, ListenerCheck &check)
         warning(u"SSLSkipVerify"_s, u"does not hold for clients' certificates: unless verified, they prove nothing"_s);
 }
 
-/// Whether all the files that the settings need are named. If not, that is reported, and reading the others would add nothing.
-static bool areNamed(const Settings &settings, const TlsFiles &files, ListenerCheck &check)
+/// How the keys of a listener begin.
+struct ListenerKeys {
+    QString switches; ///< before UseSSL and UseMutualTLS
+    QString files;    ///< before SSLCertFile and the other files
+};
+
+/// Reads the files only if all that the settings need are named, since further problems would add nothing.
+static void checkListenerFiles(const Settings &settings, const TlsFiles &files, bool isMutual, const ListenerKeys &keys,
+                               const QDateTime &now, ListenerCheck &check)
 {
     const auto need = [&](QString TlsFiles::*file, const QString &reason) {
         if ((files.*file).isEmpty())
-            check.problems.append(settings.sentence(keyOf(file), u"must name a file when %1 is true"_s.arg(reason)));
+            check.problems.append(settings.sentence(keys.files + keyOf(file),
+                                                    u"must name a file when %1 is true"_s.arg(keys.switches + reason)));
     };
     const qsizetype before = check.problems.size();
     need(&TlsFiles::certificate, u"UseSSL"_s);
     need(&TlsFiles::key, u"UseSSL"_s);
-    if (settings.useMutualTls)
+    if (isMutual)
         need(&TlsFiles::authorities, u"UseMutualTLS"_s);
-    return check.problems.size() == before;
+    if (check.problems.size() > before)
+        return;
+    const TlsReading reading = readTlsFiles(files, now);
+    for (const TlsProblem &each : reading.problems)
+        check.problems.append(settings.sentence(keys.files + keyOf(each.file), each.text));
+    for (const QString &text : reading.warnings)
+        check.warnings.append(settings.sentence(keys.files + u"SSLCertFile"_s, text));
+}
+
+static void checkAgentListener(const Settings &settings, const QDateTime &now, ListenerCheck &check)
+{
+    if (settings.agentsUseMutualTls && !settings.agentsUseSsl)
+        check.problems.append(settings.sentence(u"AgentsUseMutualTLS"_s,
+                                                u"needs AgentsUseSSL, without which no agent shows a certificate"_s));
+    if (settings.agentsUseMutualTls && settings.agentSslValidOus.isEmpty())
+        check.problems.append(settings.sentence(
+            u"AgentSSLValidOUs"_s, u"must name the agents' organizational units when AgentsUseMutualTLS is true"_s));
+    if (const auto files = agentListenerFiles(settings))
+        checkListenerFiles(settings, *files, settings.agentsUseMutualTls, {u"Agents"_s, u"Agent"_s}, now, check);
 }
 
 ListenerCheck checkListener(const Settings &settings, const QDateTime &now)
@@ -67,14 +101,10 @@ ListenerCheck checkListener(const Settings &settings, const QDateTime &now)
         if (const Result<QHostAddress> address = place->address(); !address.ok())
             check.problems.append(settings.sentence(u"ListenAddress"_s, address.error().message));
     }
-    const auto files = listenerFiles(settings);
-    if (!files || !areNamed(settings, *files, check))
-        return check;
-    const TlsReading reading = readTlsFiles(*files, now);
-    for (const TlsProblem &each : reading.problems)
-        check.problems.append(settings.sentence(keyOf(each.file), each.text));
-    for (const QString &text : reading.warnings)
-        check.warnings.append(settings.sentence(u"SSLCertFile"_s, text));
+    if (const auto files = listenerFiles(settings))
+        checkListenerFiles(settings, *files, settings.useMutualTls, {}, now, check);
+    if (settings.serveAgentsHttp)
+        checkAgentListener(settings, now, check);
     return check;
 }
 

@@ -7,7 +7,7 @@
 
 namespace baton {
 
-/// What keeps the HTTP listener from serving as the settings say, and what will soon.
+/// What keeps the HTTP listeners from serving as the settings say, and what will soon.
 struct ListenerCheck {
     QStringList problems; ///< sentences, `FILE:LINE: KEY: …`
     QStringList warnings; ///< the same
@@ -17,7 +17,9 @@ struct ListenerCheck {
 
 /// The files of the main listener; none unless UseSSL.
 std::optional<TlsFiles> listenerFiles(const Settings &settings);
-/// The key that names one of them.
+/// The files of the agents' listener; none unless AgentsUseSSL.
+std::optional<TlsFiles> agentListenerFiles(const Settings &settings);
+/// The key that names a file of the main listener.
 QString keyOf(QString TlsFiles::*file);
 /// Reads certificates and keys where they are used. Apart from loadSettings(), because a command on the backend needs none of them.
 ListenerCheck checkListener(const Settings &settings, const QDateTime &now);

@@ -311,7 +311,7 @@ void Draft::wrongValue(const QString &key, const QString &text)
         warn(key, text);
     else if (effectOf(key).effect == Effect::Works)
         problem(key, text);
-    else if (!isMissed(key, settings)) // checkCompany() has a warning for those, which says more
+    else
         warn(key, text + QStringLiteral("; it is ignored, as the key has no effect"));
 }
 

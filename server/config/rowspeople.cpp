@@ -85,7 +85,7 @@ const QList<SettingRow> &peopleSettingRows()
          SettingUse::AtStart},
         {u"AgentSSLPrivateKeyFile", &Settings::agentSslPrivateKeyFile, u"Agents listener key", SettingUse::AtStart},
         {u"AgentSSLCertFile", &Settings::agentSslCertFile, u"Agents listener certificate", SettingUse::AtStart},
-        {u"AgentSSLCAFile", &Settings::agentSslCaFile, u"CA for agent client certificates", SettingUse::AtStart},
+        {u"AgentSSLCAFile", &Settings::agentSslCaFile, u"CA for the certificates of agents", SettingUse::AtStart},
         {u"AgentSSLValidOUs", &Settings::agentSslValidOus, u"Accepted organizational units of agents",
          SettingUse::AtStart},
         {u"UseSSL", &Settings::useSsl, u"TLS on the main listener", SettingUse::AtStart},

@@ -34,7 +34,6 @@ QString effectText(const SettingRow &row)
     const KeyEffect effect = effectOf(row.name());
     switch (effect.effect) {
     case Effect::Works: return QStringLiteral("yes");
-    case Effect::Later: return QStringLiteral("not yet: %1").arg(effect.reason);
     case Effect::None: return QStringLiteral("none: %1").arg(effect.reason);
     }
     return {};
@@ -95,8 +94,7 @@ QString printSample()
             continue;
         QString comment = QString::fromUtf16(row.help) + u'.';
         if (const KeyEffect effect = effectOf(row.name()); effect.effect != Effect::Works)
-            comment += QStringLiteral(" No effect%1: %2.")
-                           .arg(effect.effect == Effect::Later ? QStringLiteral(" yet") : QString(), effect.reason);
+            comment += QStringLiteral(" No effect: %1.").arg(effect.reason);
         entries.append(QStringLiteral("  \"#\": \"%1\",\n  \"%2\": %3").arg(comment, row.name(), sampleValue(row)));
     }
     return QStringLiteral("{\n") + entries.join(u",\n") + QStringLiteral("\n}\n");
@@ -153,7 +151,6 @@ QString explainAll()
         const KeyEffect effect = effectOf(row.name());
         const QString mark = row.use == SettingUse::OldName ? QStringLiteral("old name")
             : effect.effect == Effect::Works                ? QString()
-            : effect.effect == Effect::Later                ? QStringLiteral("no effect yet")
                                                             : QStringLiteral("no effect");
         text += QStringLiteral("%1  %2%3.\n")
                     .arg(row.name(), -44)
@@ -239,16 +236,11 @@ FileCheck checkFiles(const QStringList &files, const QProcessEnvironment &enviro
     Draft untouched;
     adjust(untouched, environment);
     for (const SettingRow &row : settingRows()) {
-        if (!settings->isGiven(row.name()) || isSame(row, *settings, untouched.settings)
-            || isMissed(row.name(), *settings))
+        if (!settings->isGiven(row.name()) || isSame(row, *settings, untouched.settings))
             continue;
         if (const KeyEffect effect = effectOf(row.name()); effect.effect != Effect::Works)
-            check.text +=
-                QStringLiteral("note: %1\n")
-                    .arg(settings->sentence(
-                        row.name(),
-                        QStringLiteral("no effect%1: %2")
-                            .arg(effect.effect == Effect::Later ? QStringLiteral(" yet") : QString(), effect.reason)));
+            check.text += QStringLiteral("note: %1\n")
+                              .arg(settings->sentence(row.name(), QStringLiteral("no effect: %1").arg(effect.reason)));
     }
     if (!check.good)
         return check;

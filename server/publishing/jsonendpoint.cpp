@@ -19,7 +19,9 @@ Result<QSslConfiguration> JsonEndpoint::clientTls() const
 {
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
     tls.setProtocol(QSsl::TlsV1_2OrLater);
-    if (!m_tls.authorities.isEmpty()) {
+    if (!m_verifies) {
+        tls.setPeerVerifyMode(QSslSocket::VerifyNone);
+    } else if (!m_tls.authorities.isEmpty()) {
         tls.setCaCertificates(QSslCertificate::fromPath(m_tls.authorities));
         if (tls.caCertificates().isEmpty())
             return Error{ErrorCode::Unreachable,
@@ -50,6 +52,10 @@ Status JsonEndpoint::awaitAnswer(QNetworkReply &reply) const
             untrusted << error.errorString();
     });
     QObject::connect(&reply, &QNetworkReply::finished, &loop, &QEventLoop::quit);
+    QObject::connect(&reply, &QNetworkReply::readyRead, &loop, [this, &reply, &loop] {
+        if (reply.bytesAvailable() > m_mostBytes)
+            loop.quit();
+    });
     QTimer limit;
     limit.callOnTimeout(&loop, &QEventLoop::quit);
     limit.start(std::chrono::ceil<std::chrono::milliseconds>(m_timeout));
@@ -62,11 +68,13 @@ Status JsonEndpoint::awaitAnswer(QNetworkReply &reply) const
         poll.start(500ms);
     if (!reply.isFinished())
         loop.exec();
+    if (reply.bytesAvailable() > m_mostBytes)
+        return Error{ErrorCode::Unreachable, u"its response is larger than %1 bytes"_s.arg(m_mostBytes)};
     if (!reply.isFinished()) {
         reply.abort();
         return Error{ErrorCode::Timeout, u"no response within "_s + toHumanText(m_timeout)};
     }
-    if (!untrusted.isEmpty())
+    if (m_verifies && !untrusted.isEmpty())
         return Error{ErrorCode::Unreachable,
                      u"its certificate is not trusted (%1SSLCAFile): %2"_s.arg(m_keys, untrusted.join(u"; "))};
     if (!reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).isValid())
@@ -109,7 +117,7 @@ static JsonEndpoint::Reply replyOf(int status, const QByteArray &body, const Jso
         if (!value.isEmpty())
             text.replace(value, u"***"_s);
     }
-    return {status, QJsonDocument::fromJson(body), text.left(kMostQuoted)};
+    return {status, QJsonDocument::fromJson(body), text.left(kMostQuoted), {}, body};
 }
 
 /// Qt has HTTP over Unix sockets only from 6.8 on. In HTTP/1.0 the response has no chunks, and ends with the connection.

@@ -292,6 +292,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
             [this](const QString &cluster, const InstanceKey &server) { return publisher.isReader(cluster, server); },
             &jobBook},
            serviceOptions(settings.of(http, httpOptions), *database, marking))
+    , agents({*database, clock, marking, watched, watched, [this] { return raft && !raft->leads(); }},
+             settings.of(agents, agentOptions))
     , graphite(settings.of(graphite, graphiteOptions, self.host), clock,
                [this] { return measuresOf(metrics, backendSync.node(), clock.wall()); })
     , publishes(discovers && !settings.now().policy.noop)
@@ -437,6 +439,8 @@ Status Services::start()
     if (const Status followed = backendSync.catchUp({}); !followed.ok())
         logWarning(QStringLiteral("What was decided is not read yet: %1").arg(followed.error().message));
     backendSync.tick();
+    if (listens)
+        BATON_CHECK(agents.start(http));
     if (!discovers)
         return Done{};
     QList<InstanceKey> seeds;
@@ -467,6 +471,7 @@ void Services::stop()
     monitor.stop();
     dispatcher.stop();
     publisher.stop();
+    agents.stop();
     if (raft)
         raft->stop();
     if (listens)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "server/agents/agentservice.h"
 #include "server/background/checks/checkups.h"
 #include "server/background/checks/reasonkeeper.h"
 #include "server/background/checks/silentreplicalog.h"
@@ -143,6 +144,7 @@ struct Services final : public ConfigurationReload {
     Records records{*database, clock};
     ServerQuestions servers;
     HttpService http;
+    AgentService agents;
     Graphite graphite;
     const bool publishes; ///< it asks servers, and is not in shadow mode
     const bool publishesReaders;

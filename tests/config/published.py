@@ -47,6 +47,8 @@ def at_home(settings: dict) -> dict:
     """The same settings for this machine alone."""
     home = settings | {"ListenAddress": "127.0.0.1:0", "BackendDB": "sqlite", "SQLite3DataFile": "store.sqlite3"}
     home |= {key: f"127.0.0.1:{listener().getsockname()[1]}" for key in ADDRESSES if settings.get(key)}
+    if settings.get("ServeAgentsHttp"):
+        home["AgentsServerPort"] = "127.0.0.1:0"
     if settings.get("RaftEnabled"):  # a group of one, on a loopback address of this process's own
         host = f"127.77.{os.getpid() >> 8 & 255}.{os.getpid() & 255}"
         home |= {"RaftDataDir": "raft", "RaftBind": host, "RaftAdvertise": host, "RaftNodes": [host]}

@@ -44,8 +44,8 @@ def effects(sources: list[Source]) -> list[Problem]:
             columns = line.split("\t")
             if line.startswith("#"):
                 continue
-            if len(columns) != 3 or columns[1] not in ("works", "later", "none") or not columns[2]:
-                found.append(Problem(TABLE, number, "expected key, works|later|none, and tests or a reason, between tabs"))
+            if len(columns) != 3 or columns[1] not in ("works", "none") or not columns[2]:
+                found.append(Problem(TABLE, number, "expected key, works|none, and tests or a reason, between tabs"))
             elif columns[1] == "works":
                 found += [Problem(TABLE, number, f"{columns[0]}: there is no test {test}")
                           for test in columns[2].split(", ") if test not in known]

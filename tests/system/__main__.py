@@ -33,7 +33,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "splitbrain", "serversettings", "membership", "doctor",
         "marking", "naming", "joining", "backing", "restoring", "refusing", "perishing", "sharing", "electing", "regrouping",
         "initializing", "quickstart", "migrating", "deploying", "enduring", "unfit", "clustered",
-        "matching", "channels",
+        "matching", "channels", "seeding",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts")

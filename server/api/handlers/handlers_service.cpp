@@ -97,7 +97,7 @@ void reload(const HandlerParts &parts, const ApiRequest &request, const Responde
 
 } // namespace
 
-/// Upstream's routes for what Baton does not have: they always answer with an error.
+/// Endpoints that respond with an error. With ServeAgentsHttp, AgentService replaces the handler for agents.
 static void bindRefusals(Api &api)
 {
     const auto refuse = [&api](OperationId id, const QString &sentence) {
@@ -105,8 +105,7 @@ static void bindRefusals(Api &api)
     };
     refuse(OperationId::ReloadClusterAlias,
            QStringLiteral("This is retired: cluster aliases are read every second. Use set-cluster-alias."));
-    refuse(OperationId::Agents,
-           QStringLiteral("Agents not served: ServeAgentsHttp is off, and this version does not serve agents."));
+    refuse(OperationId::Agents, QStringLiteral("Agents not served: set ServeAgentsHttp, and restart Baton."));
 }
 
 void bindServiceHandlers(Api &api, const HandlerParts &parts)

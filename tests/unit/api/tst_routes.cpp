@@ -15,14 +15,14 @@ using namespace baton::test;
 
 namespace {
 
-/// Routes that do not exist here, with the reason.
+/// Routes that do not exist on the API's port, with the reason.
 const QMap<QString, QString> kNotServed = {
     {QStringLiteral("/debug/pprof"), QStringLiteral("profiles of another language's runtime")},
-    {QStringLiteral("/api/submit-agent/"), QStringLiteral("agents are not served, nor is their port")},
-    {QStringLiteral("/api/host-attribute/"), QStringLiteral("agents are not served, nor is their port")},
-    {QStringLiteral("/api/agents-hosts"), QStringLiteral("agents are not served, nor is their port")},
-    {QStringLiteral("/api/agents-instances"), QStringLiteral("agents are not served, nor is their port")},
-    {QStringLiteral("/api/agent-ping"), QStringLiteral("agents are not served, nor is their port")},
+    {QStringLiteral("/api/submit-agent/"), QStringLiteral("on the agents' port")},
+    {QStringLiteral("/api/host-attribute/"), QStringLiteral("on the agents' port")},
+    {QStringLiteral("/api/agents-hosts"), QStringLiteral("on the agents' port")},
+    {QStringLiteral("/api/agents-instances"), QStringLiteral("on the agents' port")},
+    {QStringLiteral("/api/agent-ping"), QStringLiteral("on the agents' port")},
 };
 
 /// Routes that change something without a permission check in orchestrator; here they need the right to write.

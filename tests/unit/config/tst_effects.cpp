@@ -45,9 +45,7 @@ void TstEffects::whatHasNoEffectSaysSo()
     const auto told = lines();
     for (const SettingRow &row : settingRows()) {
         const KeyEffect effect = effectOf(row.name());
-        const QString word = effect.effect == Effect::Works ? QStringLiteral("works")
-            : effect.effect == Effect::Later                ? QStringLiteral("later")
-                                                            : QStringLiteral("none");
+        const QString word = effect.effect == Effect::Works ? QStringLiteral("works") : QStringLiteral("none");
         const QStringList line = told.value(row.name());
         QCOMPARE(row.name() + u' ' + line.value(1), row.name() + u' ' + word);
         if (effect.effect != Effect::Works)

@@ -122,8 +122,8 @@ void TstValues::doubtfulValues_data()
     const auto row = [](const char *entry, const char *warning) {
         QTest::newRow(entry) << QByteArray(entry) << QString::fromLatin1(warning);
     };
-    row("\"AgentsServerPort\": \"\"", "it is ignored, as the key has no effect");
-    row("\"AgentsServerPort\": 3001", "it is ignored, as the key has no effect");
+    row("\"AgentsServerPort\": \"\"", "it is not used, as ServeAgentsHttp is not set");
+    row("\"WebMessage\": 3001", "it is ignored, as the key has no effect");
     row("\"ConsulAddress\": \"unix://run/consul\"", "expected host:port, or a URL with http or https");
     row("\"ConsulScheme\": \"\"", "expected http or https, found \"\"");
     row("\"WebhookSSLCAFile\": \"/no\"", "\"/no\" cannot be read by this user");
@@ -135,7 +135,6 @@ void TstValues::doubtfulValues_data()
     row("\"GraphiteAddr\": \"graphite\"", "without a GraphitePath nothing is written");
     row("\"GraphiteAddr\": \"http://graphite:2003\", \"GraphitePath\": \"\"",
         "without a GraphitePath nothing is written");
-    row("\"ServeAgentsHttp\": true, \"AgentsUseSSL\": true", "this version serves no agents");
     row("\"BackendDB\": \"sqlite\", \"SQLite3DataFile\": \"a\", \"MySQLOrchestratorPort\": 0",
         "found 0; it is not used, as BackendDB is sqlite");
     row("\"BackendDB\": \"sqlite\", \"SQLite3DataFile\": \"a\", \"MySQLOrchestratorReadTimeoutSeconds\": -1",
