@@ -33,7 +33,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "splitbrain", "serversettings", "membership", "doctor",
         "marking", "naming", "joining", "backing", "restoring", "refusing", "perishing", "sharing", "electing", "regrouping",
         "initializing", "quickstart", "migrating", "deploying", "enduring", "unfit", "clustered",
-        "matching", "channels", "seeding",
+        "matching", "channels", "seeding", "adding",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts")
@@ -50,8 +50,8 @@ SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
                           "salvaging", "choking", "tending", "serversettings"),
-           "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts"),
-           "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting"),
+           "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts", "adding"),
+           "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",

@@ -1,0 +1,115 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`rebuild` makes a replica of an empty new server, as the manual shows: by clone, or by the sample hook with mariadb-backup."""
+
+import concurrent.futures
+import pathlib
+import shlex
+import shutil
+import subprocess
+import sys
+
+from sandbox import grants, process, template
+from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
+from sandbox.paths import copy_tree
+
+from .. import servers
+from ..failover.sampling import SAMPLES
+from ..stage import Scenario
+
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+
+
+class NewServer(Scenario):
+    """n3 is freshly initialised, and has only Baton's account."""
+
+    nodes = 3
+    begins = False
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.new, self.donor = self.sb.node("n3"), self.sb.node("n2")
+        self.sb.fault("n3", "stop")
+        shutil.rmtree(self.new.data)
+        copy_tree(template.prepared(self.kind, lambda text: None) / "data", self.new.data)
+        self.sb.fault("n3", "start")
+        account = [self.kind.create_user(grants.ACCOUNT, grants.PASSWORD), *grants.statements(self.kind.granted, self.baton.binary)]
+        self.new.sql("; ".join(["SET GLOBAL read_only = 0", *account, "CREATE DATABASE only_here", "SET GLOBAL read_only = 1"]))
+        self.baton.start()
+        self.baton.discover("n1")
+        self.wait(lambda: len(self.baton.get("all-instances")) >= 2, process.HANG_LIMIT, "the donor is discovered")
+        self.command("discover", "-i", self.new.address)
+
+    def rebuild(self, code: int = 0) -> subprocess.CompletedProcess:
+        return self.said(code, "rebuild", "-i", self.new.address, "-d", self.donor.address, "-verbose")
+
+    def has_old_data(self) -> bool:
+        return bool(self.new.sql("SHOW DATABASES LIKE 'only_here'"))
+
+    def assert_is_replica(self) -> None:
+        self.assertIs(self.settled(process.HANG_LIMIT), self.sb.master)
+        self.sb.caught_up("n3", "n1", process.HANG_LIMIT)
+        self.assertEqual(servers.rows_of(self.new), servers.rows_of(self.sb.master))
+        self.assertFalse(self.has_old_data())
+        self.baton.wait_discovered("n1", self.nodes)
+
+
+class AddedByClone(NewServer):
+    flavors = ("mysql84", "mysql97")
+
+    def test_an_empty_server_becomes_a_replica(self):
+        with self.sb.writer(rate=20) as writer, concurrent.futures.ThreadPoolExecutor(1) as operator:
+            writer.await_ack(0, 10)
+            command = operator.submit(self.rebuild)
+            # A sandbox has no systemd to restart the server.
+            self.wait(lambda: command.done() or self.new.state == "dead", process.HANG_LIMIT, "it ends with its new data")
+            self.assertFalse(command.done(), command.done() and command.exception())
+            self.sb.fault("n3", "start")
+            command.result()
+        self.assert_is_replica()
+
+
+class AddedByBackup(NewServer):
+    """A local shell stands in for ssh and sudo, and the sandbox for systemctl."""
+
+    flavors = ("mariadb",)
+
+    def configured(self) -> dict:
+        folder = self.sb.folder
+        (folder / "shell").write_text('exec sh -c "$2"\n')
+        for node in self.sb.nodes:
+            (folder / f"{node.port}.cnf").write_text(f"[client]\nuser=root\nsocket={node.socket}\n")
+
+        def fault(what: str) -> str:
+            return f"cd {TESTS} && {sys.executable} -m sandbox fault {self.sb.name} n3 {what}"
+        variables = {"SHELL": f"sh {folder}/shell", "SUDO": "", "LOGIN": f"--defaults-file={folder}/%p.cnf",
+                     "STOP": fault("stop"), "START": fault("start")}
+        hook = " ".join([*(f"REBUILD_{name}={shlex.quote(value)}" for name, value in variables.items()),
+                         f"{SAMPLES}/mariadb-rebuild 127.0.0.1"])
+        return {"RebuildOldMasterProcesses": [hook],
+                "ReplicationCredentialsQuery": f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'"}
+
+    def test_an_empty_server_becomes_a_replica(self):
+        trial = subprocess.run([self.baton.binary, f"--config={self.baton.config}", "hooks", "--try", "RebuildOldMasterProcesses"],
+                               capture_output=True, text=True, timeout=process.HANG_LIMIT, check=False)
+        self.assertIn("127.0.0.1 has the programs", trial.stdout, trial.stderr)
+        (self.new.data / "server.key").touch()
+        with self.sb.writer(rate=20) as writer:
+            writer.await_ack(0, 10)
+            self.rebuild()
+        self.assert_is_replica()
+        self.assertTrue((self.new.data / "server.key").exists())
+        self.assertEqual(list(self.new.data.parent.glob("*.rebuild*")), [])
+
+    def test_a_failed_copy_leaves_the_data_alone(self):
+        self.ends_otherwise = "n3 is not rebuilt"
+        login = self.sb.folder / f"{self.new.port}.cnf"
+        usual = login.read_text()
+        login.write_text(usual.replace(str(self.new.socket), str(self.donor.socket)))
+        self.assertIn("does not lead to a read-only server", self.rebuild(1).stderr)
+        login.write_text(usual)
+        with (self.sb.folder / f"{self.donor.port}.cnf").open("a") as options:
+            options.write("[mariadb-backup]\nuser=nobody\n")
+        self.assertIn(f"cannot copy {self.donor.address}", self.rebuild(1).stderr)
+        self.assertTrue(self.has_old_data())
+        self.assertFalse(self.new.data.with_suffix(".rebuild").exists())
