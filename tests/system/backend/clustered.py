@@ -10,7 +10,7 @@ import unittest
 
 from harness import ApiError, Baton, groups
 from harness.proxies import HaProxyTold
-from sandbox import Sandbox, backends, process
+from sandbox import Sandbox, backends, process, programs
 
 from ..stage import OPTIONS
 from .sharing import Pair
@@ -95,6 +95,7 @@ class OnGroupReplication(SharedBackend):
 
 class BehindProxy(SharedBackend):
     def test_all_connections_follow_a_switchover_that_closes_no_session(self):
+        programs.fetch("haproxy", print)
         sandbox = self.servers(nodes=2)
         old, new = sandbox.nodes
         proxy = HaProxyTold(pathlib.Path(sandbox.folder), "backend")

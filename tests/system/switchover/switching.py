@@ -255,6 +255,7 @@ class IgnoringReadOnly(Switcher):
         for statement in ("CREATE TABLE test_baton.ticks (id INT AUTO_INCREMENT PRIMARY KEY)",
                           "CREATE EVENT test_baton.tick ON SCHEDULE EVERY 1 SECOND DO INSERT INTO test_baton.ticks VALUES ()"):
             self.sb.master.sql(statement)
+        self.sb.caught_up("n2", "n1")
         self.wait(lambda: self.ticks("n2") > 1, 10, "the event runs")
         with Mighty(self.sb.nodes, 500000) as application:
             self.wait(lambda: len(application.acknowledged) > 20, 10, "the application writes")
