@@ -35,7 +35,9 @@ void FleetState::put(Server server, bool news)
         server.ancestryUuid = before->ancestryUuid;
         server.observation.origin = originAfter(*before, server, m_servers);
     }
-    m_allDirty = m_allDirty || !before || !sameShape(*before, server);
+    if (before && !sameShape(*before, server))
+        m_reshaped.insert(key);
+    m_allDirty = m_allDirty || !before || before->instance.group != server.instance.group;
     identify(before.get(), server);
     m_changed.insert(key);
     if (news)
@@ -94,7 +96,8 @@ void FleetState::setMarks(FleetMarks marks)
             continue;
         Server server = *held;
         server.marks = std::move(own);
-        m_allDirty = m_allDirty || isWritableMaster(*held) != isWritableMaster(server);
+        if (isWritableMaster(*held) != isWritableMaster(server))
+            m_reshaped.insert(server.key());
         m_changed.insert(server.key());
         m_news.insert(server.key());
         held = std::make_shared<const Server>(std::move(server));
@@ -104,10 +107,14 @@ void FleetState::setMarks(FleetMarks marks)
 FleetState::Commit FleetState::commit()
 {
     Commit commit;
-    if (m_allDirty)
-        placeEverybody(commit);
-    else
+    if (const auto reshaped = m_allDirty ? std::nullopt : reshapedClusters()) {
         replaceChanged(commit);
+        if (!reshaped->isEmpty())
+            placeClusters(*reshaped, commit);
+    } else {
+        place(QHash(m_servers), {}, commit);
+    }
+    m_reshaped.clear();
     m_allDirty = false;
     m_changed.clear();
     m_news.clear();
@@ -120,25 +127,63 @@ FleetState::Commit FleetState::commit()
     return commit;
 }
 
-void FleetState::placeEverybody(Commit &commit)
+std::optional<QSet<QString>> FleetState::reshapedClusters() const
 {
-    const QHash<InstanceKey, Placement> places = placeAll(m_servers);
+    QSet<QString> names;
+    for (const InstanceKey &key : m_reshaped) {
+        const ServerPtr server = m_servers.value(key);
+        names.insert(server->clusterName);
+        if (const ServerPtr master = m_servers.value(server->instance.replication.master))
+            names.insert(master->clusterName);
+    }
+    // The members of a group may be in several trees.
+    const auto isInGroup = [](const ServerPtr &one) { return one->instance.belongsToGroup(); };
+    for (const QString &name : std::as_const(names)) {
+        if (std::ranges::any_of(m_clusters.value(name)->servers, isInGroup))
+            return std::nullopt;
+    }
+    return names;
+}
+
+/// Placing 10,000 servers would delay a failover by several tenths of a second.
+void FleetState::placeClusters(const QSet<QString> &names, Commit &commit)
+{
+    QHash<QString, ClusterPtr> kept = m_clusters;
+    QHash<InstanceKey, ServerPtr> servers;
+    for (const QString &name : names) {
+        const ClusterPtr cluster = kept.take(name);
+        for (const ServerPtr &server : cluster->servers)
+            servers.insert(server->key(), server);
+    }
+    for (const InstanceKey &key : std::as_const(m_reshaped))
+        commit.news.insert(m_servers.value(key)->clusterName);
+    place(servers, kept, commit);
+}
+
+void FleetState::place(const QHash<InstanceKey, ServerPtr> &servers, const QHash<QString, ClusterPtr> &kept,
+                       Commit &commit)
+{
+    const QHash<InstanceKey, Placement> places = placeAll(servers);
     QHash<QString, QList<ServerPtr>> members;
-    for (auto it = m_servers.begin(); it != m_servers.end(); ++it) {
-        const Placement place = places.value(it.key());
-        if ((*it)->clusterName != place.clusterName || (*it)->depth != place.depth
-            || (*it)->isCoMaster != place.isCoMaster || (*it)->ancestryUuid != place.ancestryUuid) {
-            Server server = **it;
-            server.clusterName = place.clusterName;
-            server.depth = place.depth;
-            server.isCoMaster = place.isCoMaster;
-            server.ancestryUuid = place.ancestryUuid;
-            *it = std::make_shared<const Server>(std::move(server));
+    for (const ClusterPtr &cluster : kept)
+        members.insert(cluster->name, cluster->servers);
+    for (ServerPtr held : servers) {
+        const Placement found = places.value(held->key());
+        if (held->clusterName != found.clusterName || held->depth != found.depth || held->isCoMaster != found.isCoMaster
+            || held->ancestryUuid != found.ancestryUuid) {
+            Server server = *held;
+            server.clusterName = found.clusterName;
+            server.depth = found.depth;
+            server.isCoMaster = found.isCoMaster;
+            server.ancestryUuid = found.ancestryUuid;
+            held = std::make_shared<const Server>(std::move(server));
+            m_servers.insert(held->key(), held);
         }
-        members[place.clusterName].append(*it);
+        members[found.clusterName].append(held);
     }
     const QHash<QString, ClusterPtr> former = std::exchange(m_clusters, {});
-    for (Cluster &cluster : makeClusters(members)) {
+    QSet<QString> differing;
+    for (Cluster &cluster : makeClusters(members, kept)) {
         const ClusterPtr made = std::make_shared<const Cluster>(std::move(cluster));
         const ClusterPtr before = former.value(made->name);
         // Only clusters that differ count as changed, so that a new shape of one tree does not cause hundreds to be analysed again.
@@ -149,16 +194,18 @@ void FleetState::placeEverybody(Commit &commit)
             && before->otherMasters == made->otherMasters;
         m_clusters.insert(made->name, same ? before : made);
         if (!same)
-            commit.changedClusters.insert(made->name);
+            differing.insert(made->name);
     }
     for (auto it = former.cbegin(); it != former.cend(); ++it) {
         if (!m_clusters.contains(it.key()))
-            commit.changedClusters.insert(it.key());
+            differing.insert(it.key());
     }
-    commit.news = commit.changedClusters;
+    commit.changedClusters += differing;
+    commit.news += differing;
 }
 
-QList<Cluster> FleetState::makeClusters(const QHash<QString, QList<ServerPtr>> &members) const
+QList<Cluster> FleetState::makeClusters(const QHash<QString, QList<ServerPtr>> &members,
+                                        const QHash<QString, ClusterPtr> &kept) const
 {
     QHash<QString, QString> successors;
     for (auto it = m_marks.formerNames.cbegin(); it != m_marks.formerNames.cend(); ++it) {
@@ -168,9 +215,10 @@ QList<Cluster> FleetState::makeClusters(const QHash<QString, QList<ServerPtr>> &
     const QHash<QString, QString> holders = aliasHolders(members);
     QList<Cluster> clusters;
     for (auto it = members.cbegin(); it != members.cend(); ++it) {
-        const QString successor = it->size() == 1 ? successors.value(it.key()) : QString();
-        const QString holder = successors.contains(it.key()) ? QString() : aliasHolder(it.key(), it.value(), holders);
-        clusters << makeCluster(it.key(), it.value(), successor, holder);
+        const ClusterPtr unchanged = kept.value(it.key());
+        Cluster &cluster = clusters.emplace_back(unchanged ? *unchanged : makeCluster(it.key(), it.value()));
+        cluster.successorCluster = it->size() == 1 ? successors.value(it.key()) : QString();
+        cluster.aliasHolder = successors.contains(it.key()) ? QString() : aliasHolder(it.key(), it.value(), holders);
     }
     findOtherMasters(clusters);
     return clusters;
@@ -245,8 +293,7 @@ void FleetState::replaceChanged(Commit &commit)
     }
 }
 
-Cluster FleetState::makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor,
-                                const QString &holder) const
+Cluster FleetState::makeCluster(const QString &name, QList<ServerPtr> servers) const
 {
     std::sort(servers.begin(), servers.end(),
               [](const ServerPtr &a, const ServerPtr &b) { return a->key() < b->key(); });
@@ -262,8 +309,6 @@ Cluster FleetState::makeCluster(const QString &name, QList<ServerPtr> servers, c
         if (server->instance.belongsToGroup() && !server->instance.isReplica())
             cluster.outerNames << key;
     }
-    cluster.successorCluster = successor;
-    cluster.aliasHolder = holder;
     cluster.servers = std::move(servers);
     return cluster;
 }

@@ -47,12 +47,16 @@ public:
     Commit commit();
 
 private:
-    void placeEverybody(Commit &commit);
+    /// The clusters that m_reshaped can affect; nothing if that cannot be told from the trees alone.
+    std::optional<QSet<QString>> reshapedClusters() const;
+    /// Places `servers`, which are whole trees. The clusters in `kept` have all other servers, and keep their shape.
+    void place(const QHash<InstanceKey, ServerPtr> &servers, const QHash<QString, ClusterPtr> &kept, Commit &commit);
+    void placeClusters(const QSet<QString> &names, Commit &commit);
     void replaceChanged(Commit &commit);
-    QList<Cluster> makeClusters(const QHash<QString, QList<ServerPtr>> &members) const;
+    QList<Cluster> makeClusters(const QHash<QString, QList<ServerPtr>> &members,
+                                const QHash<QString, ClusterPtr> &kept) const;
     QString aliasOf(const QString &name, const QList<ServerPtr> &servers) const;
-    Cluster makeCluster(const QString &name, QList<ServerPtr> servers, const QString &successor,
-                        const QString &holder) const;
+    Cluster makeCluster(const QString &name, QList<ServerPtr> servers) const;
     QHash<QString, QString> aliasHolders(const QHash<QString, QList<ServerPtr>> &members) const;
     QString aliasHolder(const QString &name, const QList<ServerPtr> &servers,
                         const QHash<QString, QString> &holders) const;
@@ -65,8 +69,9 @@ private:
     QHash<QString, ClusterPtr> m_clusters;
     FleetMarks m_marks;
     QSet<InstanceKey> m_changed;
-    QSet<InstanceKey> m_news; ///< those of m_changed that are news
-    bool m_allDirty = false;  ///< the shape of some tree may have changed
+    QSet<InstanceKey> m_news;     ///< those of m_changed that are news
+    QSet<InstanceKey> m_reshaped; ///< those of m_changed that may change the shape of their tree
+    bool m_allDirty = false;      ///< any tree may have changed
     quint64 m_version = 0;
 };
 

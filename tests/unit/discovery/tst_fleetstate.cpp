@@ -4,6 +4,8 @@
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 
+#include <QRandomGenerator>
+
 using namespace baton;
 using namespace baton::test;
 
@@ -334,6 +336,53 @@ private Q_SLOTS:
                  "a server whose marks are as they were is not copied");
         fleet.state.setMarks(marks);
         QVERIFY(!fleet.state.dirty());
+    }
+
+    void placingSomeTreesEqualsPlacingAll()
+    {
+        constexpr int kServers = 12;
+        const auto name = [](int number) { return QStringLiteral("s%1").arg(number); };
+        const auto described = [](const FleetSnapshot &fleet) {
+            QStringList lines;
+            for (const ClusterPtr &cluster : fleet.clusters) {
+                QStringList words{cluster->name, cluster->alias, cluster->successorCluster, cluster->aliasHolder};
+                for (const OtherMaster &other : cluster->otherMasters)
+                    words << other.key.host << QString::number(other.isWritable);
+                for (const ServerPtr &server : cluster->servers)
+                    words << server->key().host << server->clusterName << server->ancestryUuid
+                          << QString::number(server->depth) << QString::number(server == fleet.find(server->key()));
+                lines << words.join(u' ');
+            }
+            lines.sort();
+            return lines;
+        };
+        QRandomGenerator random(45);
+        FleetMarks marks;
+        marks.clusterAlias.insert(QStringLiteral("s0:3306"), QStringLiteral("shop"));
+        marks.formerNames.insert(QStringLiteral("s0:3306"), {QStringLiteral("s1:3306")});
+        FleetState some, all;
+        some.setMarks(marks);
+        all.setMarks(marks);
+        FleetPtr previous = some.commit().fleet;
+        for (int step = 0; step < 2000; ++step) {
+            const int number = random.bounded(kServers), master = random.bounded(2 * kServers);
+            Server server = serverNamed(name(number), number + 1,
+                                        master <= kServers && master != number ? name(master) : QString());
+            server.instance.readOnly = random.bounded(2) == 0;
+            server.instance.suggestedClusterAlias = random.bounded(4) == 0 ? QStringLiteral("shop") : QString();
+            some.put(server, false);
+            all.put(server, false);
+            if (random.bounded(2) == 0)
+                continue;
+            all.put(serverNamed(QStringLiteral("new"), 99)); // a new server has all placed again
+            all.remove(keyOf(QStringLiteral("new")));
+            const FleetState::Commit commit = some.commit();
+            QCOMPARE(described(*commit.fleet), described(*all.commit().fleet));
+            for (const QString &cluster : commit.fleet->clusters.keys() + previous->clusters.keys())
+                QCOMPARE(commit.changedClusters.contains(cluster),
+                         commit.fleet->clusters.value(cluster) != previous->clusters.value(cluster));
+            previous = commit.fleet;
+        }
     }
 
     void oneNewTreeLeavesTheOthersAsTheyAre()
