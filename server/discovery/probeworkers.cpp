@@ -14,6 +14,7 @@ ProbeWorkers::ProbeWorkers(const Clock &clock, int mostThreads, Told told)
     , m_told(std::move(told))
     , m_pool(mostThreads - slowThreads(mostThreads), "probe")
     , m_slowPool(std::max(1, slowThreads(mostThreads)), "probe-slow")
+    , m_routinePool(mostThreads, "probe")
 {
 }
 
@@ -26,7 +27,7 @@ void ProbeWorkers::begin(int probes)
 void ProbeWorkers::ask(ProbeOrder order, Lane lane)
 {
     ++m_queued;
-    WorkerPool &pool = lane == Lane::Slow ? m_slowPool : m_pool;
+    WorkerPool &pool = lane == Lane::Slow ? m_slowPool : lane == Lane::Routine ? m_routinePool : m_pool;
     pool.post([this, order = std::move(order)]() mutable {
         begin(1);
         std::vector<ProbeDone> done;
@@ -39,7 +40,7 @@ void ProbeWorkers::ask(ProbeOrder order, Lane lane)
 void ProbeWorkers::askTogether(std::vector<ProbeOrder> orders)
 {
     m_queued += int(orders.size());
-    m_pool.post([this, orders = std::move(orders)]() mutable {
+    m_routinePool.post([this, orders = std::move(orders)]() mutable {
         begin(int(orders.size()));
         baton::askTogether(
             std::move(orders), m_clock,
@@ -49,13 +50,15 @@ void ProbeWorkers::askTogether(std::vector<ProbeOrder> orders)
             },
             [this](ProbeOrder order) {
                 --m_active;
-                ask(std::move(order));
+                const bool isConnected = order.channel->link->isOpen();
+                ask(std::move(order), isConnected ? Lane::Routine : Lane::Normal);
             });
     });
 }
 
 void ProbeWorkers::stop()
 {
+    m_routinePool.stop();
     m_pool.stop();
     m_slowPool.stop();
 }

@@ -17,7 +17,8 @@ public:
         DiagnosisTold diagnosis;
     };
     /// Servers that did not answer last time have a quarter of the threads: they may delay each other, but no others.
-    enum class Lane { Normal, Slow };
+    /// Routine probes over open connections have threads of their own, so that they stay on time when many servers hang at once.
+    enum class Lane { Normal, Slow, Routine };
 
     ProbeWorkers(const Clock &clock, int mostThreads, Told told);
 
@@ -43,6 +44,7 @@ private:
     std::atomic<int> m_queued{0};
     WorkerPool m_pool;
     WorkerPool m_slowPool;
+    WorkerPool m_routinePool;
 };
 
 } // namespace baton

@@ -46,7 +46,7 @@ private Q_SLOTS:
                                   answered.release(count);
                               },
                               [](const DiagnosisNote &) {}});
-        workers.ask(firstOrderFor(slow.key()));
+        workers.ask(firstOrderFor(slow.key()), ProbeWorkers::Lane::Routine);
         QVERIFY(slow.isAsked(20s));
         std::vector<ProbeOrder> others;
         others.push_back(firstOrderFor(second.key()));
@@ -60,6 +60,25 @@ private Q_SLOTS:
         QCOMPARE(queued, 2);
         QCOMPARE(workers.active(), 0);
         QCOMPARE(workers.queued(), 0);
+    }
+
+    void routineProbesDoNotWaitForServersThatHang()
+    {
+        FakeServer hanging(0), healthy;
+        const SystemClock clock;
+        std::counting_semaphore<> answered{0};
+        ProbeWorkers workers(
+            clock, 1, {[&](const std::vector<ProbeDone> &) { answered.release(); }, [](const DiagnosisNote &) {}});
+        std::vector<ProbeOrder> routine{firstOrderFor(healthy.key())};
+        QVERIFY(routine.front().channel->link->open());
+        workers.ask(firstOrderFor(hanging.key()));
+        QVERIFY(hanging.isAsked(20s));
+        workers.askTogether(std::move(routine));
+        const bool isAnswered = answered.try_acquire_for(20s);
+        const int active = workers.active();
+        hanging.goOn();
+        QVERIFY(isAnswered);
+        QCOMPARE(active, 1);
     }
 
     /// A quarter of the threads is for servers that do not answer, so three of four ask the others.
