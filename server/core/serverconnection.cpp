@@ -86,6 +86,7 @@ MYSQL *connectAs(MYSQL *mysql, const char *, const char *user, const char *passw
                                           database.isEmpty() ? nullptr : database.constData(), unsigned(login.port),
                                           bySocket ? host.constData() : nullptr, flags);
     t_hasLoggedIn = connected != nullptr;
+    mysql_options(mysql, MYSQL_OPT_CONNECT_ATTR_RESET, nullptr); // they are sent only at the login, and take 8 KB
     return connected;
 }
 

@@ -59,8 +59,9 @@ void KnownServers::record(Server server, bool urgent)
 
 void KnownServers::place(const InstanceKey &key, const InstanceKey &formerMaster, const InstanceKey &master)
 {
-    if (formerMaster != master)
-        m_replicasOf[formerMaster].remove(key);
+    if (formerMaster == master)
+        return;
+    detach(key, formerMaster);
     if (!master.isValid())
         return;
     QSet<InstanceKey> &replicas = m_replicasOf[master];
@@ -70,10 +71,17 @@ void KnownServers::place(const InstanceKey &key, const InstanceKey &formerMaster
         m_becameMaster(master);
 }
 
+void KnownServers::detach(const InstanceKey &key, const InstanceKey &master)
+{
+    const auto replicas = m_replicasOf.find(master);
+    if (replicas != m_replicasOf.end() && replicas->remove(key) && replicas->isEmpty())
+        m_replicasOf.erase(replicas);
+}
+
 void KnownServers::remove(const InstanceKey &key)
 {
     if (const ServerPtr server = m_state.find(key))
-        m_replicasOf[server->instance.replication.master].remove(key);
+        detach(key, server->instance.replication.master);
     m_state.remove(key);
     m_failing.remove(key);
 }
@@ -99,8 +107,8 @@ QSet<InstanceKey> KnownServers::concernedBy(const InstanceKey &master) const
 Urgency KnownServers::urgencyOf(const InstanceKey &key) const
 {
     Urgency urgency;
-    const auto replicas = m_replicasOf.constFind(key);
-    urgency.hasReplicas = replicas != m_replicasOf.cend() && !replicas->isEmpty();
+    urgency.hasReplicas = m_replicasOf.contains(key);
+    urgency.masters = m_replicasOf.size();
     const ServerPtr server = m_state.find(key);
     if (!server)
         return urgency;
@@ -110,7 +118,7 @@ Urgency KnownServers::urgencyOf(const InstanceKey &key) const
     urgency.demoted = isLostInRecovery(server->marks);
     if (urgency.hasReplicas && urgency.failing)
         urgency.troubleSince = failing(server);
-    const ServerPtr master = m_state.find(server->instance.replication.master);
+    const ServerPtr master = m_failing.isEmpty() ? nullptr : m_state.find(server->instance.replication.master);
     if (master && failing(master) != kNever)
         urgency.troubleSince = std::max(urgency.troubleSince, failing(master));
     return urgency;
@@ -120,8 +128,7 @@ void KnownServers::countCrowd()
 {
     m_crowd = 0;
     for (const InstanceKey &key : m_failing) {
-        const auto replicas = m_replicasOf.constFind(key);
-        if (replicas != m_replicasOf.cend() && !replicas->isEmpty())
+        if (const auto replicas = m_replicasOf.constFind(key); replicas != m_replicasOf.cend())
             m_crowd += 1 + replicas->size();
     }
 }

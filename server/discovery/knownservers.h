@@ -54,6 +54,7 @@ public:
 
 private:
     void place(const InstanceKey &key, const InstanceKey &formerMaster, const InstanceKey &master);
+    void detach(const InstanceKey &key, const InstanceKey &master);
 
     const Clock &m_clock;
     const std::function<void(const InstanceKey &)> m_becameMaster;
@@ -61,8 +62,8 @@ private:
     FleetMarks m_marks;
     FleetPtr m_published;
     PublishingPace m_publishing;
-    QHash<InstanceKey, QSet<InstanceKey>> m_replicasOf;
-    QSet<InstanceKey> m_failing; ///< servers that do not answer
+    QHash<InstanceKey, QSet<InstanceKey>> m_replicasOf; ///< no set is empty
+    QSet<InstanceKey> m_failing;                        ///< servers that do not answer
     qsizetype m_crowd = 0;
 };
 

@@ -17,11 +17,12 @@ static Duration pauseInTrouble(Duration trouble, const PaceOptions &options)
 
 Duration pauseBetween(const Urgency &urgency, const PaceOptions &options, Mono now)
 {
-    constexpr Duration kShare = 1ms; // of a server in trouble
+    constexpr Duration kShare = 1ms; // of a server in trouble, and of a master
     if (urgency.troubleSince != kNever)
         return std::max<Duration>(pauseInTrouble(now - urgency.troubleSince, options), urgency.crowd * kShare);
     if (urgency.hasReplicas || urgency.demoted)
-        return std::min(options.poll, options.masterPoll);
+        return std::min(options.poll,
+                        std::clamp<Duration>(urgency.masters * kShare, options.masterPoll, 2 * options.masterPoll));
     return urgency.failing ? 2 * options.poll : options.poll;
 }
 
@@ -87,7 +88,13 @@ Extent extentFor(const Urgency &urgency, const Server &known, Duration sinceWhol
     constexpr Duration kWhole = 250ms;
     const bool isInTheWay = urgency.troubleSince != kNever && known.observation.contact == Contact::Answered
         && known.instance.isReplica() && known.instance.replication.ioThread != ThreadState::Running;
-    return isInTheWay && sinceWhole < kWhole ? Extent::Links : Extent::Whole;
+    if (isInTheWay && sinceWhole < kWhole)
+        return Extent::Links;
+    constexpr qsizetype kFewMasters = 100;
+    const Duration listInterval = std::min<Duration>(urgency.masters * 5ms, 4s);
+    const bool isSteadyMaster = urgency.hasReplicas && urgency.troubleSince == kNever && !urgency.demoted;
+    return isSteadyMaster && urgency.masters > kFewMasters && sinceWhole < listInterval ? Extent::Witness
+                                                                                        : Extent::Whole;
 }
 
 QList<InstanceKey> neighbours(const Instance &instance, const DiscoveryFilters &filters)

@@ -12,7 +12,7 @@ namespace baton {
 /// How often servers are asked and how long an answer may take.
 struct PaceOptions {
     Duration poll = 5s;              ///< InstancePollSeconds
-    Duration masterPoll = 500ms;     ///< masters and intermediate masters are asked at least this often
+    Duration masterPoll = 500ms;     ///< masters and intermediate masters are asked this often, see pauseBetween()
     Duration masterDeadline = 700ms; ///< a master's answer is overdue after this
     Duration leafDeadline = 3s;
 };
@@ -26,12 +26,14 @@ struct Urgency {
     bool demoted = false; ///< lost in a recovery: it must be met, and fenced, soon after it returns
     /// How many servers are in trouble now, in the whole fleet: failing masters and their replicas.
     qsizetype crowd = 0;
+    qsizetype masters = 0; ///< servers with replicas, in the whole fleet
 };
 
 /// The pause before the next probe: counted from the end of the last one while something is wrong, otherwise from its question. A master in
 /// trouble and its replicas are asked every 20 ms for the first half second, then less and less often, and all together at most a thousand
 /// times a second: a master with hundreds of replicas that is slow because its machine is must not be buried in questions. A leaf that does
 /// not answer is left alone twice as long (slow lane).
+/// With 500 to 1,000 masters, their pause grows to twice the usual one.
 Duration pauseBetween(const Urgency &urgency, const PaceOptions &options, Mono now);
 /// Makes a pause of a second or more up to 2 % longer or shorter, so that a thousand servers that were once asked together do not stay so.
 Duration jittered(Duration pause, size_t chance);
@@ -43,6 +45,8 @@ Duration firstPause(qsizetype index, qsizetype count, const PaceOptions &options
 Duration deadlineFor(const Urgency &urgency, const PaceOptions &options);
 /// How much a server is asked that was asked for everything so long ago. While a failover may depend on a replica it is asked every few
 /// milliseconds, and a whole answer takes its server more than one. A receiver that claims to run is judged by its heartbeats, too.
+/// Listing a master's replicas is the most expensive part of its probe. With more than 100 masters, each is asked for the list less often,
+/// but at least every 4 s.
 Extent extentFor(const Urgency &urgency, const Server &known, Duration sinceWhole);
 
 /// Whether a server has changed in a way that the analysis must see at once: contact, master, the state of its replication, read_only or

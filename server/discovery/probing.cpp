@@ -179,13 +179,14 @@ enum class Reading { Later, Now, Alone };
 /// and each further wait is costly (a limit of 50 bytes cost a quarter of a probe).
 static Reading readingOf(ProbeChannel &channel, Duration unread)
 {
+    int &usualSize = channel.usualSizes[channel.sentAhead];
     int size = 0; // none where the connection was closed
     const bool whole =
-        ::ioctl(channel.link->socket(), FIONREAD, &size) != 0 || size == 0 || 16 * size >= 15 * channel.usualSize;
+        ::ioctl(channel.link->socket(), FIONREAD, &size) != 0 || size == 0 || 16 * size >= 15 * usualSize;
     if (!whole && unread < 2 * kMoment)
         return Reading::Later;
     // What made answers longer may end, such as an error's text: then the usual size follows.
-    channel.usualSize = whole ? size : channel.usualSize * 7 / 8;
+    usualSize = whole ? size : usualSize * 7 / 8;
     return whole ? Reading::Now : Reading::Alone;
 }
 
@@ -215,8 +216,10 @@ static bool sendAhead(ProbeOrder &order, const Clock &clock)
     leaseLink(channel);
     takeLagAlong(order);
     const Mono asked = clock.now(); // before it is sent: an answer is as old as its question
-    if (takesSeveralRounds(channel.memory) || !channel.link->askAhead(composeScript(channel.memory).text))
+    const QString question = composeScript(channel.memory).text;
+    if (takesSeveralRounds(channel.memory) || !channel.link->askAhead(question))
         return false;
+    channel.sentAhead = question.size();
     order.asked = asked;
     setBegun(order, asked);
     return true;

@@ -10,6 +10,7 @@
 
 #include <atomic>
 #include <functional>
+#include <map>
 #include <vector>
 
 namespace baton {
@@ -20,7 +21,8 @@ struct ProbeChannel {
     /// The same session where it has a socket, else null. Needed to send ahead: for askTogether(), and for the lag query to go along.
     Link *const link;
     ProbeMemory memory;
-    int usualSize = 0;      ///< bytes of its answers, see askTogether()
+    std::map<qsizetype, int> usualSizes; ///< bytes of its answers by the length of the question, see askTogether()
+    qsizetype sentAhead = 0;             ///< the length of the last question of askTogether()
     quint64 unanswered = 0; ///< the server's session whose question was not answered and may still wait there; 0: none
     SpareLink spare;        ///< to a server with replicas
     ProbeChannel(ProbeNetwork &network, const InstanceKey &key, const LinkOptions &options,

@@ -192,6 +192,8 @@ void Watch::run()
         }
         checkDeadlines(now);
         m_servers.countCrowd();
+        if (m_servers.published()->version == 0) // the first logins look up their clusters
+            publish(now);
         dispatchDue(now);
         if (m_servers.isPublicationDue(now) || !m_settling.isEmpty())
             publish(m_clock.now());

@@ -39,12 +39,13 @@ bool Watch::mayAskWithOthers(const InstanceKey &key, const Entry &entry) const
         && urgency.troubleSince == kNever && !urgency.failing;
 }
 
-/// True for a server that did not answer last time, unless a failover may depend on it or a caller waits for its answer.
+/// True for a server that did not answer last time, unless a failover may depend on it or a caller waits for its answer. In a large
+/// outage, the unreachable replicas of unreachable masters wait there too: they would take all threads from other failovers.
 bool Watch::waitsInSlowLane(const InstanceKey &key, const Entry &entry) const
 {
     const Urgency urgency = m_servers.urgencyOf(key);
-    return urgency.failing && !urgency.hasReplicas && urgency.troubleSince == kNever && !urgency.demoted
-        && entry.answering.isEmpty();
+    const bool mayWait = urgency.troubleSince == kNever || urgency.crowd > m_options.mostWorkers / 2;
+    return urgency.failing && !urgency.hasReplicas && mayWait && !urgency.demoted && entry.answering.isEmpty();
 }
 
 /// Lends the server's connection to a worker, and starts the deadline.
@@ -54,8 +55,9 @@ ProbeOrder Watch::begin(const InstanceKey &key, Entry &entry, Mono now)
     if (std::exchange(entry.relink, false))
         giveChannel(key, entry);
     const ServerPtr known = m_servers.findOrStub(key);
-    const Duration sinceWhole = entry.waiting.isEmpty() ? now - entry.askedWhole : Duration::max();
-    entry.channel->memory.extent = extentFor(m_servers.urgencyOf(key), *known, sinceWhole);
+    const Urgency urgency = m_servers.urgencyOf(key);
+    const bool isRequested = !entry.waiting.isEmpty() || (entry.hurried && urgency.troubleSince == kNever);
+    entry.channel->memory.extent = extentFor(urgency, *known, isRequested ? Duration::max() : now - entry.askedWhole);
     if (entry.channel->memory.extent == Extent::Whole)
         entry.askedWhole = now;
     entry.inFlight = true;
@@ -64,7 +66,7 @@ ProbeOrder Watch::begin(const InstanceKey &key, Entry &entry, Mono now)
     entry.awaitsName = false;
     entry.lives = false;
     entry.sent = now;
-    setDeadline(key, entry, now + deadlineFor(m_servers.urgencyOf(key), m_options.pace));
+    setDeadline(key, entry, now + deadlineFor(urgency, m_options.pace));
     entry.answering.append(std::exchange(entry.waiting, {}));
     entry.begun->store(0);
     entry.isNeeded->store(false);
@@ -73,7 +75,7 @@ ProbeOrder Watch::begin(const InstanceKey &key, Entry &entry, Mono now)
     order.channel = std::exchange(entry.channel, nullptr);
     order.before = known;
     order.lossNoticed = entry.lossNoticed;
-    order.hasReplicas = m_servers.urgencyOf(key).hasReplicas;
+    order.hasReplicas = urgency.hasReplicas;
     order.begun = entry.begun;
     order.lag = lagQueryFor(key, entry);
     order.isNeeded = entry.isNeeded;
@@ -82,7 +84,7 @@ ProbeOrder Watch::begin(const InstanceKey &key, Entry &entry, Mono now)
 
 QString Watch::lagQueryFor(const InstanceKey &key, const Entry &entry) const
 {
-    const ServerPtr server = m_servers.find(key);
+    const ServerPtr server = m_lagQuery.isSet() ? m_servers.find(key) : nullptr;
     if (!server || entry.lagPlace.isApart() || !isLagWanted(*server, m_servers.urgencyOf(key), m_clock.now()))
         return {};
     return m_lagQuery.alongFor(server->instance.version);

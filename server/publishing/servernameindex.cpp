@@ -20,13 +20,14 @@ ServerNameIndex::ServerNameIndex(const FleetSnapshot &fleet, const QHash<QString
         m_servers.insert({known.host.toLower(), known.port}, fleet.keyOf(known));
     for (auto name = m_servers.cbegin(); name != m_servers.cend(); ++name) {
         if (name->isValid())
-            m_names[*name].insert(name.key());
+            m_names[*name].append(name.key());
     }
 }
 
 QSet<InstanceKey> ServerNameIndex::namesOf(const InstanceKey &server) const
 {
-    return m_names.value(serverOf(server), {InstanceKey{server.host.toLower(), server.port}});
+    const QList<InstanceKey> names = m_names.value(serverOf(server), {InstanceKey{server.host.toLower(), server.port}});
+    return {names.cbegin(), names.cend()};
 }
 
 void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) const

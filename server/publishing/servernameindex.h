@@ -26,7 +26,7 @@ public:
 
 private:
     QHash<InstanceKey, InstanceKey> m_servers;
-    QHash<InstanceKey, QSet<InstanceKey>> m_names;
+    QHash<InstanceKey, QList<InstanceKey>> m_names; ///< a QSet for each server would take 2 KB
     QSet<InstanceKey> m_probed;
 };
 

@@ -4,6 +4,7 @@
 #include "server/store/writebehind.h"
 
 #include "server/core/process.h"
+#include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/instancetable.h"
 
 namespace baton {
@@ -12,6 +13,18 @@ namespace {
 constexpr std::chrono::seconds kRetry(1); ///< between attempts while the backend refuses
 /// How long columns that do not move are trusted to be as they were written: a command may have written older ones since.
 constexpr std::chrono::minutes kTrusted(1);
+
+/// Whether a probe's result need not be written. Masters are probed twice a second. In a fleet of more than 1,000 servers, the row of
+/// a healthy server in which only positions have changed is written less often, but at least every 4 s.
+bool isStoredRecently(const Server &stored, const Server &newer, qsizetype fleetSize)
+{
+    constexpr qsizetype kSmallFleet = 1000;
+    const auto isHealthy = [](const Server &one) { return one.observation.valid() && !one.observation.partial; };
+    const Duration age = newer.observation.lastCheckedWall - stored.observation.lastCheckedWall;
+    return fleetSize > kSmallFleet && age > Duration::zero() && age < std::min<Duration>(fleetSize * 500us, 3500ms)
+        && isHealthy(stored) && isHealthy(newer) && stored.observation.origin == newer.observation.origin
+        && hasOnlyMoved(stored, newer);
+}
 
 } // namespace
 
@@ -107,6 +120,15 @@ QHash<InstanceKey, ServerPtr> WriteBehind::knownOf(const QHash<InstanceKey, Serv
     return known;
 }
 
+void WriteBehind::dropStoredRecently()
+{
+    m_pending.removeIf([this](const auto &pending) {
+        const auto stored = m_known.constFind(pending.key());
+        return stored != m_known.cend() && isStoredRecently(*stored->server, *pending.value(), m_known.size());
+    });
+    m_state.pending = size_t(m_pending.size());
+}
+
 bool WriteBehind::flush()
 {
     QHash<InstanceKey, ServerPtr> batch;
@@ -116,6 +138,7 @@ bool WriteBehind::flush()
     Metrics *metrics = nullptr;
     {
         const std::lock_guard lock(m_mutex);
+        dropStoredRecently();
         if (m_pending.isEmpty()) {
             if (m_metrics)
                 ++m_metrics->rounds.store;

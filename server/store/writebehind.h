@@ -66,6 +66,8 @@ private:
     using SteadyTime = std::chrono::steady_clock::time_point;
     void run();
     bool flush();
+    /// Holding the mutex.
+    void dropStoredRecently();
     /// What saveAll() has to know of the batch. Holding the mutex.
     QHash<InstanceKey, ServerPtr> knownOf(const QHash<InstanceKey, ServerPtr> &batch, SteadyTime now) const;
     void report(const Status &status, size_t rows);

@@ -432,6 +432,8 @@ Status Services::start()
         for (Server &server : known)
             server.observation = observationFromRecord(server.observation, clock.now(), clock.wall());
     }
+    // The first logins need the aliases, to find each cluster's account. A failure is logged below.
+    (void)backendSync.readDecisions();
     watch.start(known);
     if (raft)
         BATON_CHECK(raft->start());

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """./dev bench scale: one Baton with thousands of simulated servers in clusters of ten, and a real cluster among them.
 
-For each size: discovery from the masters, a restart, steady probing, failovers of the real cluster, and a tenth of the clusters
-falling silent. Size 0 has only the real cluster.
+For each size: discovery from the masters, a restart, steady probing, console and web page, failovers of the real cluster, and a tenth
+of the clusters falling silent. Size 0 has only the real cluster.
 """
 
 import contextlib
@@ -16,12 +16,15 @@ from sandbox import CannotBeHad, Sandbox, SandboxError
 
 from ._report import load, machine, numbers, parsed, parser, percentile, processor_seconds, resident_megabytes, table, tell
 from ._simulator import POLL, Simulator
+from ._viewers import console_seconds, web_seconds
 
 NAME = "bench-scale"
 PATIENCE = 300
 ROWS = {"discovered": "first start until all are probed, s", "restarted": "restart until all are probed, s (30)",
         "interval": "interval between probes, p99, s (5.25)", "cores": "Baton's CPU, cores (1)", "simulator": "the simulator's CPU, cores",
-        "memory": "resident memory, MB (600)", "snapshot": "the feed's snapshot arrives, s (3)",
+        "memory": "resident memory, MB (600)", "console": "console starts and lists the clusters, s (3)",
+        "console_cluster": "console opens a cluster, s", "web": "web page lists the clusters, s (3)",
+        "web_cluster": "web page opens a cluster, s",
         "failover": "real master killed, median, ms (1.5 x size 0)", "silent": "interval beside the silent servers, p99, s (5.25)"}
 
 
@@ -33,8 +36,8 @@ def seconds_until_probed(baton, simulator, size):
     return time.monotonic() - began
 
 
-def steady_state(baton, simulator, seconds):
-    time.sleep(2 * POLL)  # the first rounds are not the steady state
+def steady_state(baton, simulator, size, seconds):
+    time.sleep(max(2 * POLL, size / 80))  # after a start, Baton reads each server's settings and privileges
     simulator.ask("take_intervals")
     began, used = time.monotonic(), [processor_seconds(pid) for pid in (baton.pid, simulator.process.pid)]
     time.sleep(seconds)
@@ -43,15 +46,9 @@ def steady_state(baton, simulator, seconds):
             "simulator": (processor_seconds(simulator.process.pid) - used[1]) / took, "memory": resident_megabytes(baton.pid)}
 
 
-def snapshot_seconds(baton):
-    began = time.monotonic()
-    with baton.feed() as feed:
-        arrived = feed.wait(lambda message: "node" in message, 60)
-        return time.monotonic() - began if arrived else float("nan")
-
-
-def failover_milliseconds(baton, options):
-    with Sandbox.up(f"{NAME}-real", baton=options.baton, replace=True) as real:
+def failover_milliseconds(baton, options, run):
+    """Each run has other ports: Baton would fence a server that has the address of an old master."""
+    with Sandbox.up(f"{NAME}-real", baton=options.baton, base_port=25001 + 20 * run, replace=True) as real:
         baton.discover(real.master.address)
         baton.wait_discovered(real.master.address, len(real.nodes), PATIENCE)
         with real.writer(rate=100) as writer:
@@ -74,9 +71,10 @@ def measure(models, size, options, figures):
             baton.wait_stored()
             baton.stop()
             figures["restarted"] = seconds_until_probed(baton, simulator, size)
-            figures |= steady_state(baton, simulator, options.seconds if size else 1)
-            figures["snapshot"] = snapshot_seconds(baton)
-            figures["failover"] = statistics.median(failover_milliseconds(baton, options) for _ in range(options.n))
+            figures |= steady_state(baton, simulator, size, options.seconds if size else 1)
+            if size:
+                figures |= console_seconds(baton, simulator.masters) | web_seconds(baton, simulator.masters)
+            figures["failover"] = statistics.median(failover_milliseconds(baton, options, run) for run in range(options.n))
             simulator.ask("silence")
             simulator.ask("take_intervals")
             time.sleep(options.seconds if size else 0)

@@ -65,6 +65,8 @@ public:
     /// Reads decisions at once instead of at the next tick, drops the servers that were forgotten, and returns
     /// when the fleet shows it; after two seconds in any case. Any thread but the store's and the watch's.
     Status catchUp(const QList<InstanceKey> &forgotten);
+    /// Passes the stored decisions to the watch, without waiting for it. Any thread.
+    Status readDecisions();
     /// From the next tick on. Any thread.
     void reconfigure(const BackendSyncRules &rules);
 
@@ -73,7 +75,6 @@ private:
     Status show();
     Status resumeLeft();
     bool leads() const;
-    Status readDecisions();
     Status followLost(bool leads);
     Status followKeys();
     void conclude(const Status &status);

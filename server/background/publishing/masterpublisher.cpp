@@ -11,6 +11,7 @@ constexpr Duration kNewcomerWait = 3s;
 /// For a cluster without an alias, which may get one at the next poll.
 constexpr Duration kNamelessWait = 12s;
 constexpr Duration kAddressesEvery = 3s;
+constexpr Duration kAddressesPerServer = 1ms;
 /// A node delivers its own promotion for so long even if it does not lead: a failover goes on when the lease ends with the backend.
 constexpr Duration kPromotionIsNews = 10s;
 /// A node that has not read the entries for so long may have missed a change.
@@ -205,7 +206,8 @@ void MasterPublisher::readAddresses()
     const Result<QList<HostAddresses>> all = NameTable(m_parts.database).addresses();
     if (!all.ok())
         return;
-    m_addressesDue = m_parts.clock.now() + kAddressesEvery;
+    m_addressesDue = m_parts.clock.now()
+        + std::max<Duration>(kAddressesEvery, m_parts.fleet()->servers.size() * kAddressesPerServer);
     const std::lock_guard lock(m_mutex);
     m_addresses.clear();
     for (const HostAddresses &one : *all)

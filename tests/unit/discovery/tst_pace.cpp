@@ -88,6 +88,31 @@ private Q_SLOTS:
         QTEST(extentFor(urgency, server, std::chrono::milliseconds(sinceWholeMs)) == Extent::Whole, "isWhole");
     }
 
+    void manyMastersListTheirReplicasLessOften()
+    {
+        const Server master = ServerBuilder(QStringLiteral("m"), 1).server();
+        const auto extent = [&master](qsizetype masters, Duration sinceWhole, Mono troubleSince = kNever) {
+            return extentFor({.hasReplicas = true, .troubleSince = troubleSince, .masters = masters}, master,
+                             sinceWhole);
+        };
+        QCOMPARE(extent(100, 1ms), Extent::Whole);
+        QCOMPARE(extent(200, 500ms), Extent::Witness);
+        QCOMPARE(extent(200, 1s), Extent::Whole);
+        QCOMPARE(extent(5000, 3500ms), Extent::Witness);
+        QCOMPARE(extent(5000, 4s), Extent::Whole);
+        QCOMPARE(extent(5000, 1ms, at(1s)), Extent::Whole);
+    }
+
+    void manyMastersAreProbedAtLeastEverySecond()
+    {
+        const auto pause = [](qsizetype masters) {
+            return pauseBetween({.hasReplicas = true, .masters = masters}, {}, at(1s));
+        };
+        QCOMPARE(pause(500), 500ms);
+        QCOMPARE(pause(800), 800ms);
+        QCOMPARE(pause(5000), 1s);
+    }
+
     /// Orchestrator asks some suspicious servers more often. Baton asks all of these at least once a second anyway.
     void suspicionsAreFollowedAtLeastEverySecond()
     {

@@ -40,6 +40,7 @@ private Q_SLOTS:
     void stopWritesWhatIsPending();
     void theNewestValueOfEachServerIsWrittenOnce();
     void aTickWritesWithoutBeingAsked();
+    void aLargeFleetWritesMerePositionsLessOften();
     void aCallerMayWaitForTheWrite();
     void aRoundCountsOnlyIfEverythingIsStored();
     void aCallerWaitsNoLongerThanItWants();
@@ -73,6 +74,35 @@ void TstWriteBehind::theNewestValueOfEachServerIsWrittenOnce()
     QCOMPARE(writer.state().transactions, quint64(1));
     QCOMPARE(store.value(QStringLiteral("select last_seen from database_instance limit 1")),
              QStringLiteral("2026-03-01 12:01:39"));
+}
+
+void TstWriteBehind::aLargeFleetWritesMerePositionsLessOften()
+{
+    TempStore store;
+    WriteBehind writer(store.db(), 1h);
+    const auto rowsWritten = [&writer](const QList<ServerPtr> &servers) {
+        const quint64 before = writer.state().written;
+        writer.observe(servers);
+        return writer.awaitWritten(1min) ? int(writer.state().written - before) : -1;
+    };
+    const auto later = [](
+                           Duration by, const std::function<void(Server &)> &change = [](Server &) {}) {
+        Server server = *seen("db1", at(0) + by);
+        server.instance.uptimeSeconds = by / 1ms;
+        change(server);
+        return QList<ServerPtr>{std::make_shared<const Server>(server)};
+    };
+    QCOMPARE(rowsWritten(later(0ms)), 1);
+    QCOMPARE(rowsWritten(later(1ms)), 1);
+    QList<ServerPtr> others;
+    for (int i = 1; i < 2000; ++i)
+        others << seen(qPrintable(QStringLiteral("other%1").arg(i)), at(0));
+    QCOMPARE(rowsWritten(others), 1999);
+    QCOMPARE(rowsWritten(later(500ms)), 0);
+    QCOMPARE(rowsWritten(later(1001ms)), 1);
+    QCOMPARE(rowsWritten(later(1002ms, [](Server &one) { one.observation.contact = Contact::Hanging; })), 1);
+    QCOMPARE(rowsWritten(later(1003ms)), 1);
+    QCOMPARE(rowsWritten(later(1004ms, [](Server &one) { one.instance.readOnly = !one.instance.readOnly; })), 1);
 }
 
 void TstWriteBehind::aTickWritesWithoutBeingAsked()
