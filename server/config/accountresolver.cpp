@@ -28,8 +28,12 @@ bool namesServer(const ServerAccount &account, const InstanceKey &server)
 bool namesCluster(const ServerAccount &account, const Cluster &cluster)
 {
     const auto isNamed = [&account](const ServerPtr &member) { return namesServer(account, member->key()); };
+    const auto wasNamed = [&account](const QString &name) {
+        return namesServer(account, InstanceKey::parse(name).valueOr({}));
+    };
     return !account.cluster.isEmpty()
-        && (account.cluster == cluster.alias || std::any_of(cluster.servers.cbegin(), cluster.servers.cend(), isNamed));
+        && (account.cluster == cluster.alias || std::ranges::any_of(cluster.servers, isNamed)
+            || std::ranges::any_of(cluster.formerNames, wasNamed));
 }
 
 /// A server's own cluster and, after a failover, the one that it was part of. A server that Baton has never logged in to belongs to the

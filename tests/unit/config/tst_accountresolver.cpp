@@ -69,6 +69,7 @@ private Q_SLOTS:
         QCOMPARE(usersOf("stranger", entries, fleet), QString());
         QCOMPARE(usersOf("new", R"({"cluster": "unset", "host": "m", "user": "seed"})", fleet), u"seed"_s);
         QCOMPARE(usersOf("r", R"({"host": "m", "user": "single"})", fleet), QString());
+        QCOMPARE(usersOf("r", R"({"cluster": "unset", "host": "old", "user": "seed"})", fleet), u"seed"_s);
         FleetBuilder others;
         others.master(u"old"_s);
         others.replica(u"other"_s);
