@@ -19,7 +19,8 @@ Result<Seed> SeedTable::begin(const QString &target, const QString &source)
         seed.id = written.lastId;
         return Done{};
     });
-    BATON_CHECK(begun);
+    if (!begun.ok())
+        return begun.error();
     return seed;
 }
 
