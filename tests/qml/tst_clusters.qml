@@ -136,6 +136,30 @@ Item {
                 verify(list.currentItem.y + list.currentItem.height <= list.contentY + list.height)
                 Session.disconnectNow()
             }
+            /// No cluster has a readiness yet, so the overview lists them all.
+            function test_manyClustersAreDrawnOnlyInView() {
+                Theme.move = 0
+                Bench.playMany(1, 1)
+                waitUntil(() => rows().length === 1)
+                const list = find("clusterList")
+                let drawnAtFirst = 0
+                const count = () => drawnAtFirst = rows().filter(item => item.inView).length
+                list.countChanged.connect(count)
+                Bench.playMany(400, 1)
+                waitUntil(() => list.count === 400)
+                list.countChanged.disconnect(count)
+                verify(drawnAtFirst > 0 && drawnAtFirst < 200, drawnAtFirst)
+                waitUntil(() => row("c020").inView)
+                list.choose(399)
+                waitUntil(() => row("c400").inView && !row("c020").inView)
+
+                Navigation.cluster = ""
+                waitUntil(() => find("unready:c001-00.many.example:3306") !== null)
+                verify(all(item => item.objectName.startsWith("unready:")).length < 50)
+                find("unready:c001-00.many.example:3306").ListView.view.positionViewAtEnd()
+                waitUntil(() => find("unready:c400-00.many.example:3306") !== null)
+                Session.disconnectNow()
+            }
             function test_searchJumps() {
                 openDemo()
                 keyClick(Qt.Key_K, Qt.ControlModifier)

@@ -66,7 +66,8 @@ Flickable {
                 width: bad ? list.width : list.tileWidth
                 selected: name === Navigation.cluster
                 focused: list.activeFocus
-                inView: y < list.contentY + 2 * list.height && y + height > list.contentY - list.height
+                // Every item has y = 0 until the Flow has placed it.
+                inView: (y > 0 || index < list.columns) && Math.abs(y - list.contentY) < 2 * list.height
                 onPicked: {
                     list.currentIndex = index
                     list.picked(this)

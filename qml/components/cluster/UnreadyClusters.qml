@@ -7,55 +7,54 @@ import Baton
 import Baton.Ui
 
 /// The clusters that would not survive the loss of their master now, each with the obstacle; a row leads to its cluster.
-Column {
+ListView {
     id: part
-
-    readonly property alias count: clusters.count
 
     signal gone
 
-    Repeater {
-        id: clusters
-        model: ClustersModel { unready: true }
-        delegate: AbstractButton {
-            id: row
-            required property string name
-            required property string alias
-            required property int obstacle
-            required property var readiness
+    height: Math.min(contentHeight, 440) // there may be thousands; only those in view are made
+    clip: true
+    interactive: contentHeight > height
+    model: ClustersModel { unready: true }
+    ScrollBar.vertical: VBar {}
+    delegate: AbstractButton {
+        id: row
+        required property string name
+        required property string alias
+        required property int obstacle
+        required property var readiness
 
-            objectName: "unready:" + name
-            width: part.width
-            padding: Theme.gap
-            activeFocusOnTab: true
-            text: Words.obstacle(obstacle)
-            Accessible.name: alias + ": " + text
-            Keys.onReturnPressed: clicked()
-            Keys.onEnterPressed: clicked()
-            onClicked: {
-                Navigation.openCluster(name)
-                part.gone()
-            }
-            background: Rectangle {
-                radius: Theme.unit
-                color: row.hovered ? Theme.color.selected : "transparent"
-                FocusRing { shown: row.activeFocus; margin: 0 }
-            }
-            contentItem: Item {
-                implicitHeight: words.implicitHeight
-                Icon { y: 2; name: "gate"; size: 14; weight: 1.8; color: Theme.color.warning }
-                Column {
-                    id: words
-                    x: 14 + Theme.gap
-                    width: parent.width - x
-                    BText { width: parent.width; text: row.text; wrapMode: Text.Wrap }
-                    BText {
-                        width: parent.width
-                        text: [row.alias].concat((row.readiness?.blockers ?? []).map(blocker => Phrases.blocker(blocker))).join(" · ")
-                        font.pixelSize: Theme.small
-                        color: Theme.color.muted
-                        wrapMode: Text.Wrap
-                    }
+        objectName: "unready:" + name
+        width: part.width
+        padding: Theme.gap
+        activeFocusOnTab: true
+        text: Words.obstacle(obstacle)
+        Accessible.name: alias + ": " + text
+        Keys.onReturnPressed: clicked()
+        Keys.onEnterPressed: clicked()
+        onClicked: {
+            Navigation.openCluster(name)
+            part.gone()
+        }
+        background: Rectangle {
+            radius: Theme.unit
+            color: row.hovered ? Theme.color.selected : "transparent"
+            FocusRing { shown: row.activeFocus; margin: 0 }
+        }
+        contentItem: Item {
+            implicitHeight: words.implicitHeight
+            Icon { y: 2; name: "gate"; size: 14; weight: 1.8; color: Theme.color.warning }
+            Column {
+                id: words
+                x: 14 + Theme.gap
+                width: parent.width - x
+                BText { width: parent.width; text: row.text; wrapMode: Text.Wrap }
+                BText {
+                    width: parent.width
+                    text: [row.alias].concat((row.readiness?.blockers ?? []).map(blocker => Phrases.blocker(blocker))).join(" · ")
+                    font.pixelSize: Theme.small
+                    color: Theme.color.muted
+                    wrapMode: Text.Wrap
                 }
             }
         }
