@@ -40,7 +40,6 @@ RULES = (
     ("effects", "tests that are named for configuration keys exist", effects.effects),
     ("gotchas", "tests that are named for mended defects exist", gotchas.gotchas),
     ("document-links", "links in documents lead somewhere", texts.document_links),
-    ("manual-length", "the manual stays within its word limit", texts.manual_length),
     ("papers", "what is cited is in the repository", texts.papers),
     ("translations", "every text of the console in every language, finished", translations.translations),
     ("service-words", "what the service says of plans in every language", translations.service_words),

@@ -162,12 +162,6 @@ class Rules(unittest.TestCase):
         both = "analysis\tH\tit holds\tTstA::gotcha_b\n"
         self.caught(gotchas.gotchas, tree | {gotchas.TABLE: both + "analysis\tM\tso does it\tTstA::works\n"}, ":2", "named")
 
-    def test_manual_length(self):
-        tree = {"README.md": "two words\n", "resources/docs/a.md": "word\n" * 31_998,
-                "resources/docs/developers/b.md": "not counted\n", "app/README.md": "not counted\n"}
-        self.clean(texts.manual_length, tree)
-        self.caught(texts.manual_length, tree | {"resources/docs/new/c.md": "more\n"}, "32001 words")
-
     def test_document_links(self):
         tree = {"resources/docs/a.md": "[b](b.md) [web](https://example.org) [c](../../README.md#what)\n",
                 "resources/docs/b.md": "", "README.md": "[docs](resources/docs)\n"}

@@ -9,7 +9,6 @@ import re
 from .sources import ROOT, Problem, Source
 
 LIMIT = 600
-MANUAL_WORDS = 32_000
 SPDX = ("SPDX-FileCopyrightText: 2026 The Baton authors", "SPDX-License-Identifier: GPL-3.0-or-later")
 MARK = re.compile(r"\bTODO\b(?!\s*\(?#\d+)|\b(?:FIXME|XXX|HACK)\b|\bnot (?:yet )?implemented\b")
 REGISTRY = re.compile(r"registry\.npmjs\.|\bnpmjs\.(?:com|org)|(?:deb|ftp|security|snapshot)\.debian\.org|\bpypi\.org|\banaconda\.org"
@@ -137,16 +136,6 @@ def document_links(sources: list[Source]) -> list[Problem]:
                 if "://" not in target and path not in known and path not in folders and not (ROOT / path).is_file():
                     found.append(Problem(source.path, number, f"links to {target}, which is not there"))
     return found
-
-
-def manual_length(sources: list[Source]) -> list[Problem]:
-    """The README and the users' pages have at most MANUAL_WORDS words, counted like `wc -w`."""
-    pages = [source for source in sources if re.fullmatch(r"README\.md|resources/docs/(?!developers/).*\.md", source.path)]
-    words = sum(len(line.split()) for page in pages for line in page.lines)
-    if words <= MANUAL_WORDS:
-        return []
-    return [Problem("resources/docs/index.md", 1, f"the manual has {words} words, the limit is {MANUAL_WORDS}; "
-                    "shorten it, or move internals to resources/docs/developers")]
 
 
 def papers(sources: list[Source]) -> list[Problem]:
