@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/service.h"
 
-#include "server/config/servertlscheck.h"
+#include "server/config/checks/servertlscheck.h"
 #include "server/core/log.h"
 #include "server/core/process.h"
 #include "server/core/randomtoken.h"

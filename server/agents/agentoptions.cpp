@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/agents/agentoptions.h"
 
-#include "server/config/listenercheck.h"
+#include "server/config/checks/listenercheck.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 #include "server/api/listenertls.h"
 
 #include "server/api/edge/httpedge.h"
-#include "server/config/listenercheck.h"
+#include "server/config/checks/listenercheck.h"
 #include "server/core/log.h"
 
 #include <QDateTime>

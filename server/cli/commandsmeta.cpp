@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/command.h"
 #include "server/cli/frontdoor.h"
+#include "server/config/keys/settingsrows.h"
 #include "server/config/settings.h"
-#include "server/config/settingsrows.h"
 #include "server/store/schema/schema.h"
 
 namespace baton {

@@ -6,8 +6,8 @@
 #include "server/cli/doctorcommand.h"
 #include "server/cli/help.h"
 #include "server/cli/init/initcommand.h"
-#include "server/config/settingstext.h"
-#include "server/config/slowreading.h"
+#include "server/config/keys/settingstext.h"
+#include "server/config/reading/slowreading.h"
 #include "server/core/randomtoken.h"
 #include "server/mysql/grants.h"
 

@@ -3,35 +3,35 @@
 baton_add_library(baton_config
   SOURCES
     accountresolver.cpp
-    adjust.cpp
-    checkcompany.cpp
-    checkvalues.cpp
+    reading/adjust.cpp
+    checks/checkcompany.cpp
+    checks/checkvalues.cpp
     commonsettings.cpp
     credentials.cpp
-    effects.cpp
+    keys/effects.cpp
     fillpolicy.cpp
-    goexpressions.cpp
+    checks/goexpressions.cpp
     hostfilters.cpp
-    jsonreader.cpp
-    listenercheck.cpp
-    literals.cpp
+    reading/jsonreader.cpp
+    checks/listenercheck.cpp
+    reading/literals.cpp
     logrules.cpp
     proxysettings.cpp
-    readfile.cpp
+    reading/readfile.cpp
     reload.cpp
-    rowspeople.cpp
-    rowsrecovery.cpp
-    rowsservice.cpp
-    servertlscheck.cpp
+    keys/rowspeople.cpp
+    keys/rowsrecovery.cpp
+    keys/rowsservice.cpp
+    checks/servertlscheck.cpp
     settings.cpp
-    settingsrows.cpp
-    settingstext.cpp
-    shownvalue.cpp
-    slowreading.cpp
-    sqlitefile.cpp
-    textfile.cpp
-    valuerules.cpp
-    variables.cpp
+    keys/settingsrows.cpp
+    keys/settingstext.cpp
+    checks/shownvalue.cpp
+    reading/slowreading.cpp
+    reading/sqlitefile.cpp
+    reading/textfile.cpp
+    checks/valuerules.cpp
+    reading/variables.cpp
     webhooksettings.cpp
   LINK baton_model baton_core)
 foreach(feature RAFT ZOOKEEPER)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/config/accountresolver.h"
 
-#include "server/config/textfile.h"
+#include "server/config/reading/textfile.h"
 
 #include <QProcess>
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "server/config/credentials.h"
 
-#include "server/config/textfile.h"
+#include "server/config/reading/textfile.h"
 
 namespace baton {
 namespace {

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/config/draft.h"
 #include "server/config/logrules.h"
 #include "server/config/proxysettings.h"
+#include "server/config/reading/draft.h"
 
 #include <QRegularExpression>
 #include <algorithm>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/config/reload.h"
 
-#include "server/config/settingsrows.h"
+#include "server/config/keys/settingsrows.h"
 
 namespace baton {
 

@@ -3,9 +3,9 @@
 
 #include "server/config/settings.h"
 
-#include "server/config/draft.h"
-#include "server/config/valuerules.h"
-#include "server/config/variables.h"
+#include "server/config/checks/valuerules.h"
+#include "server/config/reading/draft.h"
+#include "server/config/reading/variables.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/config/webhooksettings.h"
 
-#include "server/config/shownvalue.h"
+#include "server/config/checks/shownvalue.h"
 #include "server/core/listenaddress.h"
 
 #include <QJsonObject>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/config/draft.h"
+#include "server/config/reading/draft.h"
 
 #include <QUrl>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/wiring/configurationreader.h"
 
-#include "server/config/servertlscheck.h"
+#include "server/config/checks/servertlscheck.h"
 #include "server/wiring/options.h"
 
 #include <QDateTime>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/config/listenercheck.h"
+#include "server/config/checks/listenercheck.h"
 #include "server/core/wakeup.h"
 
 #include <QTimer>

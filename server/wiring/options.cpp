@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/wiring/options.h"
 
+#include "server/config/checks/listenercheck.h"
+#include "server/config/checks/servertlscheck.h"
 #include "server/config/commonsettings.h"
-#include "server/config/listenercheck.h"
-#include "server/config/servertlscheck.h"
 #include "server/core/clock.h"
 #include "server/core/listenaddress.h"
 #include "server/discovery/oneserver.h"

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/jsonreader.h"
+#include "server/config/keys/settingsrows.h"
+#include "server/config/keys/settingstext.h"
+#include "server/config/reading/jsonreader.h"
 #include "server/config/settings.h"
-#include "server/config/settingsrows.h"
-#include "server/config/settingstext.h"
 #include "tests/fuzz/fuzz.h"
 
 #include <QJsonDocument>

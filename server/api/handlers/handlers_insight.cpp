@@ -3,7 +3,7 @@
 //
 // What the console shows besides the feed: the audit, the past of a topology, curves, sessions, binary logs and settings.
 #include "server/api/handlers/markhandling.h"
-#include "server/config/settingstext.h"
+#include "server/config/keys/settingstext.h"
 #include "server/ha/raftleadership.h"
 
 #include <QDateTime>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/init/configfiles.h"
 
-#include "server/config/textfile.h"
+#include "server/config/reading/textfile.h"
 
 #include <QDir>
 #include <QTemporaryFile>

@@ -3,7 +3,7 @@
 #include "server/cli/init/configtext.h"
 
 #include "model/text/printable.h"
-#include "server/config/jsonreader.h"
+#include "server/config/reading/jsonreader.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

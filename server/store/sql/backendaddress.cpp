@@ -3,7 +3,7 @@
 
 #include "server/store/sql/backendaddress.h"
 
-#include "server/config/servertlscheck.h"
+#include "server/config/checks/servertlscheck.h"
 
 namespace baton {
 

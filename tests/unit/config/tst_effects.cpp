@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/effects.h"
-#include "server/config/settingsrows.h"
-#include "server/config/settingstext.h"
+#include "server/config/keys/effects.h"
+#include "server/config/keys/settingsrows.h"
+#include "server/config/keys/settingstext.h"
 #include "tests/support/testmain.h"
 
 #include <QFile>

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "server/config/credentials.h"
-#include "server/config/jsonreader.h"
+#include "server/config/reading/jsonreader.h"
 #include "tests/support/testmain.h"
 
 #include <QStringEncoder>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/listenercheck.h"
-#include "server/config/settingstext.h"
+#include "server/config/checks/listenercheck.h"
+#include "server/config/keys/settingstext.h"
 #include "tests/support/certificates.h"
 #include "tests/support/testmain.h"
 

@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/config/effects.h"
+#include "server/config/keys/effects.h"
+#include "server/config/keys/settingsrows.h"
+#include "server/config/keys/settingstext.h"
 #include "server/config/settings.h"
-#include "server/config/settingsrows.h"
-#include "server/config/settingstext.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/config/configfiles.h"
 

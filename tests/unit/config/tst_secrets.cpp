@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/settingstext.h"
+#include "server/config/keys/settingstext.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/config/configfiles.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "server/config/keys/settingsrows.h"
 #include "server/config/settings.h"
-#include "server/config/settingsrows.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/config/configfiles.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/effects.h"
+#include "server/config/keys/effects.h"
 #include "server/wiring/options.h"
 #include "tests/support/testmain.h"
 

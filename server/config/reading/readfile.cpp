@@ -2,14 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 
 #include "server/config/accountresolver.h"
-#include "server/config/draft.h"
-#include "server/config/literals.h"
+#include "server/config/reading/draft.h"
+#include "server/config/reading/literals.h"
 
-#include "server/config/effects.h"
-#include "server/config/jsonreader.h"
-#include "server/config/settingsrows.h"
-#include "server/config/shownvalue.h"
-#include "server/config/textfile.h"
+#include "server/config/checks/shownvalue.h"
+#include "server/config/keys/effects.h"
+#include "server/config/keys/settingsrows.h"
+#include "server/config/reading/jsonreader.h"
+#include "server/config/reading/textfile.h"
 
 #include <QJsonObject>
 #include <QRegularExpression>

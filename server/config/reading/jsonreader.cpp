@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/config/jsonreader.h"
+#include "server/config/reading/jsonreader.h"
 
-#include "server/config/settingsrows.h"
-#include "server/config/shownvalue.h"
-#include "server/config/textfile.h"
+#include "server/config/checks/shownvalue.h"
+#include "server/config/keys/settingsrows.h"
+#include "server/config/reading/textfile.h"
 
 #include <QHash>
 #include <QRegularExpression>

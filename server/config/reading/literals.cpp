@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/literals.h"
+#include "server/config/reading/literals.h"
 
-#include "server/config/settingsrows.h"
+#include "server/config/keys/settingsrows.h"
 
 namespace baton {
 

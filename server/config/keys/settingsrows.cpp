@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/config/settingsrows.h"
+#include "server/config/keys/settingsrows.h"
 
 #include "model/text/nearestword.h"
 
-#include "server/config/rowlists.h"
+#include "server/config/keys/rowlists.h"
 
 #include <QHash>
 #include <QJsonArray>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/goexpressions.h"
+#include "server/config/checks/goexpressions.h"
 
-#include "server/config/shownvalue.h"
+#include "server/config/checks/shownvalue.h"
 
 #include <QRegularExpression>
 #include <array>

@@ -1,15 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
-#include "server/config/settingstext.h"
+#include "server/config/keys/settingstext.h"
 
-#include "server/config/draft.h"
-#include "server/config/effects.h"
-#include "server/config/servertlscheck.h"
+#include "server/config/checks/servertlscheck.h"
+#include "server/config/checks/shownvalue.h"
+#include "server/config/checks/valuerules.h"
+#include "server/config/keys/effects.h"
+#include "server/config/keys/settingsrows.h"
+#include "server/config/reading/draft.h"
 #include "server/config/settings.h"
-#include "server/config/settingsrows.h"
-#include "server/config/shownvalue.h"
-#include "server/config/valuerules.h"
 
 #include <QDateTime>
 #include <QFileInfo>

@@ -1,14 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "server/config/checks/goexpressions.h"
+#include "server/config/checks/shownvalue.h"
 #include "server/config/credentials.h"
-#include "server/config/draft.h"
-#include "server/config/goexpressions.h"
-#include "server/config/literals.h"
+#include "server/config/keys/settingsrows.h"
 #include "server/config/proxysettings.h"
-#include "server/config/settingsrows.h"
-#include "server/config/shownvalue.h"
-#include "server/config/sqlitefile.h"
+#include "server/config/reading/draft.h"
+#include "server/config/reading/literals.h"
+#include "server/config/reading/sqlitefile.h"
 #include "server/config/webhooksettings.h"
 #include "server/core/listenaddress.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/slowreading.h"
+#include "server/config/reading/slowreading.h"
 
 #include "server/config/settings.h"
 #include "server/core/log.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/draft.h"
-#include "server/config/literals.h"
-#include "server/config/shownvalue.h"
+#include "server/config/checks/shownvalue.h"
+#include "server/config/reading/draft.h"
+#include "server/config/reading/literals.h"
 
 #include <QFileInfo>
 #include <QHostAddress>

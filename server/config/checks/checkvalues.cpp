@@ -3,10 +3,10 @@
 #include "model/doctor/doctor.h"
 #include "model/topology/instancekey.h"
 
-#include "server/config/effects.h"
-#include "server/config/goexpressions.h"
-#include "server/config/shownvalue.h"
-#include "server/config/valuerules.h"
+#include "server/config/checks/goexpressions.h"
+#include "server/config/checks/shownvalue.h"
+#include "server/config/checks/valuerules.h"
+#include "server/config/keys/effects.h"
 #include "server/core/listenaddress.h"
 
 #include <QFileInfo>

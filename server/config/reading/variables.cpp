@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/config/variables.h"
+#include "server/config/reading/variables.h"
 
-#include "server/config/jsonreader.h"
-#include "server/config/settingsrows.h"
-#include "server/config/textfile.h"
+#include "server/config/keys/settingsrows.h"
+#include "server/config/reading/jsonreader.h"
+#include "server/config/reading/textfile.h"
 
 #include <QRegularExpression>
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/config/draft.h"
-#include "server/config/settingsrows.h"
+#include "server/config/keys/settingsrows.h"
+#include "server/config/reading/draft.h"
 
 namespace baton {
 
