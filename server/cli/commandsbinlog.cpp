@@ -5,7 +5,7 @@
 #include "model/planning/changes/rejoining.h"
 #include "server/cli/command.h"
 #include "server/cli/jsonoutput.h"
-#include "server/mysql/logsearch.h"
+#include "server/mysql/logs/logsearch.h"
 
 namespace baton {
 

@@ -5,8 +5,8 @@
 #include "server/config/logrules.h"
 #include "server/config/settings.h"
 #include "server/core/clock.h"
-#include "server/mysql/logorder.h"
-#include "server/mysql/logsearch.h"
+#include "server/mysql/logs/logorder.h"
+#include "server/mysql/logs/logsearch.h"
 #include "server/mysql/positionwait.h"
 
 namespace baton {

@@ -5,7 +5,7 @@
 #include "server/core/workerpool.h"
 #include "server/discovery/customqueries.h"
 #include "server/discovery/fleetlistener.h"
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 
 #include <functional>
 #include <mutex>

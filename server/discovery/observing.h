@@ -4,7 +4,7 @@
 
 #include "model/topology/fleet.h"
 #include "server/discovery/probediagnosis.h"
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 
 namespace baton {
 

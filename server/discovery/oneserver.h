@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/instancekey.h"
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 
 #include <QRegularExpression>
 

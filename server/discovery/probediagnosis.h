@@ -5,7 +5,7 @@
 #include "model/time.h"
 #include "server/core/clock.h"
 #include "server/discovery/probenetwork.h"
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 
 #include <functional>
 

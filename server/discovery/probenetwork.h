@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 
 namespace baton {
 

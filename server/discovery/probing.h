@@ -6,7 +6,7 @@
 #include "server/discovery/lagquery.h"
 #include "server/discovery/observing.h"
 #include "server/discovery/probediagnosis.h"
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 
 #include <atomic>
 #include <functional>

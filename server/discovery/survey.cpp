@@ -9,7 +9,7 @@
 #include "server/core/workerpool.h"
 #include "server/discovery/fleetstate.h"
 #include "server/discovery/observing.h"
-#include "server/mysql/configreader.h"
+#include "server/mysql/probe/configreader.h"
 #include "server/mysql/remedies.h"
 
 #include <algorithm>

@@ -6,7 +6,7 @@
 #include "server/discovery/electedprimary.h"
 #include "server/discovery/leftoverlink.h"
 #include "server/discovery/watch.h"
-#include "server/mysql/localfault.h"
+#include "server/mysql/connection/localfault.h"
 #include "server/mysql/servererror.h"
 
 namespace baton {

@@ -2,29 +2,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_library(baton_mysql
   SOURCES
-    binlogserver.cpp
-    configreader.cpp
+    probe/binlogserver.cpp
+    probe/configreader.cpp
     dialect.cpp
     dialectrows.cpp
-    errantlogs.cpp
+    logs/errantlogs.cpp
     grants.cpp
-    galerareader.cpp
-    groupreader.cpp
+    probe/galerareader.cpp
+    probe/groupreader.cpp
     heldrights.cpp
-    lastaddress.cpp link.cpp
+    connection/lastaddress.cpp connection/link.cpp
     linksettings.cpp
-    logcoverage.cpp
-    logorder.cpp
-    logreader.cpp
-    logsearch.cpp
-    localfault.cpp
-    waitingconnect.cpp
-    portprobe.cpp
+    logs/logcoverage.cpp
+    logs/logorder.cpp
+    logs/logreader.cpp
+    logs/logsearch.cpp
+    connection/localfault.cpp
+    connection/waitingconnect.cpp
+    connection/portprobe.cpp
     positionwait.cpp
-    probereader.cpp
-    probescript.cpp
+    probe/probereader.cpp
+    probe/probescript.cpp
     remedies.cpp
-    replicationreader.cpp
+    probe/replicationreader.cpp
     restartstatements.cpp
     resultset.cpp
     servererror.cpp

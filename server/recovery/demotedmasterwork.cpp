@@ -7,7 +7,7 @@
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 #include "server/mysql/dialect.h"
-#include "server/mysql/errantlogs.h"
+#include "server/mysql/logs/errantlogs.h"
 #include "server/recovery/recoverer.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/disabledevents.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
-#include "server/mysql/logcoverage.h"
+#include "server/mysql/logs/logcoverage.h"
 #include "server/steps/serverjobs.h"
 
 #include <QSet>

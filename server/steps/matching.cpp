@@ -3,8 +3,8 @@
 #include "server/steps/matching.h"
 
 #include "model/gtid/transactions.h"
-#include "server/mysql/logorder.h"
-#include "server/mysql/logsearch.h"
+#include "server/mysql/logs/logorder.h"
+#include "server/mysql/logs/logsearch.h"
 #include "server/steps/draining.h"
 #include "server/steps/waitingsteps.h"
 

@@ -4,7 +4,7 @@
 
 #include "server/core/workerpool.h"
 #include "server/discovery/observing.h"
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 
 #include <QHash>
 #include <atomic>

@@ -4,8 +4,8 @@
 
 #include "model/gtid/gtidset.h"
 #include "server/config/logrules.h"
-#include "server/mysql/errantlogs.h"
-#include "server/mysql/logsearch.h"
+#include "server/mysql/logs/errantlogs.h"
+#include "server/mysql/logs/logsearch.h"
 
 #include <QNetworkProxy>
 #include <QTcpSocket>

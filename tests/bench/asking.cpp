@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/link.h"
-#include "server/mysql/probescript.h"
+#include "server/mysql/connection/link.h"
+#include "server/mysql/probe/probescript.h"
 #include "tests/bench/bench.h"
 
 #include <QTextStream>

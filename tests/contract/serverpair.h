@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "server/mysql/connection/link.h"
 #include "server/mysql/dialect.h"
-#include "server/mysql/link.h"
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 #include "tests/support/memoryfleet.h"
 
 #include <QJsonObject>

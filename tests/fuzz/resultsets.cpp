@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/instancejson.h"
-#include "server/mysql/logreader.h"
-#include "server/mysql/probescript.h"
+#include "server/mysql/logs/logreader.h"
+#include "server/mysql/probe/probescript.h"
 #include "tests/fuzz/fuzz.h"
 #include "tests/support/scriptedsession.h"
 

@@ -3,7 +3,7 @@
 #include "server/background/checks/checkups.h"
 
 #include "model/topology/fedmasters.h"
-#include "server/mysql/configreader.h"
+#include "server/mysql/probe/configreader.h"
 
 namespace baton {
 

@@ -4,7 +4,7 @@
 
 #include "server/mysql/dialect.h"
 #include "server/mysql/heldrights.h"
-#include "server/mysql/logorder.h"
+#include "server/mysql/logs/logorder.h"
 #include "server/mysql/servererror.h"
 #include "server/recovery/hooktrial.h"
 #include "server/steps/clientsessions.h"

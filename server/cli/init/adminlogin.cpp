@@ -4,7 +4,7 @@
 
 #include "server/cli/init/clustersearch.h"
 #include "server/config/settings.h"
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 #include "server/mysql/remedies.h"
 #include "server/mysql/servererror.h"
 

@@ -6,7 +6,7 @@
 #include "server/config/settings.h"
 #include "server/core/clock.h"
 #include "server/core/log.h"
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 #include "tests/support/testmain.h"
 
 #include <QTemporaryDir>

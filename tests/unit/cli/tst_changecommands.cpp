@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/json/jsontext.h"
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 #include "tests/support/memoryfleet.h"
 #include "tests/unit/cli/commandtest.h"
 

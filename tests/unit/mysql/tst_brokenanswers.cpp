@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testmain.h"
 

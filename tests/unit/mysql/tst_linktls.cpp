@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/link.h"
-#include "server/mysql/localfault.h"
+#include "server/mysql/connection/link.h"
+#include "server/mysql/connection/localfault.h"
 #include "tests/support/certificates.h"
 #include "tests/support/fakeserver.h"
 #include "tests/support/testmain.h"

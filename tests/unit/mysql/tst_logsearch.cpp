@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/logsearch.h"
+#include "server/mysql/logs/logsearch.h"
 #include "server/mysql/positionwait.h"
 #include "tests/support/handclock.h"
 #include "tests/support/loggedsession.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/mysql/probeanswers.h"
 

@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 
 #include "server/config/accountresolver.h"
-#include "server/mysql/localfault.h"
-#include "server/mysql/portprobe.h"
+#include "server/mysql/connection/localfault.h"
+#include "server/mysql/connection/portprobe.h"
+#include "server/mysql/connection/waitingconnect.h"
 #include "server/mysql/remedies.h"
 #include "server/mysql/servererror.h"
-#include "server/mysql/waitingconnect.h"
 
 #include <errmsg.h>
 #include <fcntl.h>

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/identity.h"
 #include "server/mysql/dialect.h"
-#include "server/mysql/galerareader.h"
-#include "server/mysql/groupreader.h"
-#include "server/mysql/probescript.h"
-#include "server/mysql/replicationreader.h"
+#include "server/mysql/probe/galerareader.h"
+#include "server/mysql/probe/groupreader.h"
+#include "server/mysql/probe/probescript.h"
+#include "server/mysql/probe/replicationreader.h"
 
 namespace baton {
 

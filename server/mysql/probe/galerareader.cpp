@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/galerareader.h"
+#include "server/mysql/probe/galerareader.h"
 
 #include "model/gtid/mariadbgtid.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/groupreader.h"
+#include "server/mysql/probe/groupreader.h"
 
 #include <algorithm>
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 
 namespace baton {
 

@@ -5,7 +5,7 @@
 #include "model/binlog/logmatching.h"
 #include "model/gtid/gtidset.h"
 #include "model/topology/instance.h"
-#include "server/mysql/logreader.h"
+#include "server/mysql/logs/logreader.h"
 
 namespace baton {
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/waitingconnect.h"
+#include "server/mysql/connection/waitingconnect.h"
 
-#include "server/mysql/link.h"
+#include "server/mysql/connection/link.h"
 
 #include <mysql.h>
 #include <netinet/in.h>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/configreader.h"
+#include "server/mysql/probe/configreader.h"
 
 #include "server/mysql/dialect.h"
 #include "server/mysql/remedies.h"

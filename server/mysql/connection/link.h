@@ -8,8 +8,8 @@
 #include "server/core/serverconnection.h"
 #include "server/core/tlsexplainer.h"
 #include "server/core/tlsrequirements.h"
-#include "server/mysql/lastaddress.h"
-#include "server/mysql/probesession.h"
+#include "server/mysql/connection/lastaddress.h"
+#include "server/mysql/probe/probesession.h"
 
 #include <memory>
 #include <mutex>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/portprobe.h"
+#include "server/mysql/connection/portprobe.h"
 
 #include <cstring>
 #include <netdb.h>

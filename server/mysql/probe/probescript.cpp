@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/probescript.h"
+#include "server/mysql/probe/probescript.h"
 
 #include "server/core/log.h"
-#include "server/mysql/binlogserver.h"
 #include "server/mysql/dialect.h"
-#include "server/mysql/groupreader.h"
+#include "server/mysql/probe/binlogserver.h"
+#include "server/mysql/probe/groupreader.h"
 #include "server/mysql/remedies.h"
 #include "server/mysql/servererror.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/mysql/binlogserver.h"
+#include "server/mysql/probe/binlogserver.h"
 
-#include "server/mysql/replicationreader.h"
+#include "server/mysql/probe/replicationreader.h"
 #include "server/mysql/servererror.h"
 
 namespace baton {
