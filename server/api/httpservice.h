@@ -12,9 +12,9 @@
 #include "server/api/feed/feedhub.h"
 #include "server/core/metrics.h"
 #include "server/core/tlsfiles.h"
-#include "server/usecases/curves.h"
+#include "server/usecases/history/curves.h"
+#include "server/usecases/history/records.h"
 #include "server/usecases/ports.h"
-#include "server/usecases/records.h"
 #include "server/usecases/serverquestions.h"
 
 #include <QHostAddress>

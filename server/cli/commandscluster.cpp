@@ -10,7 +10,7 @@
 #include "server/config/settings.h"
 #include "server/store/tables/topologyhistory.h"
 #include "server/usecases/clusters.h"
-#include "server/usecases/notedfindings.h"
+#include "server/usecases/explain/notedfindings.h"
 
 #include <algorithm>
 #include <tuple>

@@ -9,12 +9,12 @@
 #include "server/cli/command.h"
 #include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
-#include "server/usecases/analysing.h"
+#include "server/usecases/explain/analysing.h"
+#include "server/usecases/explain/notedchecks.h"
+#include "server/usecases/explain/notedfindings.h"
+#include "server/usecases/explain/notedrehearsal.h"
+#include "server/usecases/history/records.h"
 #include "server/usecases/json/recordjson.h"
-#include "server/usecases/notedchecks.h"
-#include "server/usecases/notedfindings.h"
-#include "server/usecases/notedrehearsal.h"
-#include "server/usecases/records.h"
 
 namespace baton {
 

@@ -3,7 +3,7 @@
 #include "server/cli/command.h"
 #include "server/cli/jsonoutput.h"
 #include "server/store/tables/topologyhistory.h"
-#include "server/usecases/happenings.h"
+#include "server/usecases/history/happenings.h"
 #include "server/usecases/json/recordjson.h"
 
 namespace baton {

@@ -8,13 +8,13 @@
 #include "server/api/format/fleettext.h"
 #include "server/api/httpservice.h"
 #include "server/api/reply.h"
-#include "server/usecases/analysing.h"
 #include "server/usecases/changerequests.h"
 #include "server/usecases/clusters.h"
 #include "server/usecases/discovering.h"
+#include "server/usecases/explain/analysing.h"
+#include "server/usecases/history/recoveries.h"
 #include "server/usecases/instances.h"
 #include "server/usecases/marking.h"
-#include "server/usecases/recoveries.h"
 #include "server/usecases/recovering.h"
 
 namespace baton {

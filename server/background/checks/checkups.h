@@ -4,7 +4,7 @@
 
 #include "model/doctor/doctor.h"
 #include "server/background/checks/failovertrials.h"
-#include "server/usecases/notedchecks.h"
+#include "server/usecases/explain/notedchecks.h"
 
 namespace baton {
 

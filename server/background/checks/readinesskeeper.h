@@ -7,7 +7,7 @@
 #include "server/core/mailbox.h"
 #include "server/core/metrics.h"
 #include "server/store/recoveries/recoveryquestions.h"
-#include "server/usecases/notedrehearsal.h"
+#include "server/usecases/explain/notedrehearsal.h"
 
 #include <functional>
 #include <mutex>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/clock.h"
-#include "server/usecases/notedfindings.h"
+#include "server/usecases/explain/notedfindings.h"
 
 #include <functional>
 

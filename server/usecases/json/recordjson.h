@@ -3,9 +3,9 @@
 #pragma once
 
 #include "model/json/wire.h"
-#include "server/usecases/analysing.h"
+#include "server/usecases/explain/analysing.h"
+#include "server/usecases/history/records.h"
 #include "server/usecases/ports.h"
-#include "server/usecases/records.h"
 
 namespace baton {
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/fleetquestions.h"
-#include "server/usecases/analysing.h"
 #include "server/usecases/clusters.h"
+#include "server/usecases/explain/analysing.h"
 #include "server/usecases/instances.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/twins.h"

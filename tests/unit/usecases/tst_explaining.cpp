@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/analysing.h"
+#include "server/usecases/explain/analysing.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/twins.h"
 

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/tables/coordinatestable.h"
+#include "server/usecases/explain/notedfindings.h"
+#include "server/usecases/explain/notedrehearsal.h"
+#include "server/usecases/history/records.h"
+#include "server/usecases/history/storehistory.h"
 #include "server/usecases/measures.h"
-#include "server/usecases/notedfindings.h"
-#include "server/usecases/notedrehearsal.h"
-#include "server/usecases/records.h"
 #include "server/usecases/serverquestions.h"
-#include "server/usecases/storehistory.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"

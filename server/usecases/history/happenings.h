@@ -4,7 +4,7 @@
 
 #include "model/topology/fleet.h"
 #include "server/store/sql/database.h"
-#include "server/usecases/audittrail.h"
+#include "server/usecases/history/audittrail.h"
 
 namespace baton {
 

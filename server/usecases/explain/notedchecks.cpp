@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/notedchecks.h"
+#include "server/usecases/explain/notedchecks.h"
 
 #include "model/json/jsonwriter.h"
 #include "server/store/tables/keyvaluetable.h"

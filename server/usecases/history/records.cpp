@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/records.h"
+#include "server/usecases/history/records.h"
 
 #include "server/store/tables/coordinatestable.h"
 #include "server/store/tables/nametable.h"
-#include "server/usecases/replicationtrouble.h"
+#include "server/usecases/explain/replicationtrouble.h"
 
 namespace baton {
 

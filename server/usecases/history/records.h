@@ -5,9 +5,9 @@
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/store/tables/topologyhistory.h"
 #include "server/store/tables/topologytable.h"
-#include "server/usecases/audittrail.h"
-#include "server/usecases/explaining.h"
-#include "server/usecases/happenings.h"
+#include "server/usecases/explain/explaining.h"
+#include "server/usecases/history/audittrail.h"
+#include "server/usecases/history/happenings.h"
 
 namespace baton {
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/notedrehearsal.h"
+#include "server/usecases/explain/notedrehearsal.h"
 
 #include "server/store/tables/keyvaluetable.h"
 

@@ -1,12 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/explaining.h"
+#include "server/usecases/explain/explaining.h"
 
 #include "model/topology/fedmasters.h"
 #include "server/recovery/findingviews.h"
-#include "server/usecases/analysing.h"
-#include "server/usecases/notedfindings.h"
-#include "server/usecases/replicationtrouble.h"
+#include "server/usecases/explain/analysing.h"
+#include "server/usecases/explain/notedfindings.h"
+#include "server/usecases/explain/replicationtrouble.h"
 
 #include <algorithm>
 

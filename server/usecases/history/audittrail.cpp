@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/audittrail.h"
+#include "server/usecases/history/audittrail.h"
 
 #include "model/planning/failover/planners.h"
 #include "server/recovery/recoverer.h"

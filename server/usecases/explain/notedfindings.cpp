@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/notedfindings.h"
+#include "server/usecases/explain/notedfindings.h"
 
 #include "model/analysis/analyzer.h"
 #include "model/analysis/rules.h"

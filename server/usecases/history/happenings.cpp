@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/happenings.h"
+#include "server/usecases/history/happenings.h"
 
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoveryquestions.h"
 #include "server/store/tables/audittable.h"
-#include "server/usecases/explaining.h"
+#include "server/usecases/explain/explaining.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 #include "model/text/grouptext.h"
 #include "model/text/printable.h"
 #include "model/topology/multisource.h"
-#include "server/usecases/explaining.h"
+#include "server/usecases/explain/explaining.h"
 
 namespace baton {
 

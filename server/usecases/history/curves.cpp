@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/usecases/curves.h"
+#include "server/usecases/history/curves.h"
 
 #include <cmath>
 #include <map>
