@@ -3,7 +3,7 @@
 #include "server/cli/climarks.h"
 #include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
-#include "server/discovery/namelookup.h"
+#include "server/discovery/names/namelookup.h"
 #include "server/store/tables/nametable.h"
 
 #include <QNetworkProxy>

@@ -3,7 +3,7 @@
 #include "server/cli/storedfleet.h"
 
 #include "server/discovery/fleetstate.h"
-#include "server/discovery/observing.h"
+#include "server/discovery/probes/observing.h"
 #include "server/store/decisions/decisions.h"
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/nametable.h"

@@ -2,26 +2,26 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_library(baton_discovery
   SOURCES
-    connectionmonitor.cpp
-    customqueries.cpp
-    customqueryrunner.cpp
+    probes/connectionmonitor.cpp
+    queries/customqueries.cpp
+    queries/customqueryrunner.cpp
     discoveryhints.cpp
     electedprimary.cpp
     fleetstate.cpp
-    hostnameresolver.cpp
+    names/hostnameresolver.cpp
     knownservers.cpp
-    probediagnosis.cpp
-    lagquery.cpp
+    probes/probediagnosis.cpp
+    queries/lagquery.cpp
     leftoverlink.cpp
-    metadata.cpp
-    namelookup.cpp
-    observing.cpp
-    oneserver.cpp
-    pace.cpp
-    probenetwork.cpp
-    probeworkers.cpp
-    probing.cpp
-    servernames.cpp
+    queries/metadata.cpp
+    names/namelookup.cpp
+    probes/observing.cpp
+    names/oneserver.cpp
+    probes/pace.cpp
+    probes/probenetwork.cpp
+    probes/probeworkers.cpp
+    probes/probing.cpp
+    names/servernames.cpp
     survey.cpp
     watch.cpp
     watchanswers.cpp

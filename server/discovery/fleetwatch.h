@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
-#include "server/discovery/observing.h"
+#include "server/discovery/probes/observing.h"
 
 namespace baton {
 

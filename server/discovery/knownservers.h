@@ -4,7 +4,7 @@
 
 #include "server/core/clock.h"
 #include "server/discovery/fleetstate.h"
-#include "server/discovery/pace.h"
+#include "server/discovery/probes/pace.h"
 
 #include <functional>
 

@@ -8,7 +8,7 @@
 #include "server/config/settings.h"
 #include "server/core/workerpool.h"
 #include "server/discovery/fleetstate.h"
-#include "server/discovery/observing.h"
+#include "server/discovery/probes/observing.h"
 #include "server/mysql/probe/configreader.h"
 #include "server/mysql/remedies.h"
 

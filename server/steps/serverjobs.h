@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/workerpool.h"
-#include "server/discovery/observing.h"
+#include "server/discovery/probes/observing.h"
 #include "server/mysql/connection/link.h"
 
 #include <QHash>

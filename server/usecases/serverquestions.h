@@ -5,7 +5,7 @@
 #include "model/binlog/logmatching.h"
 #include "model/topology/fleet.h"
 #include "server/core/mailbox.h"
-#include "server/discovery/hostnameresolver.h"
+#include "server/discovery/names/hostnameresolver.h"
 #include "server/mysql/session.h"
 #include "server/steps/clientsessions.h"
 

@@ -7,7 +7,7 @@
 #include "server/config/commonsettings.h"
 #include "server/core/clock.h"
 #include "server/core/listenaddress.h"
-#include "server/discovery/oneserver.h"
+#include "server/discovery/names/oneserver.h"
 #include "server/store/tables/instancecolumns.h"
 
 #include <QHostInfo>

@@ -35,7 +35,7 @@
 #include "server/core/metrics.h"
 #include "server/core/sharedclock.h"
 #include "server/discovery/discoveryhints.h"
-#include "server/discovery/oneserver.h"
+#include "server/discovery/names/oneserver.h"
 #include "server/ha/backendlease.h"
 #include "server/ha/raftleadership.h"
 #include "server/publishing/haproxyagent.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/discovery/probenetwork.h"
+#include "server/discovery/probes/probenetwork.h"
 #include "tests/support/memoryfleet.h"
 
 #include <atomic>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/mailbox.h"
-#include "server/discovery/hostnameresolver.h"
+#include "server/discovery/names/hostnameresolver.h"
 #include "server/discovery/watch.h"
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/tables/clusternametable.h"

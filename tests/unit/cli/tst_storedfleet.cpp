@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/storedfleet.h"
-#include "server/discovery/observing.h"
+#include "server/discovery/probes/observing.h"
 #include "server/store/decisions/decisions.h"
 #include "tests/support/testmain.h"
 

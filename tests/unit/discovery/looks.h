@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/discovery/observing.h"
+#include "server/discovery/probes/observing.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/scriptedsession.h"
 

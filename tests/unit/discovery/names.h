@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/discovery/hostnameresolver.h"
+#include "server/discovery/names/hostnameresolver.h"
 #include "tests/support/handclock.h"
 #include "tests/support/latch.h"
 

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/discovery/customqueries.h"
+#include "server/discovery/queries/customqueries.h"
 #include "tests/support/handclock.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/discovery/probing.h"
+#include "server/discovery/probes/probing.h"
 #include "tests/support/fakeserver.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"

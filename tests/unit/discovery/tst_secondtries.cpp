@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/discovery/oneserver.h"
-#include "server/discovery/probing.h"
+#include "server/discovery/names/oneserver.h"
+#include "server/discovery/probes/probing.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testmain.h"

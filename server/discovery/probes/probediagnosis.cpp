@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/discovery/probediagnosis.h"
+#include "server/discovery/probes/probediagnosis.h"
 
 #include "server/mysql/servererror.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/discovery/probenetwork.h"
+#include "server/discovery/probes/probenetwork.h"
 
-#include "server/discovery/connectionmonitor.h"
+#include "server/discovery/probes/connectionmonitor.h"
 
 namespace baton {
 

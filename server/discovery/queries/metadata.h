@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
-#include "server/discovery/customqueries.h"
+#include "server/discovery/queries/customqueries.h"
 
 #include <QRegularExpression>
 

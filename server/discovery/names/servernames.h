@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/discovery/hostnameresolver.h"
 #include "server/discovery/knownservers.h"
+#include "server/discovery/names/hostnameresolver.h"
 
 namespace baton {
 

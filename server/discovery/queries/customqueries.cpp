@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/discovery/customqueries.h"
+#include "server/discovery/queries/customqueries.h"
 
-#include "server/discovery/lagquery.h"
+#include "server/discovery/queries/lagquery.h"
 #include "server/mysql/dialect.h"
 #include "server/mysql/servererror.h"
 

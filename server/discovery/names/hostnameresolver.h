@@ -4,7 +4,7 @@
 
 #include "model/topology/instance.h"
 #include "server/core/workerpool.h"
-#include "server/discovery/namelookup.h"
+#include "server/discovery/names/namelookup.h"
 
 #include <QHash>
 #include <QMap>

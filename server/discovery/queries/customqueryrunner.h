@@ -3,8 +3,8 @@
 #pragma once
 
 #include "server/core/workerpool.h"
-#include "server/discovery/customqueries.h"
 #include "server/discovery/fleetlistener.h"
+#include "server/discovery/queries/customqueries.h"
 #include "server/mysql/connection/link.h"
 
 #include <functional>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/discovery/oneserver.h"
+#include "server/discovery/names/oneserver.h"
 
 #include "server/mysql/dialect.h"
 

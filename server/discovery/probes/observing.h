@@ -3,7 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
-#include "server/discovery/probediagnosis.h"
+#include "server/discovery/probes/probediagnosis.h"
 #include "server/mysql/probe/probescript.h"
 
 namespace baton {

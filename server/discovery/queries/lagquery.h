@@ -4,7 +4,7 @@
 
 #include "model/result.h"
 #include "model/topology/fleet.h"
-#include "server/discovery/pace.h"
+#include "server/discovery/probes/pace.h"
 #include "server/mysql/dialect.h"
 
 namespace baton {

@@ -3,9 +3,9 @@
 #pragma once
 
 #include "server/core/clock.h"
-#include "server/discovery/lagquery.h"
-#include "server/discovery/observing.h"
-#include "server/discovery/probediagnosis.h"
+#include "server/discovery/probes/observing.h"
+#include "server/discovery/probes/probediagnosis.h"
+#include "server/discovery/queries/lagquery.h"
 #include "server/mysql/connection/link.h"
 
 #include <atomic>

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "server/core/workerpool.h"
-#include "server/discovery/probing.h"
+#include "server/discovery/probes/probing.h"
 
 namespace baton {
 

@@ -4,7 +4,7 @@
 
 #include "model/time.h"
 #include "server/core/clock.h"
-#include "server/discovery/probenetwork.h"
+#include "server/discovery/probes/probenetwork.h"
 #include "server/mysql/probe/probescript.h"
 
 #include <functional>
