@@ -127,20 +127,18 @@ QString harmless(const QString &value)
     return QString(value).replace(risky, QStringLiteral("_"));
 }
 
-enum class Waited { Ended, TooLong, BatonEnds };
-Waited waitFor(QProcess &process, std::chrono::milliseconds limit, const std::function<bool()> &isEnding)
+/// False if the process still runs when the command's limit has passed or it must stop.
+bool waitFor(QProcess &process, const HookCommand &command)
 {
     constexpr qint64 kLook = 500;
     QElapsedTimer timer;
     timer.start();
     while (true) {
-        const qint64 left = limit.count() - timer.elapsed();
+        const qint64 left = command.limit.count() - timer.elapsed();
         if (process.waitForFinished(int(std::clamp<qint64>(left, 0, kLook))) || process.state() == QProcess::NotRunning)
-            return Waited::Ended;
-        if (left <= 0)
-            return Waited::TooLong;
-        if (isEnding && isEnding())
-            return Waited::BatonEnds;
+            return true;
+        if (left <= 0 || command.mustStop())
+            return false;
     }
 }
 
@@ -172,15 +170,38 @@ Status startInBackground(QProcess &process, const QString &shell, const QStringL
     return Error{ErrorCode::Internal, QStringLiteral("cannot start %1").arg(shell), 0};
 }
 
-/// Notes the output of a hook that has ended by itself.
-Status resultOfHook(QProcess &process, const HookRunner::Note &note)
+Result<HookExit> runInChildProcess(const HookSettings &settings, const HookCommand &command)
 {
-    const QString output = QString::fromUtf8(process.readAll()).trimmed();
-    if (!output.isEmpty())
-        note(QStringLiteral("output: %1").arg(output.left(4000)));
-    if (process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
-        return Done{};
-    return Error{ErrorCode::Refused, QStringLiteral("exit code %1").arg(process.exitCode()), process.exitCode()};
+    QString text = command.text.trimmed();
+    const bool background = text.endsWith(u'&');
+    if (background)
+        text.chop(1);
+    QTemporaryFile file;
+    file.setAutoRemove(!background);
+    if (!file.open() || file.write(text.toUtf8()) < 0 || !file.flush())
+        return Error{ErrorCode::Internal,
+                     QStringLiteral("cannot write the hook's file %1: %2").arg(file.fileName(), file.errorString()), 0};
+    QProcess process;
+    prepareHook(process, command.environment, settings.hiddenVariables);
+    const QStringList script = QStringList{file.fileName()} + command.arguments;
+    if (background) {
+        BATON_CHECK(startInBackground(process, settings.shell, script));
+        return HookExit{0};
+    }
+    process.start(settings.shell, script);
+    if (!process.waitForStarted())
+        return Error{
+            ErrorCode::Internal,
+            QStringLiteral("cannot start %1: %2 (ProcessesShellCommand)").arg(settings.shell, process.errorString()),
+            0};
+    if (!waitFor(process, command)) {
+        ::kill(-pid_t(process.processId()), SIGKILL);
+        process.kill();
+        process.waitForFinished();
+        return HookExit{};
+    }
+    // After a crash, exitCode() is the number of the signal.
+    return HookExit{process.exitCode(), QString::fromUtf8(process.readAll())};
 }
 
 /// What the hooks of a list would be told in a failover of a cluster that does not exist.
@@ -315,7 +336,7 @@ int HookRunner::tryOut(const QString &list, const Note &note) const
     return failed;
 }
 
-Status HookRunner::runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note)
+Status HookRunner::runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note) const
 {
     note(QStringLiteral("%1: running: %2").arg(list, call.command));
     QElapsedTimer timer;
@@ -351,40 +372,22 @@ Plan withoutIdleHooks(Plan plan, const HookRunner &hooks)
     return plan;
 }
 
-Status HookRunner::runOne(const HookSettings &settings, const Call &call, const Note &note)
+Status HookRunner::runOne(const HookSettings &settings, const Call &call, const Note &note) const
 {
-    QString text = call.command.trimmed();
-    const bool background = text.endsWith(u'&');
-    if (background)
-        text.chop(1);
-    QTemporaryFile file;
-    file.setAutoRemove(!background);
-    if (!file.open() || file.write(text.toUtf8()) < 0 || !file.flush())
-        return Error{ErrorCode::Internal,
-                     QStringLiteral("cannot write the hook's file %1: %2").arg(file.fileName(), file.errorString()), 0};
-    QProcess process;
-    prepareHook(process, call.environment, settings.hiddenVariables);
-    const QStringList script = QStringList{file.fileName()} + call.arguments;
-    if (background)
-        return startInBackground(process, settings.shell, script);
-    process.start(settings.shell, script);
-    if (!process.waitForStarted())
-        return Error{
-            ErrorCode::Internal,
-            QStringLiteral("cannot start %1: %2 (ProcessesShellCommand)").arg(settings.shell, process.errorString()),
-            0};
-    const std::chrono::milliseconds limit = call.patience.limit.value_or(settings.timeout);
-    const Waited waited = waitFor(process, limit, call.patience.isEnding);
-    if (waited != Waited::Ended) {
-        ::kill(-pid_t(process.processId()), SIGKILL);
-        process.kill();
-        process.waitForFinished();
+    const auto mustStop = [&call] { return call.patience.isEnding && call.patience.isEnding(); };
+    const HookCommand command{call.command, call.environment, call.arguments,
+                              call.patience.limit.value_or(settings.timeout), mustStop};
+    BATON_TRY(exit, m_executor ? m_executor(command) : runInChildProcess(settings, command));
+    if (const QString output = exit.output.trimmed(); !output.isEmpty())
+        note(QStringLiteral("output: %1").arg(output.left(4000)));
+    if (!exit.code)
         return Error{ErrorCode::Timeout,
-                     waited == Waited::BatonEnds ? QStringLiteral("ended, because Baton is being stopped")
-                                                 : QStringLiteral("ended after %1").arg(toHumanText(limit)),
+                     mustStop() ? QStringLiteral("ended, because Baton is being stopped")
+                                : QStringLiteral("ended after %1").arg(toHumanText(command.limit)),
                      0};
-    }
-    return resultOfHook(process, note);
+    if (*exit.code != 0)
+        return Error{ErrorCode::Refused, QStringLiteral("exit code %1").arg(*exit.code), *exit.code};
+    return Done{};
 }
 
 } // namespace baton

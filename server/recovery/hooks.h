@@ -42,6 +42,23 @@ struct HookPatience {
     std::function<bool()> isEnding{};                 ///< true: what runs is ended; empty: never
 };
 
+/// One command of a list, with its placeholders replaced.
+struct HookCommand {
+    QString text;
+    QHash<QString, QString> environment;
+    QStringList arguments;
+    std::chrono::milliseconds limit;
+    std::function<bool()> mustStop; ///< never empty
+};
+
+struct HookExit {
+    std::optional<int> code; ///< nothing: it was killed, because its limit had passed or it had to stop
+    QString output{};
+};
+
+/// Runs a command until it exits, its limit has passed, or it must stop. An error means that it could not be started.
+using HookExecutor = std::function<Result<HookExit>(const HookCommand &)>;
+
 /// The environment variables of a hook, `ORC_…`; unlike those of placeholders, their values are not changed.
 QHash<QString, QString> hookEnvironment(const HookFacts &facts);
 /// The command with its placeholders replaced. In the values every character outside `[A-Za-z0-9 _.,:/@%+=-]` becomes `_`,
@@ -54,7 +71,10 @@ QString substitutePlaceholders(const QString &command, const HookFacts &facts);
 class HookRunner
 {
 public:
-    explicit HookRunner(HookSettings settings) : m_settings(std::make_shared<const HookSettings>(std::move(settings)))
+    /// Without an `executor`, each command is a child process.
+    explicit HookRunner(HookSettings settings, HookExecutor executor = {})
+        : m_settings(std::make_shared<const HookSettings>(std::move(settings)))
+        , m_executor(std::move(executor))
     {
     }
     /// For the lists that begin from now on. Any thread.
@@ -84,9 +104,10 @@ private:
         HookPatience patience{};
     };
     static Call callAfterTakeMaster(const QString &hook, const InstanceKey &successor, const InstanceKey &demoted);
-    static Status runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note);
-    static Status runOne(const HookSettings &settings, const Call &call, const Note &note);
+    Status runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note) const;
+    Status runOne(const HookSettings &settings, const Call &call, const Note &note) const;
     Published<HookSettings> m_settings;
+    const HookExecutor m_executor;
 };
 
 /// A line of a recovery's record for read-only users: `***` replaces the command line or output of a hook, which may hold secrets.
