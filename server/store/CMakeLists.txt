@@ -45,6 +45,7 @@ baton_add_library(baton_store
     recoveries/registration.cpp
     raft/replicatedstore.cpp
     tables/requesttable.cpp
+    recordexpiry.cpp
     retention.cpp
     sql/row.cpp
     schema/schema.cpp
@@ -57,6 +58,7 @@ baton_add_library(baton_store
     sql/sqltext.cpp
     raft/storecommands.cpp
     raft/storeimage.cpp
+    tablecopy.cpp
     tables/tagtable.cpp
     tables/tlstable.cpp
     tables/topologyhistory.cpp

@@ -4,11 +4,10 @@
 
 #include "server/store/recoveries/plantable.h"
 #include "server/store/schema/schema.h"
-#include "server/store/schema/schematables.h"
+#include "server/store/tablecopy.h"
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/maintenancetable.h"
 #include "server/store/tables/nodetable.h"
-#include "server/store/tables/pausetable.h"
 
 #include <QCryptographicHash>
 #include <QIODevice>
@@ -25,41 +24,14 @@ namespace {
 constexpr int kBackupFormat = 1;
 constexpr QStringView kServersTable = u"database_instance";
 
-/// Left out: leases, locks of plans, access tokens, raft's state, observations, and kv_store but for the failover pauses. That holds what
-/// Baton has concluded about the servers, such as the published masters, which may be wrong by the time of a restore.
 QStringList backupTables()
 {
-    return {kServersTable.toString(),
-            u"audit"_s,
-            u"baton_plan"_s,
-            u"baton_step"_s,
-            u"baton_topology"_s,
-            u"candidate_database_instance"_s,
-            u"cluster_alias"_s,
-            u"cluster_alias_override"_s,
-            u"cluster_domain_name"_s,
-            u"database_instance_analysis_changelog"_s,
-            u"database_instance_downtime"_s,
-            u"database_instance_maintenance"_s,
-            u"database_instance_pool"_s,
-            u"database_instance_tags"_s,
-            u"database_instance_topology_history"_s,
-            u"global_recovery_disable"_s,
-            u"host_attributes"_s,
-            u"hostname_unresolve"_s,
-            u"hostname_unresolve_history"_s,
-            u"kv_store"_s,
-            u"topology_failure_detection"_s,
-            u"topology_recovery"_s,
-            u"topology_recovery_steps"_s};
+    return QStringList{kServersTable.toString()} + tablesIn(Copy::Backup);
 }
 
-/// The WHERE clause for a table of which a backup has only some rows.
 QString backedUpRowsOf(const QString &table)
 {
-    if (table == u"kv_store")
-        return u" where store_key like '"_s + kPausesUnder.toString() + u"%'"_s;
-    return table == u"database_instance_maintenance" ? u" where "_s + kAskedFor : QString();
+    return table == u"database_instance_maintenance" ? table + u" where "_s + kAskedFor : rowsIn(Copy::Backup, table);
 }
 
 QByteArray backupLine(const QJsonDocument &json)
@@ -85,17 +57,12 @@ public:
     }
     Result<int> addTable(Database &database, const QString &table)
     {
-        BATON_TRY(known, columnsOf(database, table));
-        QStringList columns = table == kServersTable ? QStringList{u"hostname"_s, u"port"_s} : known.values();
-        columns.sort();
+        BATON_TRY(columns, copiedColumnsOf(database, table));
+        if (table == kServersTable)
+            columns = {u"hostname"_s, u"port"_s};
         add(QJsonDocument(QJsonObject{{u"table"_s, table}, {u"columns"_s, QJsonArray::fromStringList(columns)}}));
-        return database.read(u"select %1 from %2%3"_s.arg(columns.join(u','), table, backedUpRowsOf(table)), {},
-                             [&](const Row &row) {
-                                 QJsonArray values;
-                                 for (int column = 0; column < columns.size(); ++column)
-                                     values << (row.isNull(column) ? QJsonValue() : QJsonValue(row.text(column)));
-                                 add(QJsonDocument(values));
-                             });
+        return dumpRows(database, backedUpRowsOf(table), columns,
+                        [this](const QJsonArray &row) { add(QJsonDocument(row)); });
     }
     Status finish()
     {
@@ -126,9 +93,8 @@ Status checkIsUnused(Database &database, Wall now)
                      u"Baton on %1 is using %2; stop it, and try again after three seconds"_s.arg(running.first().host,
                                                                                                   database.name())};
     for (const QString &table : backupTables()) {
-        BATON_TRY(
-            rows,
-            database.read(u"select 1 from %1%2 limit 1"_s.arg(table, backedUpRowsOf(table)), {}, [](const Row &) {}));
+        BATON_TRY(rows,
+                  database.read(u"select 1 from %1 limit 1"_s.arg(backedUpRowsOf(table)), {}, [](const Row &) {}));
         if (rows > 0)
             return Error{ErrorCode::Conflict,
                          u"%1 is not empty (%2 has rows); restore into a new SQLite file or a new database"_s.arg(
@@ -140,40 +106,24 @@ Status checkIsUnused(Database &database, Wall now)
 /// The rows of one table in a backup, and where they go.
 struct TableLoad {
     QString table;
-    QList<qsizetype> kept; ///< positions of the columns that this backend has too: an operator may have added others
-    QString insert;
+    RowLoader rows;
 };
 
 Result<TableLoad> beginTableLoad(Database &database, const QJsonObject &head)
 {
-    TableLoad load{head[u"table"].toString(), {}, {}};
-    if (!backupTables().contains(load.table))
+    const QString table = head[u"table"].toString();
+    if (!backupTables().contains(table))
         return badBackup(u"the backup has a table that this version does not know; install the newer Baton"_s);
-    BATON_TRY(known, columnsOf(database, load.table));
-    const QStringList all = head[u"columns"].toVariant().toStringList();
-    QStringList columns;
-    for (qsizetype at = 0; at < all.size(); ++at) {
-        if (known.contains(all[at])) {
-            columns << all[at];
-            load.kept << at;
-        }
-    }
-    load.insert = database.insertIgnoreSql(load.table, columns); // lets MySQL take SQLite's empty times
-    return load;
+    BATON_TRY(rows, RowLoader::begin(database, table, head[u"columns"].toVariant().toStringList()));
+    return TableLoad{table, rows};
 }
 
 Status loadRow(Database &database, const TableLoad &load, const QJsonArray &row)
 {
     if (load.table == kServersTable)
         return InstanceTable(database).addStubs({{row[0].toString(), row[1].toString().toInt()}});
-    const bool lacksEmoji = load.table == u"audit" || load.table == u"topology_recovery_steps";
-    Binds binds;
-    for (const qsizetype at : load.kept) {
-        const QString text = row[at].toString();
-        binds << (row[at].isNull() ? QVariant() : lacksEmoji ? database.planeText(text) : sqlText(text));
-    }
-    BATON_TRY(written, database.write(load.insert, binds));
-    if (written.rows == 0)
+    BATON_TRY(isNew, load.rows.load(row));
+    if (!isNew)
         return Error{
             ErrorCode::Conflict,
             u"%1 takes two rows of %2 for the same; restore into the kind of backend that the backup came from"_s.arg(

@@ -7,6 +7,8 @@
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/decisions/decisions.h"
 #include "server/store/purgebatch.h"
+#include "server/store/raft/storecommands.h"
+#include "server/store/recordexpiry.h"
 #include "server/store/recoveries/recoverytable.h"
 
 namespace baton {
@@ -41,7 +43,8 @@ void Retention::reconfigure(const RetentionRules &rules)
 
 void Retention::tick()
 {
-    if (m_clock.now() >= m_nextRound) {
+    const bool wasFollower = std::exchange(m_wasRaftFollower, isRaftFollower());
+    if (m_clock.now() >= m_nextRound || (wasFollower && !m_wasRaftFollower)) {
         m_nextRound = m_clock.now() + 1h;
         m_pending = purges();
     }
@@ -65,6 +68,11 @@ bool Retention::isPlanRunning()
     const Result<int> open = m_database.read(u"select 1 from baton_plan where state = 'open' and created_at > ?"_s,
                                              {toMicroseconds(m_clock.wall() - 1min)}, [](const Row &) {});
     return open.valueOr(1) > 0;
+}
+
+bool Retention::isRaftFollower() const
+{
+    return m_database.log() != nullptr && !m_database.log()->leads();
 }
 
 Wall Retention::expiry(Duration RetentionRules::*kept) const
@@ -91,7 +99,7 @@ QList<Retention::Purge> Retention::purges()
             m_database, {u"database_instance_topology_history", u"snapshot_unix_timestamp", u"snapshot_unix_timestamp"},
             before);
     };
-    return {
+    QList<Purge> all{
         inTimeSteps({{u"database_instance_maintenance", u"end_timestamp"}}, marks),
         inTimeSteps({{u"topology_failure_detection", u"start_active_period"},
                      {u"topology_recovery", u"start_active_period"},
@@ -102,7 +110,33 @@ QList<Retention::Purge> Retention::purges()
                     [this](Wall before) { return StoreDecisionLog(m_database).purge(before); }),
         local({u"audit", u"audit_id", u"audit_timestamp"}),
         local({u"node_health_history", u"history_id", u"first_seen_active"}),
+        local({u"agent_seed_state", u"agent_seed_state_id", u"state_timestamp"}),
         snapshots,
+    };
+    for (const RecordKind &kind : kRecordKinds)
+        all << recordsOf(kind);
+    return all;
+}
+
+/// A record that is written again before its batch is deleted has another value then, and stays.
+Retention::Purge Retention::recordsOf(const RecordKind &kind)
+{
+    return [this, kind, left = QList<KeyValue>()]() mutable -> Result<bool> {
+        constexpr qsizetype kRecordBatch = 200; // one statement each; all jobs fit into one batch
+        if (kind.isReplicated && isRaftFollower())
+            return false;
+        if (left.isEmpty()) {
+            BATON_TRY(expired, expiredRecords(m_database, kind, expiry(&RetentionRules::records), m_clock.wall()));
+            left = expired;
+        }
+        const QList<KeyValue> batch = left.mid(0, kRecordBatch);
+        left.remove(0, batch.size());
+        if (!kind.isReplicated)
+            BATON_CHECK(KeyValueTable(m_database).remove(batch));
+        else if (!batch.isEmpty())
+            BATON_CHECK(statusOf(
+                StoreDecisionLog(m_database).submit(decision::deleteKeyValues(u"baton"_s, m_clock.wall(), batch))));
+        return !left.isEmpty();
     };
 }
 
@@ -111,7 +145,7 @@ QList<Retention::Purge> Retention::purges()
 Retention::Purge Retention::inTimeSteps(const QList<TimeColumn> &columns, const std::function<Status(Wall)> &purge)
 {
     return [this, columns, purge, reached = Wall()]() mutable -> Result<bool> {
-        if (m_database.log() != nullptr && !m_database.log()->leads())
+        if (isRaftFollower())
             return false;
         const Wall goal = expiry(&RetentionRules::records);
         Wall before = goal;

@@ -7,6 +7,8 @@
 
 namespace baton {
 
+struct RecordKind;
+
 struct RetentionRules {
     Duration records = std::chrono::days(7); ///< AuditPurgeDays
     Duration pools = std::chrono::hours(1);  ///< InstancePoolExpiryMinutes
@@ -16,7 +18,8 @@ struct RetentionRules {
 
 RetentionRules retentionRules(const Settings &settings);
 
-/// Deletes expired records every hour. It works off a backlog at one batch per tick, so that the backend stays free for recoveries.
+/// Deletes expired records every hour, and when this node has become the raft leader.
+/// It works off a backlog at one batch per tick, so that the backend stays free for recoveries.
 class Retention
 {
 public:
@@ -33,7 +36,9 @@ private:
     struct TimeColumn;
 
     bool isPlanRunning();
+    bool isRaftFollower() const;
     QList<Purge> purges();
+    Purge recordsOf(const RecordKind &kind);
     Purge inTimeSteps(const QList<TimeColumn> &columns, const std::function<Status(Wall)> &purge);
     Result<Wall> endOfBatch(const TimeColumn &column, Wall after, Wall limit);
     Wall expiry(Duration RetentionRules::*kept) const;
@@ -43,6 +48,7 @@ private:
     Published<RetentionRules> m_rules;
     QList<Purge> m_pending;
     Mono m_nextRound = kNever;
+    bool m_wasRaftFollower = false;
 };
 
 } // namespace baton

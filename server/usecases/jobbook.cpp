@@ -13,9 +13,6 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
-/// Before a slot's number. No decision deletes a key, so slots are reused.
-constexpr QStringView kJobsUnder = u"baton/jobs/";
-
 static QList<Job> newestFirst(QList<Job> jobs)
 {
     std::sort(jobs.begin(), jobs.end(), [](const Job &a, const Job &b) { return a.id > b.id; });
@@ -68,9 +65,10 @@ Status JobBook::load()
         return Error{ErrorCode::Conflict,
                      u"only the leader takes jobs; send this to the node whose /api/leader-check succeeds"_s};
     }
-    if (held())
+    if (held() && m_parts.clock.now() < m_nextRead)
         return Done{};
     BATON_TRY(rows, read());
+    m_nextRead = m_parts.clock.now() + 1h;
     m_rows = rows;
     m_held.set(std::make_shared<const QList<Job>>(newestFirst(m_rows.values())));
     return Done{};
@@ -125,15 +123,15 @@ Result<Job> JobBook::submit(const JobOrder &order, const QString &confirmed)
     if (confirmed.isEmpty() && job.plan.lacksCandidate)
         return cannotPlan(u"while a server restarts, no replica could take over from the master. To accept that, "
                           "confirm the plan that -dry-run shows"_s);
-    BATON_TRY(key, freeKey());
     job.id = jobs.value(0).id + 1;
+    BATON_TRY(key, freeKey(job.id));
     return store(key, job);
 }
 
-Result<QString> JobBook::freeKey() const
+Result<QString> JobBook::freeKey(qint64 id) const
 {
     if (m_rows.size() < kMostJobs)
-        return kJobsUnder.toString() + QString::number(m_rows.size());
+        return kJobsUnder + u"id-%1"_s.arg(id);
     QString oldest;
     for (const auto &[key, job] : m_rows.asKeyValueRange()) {
         if (job.hasEnded() && !job.isActive() && (oldest.isEmpty() || job.changed < m_rows.value(oldest).changed))

@@ -53,7 +53,7 @@ private:
     using Rows = QMap<QString, Job>;
     Result<Rows> read();
     Status load();
-    Result<QString> freeKey() const;
+    Result<QString> freeKey(qint64 id) const;
     Result<Job> store(const QString &key, Job job);
 
     const Parts m_parts;
@@ -61,6 +61,7 @@ private:
     Published<QList<Job>> m_held{nullptr}; ///< null: m_rows may be out of date
     std::mutex m_mutex;                    ///< guards m_rows, and is held while they are written
     Rows m_rows;
+    Mono m_nextRead = kNever; ///< Retention deletes old jobs in the backend
 };
 
 /// The id of an active job with the same cluster or servers; 0 if there is none.

@@ -405,8 +405,7 @@ Result<QString> Marking::makeAccessToken(const QString &by, const std::function<
 Result<QString> Marking::makePendingAccessToken(const QString &by, const std::function<QString()> &random)
 {
     const QString publicToken = random();
-    const Wall now = m_clock.wall();
-    BATON_CHECK(AccessTokenTable(m_database).addPending(publicToken, {by, now}, now - m_book.policy().tokenUse));
+    BATON_CHECK(AccessTokenTable(m_database).addPending(publicToken, {by, m_clock.wall()}));
     return publicToken;
 }
 

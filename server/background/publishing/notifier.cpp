@@ -18,13 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Keys of kv_store. Events go round WebhookSender::kMostKept keys, because no decision deletes one.
-const QString kWebhooksUnder = u"baton/webhooks/"_s;
-const QString kHeadKey = kWebhooksUnder + u"head"_s;
-const QString kOutboxUnder = kWebhooksUnder + u"event/"_s;
-const QString kToldServersUnder = kWebhooksUnder + u"server/"_s;
-const QString kOpenAlertsUnder = kWebhooksUnder + u"alert/"_s;
-
 /// Well within the five minutes after which an alert expires in Alertmanager.
 constexpr Duration kReminderInterval = 1min;
 /// An election is no news.
@@ -147,7 +140,7 @@ QString Notifier::headOf(const Told &told)
 
 Notifier::Told Notifier::toldFrom(const QHash<QString, QString> &rows)
 {
-    const QJsonObject head = jsonFrom(rows.value(kHeadKey));
+    const QJsonObject head = jsonFrom(rows.value(kWebhookHeadKey));
     Told told{
         head[u"sequence"].toInteger(), {rowsFrom(head[u"detections"]), rowsFrom(head[u"recoveries"])}, {}, {}, {}};
     told.jobNotice = head[u"jobs"].toInteger();
@@ -170,7 +163,7 @@ Status Notifier::load()
 {
     BATON_TRY(rows, KeyValueTable(m_parts.database).valuesUnder(kWebhooksUnder));
     Told told = toldFrom(rows);
-    if (!rows.contains(kHeadKey)) {
+    if (!rows.contains(kWebhookHeadKey)) {
         BATON_TRY(all, allRecordsTold(m_parts.database));
         told.records = all;
         jobNotices(told.jobNotice);
@@ -234,7 +227,7 @@ Status Notifier::look()
     }
     if ((rows.isEmpty() && headOf(after) == headOf(*m_told)) || !m_parts.leads())
         return Done{};
-    rows << KeyValue{kHeadKey, headOf(after)};
+    rows << KeyValue{kWebhookHeadKey, headOf(after)};
     const Outcome outcome = m_parts.decisions.submit(decision::putKeyValues(m_parts.nodeHost, wall, rows));
     if (!outcome.applied()) {
         m_told.reset(); // the backend tells whether it was stored after all

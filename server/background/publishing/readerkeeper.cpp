@@ -12,9 +12,6 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
-/// Before a hash of the name, which may be longer than a key and is not always ASCII.
-constexpr QStringView kReadersUnder = u"baton/readers/";
-
 ReaderKeeper::ReaderKeeper(const Clock &clock, Database &database, DecisionLog &decisions, QString nodeHost,
                            const ReaderRules &rules)
     : m_clock(clock)

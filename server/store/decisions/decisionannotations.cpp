@@ -56,12 +56,27 @@ Result<Outcome> applyPutHostAttribute(Database &database, const Decision &decisi
     return applied();
 }
 
-Result<Outcome> applyPutKeyValues(Database &database, const Decision &decision)
+static QList<KeyValue> keyValuesFrom(const QJsonValue &json)
 {
     QList<KeyValue> pairs;
-    for (const QJsonValue &pair : decision.body[u"pairs"].toArray())
+    for (const QJsonValue &pair : json.toArray())
         pairs.append({pair[u"key"].toString(), pair[u"value"].toString()});
-    BATON_CHECK(KeyValueTable(database).put(pairs, decision.at));
+    return pairs;
+}
+
+static QJsonArray keyValuesJson(const QList<KeyValue> &pairs)
+{
+    QJsonArray list;
+    for (const KeyValue &pair : pairs)
+        list.append(QJsonObject{{QStringLiteral("key"), pair.key}, {QStringLiteral("value"), pair.value}});
+    return list;
+}
+
+Result<Outcome> applyPutKeyValues(Database &database, const Decision &decision)
+{
+    KeyValueTable table(database);
+    BATON_CHECK(table.put(keyValuesFrom(decision.body[u"pairs"]), decision.at));
+    BATON_CHECK(table.remove(keyValuesFrom(decision.body[u"deleted"])));
     return applied();
 }
 
@@ -132,10 +147,14 @@ Decision putHostAttribute(const QString &originator, Wall at, const QString &hos
 
 Decision putKeyValues(const QString &originator, Wall at, const QList<KeyValue> &pairs)
 {
-    QJsonArray list;
-    for (const KeyValue &pair : pairs)
-        list.append(QJsonObject{{QStringLiteral("key"), pair.key}, {QStringLiteral("value"), pair.value}});
-    return makeDecision(DecisionKind::PutKeyValues, originator, at, {{QStringLiteral("pairs"), list}});
+    return makeDecision(DecisionKind::PutKeyValues, originator, at, {{QStringLiteral("pairs"), keyValuesJson(pairs)}});
+}
+
+// Not a kind of its own: a raft node stops at a kind that it does not know.
+Decision deleteKeyValues(const QString &originator, Wall at, const QList<KeyValue> &pairs)
+{
+    return makeDecision(DecisionKind::PutKeyValues, originator, at,
+                        {{QStringLiteral("deleted"), keyValuesJson(pairs)}});
 }
 
 Decision registerAccessToken(const QString &originator, Wall at, const QString &publicToken, const QString &noise)

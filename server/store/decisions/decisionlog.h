@@ -145,6 +145,9 @@ Decision submitPool(const QString &originator, Wall at, const QString &pool, con
 Decision putHostAttribute(const QString &originator, Wall at, const QString &host, const QString &name,
                           const QString &value);
 Decision putKeyValues(const QString &originator, Wall at, const QList<KeyValue> &pairs);
+/// Deletes each record if it still has that value. Raft nodes of earlier versions take this for a putKeyValues() of nothing, and keep
+/// the records; so delete only what does no harm there.
+Decision deleteKeyValues(const QString &originator, Wall at, const QList<KeyValue> &pairs);
 /// Names that a cluster had before its master handed over, or was replaced.
 struct ClusterNames {
     QStringList formerly; ///< until now; not empty

@@ -8,9 +8,6 @@
 
 namespace baton {
 
-/// Whether the statement writes to a table that all nodes of a raft group hold alike.
-bool writesReplicatedTable(const QString &sql);
-
 /// The rows of the replicated tables, and the names of the known servers, in a form that either engine reads. Within a transaction.
 Result<QJsonObject> imageOf(Database &database);
 /// Replaces the replicated tables and the list of servers by those of the image. Within Database::replay().

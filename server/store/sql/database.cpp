@@ -5,11 +5,11 @@
 
 #include "server/core/log.h"
 #include "server/store/raft/replicatedlog.h"
-#include "server/store/raft/storeimage.h"
 #include "server/store/sql/mysqlconnection.h"
 #include "server/store/sql/mysqlerrors.h"
 #include "server/store/sql/sqliteconnection.h"
 #include "server/store/sql/sqltext.h"
+#include "server/store/tablecopy.h"
 
 #include <QRandomGenerator>
 
@@ -84,7 +84,7 @@ Result<Written> Database::write(const QString &sql, const Binds &binds)
     const std::lock_guard lock(m_writer.mutex);
     if (isMyTransaction() && m_doom)
         return *m_doom;
-    if (log() && writesReplicatedTable(sql))
+    if (log() && writesReplicatedRows(sql, binds))
         return Error{ErrorCode::Internal,
                      QStringLiteral("%1: would not reach the other raft nodes").arg(sqlSummary(sql))};
     for (int attempt = 1;; ++attempt) {

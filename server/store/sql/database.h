@@ -63,7 +63,7 @@ public:
     /// process may be doing the same.
     Status alone(const std::function<Status()> &body);
 
-    /// From now on the replicated tables (storeimage.h) are written only within replay(); a table's function that is called elsewhere
+    /// From now on the replicated tables (tablecopy.h) are written only within replay(); a table's function that is called elsewhere
     /// commits itself to `log` instead. Before other threads use the backend; `log` outlives their last use.
     void replicateBy(ReplicatedLog &log) { m_log = &log; }
     bool isReplicated() const { return m_log != nullptr; }

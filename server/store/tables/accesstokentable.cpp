@@ -3,6 +3,8 @@
 
 #include "server/store/tables/accesstokentable.h"
 
+#include "server/store/tables/keyvaluetable.h"
+
 #include <QCryptographicHash>
 
 namespace baton {
@@ -62,30 +64,21 @@ Status AccessTokenTable::hashSecrets()
         rows);
 }
 
-static const QString kPendingUnder = QStringLiteral("baton/pending-token/");
-
-Status AccessTokenTable::addPending(const QString &publicToken, const Pending &pending, Wall oldest)
+Status AccessTokenTable::addPending(const QString &publicToken, const Pending &pending)
 {
-    BATON_CHECK(m_database.write(QStringLiteral("delete from kv_store where store_key like ? and last_updated < ?"),
-                                 {kPendingUnder + u'%', sqlTimeNotNull(oldest)}));
-    BATON_CHECK(m_database.write(
-        QStringLiteral("insert into kv_store (store_key, store_value, last_updated) values (?, ?, ?)"),
-        {kPendingUnder + hashedSecret(publicToken), sqlText(pending.by), sqlTimeNotNull(pending.made)}));
-    return Done{};
+    return KeyValueTable(m_database).put({{kPendingTokensUnder + hashedSecret(publicToken), pending.by}}, pending.made);
 }
 
 Result<std::optional<AccessTokenTable::Pending>> AccessTokenTable::takePending(const QString &publicToken)
 {
-    const QString key = kPendingUnder + hashedSecret(publicToken);
-    std::optional<Pending> pending;
-    BATON_CHECK(m_database.read(QStringLiteral("select store_value, last_updated from kv_store where store_key = ?"),
-                                {key}, [&](const Row &row) {
-                                    pending = {row.text(0), row.time(1)};
-                                }));
-    if (!pending)
-        return pending;
-    BATON_TRY(deleted, m_database.write(QStringLiteral("delete from kv_store where store_key = ?"), {key}));
-    return deleted.rows > 0 ? pending : std::nullopt;
+    KeyValueTable table(m_database);
+    BATON_TRY(records, table.recordsUnder(kPendingTokensUnder));
+    const QString key = kPendingTokensUnder + hashedSecret(publicToken);
+    const auto record = std::ranges::find(records, key, &KeyValueTable::Record::key);
+    if (record == records.end())
+        return std::optional<Pending>();
+    BATON_TRY(removed, table.remove({{key, record->value}}));
+    return removed > 0 ? std::optional(Pending{record->value, record->written}) : std::nullopt;
 }
 
 Status AccessTokenTable::purge(Wall before)

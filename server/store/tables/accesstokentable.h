@@ -30,8 +30,7 @@ public:
         QString by;
         Wall made;
     };
-    /// Also drops the pending tokens that were made before `oldest`.
-    Status addPending(const QString &publicToken, const Pending &pending, Wall oldest);
+    Status addPending(const QString &publicToken, const Pending &pending);
     /// Removes it; nothing when there is none.
     Result<std::optional<Pending>> takePending(const QString &publicToken);
     /// Deletes tokens generated before, but re-entrant ones.

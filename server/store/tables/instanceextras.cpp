@@ -14,8 +14,6 @@ namespace baton {
 
 namespace {
 
-constexpr QStringView kExtrasUnder = u"baton/servers/";
-
 QString extrasKey(const Server &server)
 {
     return kExtrasUnder.toString() + server.key().toString();
@@ -58,13 +56,8 @@ Status saveInstanceExtras(Database &database, const QList<ServerPtr> &servers,
     for (const ServerPtr &server : std::as_const(changed)) {
         const QString key = extrasKey(*server);
         const QString text = extrasText(*server);
-        if (rows.value(key) == text)
-            continue;
-        BATON_CHECK(
-            text.isEmpty()
-                ? database.write(u"delete from kv_store where store_key = ?"_s, {key})
-                : database.write(u"replace into kv_store (store_key, store_value, last_updated) values (?, ?, ?)"_s,
-                                 {key, text, sqlTimeNotNull(server->observation.lastSeenWall)}));
+        if (rows.value(key) != text)
+            BATON_CHECK(KeyValueTable(database).set(key, text, server->observation.lastSeenWall));
     }
     return Done{};
 }

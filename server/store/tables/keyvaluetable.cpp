@@ -9,8 +9,7 @@
 
 namespace baton {
 
-/// Before a hash of the name, which may be longer than a key and is not always ASCII.
-constexpr QStringView kMastersUnder = u"baton/masters/";
+using namespace Qt::StringLiterals;
 
 Result<std::optional<QString>> KeyValueTable::value(const QString &key)
 {
@@ -32,19 +31,46 @@ Status KeyValueTable::put(const QList<KeyValue> &pairs, Wall at)
     return Done{};
 }
 
-Result<QHash<QString, QString>> KeyValueTable::valuesUnder(const QString &prefix)
+Status KeyValueTable::set(const QString &key, const QString &value, Wall at)
 {
-    QHash<QString, QString> values;
-    const auto take = [&values](const Row &row) { values.insert(row.text(0), row.text(1)); };
+    if (!value.isEmpty())
+        return put({{key, value}}, at);
+    BATON_CHECK(m_database.write(u"delete from kv_store where store_key = ?"_s, {m_database.asciiText(key)}));
+    return Done{};
+}
+
+Result<int> KeyValueTable::remove(const QList<KeyValue> &pairs)
+{
+    int removed = 0;
+    for (const KeyValue &pair : pairs) {
+        BATON_TRY(written,
+                  m_database.write(u"delete from kv_store where store_key = ? and store_value = ?"_s,
+                                   {m_database.asciiText(pair.key), sqlText(pair.value)}));
+        removed += written.rows;
+    }
+    return removed;
+}
+
+Result<QList<KeyValueTable::Record>> KeyValueTable::recordsUnder(const QString &prefix)
+{
+    QList<Record> records;
+    const auto take = [&records](const Row &row) { records.append({row.text(0), row.text(1), row.time(2)}); };
+    const QString select = u"select store_key, store_value, last_updated from kv_store where "_s;
     // For LIKE, SQLite reads the whole table and compiles the statement anew each time.
     if (m_database.engine() == Engine::Sqlite)
-        BATON_CHECK(m_database.read(
-            QStringLiteral("select store_key, store_value from kv_store where store_key >= ? and store_key < ?"),
-            {prefix, prefix.chopped(1) + QChar(prefix.back().unicode() + 1)}, take));
+        BATON_CHECK(m_database.read(select + u"store_key >= ? and store_key < ?"_s,
+                                    {prefix, prefix.chopped(1) + QChar(prefix.back().unicode() + 1)}, take));
     else
-        BATON_CHECK(
-            m_database.read(QStringLiteral("select store_key, store_value from kv_store where store_key like ?"),
-                            {prefix + u'%'}, take));
+        BATON_CHECK(m_database.read(select + u"store_key like ?"_s, {prefix + u'%'}, take));
+    return records;
+}
+
+Result<QHash<QString, QString>> KeyValueTable::valuesUnder(const QString &prefix)
+{
+    BATON_TRY(records, recordsUnder(prefix));
+    QHash<QString, QString> values;
+    for (const Record &record : std::as_const(records))
+        values.insert(record.key, record.value);
     return values;
 }
 

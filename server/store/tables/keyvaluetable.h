@@ -5,32 +5,34 @@
 #include "model/publishedmaster.h"
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/sql/database.h"
+#include "server/store/tables/recordkinds.h"
 
 #include <QStringList>
 
 namespace baton {
 
-/// Before a cluster's name: the key of the names that the cluster had before its master was replaced.
-constexpr QStringView kFormerNamesUnder = u"baton/former-names/";
-
-/// Before a server's name: the key of the scheduled events that were on there while it was a master.
-constexpr QStringView kEventsUnder = u"baton/events/";
-
-/// Before a server's name: the key that tells whether commits there wait for acknowledgements, or ought to.
-constexpr QStringView kSemiSyncUnder = u"baton/semi-sync/";
-
 /// `kv_store`, the internal key-value store, and `hostname_ips`, which its values come from. Any thread, but see
-/// masters(). Writing goes through DecisionLog.
+/// masters(). Records of a replicated kind (recordkinds.h) are written only inside the transaction of a decision.
 class KeyValueTable
 {
 public:
     explicit KeyValueTable(Database &database) : m_database(database) {}
     Result<std::optional<QString>> value(const QString &key);
 
-    /// Only inside the transaction of a decision.
     Status put(const QList<KeyValue> &pairs, Wall at);
+    /// put() for one record; an empty value deletes it.
+    Status set(const QString &key, const QString &value, Wall at);
+    /// Deletes each record if it still has that value; returns how many were deleted.
+    Result<int> remove(const QList<KeyValue> &pairs);
 
-    /// By key. `prefix` is ASCII, not empty, and has neither `%` nor `_`.
+    struct Record {
+        QString key;
+        QString value;
+        Wall written;
+    };
+    /// `prefix` is ASCII, not empty, and has neither `%` nor `_`.
+    Result<QList<Record>> recordsUnder(const QString &prefix);
+    /// The same by key.
     Result<QHash<QString, QString>> valuesUnder(const QString &prefix);
 
     /// What applications are told. It keeps the parsed rows until they change, so only one thread at a time may call it.

@@ -11,11 +11,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QStringView kBrakeUnder = u"baton/brake/";
-constexpr QStringView kEngagedKey = u"baton/brake/engaged";
-constexpr QStringView kReleasedKey = u"baton/brake/released";
-constexpr QStringView kReleasedClustersUnder = u"baton/brake/cluster/";
-
 /// The reverse of InstanceKey::toString(), which is also a cluster's name.
 InstanceKey serverNamedBy(const QString &name)
 {

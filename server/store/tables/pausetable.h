@@ -8,9 +8,6 @@
 
 namespace baton {
 
-/// Before a server's name: the key of its cluster's pause. The value is empty after a resume.
-constexpr QStringView kPausesUnder = u"baton/pauses/";
-
 /// Failover pauses and the failover brake, which are rows of `kv_store`. The static functions make rows for decision::putKeyValues().
 /// Any thread.
 class PauseTable
@@ -20,6 +17,7 @@ public:
 
     /// Those that hold at `now`, by the server that was the cluster's master.
     Result<QHash<InstanceKey, FailoverPause>> pauses(Wall now);
+    /// Without a pause, the value is empty.
     static KeyValue pauseRow(const InstanceKey &master, const std::optional<FailoverPause> &pause);
     /// Inside the transaction of a decision that gives a cluster or a server another name. Of two pauses the longer one stays.
     Status movePause(const QString &from, const QString &to);

@@ -15,8 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kChecksUnder = u"baton/checks/"_s;
-
 /// A value has 64 kB on a server. The worst results are kept.
 QByteArray fittingJson(const QList<Check> &checks)
 {
@@ -39,11 +37,8 @@ QByteArray fittingJson(const QList<Check> &checks)
 Status NotedChecks::note(const QString &cluster, const QList<Check> &checks, Wall now)
 {
     const QString key = kChecksUnder + QString::fromLatin1(QUrl::toPercentEncoding(cluster, ":"));
-    BATON_CHECK(checks.isEmpty() ? m_database.write(u"delete from kv_store where store_key = ?"_s, {key})
-                                 : m_database.write(
-                                     u"replace into kv_store (store_key, store_value, last_updated) values (?, ?, ?)"_s,
-                                     {key, QString::fromUtf8(fittingJson(checks)), sqlTimeNotNull(now)}));
-    return Done{};
+    return KeyValueTable(m_database)
+        .set(key, checks.isEmpty() ? QString() : QString::fromUtf8(fittingJson(checks)), now);
 }
 
 Result<NotedChecks::ByCluster> NotedChecks::all()

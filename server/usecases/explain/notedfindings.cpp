@@ -5,6 +5,7 @@
 #include "model/analysis/analyzer.h"
 #include "model/analysis/rules.h"
 #include "server/store/recoveries/recoverycodec.h"
+#include "server/store/tables/keyvaluetable.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -17,8 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Stands before the name of a cluster, so that these keys do not meet keys that people store.
-const QString kNotedUnder = u"baton/findings/"_s;
 /// A value has 64 kB on a server; the gravest findings come first.
 constexpr qsizetype kMostNoted = 60;
 constexpr qsizetype kLongestNoted = 400;
@@ -86,35 +85,30 @@ Status NotedFindings::note(const QString &cluster, const QList<FindingView> &vie
     QJsonArray noted;
     for (const FindingView &view : views.first(std::min(views.size(), kMostNoted)))
         noted.append(notedForm(view));
-    const QString key = kNotedUnder + cluster;
-    return m_database.transaction([&]() -> Status {
-        BATON_CHECK(m_database.write(u"delete from kv_store where store_key = ?"_s, {key}));
-        if (noted.isEmpty())
-            return Done{};
-        BATON_CHECK(m_database.write(
-            u"insert into kv_store (store_key, store_value, last_updated) values (?, ?, ?)"_s,
-            {key, QString::fromUtf8(QJsonDocument(noted).toJson(QJsonDocument::Compact)), sqlTimeNotNull(now)}));
-        return Done{};
-    });
+    const QByteArray text = noted.isEmpty() ? QByteArray() : QJsonDocument(noted).toJson(QJsonDocument::Compact);
+    return KeyValueTable(m_database).set(kFindingsUnder + cluster, QString::fromUtf8(text), now);
 }
 
 Status NotedFindings::forget()
 {
-    BATON_CHECK(m_database.write(u"delete from kv_store where store_key like ?"_s, {kNotedUnder + u'%'}));
+    KeyValueTable table(m_database);
+    BATON_TRY(rows, table.valuesUnder(kFindingsUnder));
+    for (const QString &key : rows.keys())
+        BATON_CHECK(table.set(key, {}, {}));
     return Done{};
 }
 
 Result<QHash<InstanceKey, FindingView>> NotedFindings::all()
 {
+    BATON_TRY(rows, KeyValueTable(m_database).valuesUnder(kFindingsUnder));
     QHash<InstanceKey, FindingView> found;
-    BATON_CHECK(m_database.read(u"select store_value from kv_store where store_key like ?"_s, {kNotedUnder + u'%'},
-                                [&found](const Row &row) {
-                                    const auto noted = QJsonDocument::fromJson(row.text(0).toUtf8()).array();
-                                    for (const QJsonValue &one : noted) {
-                                        const FindingView view = notedView(one.toObject());
-                                        found.insert(view.finding.key(), view);
-                                    }
-                                }));
+    for (const QString &text : std::as_const(rows)) {
+        const QJsonArray noted = QJsonDocument::fromJson(text.toUtf8()).array();
+        for (const QJsonValue &one : noted) {
+            const FindingView view = notedView(one.toObject());
+            found.insert(view.finding.key(), view);
+        }
+    }
     return found;
 }
 

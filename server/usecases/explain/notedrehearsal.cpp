@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explain/notedrehearsal.h"
 
+#include "model/json/jsontext.h"
 #include "server/store/tables/keyvaluetable.h"
 
 #include <QJsonArray>
@@ -12,7 +13,6 @@ namespace baton {
 
 namespace {
 
-const QString kRehearsalKey = QStringLiteral("baton/rehearsal");
 /// A value has 64 kB on a server.
 constexpr int kMostServers = 100;
 constexpr qsizetype kLongestRefusal = 400;
@@ -45,16 +45,8 @@ QStringList textsIn(const QJsonValue &array)
 
 Status NotedRehearsal::note(const Rehearsal &rehearsal, Wall now)
 {
-    return m_database.transaction([&]() -> Status {
-        BATON_CHECK(m_database.write(QStringLiteral("delete from kv_store where store_key = ?"), {kRehearsalKey}));
-        if (rehearsal == Rehearsal{})
-            return Done{};
-        const QByteArray text = QJsonDocument(rehearsalJson(rehearsal)).toJson(QJsonDocument::Compact);
-        BATON_CHECK(m_database.write(
-            QStringLiteral("insert into kv_store (store_key, store_value, last_updated) values (?, ?, ?)"),
-            {kRehearsalKey, QString::fromUtf8(text), sqlTimeNotNull(now)}));
-        return Done{};
-    });
+    return KeyValueTable(m_database)
+        .set(kRehearsalKey, rehearsal == Rehearsal{} ? QString() : jsonText(rehearsalJson(rehearsal)), now);
 }
 
 Result<Rehearsal> NotedRehearsal::read()

@@ -12,6 +12,7 @@ baton_add_test(unit/store
     tst_nametable.cpp
     tst_nodetable.cpp
     tst_plantable.cpp tst_changeadmission.cpp
+    tst_recordkinds.cpp
     tst_recoverytable.cpp
     tst_registration.cpp
     tst_replicatedstore.cpp
@@ -24,6 +25,6 @@ baton_add_test(unit/store
     tst_tlstable.cpp
     tst_topologyhistory.cpp
     tst_writebehind.cpp
-  ALONE tst_backup.cpp tst_recoverytable.cpp tst_replicatedstore.cpp tst_storedecisionlog.cpp
+  ALONE tst_backup.cpp tst_recordkinds.cpp tst_recoverytable.cpp tst_replicatedstore.cpp tst_storedecisionlog.cpp
   LINK baton_store)
 target_compile_definitions(tst_unit_store PRIVATE BATON_TEST_DATA="tests/data")

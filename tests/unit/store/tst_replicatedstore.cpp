@@ -4,10 +4,13 @@
 #include "server/store/raft/replicatedstore.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/raft/storeimage.h"
+#include "server/store/retention.h"
 #include "server/store/tables/clusternametable.h"
 #include "server/store/tables/instancetable.h"
+#include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/nametable.h"
 #include "server/store/tables/requesttable.h"
+#include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/store/tempstore.h"
 
@@ -283,6 +286,53 @@ private Q_SLOTS:
         QVERIFY(
             !log.db().write(log.db().insertIgnoreSql(u"global_recovery_disable"_s, {u"disable_recovery"_s}), {1}).ok());
         VERIFY_OK(log.db().write(u"delete from audit"_s));
+        QVERIFY(!log.db().write(u"delete from kv_store"_s).ok());
+        QVERIFY(!log.db().write(u"replace into kv_store values (?, '', '')"_s, {u"mysql/master/shop"_s}).ok());
+        for (const RecordKind &kind : kRecordKinds) {
+            for (const QString &value : {u"x"_s, QString()})
+                QCOMPARE(KeyValueTable(log.db()).set(kind.prefix, value, at(0)).ok(), !kind.isReplicated);
+        }
+    }
+
+    void anImageLeavesLocalRecordsAlone()
+    {
+        Member leader;
+        Member follower;
+        VERIFY_OK(
+            KeyValueTable(leader.store.db()).put({{kRehearsalKey, u"leader"_s}, {kEngagedKey, u"group"_s}}, at(0)));
+        VERIFY_OK(
+            KeyValueTable(follower.store.db()).put({{kChecksUnder, u"own"_s}, {kReleasedKey, u"stale"_s}}, at(0)));
+        QJsonObject image = imageOf(leader.store.db()).valueOr({});
+        QJsonObject tables = image[u"tables"].toObject();
+        QJsonObject records = tables[u"kv_store"].toObject();
+        QJsonArray rows = records[u"rows"].toArray();
+        QCOMPARE(rows.size(), 1);
+        rows.append(QJsonArray{toSqlText(at(0)), kRehearsalKey, u"of an earlier version"_s});
+        records[u"rows"] = rows;
+        tables[u"kv_store"] = records;
+        image[u"tables"] = tables;
+        VERIFY_OK(restoreImage(follower.store.db(), image));
+        QCOMPARE(KeyValueTable(follower.store.db()).valuesUnder(u"baton/"_s).valueOr({}),
+                 (QHash<QString, QString>{{kChecksUnder, u"own"_s}, {kEngagedKey, u"group"_s}}));
+    }
+
+    void onlyTheLeaderExpiresReplicatedRecords()
+    {
+        ListedLog log;
+        const HandClock clock;
+        const Wall old = clock.wall() - 200h;
+        QVERIFY(log.decide(decision::putKeyValues({}, old, {{kOpenAlertsUnder, {}}})).applied());
+        VERIFY_OK(KeyValueTable(log.db()).set(kPendingTokensUnder, u"ops"_s, old));
+        log.isLeading = false;
+        Retention retention(log.db(), clock, {});
+        retention.tick();
+        QCOMPARE(log.leader.store.value(u"select group_concat(store_key) from kv_store"_s), kOpenAlertsUnder);
+        log.isLeading = true;
+        retention.tick();
+        Member follower;
+        VERIFY_OK(log.replayOn(follower));
+        for (Member *member : {&log.leader, &follower})
+            QCOMPARE(member->store.value(u"select count(*) from kv_store"_s), u"0"_s);
     }
 
     void choresAreLoggedOnlyByTheLeaderAndOnlyIfTheyChangeSomething()

@@ -30,6 +30,8 @@ private Q_SLOTS:
         QTest::newRow("audit") << u"(message, audit_timestamp, audit_type, hostname, port) values (?, ?, '', '', 0)"_s;
         QTest::newRow("node_health_history")
             << u"(token, first_seen_active, hostname, extra_info, command) values (?, ?, '', '', '')"_s;
+        QTest::newRow("agent_seed_state")
+            << u"(state_action, state_timestamp, agent_seed_id, error_message) values (?, ?, 1, '')"_s;
         QTest::newRow("topology_recovery_steps") << u"(recovery_uid, audit_at, message) values (?, ?, '')"_s;
         QTest::newRow("database_instance_maintenance")
             << u"(hostname, end_timestamp, port, owner, reason, processing_node_hostname, processing_node_token, "
