@@ -10,6 +10,7 @@
 #include <QFileInfo>
 #include <QTemporaryFile>
 #include <QTextStream>
+#include <cerrno>
 #include <unistd.h>
 
 namespace baton {
@@ -22,17 +23,17 @@ Status backUpTo(const QString &path, const Settings &settings, Wall now, QTextSt
 {
     if (QFileInfo::exists(path))
         return Error{ErrorCode::Conflict, u"it exists; remove it, or name another file"_s};
-    if (settings.usesSqlite() && !QFileInfo::exists(settings.sqlite3DataFile))
-        return Error{ErrorCode::NotFound,
-                     u"there is no backend at %1; run this as the service's user, with its -config"_s.arg(
-                         settings.sqlite3DataFile)};
+    BATON_TRY(database,
+              settings.usesSqlite() ? Database::openToRead(settings.sqlite3DataFile)
+                                    : Database::connect(backendAddress(settings), false));
     // Only its owner can read it, and it gets its name when it is complete.
     QTemporaryFile file(QFileInfo(path).absoluteFilePath() + u".XXXXXX"_s);
     if (!file.open())
         return Error{ErrorCode::Storage, u"it cannot be written: "_s + file.errorString()};
-    BATON_TRY(database, openBackend(settings));
     BATON_TRY(summary, writeBackup(*database, file, now));
-    if (!file.flush() || ::fsync(file.handle()) != 0 || !file.rename(path))
+    if (!file.flush() || ::fsync(file.handle()) != 0)
+        return writeError(errno);
+    if (!file.rename(path))
         return Error{ErrorCode::Storage, u"it cannot be written: "_s + file.errorString()};
     file.setAutoRemove(false);
     out << u"Wrote %1 servers and %2 records from %3 to %4.\n"_s.arg(

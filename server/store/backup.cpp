@@ -14,6 +14,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <cerrno>
 
 namespace baton {
 
@@ -29,9 +30,11 @@ QStringList backupTables()
     return QStringList{kServersTable.toString()} + tablesIn(Copy::Backup);
 }
 
-QString backedUpRowsOf(const QString &table)
+QString backedUpRowsOf(const QString &table, int schema)
 {
-    return table == u"database_instance_maintenance" ? table + u" where "_s + kAskedFor : rowsIn(Copy::Backup, table);
+    constexpr int kSchemaWithPlanLocks = 5;
+    const bool hasPlanLocks = table == u"database_instance_maintenance" && schema >= kSchemaWithPlanLocks;
+    return hasPlanLocks ? table + u" where "_s + kAskedFor : rowsIn(Copy::Backup, table);
 }
 
 QByteArray backupLine(const QJsonDocument &json)
@@ -55,27 +58,37 @@ public:
         m_hash.addData(line);
         write(line);
     }
-    Result<int> addTable(Database &database, const QString &table)
+    Result<int> addTable(Database &database, const QString &table, int schema)
     {
         BATON_TRY(columns, copiedColumnsOf(database, table));
+        if (columns.isEmpty() && table == kServersTable)
+            return Error{
+                ErrorCode::NotFound,
+                u"%1 has none of Baton's tables; check the backend's name in the configuration"_s.arg(database.name())};
+        if (columns.isEmpty()) // a later schema has added it
+            return 0;
         if (table == kServersTable)
             columns = {u"hostname"_s, u"port"_s};
         add(QJsonDocument(QJsonObject{{u"table"_s, table}, {u"columns"_s, QJsonArray::fromStringList(columns)}}));
-        return dumpRows(database, backedUpRowsOf(table), columns,
+        return dumpRows(database, backedUpRowsOf(table, schema), columns,
                         [this](const QJsonArray &row) { add(QJsonDocument(row)); });
     }
     Status finish()
     {
         write(checksumLine(m_hash));
-        return m_hasFailed ? Status(Error{ErrorCode::Storage, m_file.errorString()}) : Status(Done{});
+        return m_error == 0 ? Status(Done{}) : Status(writeError(m_error));
     }
 
 private:
-    void write(const QByteArray &bytes) { m_hasFailed = m_hasFailed || m_file.write(bytes) != bytes.size(); }
+    void write(const QByteArray &bytes)
+    {
+        if (m_error == 0 && m_file.write(bytes) != bytes.size())
+            m_error = errno == 0 ? EIO : errno;
+    }
 
     QIODevice &m_file;
     QCryptographicHash m_hash{QCryptographicHash::Sha256};
-    bool m_hasFailed = false;
+    int m_error = 0; ///< errno of the first write that failed
 };
 
 Error badBackup(const QString &why)
@@ -94,7 +107,8 @@ Status checkIsUnused(Database &database, Wall now)
                                                                                                   database.name())};
     for (const QString &table : backupTables()) {
         BATON_TRY(rows,
-                  database.read(u"select 1 from %1 limit 1"_s.arg(backedUpRowsOf(table)), {}, [](const Row &) {}));
+                  database.read(u"select 1 from %1 limit 1"_s.arg(backedUpRowsOf(table, migrations().last().version)),
+                                {}, [](const Row &) {}));
         if (rows > 0)
             return Error{ErrorCode::Conflict,
                          u"%1 is not empty (%2 has rows); restore into a new SQLite file or a new database"_s.arg(
@@ -180,19 +194,28 @@ Status endRunningPlans(Database &database)
 
 } // namespace
 
+Error writeError(int number)
+{
+    return {ErrorCode::Storage,
+            u"it cannot be written: %1; free some space, or name a file elsewhere"_s.arg(qt_error_string(number))};
+}
+
 Result<BackupSummary> writeBackup(Database &database, QIODevice &file, Wall now)
 {
     BackupSummary summary;
     const Status done = database.snapshot([&]() -> Status {
         if (file.pos() > 0) // the backend has rolled the first attempt back
             return Error{ErrorCode::Storage, u"reading %1 was interrupted; try again"_s.arg(database.name())};
+        BATON_TRY(schema, schemaVersion(database));
+        if (schema > migrations().last().version)
+            return Error{ErrorCode::Storage,
+                         u"a newer Baton has made %1; back it up with that version"_s.arg(database.name())};
         summary = {toIsoText(now)};
         BackupWriter writer(file);
-        writer.add(QJsonDocument(QJsonObject{{u"batonBackup"_s, kBackupFormat},
-                                             {u"schema"_s, migrations().last().version},
-                                             {u"created"_s, summary.created}}));
+        writer.add(QJsonDocument(
+            QJsonObject{{u"batonBackup"_s, kBackupFormat}, {u"schema"_s, schema}, {u"created"_s, summary.created}}));
         for (const QString &table : backupTables()) {
-            BATON_TRY(rows, writer.addTable(database, table));
+            BATON_TRY(rows, writer.addTable(database, table, schema));
             (table == kServersTable ? summary.servers : summary.records) += rows;
         }
         return writer.finish();

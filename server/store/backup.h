@@ -19,7 +19,11 @@ struct BackupSummary {
 
 /// Writes one state of the backend: operators' decisions, the history, and the names of the servers. The format is the same for every
 /// engine, with one JSON value per line: a header, for each table its name and columns and then its rows, and last the SHA-256 of all that.
+/// It only reads the backend, whose schema may be older than this program's.
 Result<BackupSummary> writeBackup(Database &database, QIODevice &file, Wall now);
+
+/// For a write to the backup file that failed with this errno. After a partial write, QFile says only "Unknown error".
+Error writeError(int number);
 
 /// Reads the whole file. InvalidArgument if it is no backup, is damaged, or is from a newer version.
 Status checkBackup(QIODevice &file);

@@ -43,6 +43,14 @@ Result<std::unique_ptr<Database>> Database::open(const QString &sqliteFile)
     return database;
 }
 
+Result<std::unique_ptr<Database>> Database::openToRead(const QString &sqliteFile)
+{
+    std::unique_ptr<Database> database(new Database(Engine::Sqlite, sqliteFile));
+    database->m_writer.connection = std::make_unique<SqliteConnection>(sqliteFile, true);
+    BATON_CHECK(database->m_writer.connection->open());
+    return database;
+}
+
 Result<std::unique_ptr<Database>> Database::connect(const BackendAddress &address, bool mayCreate)
 {
     std::unique_ptr<Database> database(new Database(Engine::MySql, address.toString()));

@@ -35,6 +35,8 @@ class Database
 public:
     /// Opens or creates the file and its folder. Does not touch the schema: see migrate().
     static Result<std::unique_ptr<Database>> open(const QString &sqliteFile);
+    /// Opens a file that exists, and leaves it as it is: every write fails.
+    static Result<std::unique_ptr<Database>> openToRead(const QString &sqliteFile);
     /// Connects, and creates the database on the server when it is missing and `mayCreate`. Does not touch the schema.
     static Result<std::unique_ptr<Database>> connect(const BackendAddress &address, bool mayCreate = true);
     ~Database();

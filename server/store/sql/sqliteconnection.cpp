@@ -142,7 +142,11 @@ Status SqliteConnection::open()
     if (!m_database->isValid())
         return Error{ErrorCode::Storage,
                      QStringLiteral("%1: Qt's driver for SQLite is missing: install libqt6sql6-sqlite").arg(m_file)};
-    if (m_file != kInMemory) {
+    if (m_onlyReads && !QFileInfo::exists(m_file))
+        return Error{
+            ErrorCode::NotFound,
+            QStringLiteral("there is no backend at %1; run this as the service's user, with its -config").arg(m_file)};
+    if (m_file != kInMemory && !m_onlyReads) {
         const QString folder = QFileInfo(m_file).absolutePath();
         if (!QDir().mkpath(folder))
             return Error{ErrorCode::Storage,
@@ -154,6 +158,8 @@ Status SqliteConnection::open()
     m_database->setConnectOptions(QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(kBusyTimeoutMs));
     if (!m_database->open())
         return failure(QStringLiteral("opening"), m_database->lastError());
+    if (m_onlyReads) // a connection that is opened read-only would leave its -wal and -shm files behind
+        return executePatiently(QStringLiteral("pragma query_only = 1"));
     // WAL with NORMAL keeps every committed transaction when the process is killed; only a power cut may lose the newest.
     for (const auto *pragma :
          {u"pragma journal_mode = WAL", u"pragma synchronous = NORMAL", u"pragma temp_store = MEMORY"})

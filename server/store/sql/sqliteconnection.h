@@ -14,7 +14,7 @@ namespace baton {
 class SqliteConnection final : public Connection
 {
 public:
-    explicit SqliteConnection(QString file) : m_file(std::move(file)) {}
+    explicit SqliteConnection(QString file, bool onlyReads = false) : m_file(std::move(file)), m_onlyReads(onlyReads) {}
 
     Status open() override;
     Result<int> read(const QString &sql, const Binds &binds, const RowReader &row) override;
@@ -35,6 +35,7 @@ private:
     Error failure(const QString &doing, const QSqlError &error) const;
 
     const QString m_file;
+    const bool m_onlyReads;
     QHash<QString, quint64> m_inodes; ///< of the file and its WAL, when they were first seen
     OwnDatabase m_database{QStringLiteral("QSQLITE")};
     /// Prepared and idle. Those unused for longest make room: creating the schema alone takes more statements than are kept.
