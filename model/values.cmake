@@ -35,6 +35,7 @@ set(BATON_MODEL_VALUES
   binlog/logevent.cpp
   binlog/logmatching.cpp
   topology/lostservers.cpp
+  topology/restoredservers.cpp
   notices.cpp
   readers.cpp
   topology/placement.cpp

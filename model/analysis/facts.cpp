@@ -10,6 +10,7 @@
 #include "model/topology/lineage.h"
 #include "model/topology/losslessness.h"
 #include "model/topology/multisource.h"
+#include "model/topology/restoredservers.h"
 
 #include <algorithm>
 #include <set>
@@ -82,7 +83,8 @@ bool isClosedByRestart(const Server &server, bool hasReplicas)
 InstanceKey otherMasterOf(const Cluster &cluster, const Server &server)
 {
     for (const OtherMaster &other : cluster.otherMasters) {
-        if (other.isWritable && !other.isNamedApart && server.depth == 0 && isWritableMaster(server))
+        if (other.isWritable && (!other.isNamedApart || isUnverified(server.marks)) && server.depth == 0
+            && isWritableMaster(server))
             return other.key;
     }
     return {};
@@ -175,7 +177,7 @@ void takeOwnFacts(const Cluster &cluster, const Server &server, const ClusterFac
     facts.isClusterMaster = facts.key.toString() == cluster.name;
     facts.isBinlogServer = instance.isBinlogServer();
     facts.isReadOnly = instance.readOnly;
-    facts.isReplaced = isReplaced(server);
+    facts.isReplaced = isReplaced(server) || (isUnverified(server.marks) && otherMasterOf(cluster, server).isValid());
     facts.hasHandedOver = hasHandedOver(cluster, server);
     facts.writtenSince = writtenSince(cluster, server);
     facts.nobodyWrites = instance.readOnly && nobodyWrites(cluster, server);

@@ -3,6 +3,7 @@
 #include "model/planning/singlemaster.h"
 
 #include "model/topology/lineage.h"
+#include "model/topology/restoredservers.h"
 
 #include <algorithm>
 
@@ -92,6 +93,16 @@ Status checkNotReplaced(const Cluster &cluster, const Server &master)
             return secondMaster(other.key);
     }
     return Done{};
+}
+
+Status checkVerified(const Server &master)
+{
+    if (!isUnverified(master.marks))
+        return Done{};
+    return cannotPlan(
+        QStringLiteral(
+            "%1 was replaced, lost or fenced when the restored backup was made. Make it a replica of the master; or, if it is the master: set-writeable -i %1")
+            .arg(master.key().toString()));
 }
 
 } // namespace baton

@@ -28,4 +28,7 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
 /// An error when somebody else has replaced `master` already. A server that was split off while `master` was writable is no replacement.
 Status checkNotReplaced(const Cluster &cluster, const Server &master);
 
+/// An error when a restore has left it open whether `master` may be a master. For what Baton does by itself.
+Status checkVerified(const Server &master);
+
 } // namespace baton

@@ -2,15 +2,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/lineage.h"
 
+#include "model/topology/restoredservers.h"
+
 #include <QMap>
+#include <algorithm>
 
 namespace baton {
 
 namespace {
 
-QStringList allNamesOf(const Cluster &cluster, const Server &master)
+QStringList allNamesOf(const Cluster &cluster, const Server &master, const QList<Cluster> &clusters)
 {
     QStringList names = QStringList{cluster.name, master.observation.origin.clusterName} + cluster.formerNames;
+    // A restored backend has no former names.
+    if (const InstanceKey newMaster = newMasterAtBackup(master.marks); newMaster.isValid()) {
+        const auto holder =
+            std::ranges::find_if(clusters, [&](const Cluster &one) { return bool(one.find(newMaster)); });
+        names << (holder == clusters.end() ? newMaster.toString() : holder->name);
+    }
     names.removeAll(QString());
     return names;
 }
@@ -51,12 +60,12 @@ void findOtherMasters(QList<Cluster> &clusters)
         const bool isListed = isWritableMaster(*master)
             || (master->observation.origin.left != Wall{} && master->observation.valid()
                 && !isLostInRecovery(master->marks));
-        for (const QString &name : isListed ? allNamesOf(cluster, *master) : QStringList())
+        for (const QString &name : isListed ? allNamesOf(cluster, *master, clusters) : QStringList())
             byName[name] << &cluster;
     }
     for (Cluster &cluster : clusters) {
         QMap<InstanceKey, OtherMaster> found;
-        for (const QString &name : allNamesOf(cluster, *cluster.master())) {
+        for (const QString &name : allNamesOf(cluster, *cluster.master(), clusters)) {
             for (const Cluster *other : byName.value(name)) {
                 if (other == &cluster)
                     continue;

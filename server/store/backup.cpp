@@ -2,10 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/backup.h"
 
+#include "model/topology/restoredservers.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/schema/schema.h"
 #include "server/store/tablecopy.h"
+#include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/instancetable.h"
+#include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/maintenancetable.h"
 #include "server/store/tables/nodetable.h"
 
@@ -167,19 +170,65 @@ Result<BackupSummary> loadRows(Database &database, QIODevice &file)
     return badBackup(u"the backup cannot be read to its end"_s);
 }
 
-/// Baton makes these servers read-only whenever they are writable, but one of them may have become the master since.
-Result<QList<InstanceKey>> releaseOldMasters(Database &database)
+/// The latest new master of each replaced one. Deletes the former names, which may be out of date. Backups of earlier versions lack them,
+/// so the recoveries are read as well.
+Result<QHash<InstanceKey, InstanceKey>> takeNewMasters(Database &database)
 {
-    QList<InstanceKey> released;
-    for (const auto &[rows, value] : {std::pair(u"database_instance_downtime where reason = ?"_s, kLostInRecovery),
-                                      std::pair(u"database_instance_tags where tag_name = ?"_s, kFenceTag)}) {
-        BATON_CHECK(database.read(u"select hostname, port from "_s + rows, {value.toString()}, [&](const Row &row) {
-            if (const InstanceKey key{row.text(0), int(row.number(1))}; !released.contains(key))
-                released << key;
+    QHash<InstanceKey, InstanceKey> newMasters;
+    const auto replace = [&newMasters](const InstanceKey &old, const InstanceKey &next) {
+        for (InstanceKey &master : newMasters)
+            master = master == old ? next : master;
+        newMasters.insert(old, next);
+        newMasters.remove(next);
+    };
+    BATON_CHECK(database.read(
+        u"select hostname, port, successor_hostname, successor_port from topology_recovery where is_successful = 1 and successor_port > 0 order by recovery_id"_s,
+        {}, [&](const Row &row) {
+            replace({row.text(0), int(row.number(1))}, {row.text(2), int(row.number(3))});
         }));
-        BATON_CHECK(database.write(u"delete from "_s + rows, {value.toString()}));
+    KeyValueTable records(database);
+    BATON_TRY(formerNames, records.valuesUnder(kFormerNamesUnder));
+    for (const auto &[key, names] : formerNames.asKeyValueRange()) {
+        const InstanceKey master = keyFromText(key.mid(kFormerNamesUnder.size()));
+        for (const QString &name : master.isValid() ? names.split(u',', Qt::SkipEmptyParts) : QStringList())
+            newMasters.insert(keyFromText(name), master);
+        BATON_CHECK(records.set(key, {}, {}));
     }
-    return released;
+    return newMasters;
+}
+
+/// Baton keeps lost and fenced servers read-only, but one of them may have become the master since. So kUnverifiedTag replaces their
+/// downtime or tag. A server whose recovery was running gets it too. Returns all servers that have it.
+Result<QList<InstanceKey>> tagUnverifiedServers(Database &database, Wall now)
+{
+    const QString fenced = u"database_instance_tags where tag_name = '%1'"_s.arg(kFenceTag);
+    const QString lost = u"database_instance_downtime where reason = '%1'"_s.arg(kLostInRecovery);
+    const auto readServers = [&database](const QString &rows) -> Result<QList<InstanceKey>> {
+        QList<InstanceKey> keys;
+        BATON_CHECK(database.read(u"select hostname, port from %1 order by hostname, port"_s.arg(rows), {},
+                                  [&keys](const Row &row) {
+                                      keys.append({row.text(0), int(row.number(1))});
+                                  }));
+        return keys;
+    };
+    BATON_TRY(newMasters, takeNewMasters(database));
+    const QString putTag =
+        database.upsertSql(u"database_instance_tags"_s, {u"hostname"_s, u"port"_s, u"tag_name"_s},
+                           {u"hostname"_s, u"port"_s, u"tag_name"_s, u"tag_value"_s, u"last_updated"_s});
+    for (const QString &rows :
+         {u"topology_recovery where end_recovery is null"_s, fenced, lost}) { // the last one counts
+        BATON_TRY(keys, readServers(rows));
+        for (const InstanceKey &key : std::as_const(keys)) {
+            const QString value = rows == fenced           ? kWasFenced.toString()
+                : rows == lost && newMasters.contains(key) ? keyToText(newMasters[key])
+                                                           : kWasLost.toString();
+            BATON_CHECK(
+                database.write(putTag, {key.host, key.port, kUnverifiedTag.toString(), value, sqlTimeNotNull(now)}));
+        }
+    }
+    for (const QString &rows : {fenced, lost})
+        BATON_CHECK(database.write(u"delete from "_s + rows));
+    return readServers(u"database_instance_tags where tag_name = '%1'"_s.arg(kUnverifiedTag));
 }
 
 Status endRunningPlans(Database &database)
@@ -248,9 +297,9 @@ Result<BackupSummary> restoreBackup(Database &database, QIODevice &file, Wall no
         // A service that has run here would take the restored recoveries for new ones, and send them to webhooks.
         BATON_CHECK(database.write(u"delete from kv_store"_s));
         BATON_TRY(loaded, loadRows(database, file));
-        BATON_TRY(released, releaseOldMasters(database));
+        BATON_TRY(unverified, tagUnverifiedServers(database, now));
         summary = loaded;
-        summary.released = released;
+        summary.unverified = unverified;
         return endRunningPlans(database);
     });
     return done ? Result<BackupSummary>(summary) : done.error();

@@ -12,9 +12,8 @@ namespace baton {
 struct BackupSummary {
     QString created; ///< ISO 8601
     qint64 servers = 0;
-    qint64 records = 0; ///< all other rows
-    /// After a restore: the servers that were replaced, lost or fenced at the time of the backup. Baton no longer keeps them read-only.
-    QList<InstanceKey> released{};
+    qint64 records = 0;              ///< all other rows
+    QList<InstanceKey> unverified{}; ///< after a restore: the servers that have kUnverifiedTag
 };
 
 /// Writes one state of the backend: operators' decisions, the history, and the names of the servers. The format is the same for every

@@ -5,6 +5,7 @@
 #include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
+#include "model/topology/restoredservers.h"
 
 namespace baton {
 
@@ -74,18 +75,23 @@ Status unfenceCluster(const Change &change)
 {
     const Cluster cluster = clusterAround(change.fleet, change.server->key());
     QList<ServerPtr> fenced = cluster.servers;
-    fenced.removeIf([](const ServerPtr &one) { return !isFenced(one->marks); });
+    fenced.removeIf([](const ServerPtr &one) { return !isFenced(one->marks) && !wasFencedAtBackup(one->marks); });
     if (fenced.isEmpty())
         return cannotPlan(QStringLiteral("cluster %1 is not fenced").arg(clusterNameOf(cluster)));
     BATON_CHECK(checkNotReplaced(cluster, *cluster.master()));
     change.writer.plan().peers = peersBelow(cluster, cluster.master()->key());
-    change.writer.plan().peers.removeIf(
-        [&cluster](const Peer &peer) { return cluster.find(peer.key) && isFenced(cluster.find(peer.key)->marks); });
+    change.writer.plan().peers.removeIf([&](const Peer &peer) { return fenced.contains(cluster.find(peer.key)); });
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Forget it"), true);
-    for (const ServerPtr &one : std::as_const(fenced))
-        stages.step(StepKind::DeleteTag, one->key(), QStringLiteral("It may accept writes again."), OnFailure::Abort)
-            .text = kFenceTag.toString();
+    for (const ServerPtr &one : std::as_const(fenced)) {
+        for (const QString &tag : {kFenceTag.toString(), kUnverifiedTag.toString()}) {
+            if (one->marks.tags.contains(tag))
+                stages
+                    .step(StepKind::DeleteTag, one->key(), QStringLiteral("It may accept writes again."),
+                          OnFailure::Abort)
+                    .text = tag;
+        }
+    }
     stages.stage(QStringLiteral("Allow writes"), true);
     for (const ServerPtr &one : std::as_const(fenced)) {
         if (answersNow(*one).ok() && !isLostInRecovery(one->marks))

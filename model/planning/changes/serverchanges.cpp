@@ -13,6 +13,7 @@
 #include "model/planning/topologywalk.h"
 #include "model/text/simpleduration.h"
 #include "model/topology/groups.h"
+#include "model/topology/restoredservers.h"
 
 namespace baton {
 
@@ -434,6 +435,18 @@ Status makeReadOnly(const Change &change)
     return Done{};
 }
 
+/// An operator who makes an unverified server writable says that it is a master.
+void endDoubt(const Change &change)
+{
+    only(change, QStringLiteral("Forget it"), StepKind::DeleteTag, QStringLiteral("It may accept writes again.")).text =
+        kUnverifiedTag.toString();
+    const ServerPtr other = change.fleet.find(newMasterAtBackup(change.server->marks));
+    if (other && !other->instance.readOnly)
+        change.writer.plan().warnings
+            << QStringLiteral("%1 had replaced %2 when the restored backup was made, and is writable too")
+                   .arg(other->key().toString(), change.name());
+}
+
 Status makeWriteable(const Change &change)
 {
     BATON_CHECK(notFenced(*change.server));
@@ -465,6 +478,8 @@ Status makeWriteable(const Change &change)
     say(change, QStringLiteral("Make %1 writable."));
     BATON_CHECK(answersNow(*change.server));
     only(change, QStringLiteral("Allow writes"), StepKind::SetWriteable, QStringLiteral("It was asked for."));
+    if (change.order.by != kBatonItself && isUnverified(change.server->marks))
+        endDoubt(change);
     const ServerPtr master = masterOf(change.fleet, change.server->key());
     if (master && !master->instance.readOnly)
         change.writer.plan().warnings

@@ -15,6 +15,7 @@
 #include "model/topology/fedmasters.h"
 #include "model/topology/groups.h"
 #include "model/topology/losslessness.h"
+#include "model/topology/restoredservers.h"
 
 namespace baton {
 
@@ -425,6 +426,10 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
         terms.successor = other->key();
     BATON_CHECK(notFenced(*server));
     BATON_CHECK(checkNotReplaced(cluster, *server));
+    // The failover of a master that was writable, and that no other server had replaced, adds no writer.
+    const bool mayAddWriter = server->instance.readOnly || newMasterAtBackup(server->marks).isValid();
+    if (mayAddWriter && phase == PlanPhase::Whole && !terms.acceptsLoss)
+        BATON_CHECK(checkVerified(*server));
     if (!terms.acceptsLoss || isGroupReachable(cluster, server->instance))
         BATON_CHECK(checkOutsideGroup(server->instance));
     FailoverCase c{cluster, policy, terms, server, cluster.replicasOf(failed), {}, {}, {}, {}};

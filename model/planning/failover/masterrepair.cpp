@@ -36,6 +36,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
 {
     const QString name = master.key().toString();
     BATON_CHECK(notFenced(master));
+    BATON_CHECK(checkVerified(master));
     BATON_CHECK(checkOutsideGroup(master.instance));
     if (isLostInRecovery(master.marks))
         return replaced(name);

@@ -4,6 +4,7 @@
 
 #include "model/planning/changes/rejoining.h"
 #include "model/topology/clusternaming.h"
+#include "model/topology/restoredservers.h"
 #include "server/core/log.h"
 #include "server/store/decisions/decisions.h"
 #include "server/store/tables/instancecolumns.h"
@@ -113,8 +114,9 @@ Status MaintenanceJobs::run(bool leads)
     const bool decides = leads && !rules()->noop;
     if (now >= m_nextPoll) {
         m_nextPoll = now + rules()->poll;
-        for (const Chore chore : {&MaintenanceJobs::moveOverrides, &MaintenanceJobs::keepAliases,
-                                  &MaintenanceJobs::keepDomains, &MaintenanceJobs::keepPromotionRules}) {
+        for (const Chore chore :
+             {&MaintenanceJobs::moveOverrides, &MaintenanceJobs::keepAliases, &MaintenanceJobs::keepDomains,
+              &MaintenanceJobs::keepPromotionRules, &MaintenanceJobs::untagVerifiedServers}) {
             if (decides)
                 BATON_CHECK((this->*chore)());
         }
@@ -245,6 +247,17 @@ Status MaintenanceJobs::keepPromotionRules()
         BATON_CHECK(
             submit(decision::registerCandidate(m_parts.originator, m_parts.clock.wall(), server->key(), *rule)));
         last = {text, now};
+    }
+    return Done{};
+}
+
+Status MaintenanceJobs::untagVerifiedServers()
+{
+    for (const InstanceKey &key : verifiedAgain(*m_parts.watch.fleet())) {
+        BATON_CHECK(
+            submit(decision::deleteTag(m_parts.originator, m_parts.clock.wall(), key, kUnverifiedTag.toString())));
+        logInfo(QStringLiteral("%1 is part of its cluster again, so its tag %2 is removed.")
+                    .arg(key.toString(), kUnverifiedTag));
     }
     return Done{};
 }

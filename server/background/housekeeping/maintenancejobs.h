@@ -64,6 +64,7 @@ private:
     Status keepAliases();
     Status keepDomains();
     Status keepPromotionRules();
+    Status untagVerifiedServers();
     Status recordCoordinates();
     Status expireNames();
     Status forgetUnseen();

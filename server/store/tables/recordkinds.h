@@ -73,7 +73,7 @@ inline constexpr std::array kRecordKinds{
     //         prefix                  replicated backed up
     RecordKind{kMastersUnder,          true,      false,    Expiry::Never}, // its generation must only grow
     RecordKind{kReadersUnder,          true,      false,    Expiry::Never},
-    RecordKind{kFormerNamesUnder,      true,      false,    Expiry::WhenEmpty},
+    RecordKind{kFormerNamesUnder,      true,      true,     Expiry::WhenEmpty}, // a restore turns them into tags
     RecordKind{kEventsUnder,           true,      false,    Expiry::WhenServerIsForgotten},
     RecordKind{kSemiSyncUnder,         true,      false,    Expiry::Never}, // later masters inherit the newest one
     RecordKind{kPausesUnder,           true,      true,     Expiry::WhenPauseHasEnded},

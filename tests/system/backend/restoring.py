@@ -2,10 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`baton backup` beside a running service, and `baton restore` into each kind of installation."""
 
+import pathlib
+import shutil
 import subprocess
 
 from harness import Baton, RaftGroup
-from sandbox import process
+from harness.receiver import Receiver
+from sandbox import backends, process
 
 from .. import servers
 from ..failover.killing import Failover
@@ -15,14 +18,10 @@ from .keeping import Kept
 REASON = "磁盘 😀"
 
 
-class Restoring(Kept, Failover):
-    nodes, promised_only = 3, True
-    settings = {"ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY, "AuditToBackendDB": True}
+class BackedUp(Failover):
+    nodes = 3
+    settings = {"ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY, "AuditToBackendDB": True, "InstancePollSeconds": 1}
     lasts = 25
-
-    def configured(self):
-        super().configured()
-        return dict(self.settings)
 
     def run_word(self, code, baton, word, file):
         done = subprocess.run([baton.binary, word, str(file), "-config", str(baton.write_config())], capture_output=True, text=True,
@@ -45,6 +44,96 @@ class Restoring(Kept, Failover):
         self.baton.start()
         return printed
 
+    def wait_verified(self) -> None:
+        self.wait(lambda: not self.baton.get("tagged?tag=baton-unverified"), process.HANG_LIMIT, "a server stays unverified")
+
+
+class Unverified(BackedUp):
+    """The repair of a read-only master is on, and the restored backend no longer says that a server is replaced or fenced."""
+
+    settings = BackedUp.settings | {"RecoverNonWriteableMaster": True}
+    same_everywhere = True
+
+    def restore(self, settings: dict) -> None:
+        file = self.backup("backup")
+        self.baton.stop()
+        self.go_on_with(file, settings)
+
+    def assert_left_read_only(self) -> None:
+        n1 = self.sb.node("n1")
+
+        def is_refused() -> bool:
+            self.assertFalse(servers.writeable(n1), "the repair made n1 writable")
+            return "restored backup" in str(self.baton.finding("n1"))
+        self.wait(is_refused, process.HANG_LIMIT, "the repair does not say why it leaves n1 alone")
+
+    def test_a_replaced_master_stays_read_only_and_is_reported_when_it_is_writable(self) -> None:
+        n1, n2 = self.sb.node("n1"), self.sb.node("n2")
+        self.sb.fault("n3", "kill9")
+        self.sb.fault("n1", "kill9")
+        self.wait(lambda: self.successful("n1"), process.HANG_LIMIT, "no recovery of n1 was successful")
+        receiver = Receiver()
+        self.addCleanup(receiver.close)
+        self.restore({"Webhooks": [{"URL": receiver.url, "Events": ["alert.problem"]}]})
+        self.sb.fault("n1", "start")
+        self.wait(lambda: any("TwoWriteableMasters" in str(event) for event in receiver.accepted()), process.HANG_LIMIT,
+                  "there is no alert of two writers")
+        self.wait(lambda: f"TwoWriteableMasters on {n1.address}" in self.baton.log_text(), process.HANG_LIMIT, "two writers are not logged")
+        n1.sql("SET GLOBAL read_only = 1")
+        self.sb.fault("n3", "start")
+        self.assert_left_read_only()
+        self.command("relocate", "-i", self.sb.node("n3").address, "-d", n2.address)
+        self.command("rejoin", "-i", n1.address, "-d", n2.address)
+        self.wait_verified()
+
+    def test_a_fenced_cluster_stays_read_only_until_it_is_unfenced(self) -> None:
+        n1 = self.sb.node("n1")
+        self.command("fence", "-i", n1.address)
+        self.restore({})
+        self.assert_left_read_only()
+        self.command("unfence", "-i", n1.address)
+        self.assertTrue(servers.writeable(n1))
+        self.wait_verified()
+        n1.sql("SET GLOBAL read_only = 1")
+        self.wait(lambda: servers.writeable(n1), process.HANG_LIMIT, "the repair does not work again")
+
+
+class Restoring(Kept, BackedUp):
+    promised_only = True
+
+    def configured(self):
+        super().configured()
+        return dict(self.settings)
+
+    def test_a_backup_only_reads_the_backend(self) -> None:
+        file = self.sb.folder / "backup"
+        other = Baton(self.sb, OPTIONS.baton, self.on_keeper())
+        other.start()
+        self.addCleanup(other.stop_surely)
+        other.discover("n1")
+        other.wait_discovered("n1", self.nodes)
+        other.stop()
+        self.kept("DROP TABLE baton_topology; DELETE FROM baton_schema WHERE version > 7")
+        with self.subTest("an older schema"):
+            self.assertIn("Wrote 3 servers", self.run_word(0, other, "backup", self.sb.folder / "older"))
+            self.assertEqual(self.kept("SHOW TABLES LIKE 'baton_topology'"), [])
+        with self.subTest("a full disk"):
+            self.assertIn("No space left", self.run_word(1, self.baton, "backup", self.nearly_full_disk() / "backup"))
+        with self.subTest("a mistyped database"):
+            self.kept(f"GRANT ALL ON mistyped.* TO '{backends.USER}'@'127.0.0.1'")
+            other.settings["MySQLOrchestratorDatabase"] = "mistyped"
+            self.assertIn("mistyped does not exist", self.run_word(1, other, "backup", file))
+            self.assertEqual(self.kept("SHOW DATABASES LIKE 'mistyped'"), [])
+            self.assertFalse(file.exists())
+
+    def nearly_full_disk(self) -> pathlib.Path:
+        """The first write to it succeeds in part."""
+        self.store("INSERT INTO audit (audit_timestamp, audit_type, hostname, port, message) VALUES (datetime(), 'note', '', 0, ?)",
+                   "x" * 9000)
+        disk = self.small_disk(1)
+        (disk / "filler").write_bytes(bytes(shutil.disk_usage(disk).free - 4096))
+        return disk
+
     def assert_restored(self, uid):
         """n1 is the master again, although the backup knew it as a replaced one."""
         self.baton.wait_discovered("n1", self.nodes)
@@ -54,6 +143,7 @@ class Restoring(Kept, Failover):
         self.assertEqual(self.baton.instance("n3")["DowntimeReason"], REASON)
         self.assertEqual([one["UID"] for one in self.baton.recoveries()], [uid])
         self.holds_for(2, lambda: servers.writeable(master), "the master was made read-only")
+        self.wait_verified()
 
     def test_an_old_backup_goes_from_sqlite_to_a_server_to_raft_and_back(self):
         n1, n3 = self.sb.node("n1").address, self.sb.node("n3").address

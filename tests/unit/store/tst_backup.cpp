@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/topology/restoredservers.h"
 #include "server/store/backup.h"
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/decisions/decisions.h"
@@ -43,12 +44,9 @@ class TstBackup : public QObject
             if (!StoreDecisionLog(store.db()).submit(one).applied())
                 return {};
         }
-        QBuffer file;
-        file.open(QIODevice::WriteOnly);
-        const bool isWritten =
-            AuditTable(store.db()).add({0, at(0), u"note"_s, key("db1"), {}, QString(9000, u'x')}).ok()
-            && writeBackup(store.db(), file, at(1)).ok();
-        return isWritten ? file.data() : QByteArray();
+        const bool isAudited =
+            AuditTable(store.db()).add({0, at(0), u"note"_s, key("db1"), {}, QString(9000, u'x')}).ok();
+        return isAudited ? backupOf(store.db()).valueOr({}) : QByteArray();
     }
     static Result<BackupSummary> restored(TempStore &store, QByteArray bytes)
     {
@@ -56,6 +54,13 @@ class TstBackup : public QObject
         file.open(QIODevice::ReadOnly);
         BATON_CHECK(checkBackup(file));
         return restoreBackup(store.db(), file, at(2));
+    }
+    static Result<QByteArray> backupOf(Database &database)
+    {
+        QBuffer file;
+        file.open(QIODevice::WriteOnly);
+        BATON_CHECK(writeBackup(database, file, at(1)));
+        return file.data();
     }
     static QString refusal(TempStore &store, const QByteArray &bytes)
     {
@@ -77,9 +82,10 @@ private Q_SLOTS:
         TempStore store;
         const Result<BackupSummary> summary = restored(store, bytes);
         VERIFY_OK(summary);
-        QCOMPARE(summary->released, (QList<InstanceKey>{key("old"), key("fenced")}));
+        QCOMPARE(summary->unverified, (QList<InstanceKey>{key("db1"), key("fenced"), key("old")}));
         const StandingDecisions decisions = DecisionTable(store.db()).readAll(at(2)).valueOr({});
-        QCOMPARE(decisions.marks.keys(), QList<InstanceKey>{key("db2")});
+        QVERIFY(wasFencedAtBackup(decisions.marks[key("fenced")]) && !isFenced(decisions.marks[key("fenced")]));
+        QVERIFY(isUnverified(decisions.marks[key("old")]) && !decisions.marks[key("old")].downtime);
         QCOMPARE(decisions.marks[key("db2")].downtime.value_or(Downtime()).reason, oddText());
         QCOMPARE(decisions.tags[key("db2")].value(u"role"_s), u"backup"_s);
         QCOMPARE(decisions.aliasOverride.value(u"db1:3306"_s), u"shop"_s);
@@ -89,6 +95,76 @@ private Q_SLOTS:
         QCOMPARE(store.value(u"select state from baton_plan"_s), toString(PlanState::Failed));
         const Recovery ended = RecoveryTable(store.db()).list({}).valueOr({}).value(0);
         QVERIFY(ended.end != Wall{} && ended.errors.value(0).contains(u"unknown"));
+    }
+
+    void aReplacedMastersTagNamesTheLatestMaster_data()
+    {
+        QTest::addColumn<bool>("hasFormerNames");
+        QTest::newRow("by former names") << true;
+        QTest::newRow("by recoveries") << false;
+    }
+    void aReplacedMastersTagNamesTheLatestMaster()
+    {
+        QFETCH(const bool, hasFormerNames);
+        TempStore original;
+        StoreDecisionLog log(original.db());
+        const QString by = u"ops"_s;
+        for (const auto &[old, next] : {std::pair("db1", "db2"), std::pair("db2", "db3")}) {
+            QVERIFY(log.submit(decision::beginDowntime(by, at(0), key(old),
+                                                       {by, kLostInRecovery.toString(), at(0), at(900)}))
+                        .applied());
+            Recovery failover = recovery(old, key(old), old, at(0));
+            QList<Decision> decisions{decision::writeRecovery(by, failover, {.forced = true})};
+            failover.successor = key(next);
+            failover.successful = true;
+            failover.end = at(1);
+            decisions << decision::resolveRecovery(by, failover);
+            if (hasFormerNames)
+                decisions = {
+                    decision::renameCluster(by, at(0), key(next).toString(), {{key(old).toString()}, {}, {}, {}})};
+            for (const Decision &one : std::as_const(decisions))
+                QCOMPARE(log.submit(one).message, QString());
+        }
+        TempStore once;
+        TempStore twice;
+        VERIFY_OK(restored(once, backupOf(original.db()).valueOr({})));
+        VERIFY_OK(restored(twice, backupOf(once.db()).valueOr({})));
+        const StandingDecisions decisions = DecisionTable(twice.db()).readAll(at(2)).valueOr({});
+        QCOMPARE(newMasterAtBackup(decisions.marks[key("db1")]), key("db3"));
+        QCOMPARE(newMasterAtBackup(decisions.marks[key("db2")]), key("db3"));
+    }
+
+    void everyOlderSchemaIsReadAsItIs()
+    {
+        for (qsizetype version = 0; version <= migrations().size(); ++version) {
+            const QTemporaryDir folder;
+            QFile file(folder.filePath(u"old.sqlite3"_s));
+            {
+                const auto old = Database::open(file.fileName());
+                VERIFY_OK(version == 0 ? migrations().first().apply(**old)
+                                       : migrate(**old, migrations().first(version)));
+                VERIFY_OK(InstanceTable(**old).addStubs({key("db1")}));
+                VERIFY_OK((*old)->read(u"pragma journal_mode = DELETE"_s, {}, [](const Row &) {}));
+            }
+            QVERIFY(file.open(QIODevice::ReadOnly | QIODevice::Unbuffered));
+            const QByteArray before = file.readAll();
+            const Result<QByteArray> bytes = backupOf(**Database::openToRead(file.fileName()));
+            VERIFY_OK(bytes);
+            QVERIFY(file.seek(0) && file.readAll() == before);
+            TempStore store;
+            QCOMPARE(restored(store, *bytes).valueOr({}).servers, 1);
+        }
+    }
+
+    void aBackendWithoutTablesOrOfANewerVersionIsRefused()
+    {
+        TempStore store;
+        QVERIFY(!Database::openToRead(store.folder.filePath(u"mistyped"_s)).ok());
+        QVERIFY(backupOf(**Database::open(store.folder.filePath(u"other"_s)))
+                    .error()
+                    .message.contains(u"none of Baton's tables"));
+        VERIFY_OK(store.db().write(u"insert into baton_schema (version, what, applied_at) values (999, '', 0)"_s));
+        QVERIFY(backupOf(store.db()).error().message.contains(u"newer Baton"));
     }
 
     void everyDamageIsRefused()
