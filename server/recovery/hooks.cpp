@@ -127,19 +127,34 @@ QString harmless(const QString &value)
     return QString(value).replace(risky, QStringLiteral("_"));
 }
 
-/// False if the process still runs when the command's limit has passed or it must stop.
-bool waitFor(QProcess &process, const HookCommand &command)
+/// How much is kept of the end of a command's output, where its error usually is.
+constexpr qsizetype kKeptOutput = 4000;
+
+/// Reads the output as it comes, and keeps only its end. Kills the process when the command's limit has passed or it must stop.
+HookExit awaitExit(QProcess &process, const HookCommand &command)
 {
     constexpr qint64 kLook = 500;
     QElapsedTimer timer;
     timer.start();
-    while (true) {
-        const qint64 left = command.limit.count() - timer.elapsed();
-        if (process.waitForFinished(int(std::clamp<qint64>(left, 0, kLook))) || process.state() == QProcess::NotRunning)
-            return true;
-        if (left <= 0 || command.mustStop())
-            return false;
+    QByteArray output;
+    bool isKilled = false;
+    for (qint64 looked = 0; process.state() != QProcess::NotRunning && !isKilled;) {
+        process.waitForReadyRead(int(std::clamp<qint64>(command.limit.count() - timer.elapsed(), 0, kLook)));
+        output = (output + process.readAll()).right(kKeptOutput);
+        const qint64 now = timer.elapsed();
+        if (process.state() == QProcess::NotRunning || (now < looked + kLook && now < command.limit.count()))
+            continue;
+        looked = now;
+        isKilled = now >= command.limit.count() || command.mustStop();
     }
+    if (isKilled) {
+        ::kill(-pid_t(process.processId()), SIGKILL);
+        process.kill();
+        process.waitForFinished();
+    }
+    // After a crash, exitCode() is the number of the signal.
+    return {isKilled ? std::nullopt : std::optional(process.exitCode()),
+            QString::fromUtf8((output + process.readAll()).right(kKeptOutput))};
 }
 
 void prepareHook(QProcess &process, const QHash<QString, QString> &variables, const QStringList &hidden)
@@ -194,14 +209,7 @@ Result<HookExit> runInChildProcess(const HookSettings &settings, const HookComma
             ErrorCode::Internal,
             QStringLiteral("cannot start %1: %2 (ProcessesShellCommand)").arg(settings.shell, process.errorString()),
             0};
-    if (!waitFor(process, command)) {
-        ::kill(-pid_t(process.processId()), SIGKILL);
-        process.kill();
-        process.waitForFinished();
-        return HookExit{};
-    }
-    // After a crash, exitCode() is the number of the signal.
-    return HookExit{process.exitCode(), QString::fromUtf8(process.readAll())};
+    return awaitExit(process, command);
 }
 
 /// What the hooks of a list would be told in a failover of a cluster that does not exist.
@@ -282,7 +290,7 @@ QString substitutePlaceholders(const QString &command, const HookFacts &facts)
 }
 
 Status HookRunner::run(const QString &list, const HookFacts &facts, bool failing, const Note &note,
-                       const HookPatience &patience) const
+                       const HookPatience &patience, QString *lastOutput) const
 {
     const auto settings = m_settings.get();
     QElapsedTimer timer;
@@ -293,8 +301,8 @@ Status HookRunner::run(const QString &list, const HookFacts &facts, bool failing
         HookPatience left = patience;
         if (left.limit)
             left.limit = std::max(*patience.limit - std::chrono::milliseconds(timer.elapsed()), 0ms);
-        const Status done =
-            runNoted(*settings, list, {substitutePlaceholders(hook, facts), hookEnvironment(facts), {}, left}, note);
+        const Status done = runNoted(
+            *settings, list, {substitutePlaceholders(hook, facts), hookEnvironment(facts), {}, left, lastOutput}, note);
         if (!done.ok() && failing) {
             Error error = done.error().within(list);
             error.message += QStringLiteral(" (hook %1)").arg(number);
@@ -374,16 +382,28 @@ Plan withoutIdleHooks(Plan plan, const HookRunner &hooks)
 
 Status HookRunner::runOne(const HookSettings &settings, const Call &call, const Note &note) const
 {
-    const auto mustStop = [&call] { return call.patience.isEnding && call.patience.isEnding(); };
+    QString whyStopped;
+    const auto mustStop = [&call, &whyStopped] {
+        if (whyStopped.isEmpty() && call.patience.whyStop)
+            whyStopped = call.patience.whyStop();
+        return !whyStopped.isEmpty();
+    };
     const HookCommand command{call.command, call.environment, call.arguments,
                               call.patience.limit.value_or(settings.timeout), mustStop};
-    BATON_TRY(exit, m_executor ? m_executor(command) : runInChildProcess(settings, command));
-    if (const QString output = exit.output.trimmed(); !output.isEmpty())
-        note(QStringLiteral("output: %1").arg(output.left(4000)));
+    HookExit exit;
+    if (!mustStop()) {
+        BATON_TRY(ended, m_executor ? m_executor(command) : runInChildProcess(settings, command));
+        exit = ended;
+    }
+    const QString output = exit.output.trimmed().right(kKeptOutput);
+    if (!output.isEmpty())
+        note(QStringLiteral("output: %1").arg(output));
+    if (call.output != nullptr)
+        *call.output = output;
     if (!exit.code)
         return Error{ErrorCode::Timeout,
-                     mustStop() ? QStringLiteral("ended, because Baton is being stopped")
-                                : QStringLiteral("ended after %1").arg(toHumanText(command.limit)),
+                     whyStopped.isEmpty() ? QStringLiteral("ended after %1").arg(toHumanText(command.limit))
+                                          : QStringLiteral("ended, because %1").arg(whyStopped),
                      0};
     if (*exit.code != 0)
         return Error{ErrorCode::Refused, QStringLiteral("exit code %1").arg(*exit.code), *exit.code};

@@ -39,7 +39,7 @@ struct HookFacts {
 /// How long a list may take.
 struct HookPatience {
     std::optional<std::chrono::milliseconds> limit{}; ///< for all of them; nothing: for each as configured
-    std::function<bool()> isEnding{};                 ///< true: what runs is ended; empty: never
+    std::function<QString()> whyStop{};               ///< once it returns a reason, the running command is killed
 };
 
 /// One command of a list, with its placeholders replaced.
@@ -86,8 +86,9 @@ public:
     /// `failing` ends the list at the first command that fails and returns its error; otherwise failures are only noted.
     /// Every start and end is told to `note`. A command that ends in `&` is started and not waited for.
     /// The error has the number of the command, never its text, because read-only users see errors.
+    /// `lastOutput` gets the end of what the last command has printed.
     Status run(const QString &list, const HookFacts &facts, bool failing, const Note &note,
-               const HookPatience &patience = {}) const;
+               const HookPatience &patience = {}, QString *lastOutput = nullptr) const;
     /// PostTakeMasterProcesses: they get both servers as arguments and in two variables, and no placeholders.
     void runAfterTakeMaster(const InstanceKey &successor, const InstanceKey &demoted, const Note &note) const;
     /// Runs every command of a list with sample values, about servers that cannot exist, and with BATON_TRIAL=1. Gives the number of those
@@ -102,6 +103,7 @@ private:
         QHash<QString, QString> environment;
         QStringList arguments{};
         HookPatience patience{};
+        QString *output = nullptr;
     };
     static Call callAfterTakeMaster(const QString &hook, const InstanceKey &successor, const InstanceKey &demoted);
     Status runNoted(const HookSettings &settings, const QString &list, const Call &call, const Note &note) const;

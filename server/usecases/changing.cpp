@@ -179,8 +179,9 @@ private:
         facts.nodeHost = m_parts.nodeHost;
         facts.donor = step.other;
         facts.ownTransactions = step.text;
-        const HookPatience patience{std::chrono::duration_cast<std::chrono::seconds>(step.budget),
-                                    [this] { return isEnding(); }};
+        const HookPatience patience{std::chrono::duration_cast<std::chrono::seconds>(step.budget), [this] {
+                                        return isEnding() ? QStringLiteral("Baton is being stopped") : QString();
+                                    }};
         const Status done = m_parts.hooks.run(step.hooks, facts, true, tell, patience);
         // A hook that failed may have changed the server before.
         return done.ok() ? done : Status(Error{ErrorCode::Conflict, done.error().message, done.error().native});

@@ -152,7 +152,10 @@ Status JobRunner::restart(const Job &job, const InstanceKey &server)
         const ServerPtr known = m_parts.fleet()->find(server);
         const bool isPromoted =
             known && !job.progress.wasDetached && !known->instance.isReplica() && !known->instance.readOnly;
-        return isPromoted || (isStopping() && m_parts.clock.now() - m_stoppingSince.load() > kHookGraceAtStop);
+        if (isPromoted)
+            return u"a failover has promoted %1"_s.arg(server.toString());
+        const bool isOverdue = isStopping() && m_parts.clock.now() - m_stoppingSince.load() > kHookGraceAtStop;
+        return isOverdue ? u"Baton is being stopped"_s : QString();
     };
     const HookPatience patience{std::chrono::duration_cast<std::chrono::milliseconds>(m_parts.book.rules()->timeout),
                                 mustEnd};

@@ -284,10 +284,42 @@ private Q_SLOTS:
         };
         QVERIFY(run({std::chrono::hours(1), {}}).ok());
         QCOMPARE(hooks.written(), QStringLiteral("d u:7-9\n"));
-        hooks.settings.lists.insert(kList, {QStringLiteral("sleep 600")});
-        const Status ended = run({std::chrono::hours(1), [] { return true; }});
+        hooks.settings.lists.insert(kList, {QStringLiteral(": > %1; sleep 600").arg(hooks.out())});
+        const Status ended = run({std::chrono::hours(1), [&hooks] {
+                                      return hooks.written().isEmpty() ? QStringLiteral("it must") : QString();
+                                  }});
         QVERIFY(!ended.ok());
         QCOMPARE(ended.error().code, ErrorCode::Timeout);
+        QCOMPARE(ended.error().message, kList + QStringLiteral(": ended, because it must (hook 1)"));
+    }
+
+    void noneStartsOnceThereIsAReasonToStop()
+    {
+        Hooks hooks;
+        hooks.settings.lists.insert(kList, {QStringLiteral("echo run > ") + hooks.out()});
+        const HookPatience stopping{{}, [] { return QStringLiteral("it must"); }};
+        QVERIFY(!HookRunner(hooks.settings)
+                     .run(
+                         kList, {}, true, [](const QString &) {}, stopping)
+                     .ok());
+        QVERIFY(hooks.written().isEmpty());
+    }
+
+    void theEndOfTheOutputIsKept()
+    {
+        Hooks hooks;
+        QVERIFY(hooks.run({QStringLiteral("seq 1000000")}, true).ok());
+        const QString output = hooks.notes.at(1);
+        QVERIFY(output.endsWith(u"999999\n1000000") && output.size() < 4100);
+    }
+
+    void oneThatPrintsWithoutEndIsKilledWithItsOutputNoted()
+    {
+        Hooks hooks;
+        hooks.settings.timeout = std::chrono::seconds(1);
+        QVERIFY(!hooks.run({QStringLiteral("yes again")}, true).ok());
+        const QString output = hooks.notes.at(1);
+        QVERIFY(output.startsWith(u"output: ") && output.contains(u"again\nagain") && output.size() < 4100);
     }
 
     void areToldBothServersAfterTakeMaster()
