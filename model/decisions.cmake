@@ -32,6 +32,7 @@ set(BATON_MODEL_DECISIONS
   planning/changes/changetext.cpp
   planning/changes/changes.cpp
   planning/channels.cpp
+  planning/claims.cpp
   planning/changes/changewriter.cpp
   planning/changes/clusterfence.cpp
   planning/compatibility.cpp

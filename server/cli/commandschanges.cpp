@@ -46,6 +46,7 @@ public:
                      m_plans,
                      m_requests,
                      m_claims,
+                     {context.database, context.clock},
                      m_audit,
                      m_decisions,
                      m_events,

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "server/plans/planclaims.h"
+#include "server/plans/serverclaims.h"
 #include "server/recovery/hooks.h"
 #include "server/steps/serverjobs.h"
 #include "server/store/tables/audittable.h"
@@ -19,6 +20,7 @@ struct ChangeParts {
     PlanTable &plans;
     RequestTable &requests;
     PlanClaims &claims;
+    ServerClaims serverClaims;
     AuditTable &audit;
     DecisionLog &decisions;
     EventSink &events;

@@ -37,6 +37,18 @@ Error nothingDone(const Error &error)
         : error;
 }
 
+/// A change may be impossible only because another operation works on its servers just now, so the refusal names that one.
+Error withHolder(const ChangeParts &parts, const ChangeOrder &order, const Error &refusal)
+{
+    if (refusal.code == ErrorCode::InvalidArgument)
+        return refusal;
+    const QList<InstanceKey> servers{order.server, order.destination};
+    if (const Status free = parts.plans.areFree(servers); !free.ok())
+        return free.error();
+    const Status free = parts.serverClaims.checkUnclaimed(servers, order.by);
+    return free.ok() ? refusal : Error{refusal.code, refusal.message + QStringLiteral(". ") + free.error().message};
+}
+
 /// The end of a change, as the first request for it was told.
 ChangeEnd endOf(const RequestedChange &change)
 {
@@ -265,6 +277,8 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
             plan.warnings
                 << QStringLiteral("%1 is in maintenance; end that first: end-maintenance -i %1").arg(key.toString());
     }
+    if (const Status free = m_parts.serverClaims.check(plan); !free.ok() && free.error().code == ErrorCode::Conflict)
+        plan.warnings << free.error().message;
     const QStringList accounts = missingAccounts(jobs, plan, *fleet, settings->policy);
     if (!accounts.isEmpty() && order.command == kRejoinCommand)
         return cannotPlan(accounts.first());
@@ -366,12 +380,8 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, m_parts.connect);
     Result<Plan> plan = planNow(jobs, order, settings->policy);
     for (int attempt = 1;; ++attempt) {
-        if (!plan.ok()) {
-            // The reason may be another change that works on the same servers just now: then that is the answer.
-            const bool isOrders = plan.error().code == ErrorCode::InvalidArgument;
-            const Status free = isOrders ? Done{} : m_parts.plans.areFree({order.server, order.destination});
-            return {free.ok() ? plan.error() : free.error()};
-        }
+        if (!plan.ok())
+            return {withHolder(m_parts, order, plan.error())};
         constexpr qsizetype kHashSize = 64;
         if (!confirmed.isEmpty() && confirmed.size() != kHashSize)
             return {Error{
@@ -389,6 +399,8 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
                           0}};
         if (plan->stages.isEmpty()) // nothing is left to do
             return {Done{}, *plan};
+        if (const Status free = m_parts.serverClaims.check(*plan); !free.ok())
+            return {nothingDone(free.error())};
         const QString uid = plan->successor.isValid()
             ? newRecoveryUid(m_parts.clock.wall())
             : QStringLiteral("change:%1").arg(QUuid::createUuid().toString(QUuid::WithoutBraces));
@@ -396,9 +408,10 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
         const auto save = [&] { return m_parts.plans.savePlan(uid, *plan, m_parts.clock.wall()); };
         if (const Status saved = m_parts.requests.begin(request, uid, save); !saved.ok())
             return {nothingDone(saved.error())};
-        // The stored plan keeps other changes away from these servers. Plan again, since one may have moved them just before.
+        // The stored plan keeps other changes away from these servers. Plan again, since one may have moved or claimed them just before.
         Result<Plan> again = planNow(jobs, plan->order, settings->policy);
-        if (again.ok() && again->hash() == plan->hash() && again->stays == plan->stays) {
+        if (again.ok() && again->hash() == plan->hash() && again->stays == plan->stays
+            && m_parts.serverClaims.check(*again).ok()) {
             ChangeEnd end = run(jobs, claim, uid, *again, settings->policy);
             (void)m_parts.requests.end(request);
             return end;

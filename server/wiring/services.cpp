@@ -141,7 +141,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , pseudoGtids(
           clock, serverWork, [this] { return watch.fleet(); },
           settings.of(pseudoGtids, pseudoGtidWriting, tlsRequirements))
-    , sourceLists(clock, serverWork,
+    , sourceLists(clock, serverWork, {*database, clock},
                   {[this] { return watch.fleet(); },
                    [this](const QList<InstanceKey> &keys) { watch.awaitSeen(keys, clock.now()); }},
                   settings.of(sourceLists, sourceListRepairing, tlsRequirements),
@@ -184,7 +184,18 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , follower(backendSync, watch, events)
     , marking(*database, decisionLog, clock, settings.of(marking, markingPolicy),
               [this](const Decision &decision, const AuditEntry &entry) { follower.decided(decision, entry); })
-    , changes({clock, serverWork, plans, requests, planClaims, audit, decisionLog, events, hooks, self.host, self.token,
+    , changes({clock,
+               serverWork,
+               plans,
+               requests,
+               planClaims,
+               {*database, clock},
+               audit,
+               decisionLog,
+               events,
+               hooks,
+               self.host,
+               self.token,
                [this] { return watch.fleet(); },
                [this](const QList<InstanceKey> &keys) {
                    watch.awaitSeen(keys, clock.now());
@@ -194,8 +205,10 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    (void)store.awaitWritten(1s);
                },
                [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
-               [this](const InstanceKey &key) { recoverer.noteAsMaster(key); }, ServerJobs::connectLink,
-               [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }, &publisher},
+               [this](const InstanceKey &key) { recoverer.noteAsMaster(key); },
+               ServerJobs::connectLink,
+               [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); },
+               &publisher},
               settings.of(changes, operationLink, tlsRequirements), settings.of(changes, &Settings::policy))
     , rejoiner(
           clock, [this] { return watch.fleet(); },

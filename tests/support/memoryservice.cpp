@@ -142,10 +142,23 @@ MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const Mem
     , demotedMasters(clock, recoverer)
     , dispatcher(clock, recoverer, demotedMasters)
     , monitor(policy, {}, dispatcher, demotedMasters, events)
-    , changes({clock, pool, plans, requests, claims, audit, decisions, events, hooks, m_self.host, m_self.token,
-               [this] { return watch.fleet(); }, [this](const QList<InstanceKey> &keys) { watch.catchUp(keys); },
+    , changes({clock,
+               pool,
+               plans,
+               requests,
+               claims,
+               {store.db(), clock},
+               audit,
+               decisions,
+               events,
+               hooks,
+               m_self.host,
+               m_self.token,
+               [this] { return watch.fleet(); },
+               [this](const QList<InstanceKey> &keys) { watch.catchUp(keys); },
                [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
-               [this](const InstanceKey &key) { recoverer.noteAsMaster(key); }, m_connect},
+               [this](const InstanceKey &key) { recoverer.noteAsMaster(key); },
+               m_connect},
               {}, policy)
     , rejoiner(
           clock, [this] { return watch.fleet(); },

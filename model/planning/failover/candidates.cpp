@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/claims.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/donors.h"
 #include "model/topology/groups.h"
@@ -37,6 +38,8 @@ int formatRank(const QString &format)
 
 QString vetoOfMarks(const Server &replica, const Policy &policy)
 {
+    if (const QString seed = claimHolder(replica, ClaimKind::Seed); !seed.isEmpty())
+        return QStringLiteral("it is being overwritten by %1").arg(seed);
     if (replica.marks.promotionRule == PromotionRule::MustNot)
         return QStringLiteral("its promotion rule is must_not");
     if (hostMatches(policy.promotionIgnoreHosts, replica.key()))
@@ -183,9 +186,12 @@ auto orderOf(const Standing &standing, const Server *failed, const Policy &polic
     const Server &server = *standing.server;
     const Instance &instance = server.instance;
     const QString dataCenter = failed ? failed->instance.dataCenter : QString();
+    // A server that is being restarted may go down at any moment, so only the loss of transactions weighs more.
+    const bool isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty();
     return std::tuple(!standing.veto.isEmpty(), standing.received.counting == GtidUse::None, standing.lost,
-                      standing.missing > kSoonFetched ? standing.missing : 0, standing.ahead, standing.stranded,
-                      standing.stopped || isSlow(standing, policy), backlogRank(instance.replication),
+                      standing.ahead, isRestarting, standing.missing > kSoonFetched ? standing.missing : 0,
+                      standing.stranded, standing.stopped || isSlow(standing, policy),
+                      backlogRank(instance.replication),
                       server.marks.downtime.has_value() || server.marks.inMaintenance, server.marks.promotionRule,
                       standing.missing, !instance.logReplicaUpdates, standing.lower, formatRank(instance.binlogFormat),
                       instance.dataCenter != dataCenter, hasErrant(standing), !standing.applied, server.key());
@@ -213,6 +219,8 @@ QString reasonOf(const Standing &standing, const Server *failed)
     parts << QStringLiteral("rule %1").arg(toString(standing.server->marks.promotionRule));
     if (standing.stranded > 0)
         parts << QStringLiteral("%1 siblings could not replicate from it").arg(standing.stranded);
+    if (const QString job = claimHolder(*standing.server, ClaimKind::Restart); !job.isEmpty())
+        parts << QStringLiteral("is being restarted by %1").arg(job);
     if (standing.server->marks.downtime)
         parts << QStringLiteral("in downtime");
     if (failed && standing.server->instance.dataCenter != failed->instance.dataCenter)

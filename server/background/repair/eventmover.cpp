@@ -4,6 +4,7 @@
 
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
+#include "server/plans/serverclaims.h"
 #include "server/steps/disabledevents.h"
 #include "server/store/tables/keyvaluetable.h"
 
@@ -16,6 +17,7 @@ namespace {
 
 constexpr Duration kForEvents = 5s;
 constexpr Duration kNextLook = 1min;
+constexpr Duration kAfterRefusedClaim = 1s;
 
 // The keys of a note about a server.
 const QString kOn = QStringLiteral("on");               // the events that were on
@@ -54,6 +56,11 @@ Result<QList<ScheduledEvent>> wake(ServerJob &job, const QJsonArray &wanted)
                     .arg(job.instance.key.toString(), woken.join(QStringLiteral(", "))));
     BATON_CHECK(done);
     return events;
+}
+
+Claim eventClaim(const InstanceKey &server)
+{
+    return {server, ClaimKind::EventMove, QStringLiteral("MoveEventsToNewMaster")};
 }
 
 } // namespace
@@ -124,11 +131,19 @@ Attempts::End EventMover::seeTo(const JobContext &context, const InstanceKey &ma
         return left.contains(kOn) && !left.contains(kSuccessor);
     });
     QJsonObject inherited = heirless == before.cend() ? QJsonObject() : noteOn(*heirless);
-    const Result<QJsonArray> on = context.jobs.with<QJsonArray>(
-        master, kForEvents, [wanted = inherited.value(kOn).toArray()](ServerJob &job) -> Result<QJsonArray> {
+    const QJsonArray wanted = inherited.value(kOn).toArray();
+    Result<QJsonArray> on = QJsonArray();
+    // Merely reading the events needs no claim.
+    const QList<Claim> claims = wanted.isEmpty() ? QList<Claim>() : QList{eventClaim(master)};
+    const Status claimed = ServerClaims(m_database, m_clock).whileHolding(claims, [&]() -> Status {
+        on = context.jobs.with<QJsonArray>(master, kForEvents, [wanted](ServerJob &job) -> Result<QJsonArray> {
             BATON_TRY(events, wake(job, wanted));
             return titlesOf(events);
         });
+        return Done{};
+    });
+    if (!claimed.ok())
+        return {kAfterRefusedClaim};
     if (!on.ok())
         return {kNextLook,
                 QStringLiteral("MoveEventsToNewMaster: the scheduled events of %1 cannot be read or switched on: %2")
@@ -151,10 +166,16 @@ Attempts::End EventMover::silence(const JobContext &context, const InstanceKey &
         return {kNextLook};
     if (!left.contains(kSuccessor)) // the successor takes them over in a moment
         return {kNextLook / 10};
-    Status done = context.jobs.with<Done>(former, kForEvents, [](ServerJob &job) -> Result<Done> {
-        BATON_CHECK(job.look());
-        return endEvents(job);
+    Status done = Done{};
+    const Status claimed = ServerClaims(m_database, m_clock).whileHolding({eventClaim(former)}, [&]() -> Status {
+        done = context.jobs.with<Done>(former, kForEvents, [](ServerJob &job) -> Result<Done> {
+            BATON_CHECK(job.look());
+            return endEvents(job);
+        });
+        return Done{};
     });
+    if (!claimed.ok())
+        return {kAfterRefusedClaim};
     if (done.ok()) {
         left.insert(kSilent, true);
         done = note(name, left);

@@ -40,20 +40,19 @@ Result<QList<InstanceKey>> listOfIdleReplica(ServerJob &job)
     return sources;
 }
 
-Status pointBackStopped(ServerJobs &jobs, const QList<InstanceKey> &replicas, const InstanceKey &master)
+Claim sourceListClaim(const InstanceKey &server)
 {
-    for (const InstanceKey &replica : replicas) {
-        logWarning(u"%1 left its dead master %2 for a replication loop; pointing it back"_s.arg(replica.toString(),
-                                                                                                master.toString()));
-        const Status pointed =
-            jobs.with<Done>(replica, kLoopBudget, [master, &clock = jobs.clock()](ServerJob &job) -> Status {
-                BATON_CHECK(job.look());
-                return pointWithoutSourceList(job, {master, Threads::None}, clock, {clock.now() + kLoopBudget}).status;
-            });
-        if (!pointed.ok())
-            return pointed.error();
-    }
-    return Done{};
+    return {server, ClaimKind::SourceListRepair, u"the repair of source lists"_s};
+}
+
+Status pointBackStopped(ServerJobs &jobs, const InstanceKey &replica, const InstanceKey &master)
+{
+    logWarning(u"%1 left its dead master %2 for a replication loop; pointing it back"_s.arg(replica.toString(),
+                                                                                            master.toString()));
+    return jobs.with<Done>(replica, kLoopBudget, [master, &clock = jobs.clock()](ServerJob &job) -> Status {
+        BATON_CHECK(job.look());
+        return pointWithoutSourceList(job, {master, Threads::None}, clock, {clock.now() + kLoopBudget}).status;
+    });
 }
 
 Status startBothThreads(ServerJob &job)
@@ -62,12 +61,18 @@ Status startBothThreads(ServerJob &job)
     return job.link.execute(wordsFor(job.instance).startReplication());
 }
 
-Status endListThatNames(ServerJob &job, const FleetSnapshot &fleet, const Instance &replaced)
+Result<bool> listNames(ServerJob &job, const FleetSnapshot &fleet, const InstanceKey &source)
 {
     BATON_CHECK(job.look());
     BATON_TRY(sources, sourceListOf(job.link, job.instance));
-    if (std::none_of(sources.cbegin(), sources.cend(),
-                     [&](const InstanceKey &one) { return fleet.keyOf(one) == replaced.key; }))
+    return std::ranges::any_of(std::as_const(sources),
+                               [&](const InstanceKey &one) { return fleet.keyOf(one) == source; });
+}
+
+Status endListThatNames(ServerJob &job, const FleetSnapshot &fleet, const Instance &replaced)
+{
+    BATON_TRY(isNamed, listNames(job, fleet, replaced.key));
+    if (!isNamed)
         return Done{};
     const GtidSet received = GtidSet::parse(job.instance.replication.retrievedGtid).valueOr({});
     if (!job.instance.replicaRunning() || !hasApplied(job.instance, received.onlyUuid(replaced.serverUuid).toString()))
@@ -77,12 +82,30 @@ Status endListThatNames(ServerJob &job, const FleetSnapshot &fleet, const Instan
     return off.ok() ? started : off;
 }
 
+/// Claims the server only if its list has to be ended, since this runs every few seconds while the old master is lost.
+Status keepListAway(ServerJobs &jobs, const ServerClaims &claims, const InstanceKey &server, const FleetPtr &fleet,
+                    const ServerPtr &replaced)
+{
+    const Result<bool> isNamed = jobs.with<bool>(
+        server, kLoopBudget, [fleet, replaced](ServerJob &job) { return listNames(job, *fleet, replaced->key()); });
+    if (!isNamed.ok())
+        return isNamed.error();
+    if (!*isNamed)
+        return Done{};
+    return claims.whileHolding({sourceListClaim(server)}, [&] {
+        return jobs.with<Done>(server, kLoopBudget, [fleet, replaced](ServerJob &job) {
+            return endListThatNames(job, *fleet, replaced->instance);
+        });
+    });
+}
+
 } // namespace
 
-SourceListRepair::SourceListRepair(const Clock &clock, WorkerPool &work, Callbacks callbacks,
+SourceListRepair::SourceListRepair(const Clock &clock, WorkerPool &work, ServerClaims claims, Callbacks callbacks,
                                    const JobSettings &settings, const Policy &policy)
     : m_clock(clock)
     , m_work(work)
+    , m_claims(claims)
     , m_callbacks(std::move(callbacks))
     , m_context(std::make_shared<const JobContext>(clock, work, settings))
     , m_policy(std::make_shared<const Policy>(policy))
@@ -121,10 +144,8 @@ void SourceListRepair::keepAwayFrom(const std::shared_ptr<const JobContext> &con
         if (!server->observation.valid() || server->marks.inMaintenance
             || server->instance.replication.gtidUse != GtidUse::MySql)
             continue;
-        m_attempts.begin(server->key(), [context, fleet, replaced, key = server->key()]() -> Attempts::End {
-            const Status done = context->jobs.with<Done>(key, kLoopBudget, [fleet, replaced](ServerJob &job) {
-                return endListThatNames(job, *fleet, replaced->instance);
-            });
+        m_attempts.begin(server->key(), [this, context, fleet, replaced, key = server->key()]() -> Attempts::End {
+            const Status done = keepListAway(context->jobs, m_claims, key, fleet, replaced);
             return {10s,
                     done.ok() ? QString()
                               : u"Cannot make sure that no source list leads %1 back to %2: %3"_s.arg(
@@ -165,11 +186,35 @@ Status SourceListRepair::dissolve(ServerJobs &jobs, const FleetSnapshot &fleet, 
         return Error{ErrorCode::Conflict,
                      u"its source lists name several dead masters; point the replicas to the right one"_s};
     const QList<InstanceKey> replicas = replicasOf.cbegin().value();
-    Status done = pointBackStopped(jobs, replicas, replicasOf.cbegin().key());
+    QList<Claim> claims;
+    for (const InstanceKey &replica : replicas)
+        claims << sourceListClaim(replica);
+    return m_claims.whileHolding(claims, [&] { return pointBack(jobs, replicas, replicasOf.cbegin().key()); });
+}
+
+Status SourceListRepair::pointBack(ServerJobs &jobs, const QList<InstanceKey> &replicas,
+                                   const InstanceKey &master) const
+{
+    // A change may have moved one of them just before they were claimed.
+    for (const InstanceKey &replica : replicas) {
+        BATON_TRY(sources, jobs.with<QList<InstanceKey>>(replica, kLoopBudget, listOfIdleReplica));
+        if (sources.isEmpty())
+            return Error{ErrorCode::Conflict, u"%1 no longer has a source list"_s.arg(replica.toString())};
+    }
+    Status done = Done{};
+    for (const InstanceKey &replica : replicas) {
+        if (done.ok())
+            done = m_claims.check(sourceListClaim(replica));
+        if (done.ok())
+            done = pointBackStopped(jobs, replica, master);
+    }
     // The first IO thread that fails to connect starts the failover, which must know all candidates by then.
     m_callbacks.awaitSeen(replicas);
     for (const InstanceKey &replica : replicas) {
-        const Status started = jobs.with<Done>(replica, kLoopBudget, startBothThreads);
+        // A failover may have taken it. A backend that is down is no reason to leave it stopped.
+        Status started = m_claims.check(sourceListClaim(replica));
+        if (started.ok() || started.error().code != ErrorCode::Conflict)
+            started = jobs.with<Done>(replica, kLoopBudget, startBothThreads);
         done = done.ok() ? started : done;
     }
     return done;

@@ -7,6 +7,7 @@
 #include "server/background/jobcontext.h"
 #include "server/background/repair/attempts.h"
 #include "server/core/mailbox.h"
+#include "server/plans/serverclaims.h"
 
 namespace baton {
 
@@ -21,8 +22,8 @@ public:
         /// Returns when the fleet shows these servers as they are now.
         std::function<void(const QList<InstanceKey> &)> awaitSeen;
     };
-    SourceListRepair(const Clock &clock, WorkerPool &work, Callbacks callbacks, const JobSettings &settings,
-                     const Policy &policy);
+    SourceListRepair(const Clock &clock, WorkerPool &work, ServerClaims claims, Callbacks callbacks,
+                     const JobSettings &settings, const Policy &policy);
     /// Once a second. `recovers`: this node leads, and recoveries are enabled.
     void tick(bool recovers);
     /// From the next tick on. Any thread.
@@ -39,9 +40,11 @@ private:
     void keepAwayFrom(const std::shared_ptr<const JobContext> &context, const FleetPtr &fleet,
                       const ServerPtr &replaced);
     Status dissolve(ServerJobs &jobs, const FleetSnapshot &fleet, const Cluster &loop) const;
+    Status pointBack(ServerJobs &jobs, const QList<InstanceKey> &replicas, const InstanceKey &master) const;
 
     const Clock &m_clock;
     WorkerPool &m_work;
+    const ServerClaims m_claims;
     const Callbacks m_callbacks;
     Published<JobContext> m_context;
     Published<Policy> m_policy;

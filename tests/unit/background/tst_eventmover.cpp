@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/eventmover.h"
+#include "server/plans/serverclaims.h"
 #include "tests/support/bothflavors.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
@@ -82,6 +83,24 @@ private Q_SLOTS:
 
         room.look(u"b"_s, {u"a"_s});
         QCOMPARE(room.on(u"b"_s), (QStringList{u"shop.nightly"_s, u"shop.tidy"_s}));
+    }
+
+    void aServerThatAnotherOperationHasClaimedIsLeftAlone()
+    {
+        Room room;
+        const ServerClaims claims(room.store.db(), room.stage.clock);
+        VERIFY_OK(claims.take({key("b"), ClaimKind::Restart, u"job 1"_s}));
+        VERIFY_OK(claims.take({key("a"), ClaimKind::Restart, u"job 2"_s}));
+        room.replaceMaster();
+        QCOMPARE(room.on(u"b"_s), QStringList());
+        VERIFY_OK(claims.releaseAll(ClaimKind::Restart, u"job 1"_s));
+        room.look(u"b"_s, {u"a"_s});
+        QCOMPARE(room.on(u"b"_s), QStringList{u"shop.tidy"_s});
+        QCOMPARE(room.on(u"a"_s), QStringList{u"shop.tidy"_s});
+        VERIFY_OK(claims.releaseAll(ClaimKind::Restart, u"job 2"_s));
+        room.look(u"b"_s, {u"a"_s});
+        QCOMPARE(room.on(u"a"_s), QStringList());
+        VERIFY_OK(claims.checkUnclaimed({key("a"), key("b")}));
     }
 
     /// Its definer has more rights than Baton, say.

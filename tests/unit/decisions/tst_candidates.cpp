@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/claims.h"
 #include "tests/unit/decisions/planscenario.h"
 
 #include <QRandomGenerator>
@@ -20,6 +21,11 @@ QString ranking(const Cluster &cluster, const Policy &policy = {})
                 + (candidate.eligible ? QString() : QStringLiteral("!"));
     }
     return names.join(u' ');
+}
+
+void claimFor(ServerBuilder &server, ClaimKind kind)
+{
+    server.server().marks.tags.insert(claimTag(kind), QStringLiteral("its holder"));
 }
 
 using Change = void (*)(FleetBuilder &);
@@ -208,6 +214,16 @@ class TstCandidates : public QObject
                 f.find(c).with([](Server &s) { s.instance.replication.read.position += 1 << 20; });
             },
             "b c a");
+        row(
+            "never one whose data are being replaced", [](FleetBuilder &f) { claimFor(f.find(a), ClaimKind::Seed); },
+            "b c a!");
+        row(
+            "one that is being restarted after all others",
+            [](FleetBuilder &f) {
+                claimFor(f.find(a).gtids(upTo(100), upTo(2000)), ClaimKind::Restart);
+                f.find(b).threads(ThreadState::Stopped, ThreadState::Stopped).downtimed();
+            },
+            "c(1900) b(1900) a");
         row(
             "downtimed after others", [](FleetBuilder &f) { f.find(a).downtimed(); }, "b c a");
         row(

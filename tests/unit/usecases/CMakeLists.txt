@@ -12,6 +12,7 @@ baton_add_test(unit/usecases
     tst_records.cpp
     tst_recoveries.cpp
     tst_replicationtrouble.cpp
+    tst_serverclaims.cpp
     tst_tendinginmemory.cpp
     tst_wakeup.cpp
   ALONE tst_pausing.cpp

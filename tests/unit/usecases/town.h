@@ -39,6 +39,7 @@ struct Town {
                              plans,
                              requests,
                              claims,
+                             {store.db(), clock},
                              audit,
                              decisions,
                              events,
