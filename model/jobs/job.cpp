@@ -187,12 +187,14 @@ QJsonObject toJson(const Job &job)
     json.insert(u"destination", jobKeyText(job.order.destination));
     json.insert(u"switchesBack", job.order.switchesBack);
     json.insert(u"requestId", job.order.requestId);
+    json.insert(u"requestText", job.order.requestText);
     json.insert(u"master", jobKeyText(job.plan.master));
     json.insert(u"servers", servers);
     json.insert(u"progress", progressJson(job.progress));
     json.insert(u"drained", jobKeyText(job.drained));
     json.insert(u"upgradedTo", job.upgradedTo);
     json.insert(u"noticeNumber", job.noticeNumber);
+    json.insert(u"hookOutput", job.hookOutput);
     return json;
 }
 
@@ -208,7 +210,7 @@ Job jobFrom(const QJsonObject &json)
             {enumFrom(kJobKinds, json[u"kind"], JobKind::Switchover), json[u"cluster"].toString(),
              jobKeyFrom(json[u"destination"]), json[u"switchesBack"].toBool(), jobTimeFrom(json[u"at"]),
              std::chrono::seconds(json[u"windowSeconds"].toInteger()), json[u"by"].toString(),
-             json[u"requestId"].toString()},
+             json[u"requestId"].toString(), json[u"requestText"].toString()},
             plan,
             enumFrom(kJobStates, json[u"state"], JobState::Dropped),
             enumFrom(kJobStops, json[u"stop"], JobStop::None),
@@ -218,15 +220,19 @@ Job jobFrom(const QJsonObject &json)
             progressFrom(json[u"phase"], json[u"progress"]),
             jobKeyFrom(json[u"drained"]),
             json[u"upgradedTo"].toString(),
-            json[u"noticeNumber"].toInteger()};
+            json[u"noticeNumber"].toInteger(),
+            json[u"hookOutput"].toString()};
 }
 
-QJsonObject publicJson(const Job &job)
+QJsonObject publicJson(const Job &job, bool withHookOutput)
 {
+    const QString output = withHookOutput ? job.hookOutput : QString();
     QJsonObject json = commonJson(job);
     json.insert(u"hash", job.plan.hash());
     json.insert(u"line", jobLine(job));
-    json.insert(u"text", jobText(job));
+    json.insert(u"hookOutput", output);
+    json.insert(u"text",
+                output.isEmpty() ? jobText(job) : jobText(job) + u"\nThe hook's output ends with:\n"_s + output);
     return json;
 }
 

@@ -31,6 +31,7 @@ struct JobOrder {
     Wall at{};               ///< empty: now
     Duration window = 30min; ///< it may start this much after `at`
     QString by{}, requestId{};
+    QString requestText{}; ///< tells a repetition from another request with the same id
     friend bool operator==(const JobOrder &, const JobOrder &) = default;
 };
 
@@ -84,6 +85,7 @@ struct Job {
     InstanceKey drained{};   ///< the server whose downtime it has yet to end
     QString upgradedTo{};    ///< set once a restart has raised a server's major version
     qint64 noticeNumber = 0; ///< orders the pauses and ends of all jobs, for webhooks
+    QString hookOutput{};    ///< the end of what a failed restart hook has printed; it may hold secrets
 
     bool hasEnded() const { return state >= JobState::Done; }
     /// No other job may start in its cluster.
@@ -96,8 +98,8 @@ struct Job {
 /// For the backend.
 QJsonObject toJson(const Job &job);
 Job jobFrom(const QJsonObject &json);
-/// For the API: without the internal state, and with texts for a terminal.
-QJsonObject publicJson(const Job &job);
+/// For the API: without the internal state, and with texts for a terminal. The hook's output is not for read-only users.
+QJsonObject publicJson(const Job &job, bool withHookOutput = false);
 
 /// Parses RFC 3339 with a time zone, or `+2h`.
 Result<Wall> parseJobTime(const QString &text, Wall now);

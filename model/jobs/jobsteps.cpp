@@ -65,6 +65,18 @@ Job dropped(const Job &job)
     return stopped(job, JobState::Dropped, u"it could not start within its window: "_s + why);
 }
 
+/// The server that has replaced the master which a scheduled switchover was to relieve; invalid if there is none, or if the switchover is
+/// not about to start. It would otherwise move the master a second time, possibly back.
+InstanceKey replacementOfMaster(const Job &job, const JobView &view)
+{
+    const bool isAboutToStart = job.order.kind == JobKind::Switchover && !job.hasEnded() && view.now >= job.order.at
+        && job.position() == 0 && job.progress.phase == TaskPhase::Checking;
+    const ClusterPtr cluster = isAboutToStart ? view.fleet.findCluster(job.order.cluster) : nullptr;
+    const ServerPtr head = cluster ? cluster->master() : nullptr;
+    const ServerPtr master = head ? masterInOffice(view.fleet, head->key()).valueOr({}) : nullptr;
+    return master && master->key() != job.plan.master ? master->key() : InstanceKey{};
+}
+
 JobStep startIfDue(Job job, const JobView &view)
 {
     if (view.now < job.order.at)
@@ -129,6 +141,8 @@ JobStep beginTask(Job job, const JobView &view)
 
 JobStep drainServer(const Job &job, const Server &server, const JobView &view)
 {
+    if (!view.claimError.isEmpty())
+        return waitFor(job, view.claimError, kDoubtPatience, view);
     if (!server.marks.downtime)
         return {job, JobEffect::BeginDowntime, {{}, server.key()}};
     if (!view.isDrained)
@@ -139,6 +153,8 @@ JobStep drainServer(const Job &job, const Server &server, const JobView &view)
 JobStep restartServer(Job job, const Server &server, const JobView &view)
 {
     const Duration drainTime = view.rules.publishesReaders ? view.rules.drainTime : Duration::zero();
+    if (!view.claimError.isEmpty())
+        return waitFor(job, view.claimError, drainTime + kDoubtPatience, view);
     if (!server.marks.downtime)
         return {job, JobEffect::BeginDowntime, {{}, server.key()}};
     if (const Status safe = checkMayRestart(view.fleet, job, server.key(), view.rules); !safe.ok())
@@ -281,6 +297,10 @@ JobStep nextStep(const Job &job, const JobView &view)
         return runCommand(job, command, job.drained);
     if (job.drained.isValid() && (job.hasEnded() || job.progress.phase == TaskPhase::Checking))
         return {job, JobEffect::EndDowntime, {{}, job.drained}};
+    if (const InstanceKey master = replacementOfMaster(job, view); master.isValid())
+        return {stopped(job, JobState::Dropped,
+                        u"%1 has replaced %2 as the master since it was scheduled"_s.arg(master.toString(),
+                                                                                         job.plan.master.toString()))};
     const bool isUnderWay = job.state == JobState::Running || job.state == JobState::Paused;
     if (isUnderWay && job.position() < job.plan.tasks.size() && job.progress.phase != TaskPhase::Switching
         && hasOtherMaster(job, view.fleet))
@@ -292,6 +312,17 @@ JobStep nextStep(const Job &job, const JobView &view)
     if (job.position() == job.plan.tasks.size())
         return {stopped(job, JobState::Done, {})};
     return stepOfTask(job, view);
+}
+
+InstanceKey claimedServer(const Job &job)
+{
+    return job.state == JobState::Running && job.progress.phase != TaskPhase::Checking ? job.drained : InstanceKey{};
+}
+
+bool isPromotedMeanwhile(const Job &job, const FleetSnapshot &fleet)
+{
+    const ServerPtr server = fleet.find(job.drained);
+    return server && !job.progress.wasDetached && !server->instance.isReplica() && !server->instance.readOnly;
 }
 
 Job afterEffect(Job job, JobEffect effect, const Status &result, bool hasBegun, Wall now)
@@ -326,6 +357,9 @@ Result<Job> afterControl(Job job, JobControl control, const QString &by, Wall no
     if (control == JobControl::Abort && !job.hasEnded()) {
         if (!isRunning)
             return stopped(job, JobState::Aborted, u"by %1"_s.arg(by));
+        // A switchover has a time limit of its own, and the job must tell what became of it.
+        if (job.stop == JobStop::Abort && claimedServer(job).isValid())
+            return stopped(job, JobState::Aborted, u"by %1, without waiting for %2"_s.arg(by, job.drained.toString()));
         job.stop = JobStop::Abort;
         return job;
     }
@@ -344,6 +378,7 @@ Result<Job> afterControl(Job job, JobControl control, const QString &by, Wall no
         return job;
     job.state = JobState::Running;
     job.progress.mayRepeat = true;
+    job.hookOutput.clear();
     // The operator may have changed the server, so it is judged anew.
     return entered(job, job.progress.phase == TaskPhase::CatchingUp ? TaskPhase::Restarting : job.progress.phase, now);
 }

@@ -14,6 +14,7 @@ struct JobView {
     Wall now;
     bool isDrained = true;  ///< proxies and stores do not list the current task's server as a reader
     qint64 otherActive = 0; ///< the id of another job that is active in the same cluster
+    QString claimError{};   ///< why the job does not hold the claim on claimedServer(); empty if it does
 };
 
 enum class JobEffect {
@@ -35,6 +36,12 @@ struct JobStep {
 
 /// Pure, as is all that follows. It rests on the stored job and the servers alone, so any leader can go on after any step.
 JobStep nextStep(const Job &job, const JobView &view);
+
+/// The server that the job has to keep other operations away from; invalid if there is none. A paused job claims nothing, because the
+/// operator must be able to repair its server.
+InstanceKey claimedServer(const Job &job);
+/// Whether a failover has made the server that the job restarts a master.
+bool isPromotedMeanwhile(const Job &job, const FleetSnapshot &fleet);
 
 /// The job after that effect. `hasBegun`: of a switchover, whether its plan was started.
 Job afterEffect(Job job, JobEffect effect, const Status &result, bool hasBegun, Wall now);

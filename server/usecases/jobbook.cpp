@@ -108,8 +108,15 @@ Result<Job> JobBook::submit(const JobOrder &order, const QString &confirmed)
     BATON_CHECK(load());
     const QList<Job> jobs = newestFirst(m_rows.values());
     for (const Job &earlier : jobs) {
-        if (!order.requestId.isEmpty() && earlier.order.requestId == order.requestId)
+        if (order.requestId.isEmpty() || earlier.order.requestId != order.requestId)
+            continue;
+        // Jobs of earlier versions have no text.
+        const QString &text = earlier.order.requestText;
+        if (earlier.order.kind == order.kind && (text.isEmpty() || text == order.requestText))
             return earlier;
+        return Error{ErrorCode::InvalidArgument,
+                     u"the id \"%1\" was given to job %2 already; nothing is done. Make a new one for each"_s.arg(
+                         order.requestId, QString::number(earlier.id))};
     }
     if (rules()->policy.noop)
         return cannotPlan(u"Baton runs with --noop and changes nothing"_s);

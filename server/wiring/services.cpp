@@ -391,6 +391,7 @@ JobRunner::Parts Services::jobParts(const QString &nodeHost)
         changes,
         marking,
         hooks,
+        {*database, clock},
         nodeHost,
         [this] { return watch.fleet(); },
         [this](const QList<InstanceKey> &keys) { watch.awaitSeen(keys, clock.now()); },

@@ -13,19 +13,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QByteArray jobJson(const Job &job)
+QByteArray jobJson(const Job &job, bool mayWrite)
 {
-    return QJsonDocument(publicJson(job)).toJson(QJsonDocument::Compact);
+    return QJsonDocument(publicJson(job, mayWrite)).toJson(QJsonDocument::Compact);
 }
 
 HttpReply jobReply(const Job &job)
 {
-    return okReply(publicJson(job)[u"text"].toString().section(u'\n', 0, 0), jobJson(job));
+    return okReply(publicJson(job)[u"text"].toString().section(u'\n', 0, 0), jobJson(job, true));
 }
 
 Result<JobOrder> jobOrderOf(const HandlerParts &parts, const ApiRequest &request, JobKind kind)
 {
     constexpr qsizetype kLongestRequestId = 200;
+    constexpr qsizetype kLongestRequest = 1000;
     BATON_TRY(cluster, parts.clusters.byHint(request.value("clusterHint")));
     JobOrder order{kind, cluster->alias.isEmpty() ? cluster->name : cluster->alias};
     if (request.has("designatedHost")) {
@@ -35,6 +36,7 @@ Result<JobOrder> jobOrderOf(const HandlerParts &parts, const ApiRequest &request
     order.switchesBack = QStringList{u"1"_s, u"true"_s}.contains(request.query(u"switch-back"_s));
     order.by = decider(request);
     order.requestId = request.query(u"id"_s).left(kLongestRequestId);
+    order.requestText = QString::fromUtf8(request.http.head.path + '?' + request.http.head.query).left(kLongestRequest);
     const QString window = request.query(u"window"_s);
     // An empty `at` is an error, not "now". A `+` that was not encoded arrives as a space.
     if (kind == JobKind::Switchover || !window.isEmpty()
@@ -79,29 +81,42 @@ ApiHandler controlling(const HandlerParts &parts, JobControl control)
     };
 }
 
-void answerJobs(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
+void answerJobs(const HandlerParts &parts, const ClusterPtr &cluster, bool mayWrite, const Responder &responder)
 {
-    const Result<ClusterPtr> cluster =
-        request.has("clusterHint") ? parts.clusters.byHint(request.value("clusterHint")) : ClusterPtr();
-    if (!cluster)
-        return responder.answer(errorReply(cluster.error()));
     answerFrom<QList<Job>>(
         parts, responder, [book = parts.ports.jobs] { return book->list(); },
-        [cluster = *cluster](const QList<Job> &jobs) {
+        [cluster, mayWrite](const QList<Job> &jobs) {
             QJsonArray list;
             for (const Job &job : jobs) {
                 if (!cluster || job.order.cluster == cluster->alias || cluster->find(job.plan.master))
-                    list << publicJson(job);
+                    list << publicJson(job, mayWrite);
             }
             return jsonReply(QJsonDocument(list).toJson(QJsonDocument::Compact));
         });
 }
 
-void answerJob(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
+ApiHandler listingJobs(Api &api, const HandlerParts &parts)
 {
-    answerFrom<Job>(
-        parts, responder, [book = parts.ports.jobs, id = numberOf(request, "jobId")] { return book->find(id); },
-        [](const Job &job) { return jsonReply(jobJson(job)); });
+    return [&api, parts](const ApiRequest &request, const Responder &responder) {
+        const Result<ClusterPtr> cluster =
+            request.has("clusterHint") ? parts.clusters.byHint(request.value("clusterHint")) : ClusterPtr();
+        if (!cluster)
+            return responder.answer(errorReply(cluster.error()));
+        api.mayWrite(request, [parts, cluster = *cluster, responder](const Result<bool> &may) {
+            answerJobs(parts, cluster, may.valueOr(false), responder);
+        });
+    };
+}
+
+ApiHandler showingJob(Api &api, const HandlerParts &parts)
+{
+    return [&api, parts](const ApiRequest &request, const Responder &responder) {
+        api.mayWrite(request, [parts, id = numberOf(request, "jobId"), responder](const Result<bool> &may) {
+            answerFrom<Job>(
+                parts, responder, [book = parts.ports.jobs, id] { return book->find(id); },
+                [mayWrite = may.valueOr(false)](const Job &job) { return jsonReply(jobJson(job, mayWrite)); });
+        });
+    };
 }
 
 } // namespace
@@ -115,8 +130,8 @@ void bindJobHandlers(Api &api, const HandlerParts &parts)
     api.bind(OperationId::PauseJob, controlling(parts, JobControl::Pause));
     api.bind(OperationId::ResumeJob, controlling(parts, JobControl::Resume));
     api.bind(OperationId::AbortJob, controlling(parts, JobControl::Abort));
-    api.bind(OperationId::Jobs, later(parts, answerJobs));
-    api.bind(OperationId::Job, later(parts, answerJob));
+    api.bind(OperationId::Jobs, listingJobs(api, parts));
+    api.bind(OperationId::Job, showingJob(api, parts));
 }
 
 } // namespace baton

@@ -17,6 +17,13 @@ constexpr Duration kRestartDowntime = 72h;
 /// Within the 90 s after which systemd kills Baton.
 constexpr Duration kHookGraceAtStop = 60s;
 
+constexpr QStringView kJobHolder = u"job ";
+
+static QString holderOfJob(qint64 id)
+{
+    return kJobHolder.toString() + QString::number(id);
+}
+
 static bool hasWork(const Job &job, Wall now)
 {
     if (job.state == JobState::Scheduled)
@@ -43,25 +50,50 @@ void JobRunner::tick(bool leads)
     const auto jobs = m_parts.book.held();
     if (!leads || !jobs || now - m_leadsSince.load() < kLeaderSettles || m_parts.book.rules()->policy.noop)
         return;
-    const std::lock_guard lock(m_mutex);
+    QSet<qint64> ids;
     for (const Job &job : *jobs) {
-        if (!hasWork(job, wall()) || m_busy.contains(job.id))
-            continue;
-        m_busy.insert(job.id);
-        m_pool.post([this, id = job.id] {
+        if (hasWork(job, wall()))
+            ids.insert(job.id);
+    }
+    // A claim outlives its job if the last leader died before releasing it, or if it comes from a backup.
+    const FleetPtr fleet = m_parts.fleet();
+    for (const ServerPtr &server : fleet->servers) {
+        if (const QString holder = claimHolder(*server, ClaimKind::Restart); !holder.isEmpty())
+            ids.insert(holder.mid(kJobHolder.size()).toLongLong());
+    }
+    const std::lock_guard lock(m_mutex);
+    for (const qint64 id : ids - m_busy) {
+        m_busy.insert(id);
+        m_pool.post([this, id] {
             while (!isStopping() && advance(id)) {
             }
+            (void)updateClaim(id); // the next tick tries again
             const std::lock_guard done(m_mutex);
             m_busy.remove(id);
         });
     }
 }
 
+/// Takes the claim that the stored job needs, and releases any other that it has.
+Status JobRunner::updateClaim(qint64 id)
+{
+    const auto jobs = m_parts.book.held();
+    if (!jobs)
+        return Error{ErrorCode::Conflict, u"this node is not the leader"_s};
+    const auto job = std::ranges::find(*jobs, id, &Job::id);
+    const Claim claim{job == jobs->cend() ? InstanceKey{} : claimedServer(*job), ClaimKind::Restart, holderOfJob(id)};
+    BATON_CHECK(m_parts.claims.releaseAll(claim.kind, claim.holder, claim.server));
+    return claim.server.isValid() ? m_parts.claims.take(claim) : Status(Done{});
+}
+
 bool JobRunner::advance(qint64 id)
 {
+    if (!storeResult(id))
+        return false;
     const Result<Job> found = m_parts.book.find(id);
     if (!found.ok())
         return false;
+    const Status claimed = updateClaim(id);
     if (found->state != JobState::Paused)
         m_parts.lookAgain(found->plan.servers);
     const auto rules = m_parts.book.rules();
@@ -71,37 +103,68 @@ bool JobRunner::advance(qint64 id)
     // Decided while the book is locked, so that neither an operator's request nor the start of another job is missed.
     const Result<Job> stored = m_parts.book.update(id, [&](const Job &job) -> Result<Job> {
         const auto jobs = m_parts.book.held();
-        if (!jobs || job.drained != found->drained)
+        if (!jobs || job.drained != found->drained || job.state != found->state)
             return Error{ErrorCode::Conflict, u"the job has changed"_s};
         before = job;
-        step = nextStep(job, {*m_parts.fleet(), *rules, wall(), isDrained, otherActiveJob(*jobs, job)});
+        step = nextStep(job,
+                        {*m_parts.fleet(), *rules, wall(), isDrained, otherActiveJob(*jobs, job),
+                         claimed.ok() ? QString() : claimed.error().message});
         return step.job;
     });
     if (!stored.ok())
         return false;
     if (step.effect == JobEffect::None)
         return before.progress.phase != step.job.progress.phase || before.state != step.job.state;
-    const ChangeEnd end = carryOut(step);
+    QString hookOutput;
+    const ChangeEnd end = carryOut(step, hookOutput);
     if (!end.status.ok())
         logWarning(u"Job %1: %2"_s.arg(QString::number(id), end.status.error().message));
-    if (isStopping() && !end.status.ok()) // the next leader finds out what became of it
+    // The next leader finds out what became of a change, but it cannot learn a hook's exit code.
+    if (isStopping() && !end.status.ok() && step.effect != JobEffect::Restart)
         return false;
-    (void)m_parts.book.update(id, [&](const Job &job) -> Result<Job> {
-        // Another leader may have gone on meanwhile.
-        const bool isSameStep = job.position() == step.job.position() && job.progress == step.job.progress;
-        return isSameStep ? afterEffect(job, step.effect, end.status, !end.plan.stages.isEmpty(), wall()) : job;
-    });
+    {
+        const std::lock_guard lock(m_mutex);
+        m_unstored.insert(id, {step, end.status, !end.plan.stages.isEmpty(), hookOutput});
+    }
     // A server that has started writable must not stay so until the next tick.
-    return end.status.ok() && (step.effect == JobEffect::Restart || step.order.command == u"disable-semi-sync-master");
+    return storeResult(id) && end.status.ok()
+        && (step.effect == JobEffect::Restart || step.order.command == u"disable-semi-sync-master");
 }
 
-ChangeEnd JobRunner::carryOut(const JobStep &step)
+/// False while the backend does not have the result of the job's last step. The job must not go on without it.
+bool JobRunner::storeResult(qint64 id)
+{
+    std::unique_lock lock(m_mutex);
+    if (!m_unstored.contains(id))
+        return true;
+    const StepResult result = m_unstored.take(id);
+    lock.unlock();
+    const JobStep &step = result.step;
+    const Result<Job> stored = m_parts.book.update(id, [&](Job job) -> Result<Job> {
+        // Another leader may have gone on meanwhile.
+        if (job.position() != step.job.position() || job.progress != step.job.progress)
+            return job;
+        if (step.effect == JobEffect::Restart && !result.status.ok()) {
+            job.hookOutput = result.hookOutput;
+            // A pause would be reported, although nobody can resume the job.
+            if (job.state == JobState::Running && isPromotedMeanwhile(job, *m_parts.fleet()))
+                job.stop = JobStop::Abort;
+        }
+        return afterEffect(job, step.effect, result.status, result.hasBegun, wall());
+    });
+    lock.lock();
+    if (!stored.ok() && stored.error().code != ErrorCode::NotFound)
+        m_unstored.insert(id, result);
+    return stored.ok();
+}
+
+ChangeEnd JobRunner::carryOut(const JobStep &step, QString &hookOutput)
 {
     const Job &job = step.job;
     const InstanceKey &server = step.order.server;
     const QString reason = u"rolling restart, job %1"_s.arg(job.id);
     ChangeOrder order = step.order;
-    order.by = u"%1 (job %2)"_s.arg(job.order.by, QString::number(job.id));
+    order.by = orderedByHolder(job.order.by, holderOfJob(job.id));
     switch (step.effect) {
     case JobEffect::BeginDowntime:
         return {m_parts.marking.beginDowntime(job.order.by, server, job.order.by, reason, kRestartDowntime)};
@@ -112,7 +175,7 @@ ChangeEnd JobRunner::carryOut(const JobStep &step)
         const Result<bool> ended = m_parts.marking.endDowntime(job.order.by, server);
         return {ended.ok() ? Status(Done{}) : ended.error()};
     }
-    case JobEffect::Restart: return {restart(job, server)};
+    case JobEffect::Restart: return {restart(job, server, hookOutput)};
     case JobEffect::Change: return m_parts.changes.carryOut(order, {}, {});
     case JobEffect::Switchover:
     case JobEffect::FindSwitchover: {
@@ -130,7 +193,7 @@ ChangeEnd JobRunner::carryOut(const JobStep &step)
     return {};
 }
 
-Status JobRunner::restart(const Job &job, const InstanceKey &server)
+Status JobRunner::restart(const Job &job, const InstanceKey &server, QString &hookOutput)
 {
     m_parts.book.audit(job, server, u"Job %1: restarting %2."_s.arg(QString::number(job.id), server.toString()));
     if (!m_parts.hooks.hasHooks(kRestartHooks.toString())) {
@@ -148,19 +211,22 @@ Status JobRunner::restart(const Job &job, const InstanceKey &server)
     facts.finding.facts.clusterAlias = job.order.cluster;
     facts.command = toString(job.order.kind);
     facts.nodeHost = m_parts.nodeHost;
-    const auto mustEnd = [this, &job, &server] {
-        const ServerPtr known = m_parts.fleet()->find(server);
-        const bool isPromoted =
-            known && !job.progress.wasDetached && !known->instance.isReplica() && !known->instance.readOnly;
-        if (isPromoted)
-            return u"a failover has promoted %1"_s.arg(server.toString());
-        const bool isOverdue = isStopping() && m_parts.clock.now() - m_stoppingSince.load() > kHookGraceAtStop;
-        return isOverdue ? u"Baton is being stopped"_s : QString();
-    };
     const HookPatience patience{std::chrono::duration_cast<std::chrono::milliseconds>(m_parts.book.rules()->timeout),
-                                mustEnd};
+                                [this, &job] { return whyHookMustStop(job); }};
     const auto note = [&job](const QString &line) { logInfo(u"Job %1: %2"_s.arg(QString::number(job.id), line)); };
-    return m_parts.hooks.run(kRestartHooks.toString(), facts, true, note, patience);
+    return m_parts.hooks.run(kRestartHooks.toString(), facts, true, note, patience, &hookOutput);
+}
+
+/// A failover that only repoints the server is no reason: a hook that is killed half way may leave its server down.
+QString JobRunner::whyHookMustStop(const Job &job) const
+{
+    if (isPromotedMeanwhile(job, *m_parts.fleet()))
+        return u"a failover has promoted %1"_s.arg(job.drained.toString());
+    const auto jobs = m_parts.book.held();
+    if (jobs && std::ranges::any_of(*jobs, [&job](const Job &one) { return one.id == job.id && one.hasEnded(); }))
+        return u"the job was aborted"_s;
+    const bool isOverdue = isStopping() && m_parts.clock.now() - m_stoppingSince.load() > kHookGraceAtStop;
+    return isOverdue ? u"Baton is being stopped"_s : QString();
 }
 
 } // namespace baton

@@ -4,6 +4,7 @@
 
 #include "server/core/workerpool.h"
 #include "server/mysql/session.h"
+#include "server/plans/serverclaims.h"
 #include "server/recovery/hooks.h"
 #include "server/usecases/jobbook.h"
 #include "server/usecases/ports.h"
@@ -12,8 +13,8 @@ namespace baton {
 
 class Marking;
 
-/// Carries out the steps of rolling restarts and scheduled switchovers on the leader, one at a time for each job. It holds no lock on any
-/// server between two steps, so a failover never waits for it.
+/// Carries out the steps of rolling restarts and scheduled switchovers on the leader, one at a time for each job. It claims the
+/// server that it restarts, which keeps other changes away; a failover never waits for it.
 class JobRunner
 {
 public:
@@ -24,6 +25,7 @@ public:
         ChangesByHand &changes;
         Marking &marking;
         const HookRunner &hooks;
+        ServerClaims claims;
         QString nodeHost;
         std::function<FleetPtr()> fleet;
         std::function<void(const QList<InstanceKey> &)> lookAgain; ///< probes them, and waits for the results
@@ -32,7 +34,7 @@ public:
     };
     explicit JobRunner(Parts parts) : m_parts(std::move(parts)) {}
 
-    /// Once a second.
+    /// Once a second. Any thread; may wait for the backend, but not for a step.
     void tick(bool leads);
     /// When this node has begun or ceased to lead, which no tick may see. Any thread; does not wait.
     void noteLeaderChange();
@@ -42,18 +44,29 @@ public:
     void stop() { m_pool.stop(); }
 
 private:
+    /// A step that has been carried out.
+    struct StepResult {
+        JobStep step;
+        Status status = Done{};
+        bool hasBegun = false; ///< see afterEffect()
+        QString hookOutput{};
+    };
     bool isStopping() const { return m_stoppingSince.load() != kNever; }
     Wall wall() const;
     /// True if the next step need not wait for the next tick.
     bool advance(qint64 id);
-    ChangeEnd carryOut(const JobStep &step);
-    Status restart(const Job &job, const InstanceKey &server);
+    Status updateClaim(qint64 id);
+    bool storeResult(qint64 id);
+    ChangeEnd carryOut(const JobStep &step, QString &hookOutput);
+    Status restart(const Job &job, const InstanceKey &server, QString &hookOutput);
+    QString whyHookMustStop(const Job &job) const;
 
     const Parts m_parts;
     std::atomic<Mono> m_leadsSince{m_parts.clock.now()};
     std::atomic<Mono> m_stoppingSince{kNever};
     std::mutex m_mutex;
     QSet<qint64> m_busy;                               ///< guarded by m_mutex
+    QHash<qint64, StepResult> m_unstored;              ///< by job, until the backend has it; guarded by m_mutex
     WorkerPool m_pool{int(JobBook::kMostJobs), "job"}; ///< last: its work uses everything above
 };
 

@@ -5,6 +5,7 @@
 import contextlib
 import os
 import re
+import sqlite3
 import subprocess
 import threading
 
@@ -93,6 +94,58 @@ class Restarting(WithJobs, Switcher):
         self.await_no_downtime("n1")
 
 
+class WhileTheHookRuns(WithJobs, Switcher):
+    """The hook restarts its server once `may_restart` exists, and fails once `may_fail` does."""
+
+    same_everywhere = True
+
+    def configured(self) -> dict:
+        self.restarter = self.enterContext(Restarter(self.sb))
+        self.started, self.may_restart, self.may_fail = (self.sb.folder / name for name in ("started", "may-restart", "may-fail"))
+        wait_for = f"until [ -e %s ]; do test -d {self.sb.folder} || exit; sleep 0.1; done"
+        return super().configured() | {"RestartServerProcesses": [
+            f"touch {self.started}; {wait_for % self.may_restart}; {self.restarter.hook}; "
+            f"{wait_for % self.may_fail}; echo no good; exit 1"]}
+
+    def start_job(self) -> str:
+        """Returns the name of the first server when its hook runs."""
+        first = self.baton.api(f"rolling-restart/{self.address('n1')}")["tasks"][0]["server"]
+        self.wait(self.started.exists, LIMIT, "the hook does not run")
+        return next(node.name for node in self.sb.nodes if node.address == first)
+
+    def test_a_switchover_to_the_server_that_restarts_is_refused(self):
+        name = self.start_job()
+        self.assertIn("is being restarted by job 1", self.refused(AUTO, "n1", name))
+        argv = [self.baton.binary, f"--config={self.baton.config}", "-c", AUTO, "-i", self.address("n1"), "-d", self.address(name)]
+        self.baton.kill9()
+        done = subprocess.run(argv, capture_output=True, text=True, timeout=LIMIT, check=False)
+        self.assertIn("is being restarted by job 1", done.stderr)
+        self.assert_master("n1")
+
+    def test_a_second_abort_ends_a_hook_that_hangs(self):
+        name = self.start_job()
+        self.assertIn("will abort after this task", self.client(0, "abort-job", "-job", "1"))
+        self.assertIn("without waiting for", self.client(0, "abort-job", "-job", "1"))
+        self.await_no_downtime()
+        self.assertIn("ended, because the job was aborted", self.baton.log_text())
+        self.move(AUTO, "n1", name)
+        self.assert_master(name)
+
+    def test_a_hook_that_fails_while_the_backend_is_down_pauses_it(self):
+        self.start_job()
+        self.may_restart.touch()
+        self.wait(lambda: self.restarter.restarted and not list(self.sb.folder.glob("restart-*")), LIMIT, "no server is restarted")
+        with contextlib.closing(sqlite3.connect(self.baton.store, timeout=LIMIT)) as backend:
+            backend.execute("BEGIN IMMEDIATE")
+            self.wait(lambda: "The backend is unavailable" in self.baton.log_text(), LIMIT, "the outage is not noticed")
+            self.wait(lambda: self.baton.client.raw("leader-check")[0] != 200, LIMIT, "the lease does not end")
+            self.may_fail.touch()
+            self.wait(lambda: "Job 1: RestartServerProcesses: exit code 1" in self.baton.log_text(), LIMIT, "the hook does not fail")
+        job = self.await_job(1, "paused")
+        self.assertEqual(len(self.restarter.restarted), 1)
+        self.assertEqual(job["hookOutput"], "no good")
+
+
 class RestartingByStatement(WithJobs, Switcher):
     flavors, begins = ("mysql84",), False
 
@@ -168,3 +221,13 @@ class Scheduling(Notified, WithJobs, Switcher):
         self.baton.restart()
         self.told("job.ended", job=3, state="done")
         self.assert_master("n3")
+
+    @same_everywhere
+    def test_a_switchover_is_dropped_if_the_master_was_replaced_before(self):
+        began = now()
+        self.client(0, AUTO, "-i", self.address("n1"), "-at", "+15s")
+        self.move(AUTO, "n1", "n2")
+        self.assert_in_time(now() - began, 15, "all that must precede the job's time")
+        self.await_job(1, "dropped")
+        self.assertIn("has replaced", self.told("job.ended", job=1, state="dropped")["data"]["reason"])
+        self.assert_master("n2")

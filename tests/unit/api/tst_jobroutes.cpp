@@ -42,6 +42,35 @@ private Q_SLOTS:
         QVERIFY(said(fixture, "pause-job/2").startsWith(u"there is no job 2"));
     }
 
+    void anIdIsRefusedForAnotherRequest()
+    {
+        ServiceFixture fixture;
+        putCluster(fixture, {u"a"_s, u"b"_s});
+        for (int repetition = 0; repetition < 2; ++repetition, fixture.clock.pass(1s))
+            QVERIFY(said(fixture, "schedule-switchover/main?at=+1h&id=7").startsWith(u"Job 1"));
+        for (const char *path : {"rolling-restart/main?id=7", "schedule-switchover/main?at=+2h&id=7"})
+            QVERIFY2(said(fixture, path).startsWith(u"the id \"7\" was given to job 1 already"), path);
+    }
+
+    void onlyUsersWhoMayWriteSeeTheOutputOfAHook()
+    {
+        for (const bool isReadOnly : {false, true}) {
+            ServiceFixture fixture([isReadOnly](HttpOptions &options) { options.readOnly = isReadOnly; });
+            putCluster(fixture, {u"a"_s, u"b"_s});
+            QVERIFY(fixture.jobs.submit({JobKind::RollingRestart, u"main"_s}, {}).ok());
+            const auto withOutput = [](Job job) {
+                job.hookOutput = u"a secret"_s;
+                return job;
+            };
+            QVERIFY(fixture.jobs.update(1, withOutput).ok());
+            for (const char *path : {"/api/v2/jobs", "/api/v2/job/1"}) {
+                const QByteArray body = fixture.get(path).body;
+                QVERIFY(body.contains("Job 1"));
+                QCOMPARE(body.contains("a secret"), !isReadOnly);
+            }
+        }
+    }
+
     void aPlanWithoutACandidateMustBeConfirmed()
     {
         ServiceFixture fixture;

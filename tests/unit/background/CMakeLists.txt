@@ -15,6 +15,7 @@ baton_add_test(unit/background
     tst_fleetchangepublisher.cpp
     tst_graphite.cpp
     tst_isolationfence.cpp
+    tst_jobrunner.cpp
     tst_maintenancejobs.cpp
     tst_markfollower.cpp
     tst_masterpublisher.cpp

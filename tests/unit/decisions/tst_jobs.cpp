@@ -263,6 +263,39 @@ private Q_SLOTS:
         }
     }
 
+    void aScheduledSwitchoverIsDroppedIfTheMasterWasReplaced()
+    {
+        for (const InstanceKey &destination : {InstanceKey(), keyOf(u"b"_s)}) {
+            Simulation shop;
+            shop.job.order = {JobKind::Switchover, u"main"_s, destination, false, shop.now + 10min};
+            QCOMPARE(shop.start(), QString());
+            shop.switchOver(u"m"_s, u"a"_s);
+            shop.run(610);
+            QCOMPARE(shop.effects, QStringList());
+            QCOMPARE(toString(shop.job.state), toString(JobState::Dropped));
+            QCOMPARE(shop.job.status, u"a:3306 has replaced m:3306 as the master since it was scheduled"_s);
+        }
+    }
+
+    void aSecondAbortEndsTheWaitForAServerButNotForASwitchover()
+    {
+        Simulation shop;
+        shop.start();
+        shop.run(200, u"restart c"_s);
+        shop.server(u"c"_s).instance.uptimeSeconds = 1000;
+        shop.control(JobControl::Abort);
+        shop.run(60);
+        QCOMPARE(shop.job.status, u"it has not been restarted"_s);
+        Job switching = shop.job;
+        shop.control(JobControl::Abort);
+        shop.run(1);
+        QVERIFY(shop.job.state == JobState::Aborted && !shop.job.isActive());
+        switching.drained = {};
+        switching.progress.phase = TaskPhase::Switching;
+        QCOMPARE(toString(afterControl(switching, JobControl::Abort, {}, shop.now)->state),
+                 toString(JobState::Running));
+    }
+
     void aTimeNeedsItsZone()
     {
         const Wall now{1800000000s};
