@@ -64,6 +64,15 @@ Result<QByteArray> AgentClient::send(const QString &host, const AgentCall &call)
     return agentError(host, call.path.first(), reply.ok() ? error.within(u"status %1"_s.arg(reply->status)) : error);
 }
 
+Result<QByteArray> AgentClient::command(const QString &host, const AgentCall &call)
+{
+    Result<QByteArray> body = send(host, call);
+    if (body.ok() || (body.error().code != ErrorCode::Timeout && body.error().code != ErrorCode::Unreachable))
+        return body;
+    return Error{body.error().code,
+                 body.error().message + u". If the request has reached the agent, it may still run there."_s};
+}
+
 Result<QJsonValue> AgentClient::read(const QString &host, const QStringList &path, QJsonValue::Type type)
 {
     BATON_TRY(body, send(host, {path}));
@@ -100,7 +109,7 @@ Result<QString> AgentClient::customCommand(const QString &host, const QString &n
     if (name.contains(u'/') || name == u"." || name == u"..")
         return Error{ErrorCode::InvalidArgument,
                      u"Invalid command name: %1. Use a name from the agent's configuration, not a path."_s.arg(name)};
-    BATON_TRY(output, send(host, {{u"custom-commands"_s, name}}));
+    BATON_TRY(output, command(host, {{u"custom-commands"_s, name}}));
     return QString::fromUtf8(output);
 }
 

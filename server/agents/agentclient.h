@@ -30,6 +30,8 @@ public:
 
     /// The body of the response. Refused for any status but 200.
     Result<QByteArray> send(const QString &host, const AgentCall &call);
+    /// Like send(), for a request that changes something. Without a response, the error says that the outcome is unknown.
+    Result<QByteArray> command(const QString &host, const AgentCall &call);
     /// The response as JSON. Refused unless it has this type; `null` is accepted for an array.
     Result<QJsonValue> read(const QString &host, const QStringList &path, QJsonValue::Type type);
     Result<bool> flag(const QString &host, const QStringList &path);

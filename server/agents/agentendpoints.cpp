@@ -148,8 +148,17 @@ AgentReply commandAgent(AgentContext &context, const AgentRequest &request)
     // The others would take the snapshot away from a seed, or start MySQL on half a copy.
     if (action != u"mysql-stop" && action != u"create-snapshot")
         BATON_CHECK(seedsOf(context).checkIsIdle(host));
-    BATON_CHECK(AgentClient(context.database, context.options(), context.stopCheck()).send(host, call));
-    return oneAgent(context, request);
+    BATON_TRY(agent, AgentTable(context.database).find(host));
+    if (action == u"mysql-start")
+        BATON_CHECK(checkIsNotSeeded(context, agent));
+    BATON_CHECK(AgentClient(context.database, context.options(), context.stopCheck()).command(host, call));
+    const AgentReply state = oneAgent(context, request);
+    if (state.ok())
+        return state;
+    // The command has run, so the caller must not be told that it failed.
+    JsonWriter out;
+    writeAgent(out, agent, {}, timeFormOf(context));
+    return warned(jsonReply(out.take()), u"Done, but the agent's state could not be read afterwards"_s);
 }
 
 AgentReply agentCustomCommand(AgentContext &context, const AgentRequest &request)
@@ -277,6 +286,18 @@ std::span<const Operation> agentPortOperations()
                                 {},
                                 {}};
     return {&port, 1};
+}
+
+std::optional<QString> agentCalledBy(const AgentRequest &request)
+{
+    const auto *endpoint = std::ranges::find(kAgentEndpoints, QStringView(request.endpoint), &AgentEndpoint::name);
+    if (endpoint == std::end(kAgentEndpoints)
+        || (endpoint->kind != AgentEndpoint::Commands && endpoint->serve != oneAgent))
+        return std::nullopt;
+    // A seed can be aborted even while its agents have too many requests.
+    if (endpoint->serve == abortAgentSeed)
+        return u"the agents of seed "_s + request.path.value("seedId");
+    return u"the agent on "_s + request.path.value(endpoint->serve == seedAgent ? "targetHost" : "host").toLower();
 }
 
 Result<HttpReply> serveAgentRequest(AgentContext &context, const AgentRequest &request)

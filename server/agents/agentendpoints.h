@@ -24,4 +24,7 @@ std::span<const Operation> agentPortOperations();
 /// Responds to a request on the agents' port or to an agent endpoint of the API. Blocking: it asks the backend and agents.
 Result<HttpReply> serveAgentRequest(AgentContext &context, const AgentRequest &request);
 
+/// Names the agent for whose response the request waits; nothing if the backend alone serves it.
+std::optional<QString> agentCalledBy(const AgentRequest &request);
+
 } // namespace baton

@@ -98,8 +98,18 @@ public:
 
     void serveApi(const ApiRequest &request, const Responder &responder)
     {
-        m_requests.post([this, asked = AgentRequest(request.http, request.match, request.user()), responder] {
-            m_results.post([reply = serveAgentRequest(m_context, asked), responder] {
+        const AgentRequest asked(request.http, request.match, request.user());
+        const std::optional<QString> agent = agentCalledBy(asked);
+        if (agent && (m_calling.count(*agent) >= kCallsPerAgent || m_calling.size() >= kMostCalls))
+            return responder.answer(errorReply(
+                u"Too many requests to %1 are waiting for a response, so this one was not sent. Try again later."_s.arg(
+                    m_calling.size() >= kMostCalls ? u"agents"_s : *agent)));
+        if (agent)
+            m_calling << *agent;
+        (agent ? m_calls : m_requests).post([this, asked, agent, responder] {
+            m_results.post([this, reply = serveAgentRequest(m_context, asked), agent, responder] {
+                if (agent)
+                    m_calling.removeOne(*agent);
                 responder.answer(reply.ok() ? *reply : errorReply(reply.error()));
             });
         });
@@ -110,12 +120,16 @@ public:
         m_timer.stop();
         m_edge.stop();
         m_requests.stop();
+        m_calls.stop();
         m_polls.stop();
     }
 
 private:
     static constexpr int kMostConnections = 200;
     static constexpr int kThreads = 16;
+    /// Each call to an agent gets a thread at once or is refused. In a queue, a command would run after its client has given up.
+    static constexpr int kMostCalls = 64;
+    static constexpr int kCallsPerAgent = 4;
 
     static HttpReply notFound() { return textReply(404, "404 page not found"); }
 
@@ -166,11 +180,13 @@ private:
     LoopQueue m_results{[](const std::function<void()> &result) { result(); }};
     StoreWork m_portWork;
     WorkerPool m_requests{kThreads, "agent"};
+    WorkerPool m_calls{kMostCalls, "agent-call"};
     WorkerPool m_polls{kThreads, "agent-poll"};
     HttpEdge m_edge;
     ListenerTls m_tls;
     QTimer m_timer;
     bool m_isExpiring = false;
+    QStringList m_calling;  ///< the agent of each running call
     QSet<QString> m_polled; ///< hosts whose poll is queued or running
 };
 

@@ -5,6 +5,7 @@
 #include "server/agents/agentclient.h"
 #include "server/agents/seedrules.h"
 #include "server/core/log.h"
+#include "server/plans/serverclaims.h"
 
 namespace baton {
 
@@ -14,6 +15,23 @@ namespace {
 
 /// The state that tells whoever aborts the seed that the mount on the source is the seed's own.
 constexpr QStringView kMountState = u"Mounting the snapshot on the source";
+
+/// With the time, because each raft node numbers its seeds by itself.
+QString holderOfSeed(const Seed &seed)
+{
+    return u"seed %1 of %2"_s.arg(QString::number(seed.id),
+                                  toSqlText(std::chrono::floor<std::chrono::seconds>(seed.startedAt)));
+}
+
+/// A node that is no longer the raft leader cannot do this. The claim then stays until an operator has looked at the target.
+void releaseTarget(AgentContext &context, const Seed &seed)
+{
+    const Status released =
+        ServerClaims(context.database, context.clock).releaseAll(ClaimKind::Seed, holderOfSeed(seed));
+    if (!released.ok())
+        logWarning(u"%1 keeps the tag %2; remove it with untag when no transfer runs there: %3"_s.arg(
+            seed.target, claimTag(ClaimKind::Seed), released.error().message));
+}
 
 /// Failures are only logged, since an unreachable agent is a common reason for the abort. The timeout is short because Baton may be
 /// stopping.
@@ -48,6 +66,10 @@ public:
         const Status done = copy();
         const Status allowed = checkMayContinue();
         const QString error = done.ok() ? QString() : (allowed.ok() ? done : allowed).error().message;
+        // Whoever sees the seed's end may start the next one at once, unless a transfer has to be stopped first.
+        const bool stopsTransfer = !done.ok() && m_hasTransfer;
+        if (!stopsTransfer)
+            releaseTarget(m_context, m_seed);
         const Result<bool> endsHere = m_table.end(m_seed.id, error);
         if (!endsHere.ok())
             logError(u"The end of seed %1 was not recorded: %2"_s.arg(m_id, endsHere.error().message));
@@ -57,6 +79,8 @@ public:
         // After an abort by someone else, a mounted snapshot may belong to the next seed. A transfer may have started since that abort.
         if (m_hasMounted)
             cleanUpSeed(m_context, m_seed, endsHere.valueOr(true));
+        if (stopsTransfer)
+            releaseTarget(m_context, m_seed);
     }
 
 private:
@@ -65,9 +89,10 @@ private:
         BATON_CHECK(note(u"Checking the target and the source"_s));
         BATON_TRY(port, m_client.mySqlPort(m_seed.target));
         const InstanceKey target{m_seed.target, port};
-        BATON_CHECK(checkTarget(target));
+        BATON_CHECK(claimTarget(target));
         BATON_TRY(size, mountSnapshot());
         BATON_CHECK(emptyTarget(target, size));
+        m_hasTransfer = true;
         BATON_CHECK(step(u"Starting the receiver"_s, m_seed.target, {{u"receive-mysql-seed-data"_s, m_id}}));
         m_context.pause(m_context.options().waitBeforeSend);
         BATON_CHECK(step(u"Starting the sender"_s, m_seed.source, {{u"send-mysql-seed-data"_s, m_seed.target, m_id}}));
@@ -87,7 +112,7 @@ private:
     {
         if (m_context.stopCheck()())
             return Error{ErrorCode::Conflict, u"Baton was stopped. Start the seed again."_s};
-        // The new leader does not know this seed, and could start another one to the same target.
+        // The new leader does not know this seed, so nobody could follow or abort it there.
         if (m_context.isRaftFollower())
             return Error{ErrorCode::Conflict, u"This node is no longer the raft leader. Start the seed again."_s};
         return Done{};
@@ -106,8 +131,11 @@ private:
         return Done{};
     }
 
-    Status checkTarget(const InstanceKey &target)
+    /// Claims the target, and fails unless it may be overwritten.
+    Status claimTarget(const InstanceKey &target)
     {
+        const Claim claim{m_context.fleet.fleet()->keyOf(target), ClaimKind::Seed, holderOfSeed(m_seed)};
+        BATON_CHECK(ServerClaims(m_context.database, m_context.clock).take(claim));
         const Result<bool> isRunning = m_client.flag(target.host, {u"mysql-status"_s});
         return checkSeedTarget(target, isRunning, *m_context.fleet.fleet());
     }
@@ -132,7 +160,7 @@ private:
         const qint64 used = m_client.number(target.host, u"mysql-du"_s).valueOr(0);
         BATON_TRY(before, m_client.number(target.host, space));
         BATON_CHECK(checkSeedSpace(target.host, size, before + used));
-        BATON_CHECK(checkTarget(target)); // again, because mounting takes time
+        BATON_CHECK(claimTarget(target)); // again, because mounting takes time
         BATON_CHECK(step(u"Deleting the target's data directory"_s, target.host, {{u"delete-mysql-datadir"_s}}));
         BATON_TRY(after, m_client.number(target.host, space));
         return checkSeedSpace(target.host, size, after);
@@ -176,6 +204,7 @@ private:
     SeedTable m_table;
     AgentClient m_client;
     bool m_hasMounted = false;
+    bool m_hasTransfer = false;
 };
 
 } // namespace
@@ -186,9 +215,22 @@ Result<qint64> beginSeed(AgentContext &context, const QString &target, const QSt
     BATON_TRY(sender, AgentTable(context.database).find(source));
     if (target.compare(source, Qt::CaseInsensitive) == 0)
         return Error{ErrorCode::InvalidArgument, u"Cannot seed %1 from itself. Name another source."_s.arg(target)};
-    BATON_TRY(seed, SeedTable(context.database, context.clock).begin(receiver.host, sender.host));
+    SeedTable table(context.database, context.clock);
+    BATON_CHECK(table.checkIsIdle(receiver.host)); // first, because this error tells how to abort the seed
+    // The seed asks the agent for the port and takes the claim; this only refuses it early if the port is known.
+    const InstanceKey server = context.fleet.fleet()->keyOf({receiver.host, receiver.mySqlPort});
+    BATON_CHECK(ServerClaims(context.database, context.clock).check(Claim{server, ClaimKind::Seed, {}}));
+    BATON_TRY(seed, table.begin(receiver.host, sender.host));
     context.startSeed([&context, seed] { SeedRun(context, seed).run(); });
     return seed.id;
+}
+
+Status checkIsNotSeeded(const AgentContext &context, const RegisteredAgent &agent)
+{
+    const InstanceKey server = context.fleet.fleet()->keyOf({agent.host, agent.mySqlPort});
+    return ServerClaims(context.database, context.clock).refuseIf([&server](const Claim &claim) {
+        return claim.server == server && claim.kind == ClaimKind::Seed;
+    });
 }
 
 Status abortSeed(AgentContext &context, const Seed &seed, const QString &reason)
@@ -203,6 +245,7 @@ Status abortSeed(AgentContext &context, const Seed &seed, const QString &reason)
     const QList<SeedState> states = table.states(seed.id).valueOr({});
     cleanUpSeed(context, seed,
                 std::ranges::any_of(states, [](const SeedState &state) { return state.action == kMountState; }));
+    releaseTarget(context, seed);
     return Done{};
 }
 

@@ -29,13 +29,18 @@ class _Handler(http.server.BaseHTTPRequestHandler):
 
 
 class StandInAgent:
-    """`values` are its responses by request name. Requests in `failing` get status 500, with the token in the text."""
+    """`values` are its responses by request name. Requests in `failing` get status 500, with the token in the text.
+
+    While `responds` is cleared, requests are recorded and then hang.
+    """
 
     def __init__(self, host: str, tls: ssl.SSLContext | None = None) -> None:
         self.host = host
         self.token = secrets.token_hex(8) + "&+"
         self.requests: list[tuple[list[str], dict[str, str]]] = []
         self.failing: set[str] = set()
+        self.responds = threading.Event()
+        self.responds.set()
         self._mysql = socket.socket()  # refuses connections, and no other program can take its port
         self._mysql.bind((host, 0))
         self.values = {
@@ -54,6 +59,7 @@ class StandInAgent:
         return self
 
     def __exit__(self, *_) -> None:
+        self.responds.set()
         self._server.shutdown()
         self._server.server_close()
         self._mysql.close()
@@ -71,6 +77,7 @@ class StandInAgent:
             return 500, b"Invalid token"
         name = path[0]
         self.requests.append((path, query))
+        self.responds.wait()
         if name in self.failing:
             return 500, f"cannot do that for {self.token}".encode()
         if name == "custom-commands":

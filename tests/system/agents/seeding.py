@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """orchestrator's agents, played by a stand-in: registration, polls, commands, seeds and TLS."""
 
+import concurrent.futures
 import contextlib
 import http.client
 import json
@@ -148,6 +149,26 @@ class Registering(WithoutServers):
         self.target.token = "another"
         self.assert_refused("agent/127.0.0.1", "Invalid token")
 
+    def test_an_agent_that_hangs_holds_up_nothing_else_and_no_command_waits_for_it(self):
+        self.target.responds.clear()
+        with concurrent.futures.ThreadPoolExecutor(16) as clients:
+            calls = [clients.submit(self.baton.client.raw, "agent-custom-command/127.0.0.1/look", timeout=LIMIT) for _ in range(16)]
+            try:
+                self.baton.wait_for(lambda: len(self.target.commands()) + sum(call.done() for call in calls) == len(calls),
+                                    LIMIT, "each request hangs or is refused")
+                self.assert_refused("agent-mysql-stop/127.0.0.1", "this one was not sent")
+                self.assertEqual(self.baton.get("agent/127.0.0.2")["Hostname"], self.source.host)
+                self.assertEqual(self.baton.get("seeds"), [])
+            finally:
+                self.target.responds.set()
+        self.assertEqual(self.baton.get("agent-custom-command/127.0.0.1/look"), "ran look")
+        self.assertNotIn("mysql-stop", self.target.commands())
+
+    def test_a_command_that_has_run_is_not_reported_as_failed(self):
+        self.target.failing = set(self.target.values)
+        self.assertEqual(self.baton.get("agent-mysql-stop/127.0.0.1")["Hostname"], self.target.host)
+        self.assertEqual(self.target.commands(), ["mysql-stop"])
+
     def test_a_passive_node_changes_nothing(self):
         self.baton.restart(ReadOnly=True)
         self.assert_refused("agent-mysql-stop/127.0.0.1", "Unauthorized")
@@ -238,12 +259,16 @@ class Seeding(WithoutServers):
 class SeedingWithRaft(Seeds, unittest.TestCase):
     flavors, same_everywhere = ("mariadb",), True
 
-    def test_a_seed_ends_when_its_node_stops_leading(self):
+    def new_group(self) -> RaftGroup:
         self.add_agents()
         group = self.enterContext(contextlib.closing(RaftGroup(None, OPTIONS.baton, {})))
         for node in group.nodes:
             node.settings |= serving()
             self.enterContext(node)
+        return group
+
+    def test_a_seed_ends_when_its_node_stops_leading(self):
+        group = self.new_group()
         leader = group.start()
         with group.unless_elected_anew():
             self.register(leader)
@@ -253,6 +278,24 @@ class SeedingWithRaft(Seeds, unittest.TestCase):
         self.assert_cleaned_up(seed)
         self.assertIn("no longer the raft leader", leader.log_text())
         self.assertEqual(self.baton.get("agents"), [])
+
+    def test_a_new_leader_does_not_touch_the_target_of_a_dead_one(self):
+        group = self.new_group()
+        self.baton = group.start()
+        with group.unless_elected_anew():
+            self.register(self.baton)
+            self.copying()
+        self.baton.kill9()
+        self.baton = group.leader()
+        self.source.values["mount"] = {"IsMounted": False}
+        self.target.values["seed-command-completed"] = True
+        self.register(self.baton)
+        self.baton.wait_for(lambda: self.baton.get("agents")[0]["MySQLPort"], LIMIT, "the target is polled")
+        for path in ("agent-seed/127.0.0.1/127.0.0.2", "agent-mysql-start/127.0.0.1"):
+            self.assert_refused(path, "is being overwritten by seed 1 of")
+        self.assertEqual(self.target.commands().count("delete-mysql-datadir"), 1)
+        self.baton.api(f"untag/127.0.0.1/{self.target.values['mysql-port']}/baton-seeding")
+        self.assertEqual(self.error_of(self.seed()), "")
 
 
 class Encrypted(Seeds, unittest.TestCase):
