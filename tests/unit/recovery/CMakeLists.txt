@@ -17,4 +17,5 @@ baton_add_test(unit/recovery
     tst_recoveriesinmemory.cpp
     tst_recoveryrecord.cpp
     tst_replacements.cpp tst_resumedplans.cpp tst_returningmasters.cpp
+    tst_traffichold.cpp
   LINK baton_recovery baton_memoryfleet)
