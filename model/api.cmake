@@ -2,14 +2,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 set(BATON_MODEL_API
   api/changecommands.cpp
+  api/changerows.cpp
+  api/commandrows.cpp
+  api/commandspec.cpp
   api/operations.cpp
   api/operations_cluster.cpp
-  api/operations_instance.cpp
   api/operations_recovery.cpp
   api/operations_node.cpp
-  api/operations_changes.cpp
-  api/operations_jobs.cpp
-  api/operations_marks.cpp
   api/operations_raft.cpp
   api/operations_metrics.cpp
   api/operations_web.cpp

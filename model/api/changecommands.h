@@ -17,6 +17,7 @@ struct ChangeRoute {
         Moved,       ///< all servers that were moved
         Destination, ///< the new master's key
         Recovery,    ///< the record of a takeover
+        Promoted,    ///< the new master's key, from the handler of recoveries
         Value,       ///< the number that it was given
     };
     /// What happens when the same request comes twice.
@@ -27,15 +28,18 @@ struct ChangeRoute {
 
     OperationId id = {};
     Answer answer = Answer::Server;
-    std::vector<std::string_view> paths =
-        {};                        ///< as Operation::paths; none: the API has no such change, or a recovery of its own
-    std::string_view summary = {}; ///< empty: ChangeCommand::summary
+    std::vector<std::string_view> paths = {}; ///< as Operation::paths; none: the API has no such change
+    std::string_view summary = {};            ///< empty: ChangeCommand::summary
     Twice twice = Twice::IsOnce;
     std::vector<QueryParameter> query = {}; ///< besides those of every change
+    const char *clientSynonym =
+        ""; ///< a synonym that orchestrator's client lists as a command, and requests by its own path
+
+    bool hasChangeHandler() const { return !paths.empty() && answer != Answer::Promoted; }
 };
 
-/// A command that changes servers, or which server replicates from which: one row. The API, the command line, the client and help
-/// are made from it. Its planner is a row of the same name in model/planning/changes/changes.cpp.
+/// A command that changes servers, or which server replicates from which: one row. Its CommandSpec is made from it, and so the API,
+/// the command line, the client and help. Its planner is a row of the same name in model/planning/changes/changes.cpp.
 struct ChangeCommand {
     enum class Destination {
         None,
@@ -49,6 +53,16 @@ struct ChangeCommand {
         Neighbours, ///< the replicas of the server and of its master, and the cluster's master
         Replicas,   ///< replicas, which are moved; those that cannot be are left where they are
     };
+    /// What `baton -c` prints, where orchestrator's command line and its client differ.
+    enum class Printed {
+        AsClient,        ///< by ChangeRoute::answer
+        Server,          ///< the server that was asked for
+        Moved,           ///< each server that was moved
+        MovedBelow,      ///< the same as `replica<master`
+        RegroupCounts,   ///< the new master, and how many replicas were lost and matched
+        GtidCounts,      ///< the new master, and how many replicas were lost and moved
+        MasterAndBinlog, ///< the new master, and its binlog position
+    };
 
     const char *name;
     const char *synonyms; ///< on the command line, separated by blanks
@@ -59,6 +73,7 @@ struct ChangeCommand {
     const char *summary;
     const char *details = ""; ///< further sentences for help
     ChangeRoute route = {};
+    Printed printed = Printed::AsClient;
 };
 
 /// In the order of help.

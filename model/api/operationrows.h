@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/api/operation.h"
+#include "model/api/commandspec.h"
 
 namespace baton {
 
@@ -14,18 +14,23 @@ inline constexpr QueryParameter kRequestId{
     "id",
     "any text, another one for each change: asked again with it, the service changes nothing, and responds with what it did"};
 
-// The catalogue's parts, one function and one file (operations_AREA.cpp) per area; operations() joins them.
+/// The commands under one heading of help.
+struct CommandSection {
+    const char *title = "";
+    std::vector<CommandSpec> rows;
+};
+
+// commandSpecs() joins these.
+std::vector<CommandSection> commandRows();
+std::vector<CommandSpec> changeRows();
+
+// The endpoints that belong to no command, one function and one file (operations_AREA.cpp) per area. operations() joins them
+// with those of the commands.
 std::vector<Operation> clusterRows();
-std::vector<Operation> instanceRows();
 std::vector<Operation> recoveryRows();
 std::vector<Operation> nodeRows();
-std::vector<Operation> markRows();
-std::vector<Operation> groupMarkRows();
-std::vector<Operation> acknowledgementRows();
 std::vector<Operation> raftRows();
 std::vector<Operation> metricsRows();
-std::vector<Operation> changeRows();
 std::vector<Operation> webRows();
-std::vector<Operation> jobRows();
 
 } // namespace baton

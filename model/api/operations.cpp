@@ -7,17 +7,18 @@
 
 namespace baton {
 
-// One area per line.
-static constexpr std::vector<Operation> (*kAreas[])() = {
-    clusterRows,         instanceRows, recoveryRows, nodeRows, markRows,   groupMarkRows,
-    acknowledgementRows, raftRows,     metricsRows,  webRows,  changeRows, jobRows,
-};
-
 std::span<const Operation> operations()
 {
     static const std::vector<Operation> rows = [] {
         std::vector<Operation> all;
-        for (const auto area : kAreas) {
+        for (const CommandSpec &command : commandSpecs()) {
+            for (Operation endpoint : command.endpoints) {
+                endpoint.name = endpoint.name.empty() ? command.name : endpoint.name;
+                endpoint.summary = endpoint.summary.empty() ? command.summary : endpoint.summary;
+                all.push_back(std::move(endpoint));
+            }
+        }
+        for (const auto area : {clusterRows, recoveryRows, nodeRows, raftRows, metricsRows, webRows}) {
             auto part = area();
             all.insert(all.end(), std::make_move_iterator(part.begin()), std::make_move_iterator(part.end()));
         }

@@ -10,17 +10,6 @@ std::vector<Operation> recoveryRows()
 {
     static constexpr QueryParameter kUnacknowledged{"unacknowledged", "true: only those nobody acknowledged"};
     return {
-        {OperationId::ReplicationAnalysis, "replication-analysis", Right::Read, Where::Leader,
-         {"/api/replication-analysis", "/api/replication-analysis/:clusterName",
-          "/api/replication-analysis/instance/:host/:port"},
-         {}, Packing::Response, "[ReplicationAnalysis]", "Problems seen, downtimed ones too"},
-        {OperationId::Recover, "recover", Right::Write, Where::Leader,
-         {"/api/recover/:host/:port", "/api/recover/:host/:port/:candidateHost/:candidatePort"},
-         {{"skipProcesses", "true: no hooks run"}, kPlan, kConfirm, kRequestId}, Packing::Response, "InstanceKey",
-         "Fail over a dead master, even if transactions are lost; returns the new master"},
-        {OperationId::RecoverLite, "recover-lite", Right::Write, Where::Leader,
-         {"/api/recover-lite/:host/:port", "/api/recover-lite/:host/:port/:candidateHost/:candidatePort"}, {kPlan, kConfirm, kRequestId},
-         Packing::Response, "InstanceKey", "The same without hooks"},
         {OperationId::AuditRecovery, "audit-recovery", Right::Read, Where::Leader,
          {"/api/audit-recovery", "/api/audit-recovery/:page", "/api/audit-recovery/id/:id",
           "/api/audit-recovery/uid/:uid", "/api/audit-recovery/cluster/:clusterName",
@@ -35,16 +24,10 @@ std::vector<Operation> recoveryRows()
         {OperationId::Findings, "findings", Right::Read, Where::Leader,
          {"/api/v2/findings", "/api/v2/findings/:clusterHint"}, {}, Packing::Bare, "[FindingView]",
          "Problems seen, each with its evidence and blocker"},
-        {OperationId::Readiness, "readiness", Right::Read, Where::Leader,
-         {"/api/v2/readiness", "/api/v2/readiness/:clusterHint"}, {}, Packing::Bare, "[Readiness]",
-         "What would happen in each cluster if its master died now"},
         {OperationId::ListPublishedMasters, "published-masters", Right::Read, Where::Leader, {"/api/v2/masters"},
          {}, Packing::Bare, "PublishedMasters", "The masters that applications are notified of, and which store or proxy lacks one"},
         {OperationId::ReaderCheck, "reader-check", Right::Read, Where::Here, {"/api/v2/reader-check/:clusterAlias/:host/:port"},
          {}, Packing::Bare, "text", "For load balancers: 200 if the server is a published reader, else 503"},
-        {OperationId::History, "history", Right::Read, Where::Leader,
-         {"/api/v2/history/instance/:host/:port", "/api/v2/history/:clusterHint"}, {}, Packing::Bare, "[Happening]",
-         "Recoveries and audited operations of a server or a cluster, newest first"},
         {OperationId::AuditTrail, "audit-trail", Right::Read, Where::Leader, {"/api/v2/audit"},
          {{"search", "words, all of which have to occur"}}, Packing::Bare, "AuditTrail",
          "Who did what, when and from where, newest first"},
@@ -57,8 +40,6 @@ std::vector<Operation> recoveryRows()
          Packing::Bare, "[Session]", "The sessions of a server, with their statements"},
         {OperationId::ListBinaryLogs, "binary-logs", Right::Read, Where::Leader, {"/api/v2/binary-logs/:host/:port"}, {},
          Packing::Bare, "[BinaryLog]", "The binary logs of a server with their sizes, oldest first"},
-        {OperationId::Explain, "explain", Right::Read, Where::Leader, {"/api/v2/explain/:clusterHint"},
-         {}, Packing::Bare, "Explanation", "Why a cluster is, or is not, being recovered"},
         {OperationId::AuditFailureDetection, "audit-failure-detection", Right::Read, Where::Leader,
          {
           "/api/audit-failure-detection",
@@ -88,10 +69,6 @@ std::vector<Operation> recoveryRows()
          {"/api/automated-recovery-filters"},
          {}, Packing::Response, "RecoveryFilters",
          "The filters of automatic recovery as configured"},
-        {OperationId::ExplainInstance, "explain-instance", Right::Read, Where::Leader,
-         {"/api/v2/explain/instance/:host/:port"},
-         {}, Packing::Bare, "Explanation",
-         "What is known of a server, and why it is, or is not, being recovered"},
     };
 }
 // clang-format on

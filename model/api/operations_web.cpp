@@ -9,10 +9,6 @@ namespace baton {
 std::vector<Operation> webRows()
 {
     return {
-        {OperationId::AccessToken, "access-token", Right::Read, Where::Leader,
-         {"/web/access-token"},
-         {{"publicToken", "the token that baton -c access-token printed"}}, Packing::Bare, "302",
-         "Exchange a public token for the cookie that may write"},
         {OperationId::WebRoot, "web", Right::Read, Where::Here,
          {"/", "/web"},
          {}, Packing::Bare, "302",

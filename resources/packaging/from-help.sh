@@ -85,7 +85,7 @@ Assignments in /etc/profile.d/orchestrator\-client.sh win over the environment.
 Exit code 0: done. 1: failed, the message is on standard error. 5: an answer of an unexpected shape.
 PAGE
   printf '%s\n' "$client" | sed -E '1d; s/\\/\\e/g; s/-/\\-/g
-    s/^Flags.*/.SH FLAGS\n&/; s/^Commands:/.SH COMMANDS/; s/^For https: /.SH HTTPS\n/
+    s/^Flags.*/.SH FLAGS\n&/; s/^Commands:/.SH COMMANDS/; s/^For https: /.SH HTTPS\n/; s/^([A-Za-z].*):$/.SS \1/
     s/^  ([^ ]+( [^ ]+)*)  +/.TP\n.B \1\n\\\&/; s/^ +//'
   printf '.SH SEE ALSO\n.BR baton (1)\n'
 } >"$out/orchestrator-client.1"

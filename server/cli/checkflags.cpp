@@ -39,7 +39,7 @@ Status checkPlanning(const CommandSpec &spec, const Arguments &arguments)
     const QString name = QString::fromLatin1(spec.name);
     if (arguments.dryRun || confirms)
         return refused(u"-dry-run and -confirm are for changes that are planned, which %1 is not"_s.arg(name));
-    if (arguments.noop && spec.effect == Effect::Writes)
+    if (arguments.noop && spec.effect == CommandSpec::Effect::Writes)
         return refused(
             u"-noop is for changes that are planned, which %1 is not: it would be done in earnest"_s.arg(name));
     return Done{};
@@ -59,8 +59,8 @@ Status checkNames(const CommandSpec &spec, const Arguments &arguments)
             BATON_CHECK(InstanceKey::parse(word));
     }
     const bool isNamed = !isEmpty(arguments, u"i"_s) || (looksAt(spec, u"alias"_s) && !isEmpty(arguments, u"alias"_s));
-    const bool takesHost = spec.runs == Runs::PerInstance && looksAt(spec, u"i"_s);
-    if (isNamed || (!takesHost && spec.effect == Effect::Reads))
+    const bool takesHost = spec.local.runs == CommandSpec::Runs::PerInstance && looksAt(spec, u"i"_s);
+    if (isNamed || (!takesHost && spec.effect != CommandSpec::Effect::Writes))
         return Done{};
     for (const QString &flag : {u"i"_s, u"alias"_s}) {
         if (takesHost && arguments.given.contains(flag) && isEmpty(arguments, flag))
@@ -79,7 +79,7 @@ Status checkNames(const CommandSpec &spec, const Arguments &arguments)
 bool looksAt(const CommandSpec &spec, const QString &flag)
 {
     const QString name = flag == u"s" ? u"-d"_s : u'-' + flag;
-    return QString::fromLatin1(spec.flags).split(u' ').contains(name);
+    return QString::fromLatin1(spec.local.flags).split(u' ').contains(name);
 }
 
 Status checkFlags(const CommandSpec &spec, const Arguments &arguments)

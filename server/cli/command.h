@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/api/commandspec.h"
 #include "model/topology/fleet.h"
 #include "server/cli/arguments.h"
 #include "server/cli/storedfleet.h"
@@ -9,6 +10,7 @@
 #include <QTextStream>
 #include <functional>
 #include <optional>
+#include <variant>
 
 namespace baton {
 
@@ -53,18 +55,6 @@ struct CommandContext {
     const FleetSnapshot &fleet() const { return *stored.fleet; }
 };
 
-enum class Runs {
-    Once,        ///< whatever `-i` says
-    PerInstance, ///< once for each instance of `-i`
-    Alone,       ///< without the backend: CommandSpec::runAlone
-};
-
-/// What a command without a plan does.
-enum class Effect {
-    Reads,  ///< and takes `-output json`, see hasJsonOutput()
-    Writes, ///< at once: a mark, a name, what is watched
-};
-
 /// What a command without the backend works with.
 struct AloneContext {
     const Arguments &arguments;
@@ -73,44 +63,34 @@ struct AloneContext {
     QTextStream &out;
 };
 
-/// A command: one row.
-struct CommandSpec {
+/// Binds the row of a command (CommandSpec) to the function that `baton -c` runs for it.
+struct CommandFunction {
+    using OnBackend = Status (*)(const CommandContext &);
+    using Alone = Result<int> (*)(const AloneContext &); ///< for Runs::Alone; returns the exit code
+
     const char *name;
-    const char *synonyms; ///< separated by blanks
-    const char *section;
-    const char *flags; ///< that it looks at, for help
-    const char *summary;
-    Runs runs;
-    Status (*run)(const CommandContext &);
-    const char *details = ""; ///< what is printed, and what to know: further sentences for help
-    Effect effect = Effect::Reads;
-    Result<int> (*runAlone)(const AloneContext &) = nullptr; ///< Runs::Alone; gives the exit code
+    std::variant<OnBackend, Alone> run;
 };
 
-/// Every command, by section.
-const QList<CommandSpec> &commandSpecs();
-/// By name or synonym; null when there is none.
-const CommandSpec *findCommand(const QString &name);
-/// With every synonym.
-QStringList commandNames();
+/// One for each command that runs in this process.
+const QList<CommandFunction> &commandFunctions();
 
 // The commands themselves, by area.
-QList<CommandSpec> binlogCommands();
-QList<CommandSpec> changeCommandSpecs();
-QList<CommandSpec> clusterCommands();
-QList<CommandSpec> controlCommands();
-QList<CommandSpec> explainCommands();
-QList<CommandSpec> historyCommands();
-QList<CommandSpec> instanceCommands();
-QList<CommandSpec> logCommands();
-QList<CommandSpec> markCommands();
-QList<CommandSpec> groupMarkCommands();
-QList<CommandSpec> metaCommands();
-QList<CommandSpec> nameCommands();
-QList<CommandSpec> pauseCommands();
-QList<CommandSpec> planningCommands();
-QList<CommandSpec> searchCommands();
-QList<CommandSpec> webhookCommands();
+QList<CommandFunction> binlogCommands();
+QList<CommandFunction> changeFunctions();
+QList<CommandFunction> clusterCommands();
+QList<CommandFunction> controlCommands();
+QList<CommandFunction> explainCommands();
+QList<CommandFunction> historyCommands();
+QList<CommandFunction> instanceCommands();
+QList<CommandFunction> logCommands();
+QList<CommandFunction> markCommands();
+QList<CommandFunction> metaCommands();
+QList<CommandFunction> nameCommands();
+QList<CommandFunction> pauseCommands();
+QList<CommandFunction> planningCommands();
+QList<CommandFunction> searchCommands();
+QList<CommandFunction> webhookCommands();
 
 /// The instance that is meant: `-i`, or this machine at DefaultInstancePort. A fragment of a host name, with its port, stands for
 /// the only known server that it fits. An unknown address is connected to, to find out which known server answers there.

@@ -100,15 +100,9 @@ Status locateErrant(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> binlogCommands()
+QList<CommandFunction> binlogCommands()
 {
-    constexpr const char *kLogs = "Binary logs";
-    return {
-        {"which-gtid-errant", "", "Replication information", "-i", "A replica's errant transactions", Runs::PerInstance,
-         whichErrant, "Queries the server; an empty line means none."},
-        {"locate-gtid-errant", "", kLogs, "-i", "The binlogs that contain errant transactions", Runs::PerInstance,
-         locateErrant, "MySQL only. Exit code 1 if there are none, or they are purged."},
-    };
+    return {{"which-gtid-errant", whichErrant}, {"locate-gtid-errant", locateErrant}};
 }
 
 } // namespace baton

@@ -1,8 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changes.h"
-#include "model/planning/failover/orderedrecovery.h"
-#include "model/planning/switchover/masterswitch.h"
+#include "server/cli/checkflags.h"
 #include "server/cli/command.h"
 #include "server/cli/jsonoutput.h"
 #include "server/cli/plantext.h"
@@ -112,57 +111,40 @@ void printPointed(const CommandContext &context, const ChangeEnd &end)
         context.out << key.toString() << u'<' << master.toString() << u'\n';
 }
 
-void printDestination(const CommandContext &context, const ChangeEnd &end)
+void printCounts(const CommandContext &context, const ChangeEnd &end, const QString &form)
 {
-    print(context, end.plan.order.destination);
-}
-
-void printServer(const CommandContext &context, const ChangeEnd &end)
-{
-    print(context, end.plan.order.server);
-}
-
-void printLeader(const CommandContext &context, const ChangeEnd &end)
-{
-    const bool byGtid = end.plan.order.command.endsWith(u"-gtid");
-    context.out << (byGtid ? u"%1 lost: %2, moved: %3\n"_s : u"%1 lost: %2, trivial: 0, pseudo-gtid: %3\n"_s)
-                       .arg(end.plan.order.destination.toString())
+    context.out << form.arg(end.plan.order.destination.toString())
                        .arg(end.plan.moves.size() - end.moved.size())
                        .arg(end.moved.size());
 }
 
-void printSuccessor(const CommandContext &context, const ChangeEnd &end)
+void printAsClient(const CommandContext &context, const ChangeEnd &end, ChangeRoute::Answer answer)
 {
-    print(context, end.recovery.successor);
+    switch (answer) {
+    case ChangeRoute::Answer::Server: return print(context, end.plan.order.server);
+    case ChangeRoute::Answer::Place: return printBelow(context, end);
+    case ChangeRoute::Answer::Moved: return printMoved(context, end);
+    case ChangeRoute::Answer::Destination: return print(context, end.plan.order.destination);
+    case ChangeRoute::Answer::Recovery:
+    case ChangeRoute::Answer::Promoted: return print(context, end.recovery.successor);
+    case ChangeRoute::Answer::Value: context.out << end.plan.order.value << u'\n';
+    }
 }
 
-/// The new master, and where its binary log stood when it took over.
-void printSwitch(const CommandContext &context, const ChangeEnd &end)
+void printResult(const CommandContext &context, const ChangeEnd &end, const ChangeCommand &command)
 {
-    print(context, end.recovery.successor);
-    context.out << end.recovery.successorBinlog.toString() << u'\n';
-}
-
-/// What a command prints when it is done.
-void (*printerOf(const QString &command))(const CommandContext &, const ChangeEnd &)
-{
-    if (command == kSwitchCommand || command == kSwitchAutoCommand)
-        return printSwitch;
-    if (command == kRecoverCommand || command == kRecoverLiteCommand || command == kForceFailoverCommand
-        || command == kForceTakeoverCommand)
-        return printSuccessor;
-    if (command == u"regroup-replicas-bls")
-        return printDestination;
-    if (command.startsWith(u"regroup-replicas"))
-        return printLeader;
-    if (command == u"repoint-replicas")
-        return printPointed;
-    const ChangeCommand *known = changeCommand(command);
-    if (known && known->scope == ChangeCommand::Scope::Replicas && command != u"take-siblings")
-        return printMoved;
-    const bool tellsMaster = known && known->destination != ChangeCommand::Destination::None;
-    return tellsMaster || command == u"move-up" || command == u"match-up" || command == u"rematch" ? printBelow
-                                                                                                   : printServer;
+    using Printed = ChangeCommand::Printed;
+    switch (command.printed) {
+    case Printed::AsClient: return printAsClient(context, end, command.route.answer);
+    case Printed::Server: return print(context, end.plan.order.server);
+    case Printed::Moved: return printMoved(context, end);
+    case Printed::MovedBelow: return printPointed(context, end);
+    case Printed::RegroupCounts: return printCounts(context, end, u"%1 lost: %2, trivial: 0, pseudo-gtid: %3\n"_s);
+    case Printed::GtidCounts: return printCounts(context, end, u"%1 lost: %2, moved: %3\n"_s);
+    case Printed::MasterAndBinlog:
+        print(context, end.recovery.successor);
+        context.out << end.recovery.successorBinlog.toString() << u'\n';
+    }
 }
 
 /// `-alias`, where a command has it, stands for the master of that cluster.
@@ -179,9 +161,10 @@ Result<InstanceKey> serverMeant(const CommandContext &context)
 /// What a command is given besides its servers.
 Result<QString> valueGiven(const CommandContext &context)
 {
-    if (context.command.startsWith(u"kill-"))
+    const CommandSpec &spec = *findCommand(context.command);
+    if (looksAt(spec, u"session"_s))
         return context.arguments.session;
-    if (context.command != u"delay-replication")
+    if (!looksAt(spec, u"duration"_s))
         return context.arguments.binlog;
     if (context.arguments.duration.isEmpty())
         return QString();
@@ -213,7 +196,8 @@ Status change(const CommandContext &context)
         return Done{};
     }
     const ChangeEnd end = changes->carryOut(order, context.arguments.confirm);
-    const bool recovers = order.command == kRecoverCommand || order.command == kRecoverLiteCommand;
+    const ChangeCommand &command = *changeCommand(context.command);
+    const bool recovers = command.route.answer == ChangeRoute::Answer::Promoted;
     if (recovers && context.fleet().find(server) && !end.status.ok()
         && end.status.error().code == ErrorCode::NotFound) {
         logError(end.status.error().message); // as upstream: nothing to recover from is no failure
@@ -226,21 +210,20 @@ Status change(const CommandContext &context)
         logWarning(warning);
     for (const QString &error : end.errors)
         logError(QStringLiteral("partly done: %1").arg(error));
-    printerOf(context.command)(context, end);
+    printResult(context, end, command);
     return Done{};
 }
 
 } // namespace
 
-QList<CommandSpec> changeCommandSpecs()
+QList<CommandFunction> changeFunctions()
 {
-    QList<CommandSpec> specs;
+    QList<CommandFunction> functions;
     for (const ChangeCommand &command : changeCommands()) {
         if (*command.section)
-            specs << CommandSpec{command.name,    command.synonyms,  command.section, command.flags,
-                                 command.summary, Runs::PerInstance, change,          command.details};
+            functions << CommandFunction{command.name, change};
     }
-    return specs;
+    return functions;
 }
 
 } // namespace baton

@@ -189,29 +189,21 @@ Status replicationAnalysis(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> clusterCommands()
+QList<CommandFunction> clusterCommands()
 {
-    constexpr const char *kInfo = "Information";
-    constexpr const char *kHint = "-i -alias";
-    constexpr const char *kDraw = "-i -alias -pattern";
     return {
-        {"clusters", "", kInfo, "", "Names of all clusters", Runs::Once, clusters},
-        {"clusters-alias", "", kInfo, "", "Names of all clusters, each with its alias", Runs::Once, clustersAlias},
-        {"all-clusters-masters", "", kInfo, "", "The writable master of each cluster", Runs::Once, allClustersMasters},
-        {"topology", "", kInfo, kDraw, "Draw a cluster's replication tree", Runs::PerInstance, topology,
-         "With -pattern, the newest snapshot whose time matches (2006-01-02 15:04:05 in UTC, or Unix seconds), names only."},
-        {"topology-tabulated", "", kInfo, kDraw, "Draw the replication tree in columns", Runs::PerInstance,
-         topologyTabulated},
-        {"topology-tags", "", kInfo, kDraw, "Draw the replication tree with tags", Runs::PerInstance, topologyTags,
-         "Snapshots have no tags."},
-        {"which-cluster", "", kInfo, kHint, "Name of the cluster an instance belongs to", Runs::PerInstance,
-         whichCluster},
-        {"which-cluster-alias", "", kInfo, kHint, "A cluster's alias", Runs::PerInstance, whichClusterAlias},
-        {"which-cluster-domain", "", kInfo, kHint, "A cluster's domain name", Runs::PerInstance, whichClusterDomain},
-        {"which-cluster-master", "", kInfo, kHint, "A cluster's master, writable first", Runs::PerInstance,
-         whichClusterMaster},
-        {"which-cluster-instances", "", kInfo, kHint, "A cluster's servers", Runs::PerInstance, whichClusterInstances},
-        {"replication-analysis", "", "Recovery", "", "Current replication problems", Runs::Once, replicationAnalysis},
+        {"clusters", clusters},
+        {"clusters-alias", clustersAlias},
+        {"all-clusters-masters", allClustersMasters},
+        {"topology", topology},
+        {"topology-tabulated", topologyTabulated},
+        {"topology-tags", topologyTags},
+        {"which-cluster", whichCluster},
+        {"which-cluster-alias", whichClusterAlias},
+        {"which-cluster-domain", whichClusterDomain},
+        {"which-cluster-master", whichClusterMaster},
+        {"which-cluster-instances", whichClusterInstances},
+        {"replication-analysis", replicationAnalysis},
     };
 }
 

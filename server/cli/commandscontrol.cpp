@@ -41,19 +41,11 @@ Status heuristicLag(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> controlCommands()
+QList<CommandFunction> controlCommands()
 {
-    constexpr const char *kInfo = "Information";
-    constexpr const char *kHint = "-i -alias";
-    return {
-        {"which-cluster-osc-replicas", "which-cluster-osc-slaves", kInfo, kHint,
-         "Replicas whose lag should throttle a schema change", Runs::PerInstance, oscReplicasOf,
-         "At most two each of intermediate masters, their replicas, deeper replicas and leaves."},
-        {"which-cluster-gh-ost-replicas", "which-cluster-gh-ost-slaves", kInfo, kHint,
-         "Replicas that gh-ost can work on, fewest replicas first", Runs::PerInstance, ghostReplicasOf},
-        {"get-cluster-heuristic-lag", "", kInfo, kHint, "A cluster's lag in seconds", Runs::PerInstance, heuristicLag,
-         "The maximum over which-cluster-osc-replicas; exit code 1 without any."},
-    };
+    return {{"which-cluster-osc-replicas", oscReplicasOf},
+            {"which-cluster-gh-ost-replicas", ghostReplicasOf},
+            {"get-cluster-heuristic-lag", heuristicLag}};
 }
 
 } // namespace baton

@@ -193,15 +193,9 @@ Result<QHash<InstanceKey, FindingView>> activeNodesWords(const CommandContext &c
     return node.isLeader ? NotedFindings(context.database).all() : QHash<InstanceKey, FindingView>();
 }
 
-QList<CommandSpec> explainCommands()
+QList<CommandFunction> explainCommands()
 {
-    return {
-        {"readiness", "", "Recovery", "-i -alias", "Failover readiness: candidate, expected outage and blockers",
-         Runs::PerInstance, readiness, "All clusters by default. Exit code 1 if one is not ready."},
-        {"explain", "", "Recovery", "-i -alias",
-         "Why a server (-i) or a cluster (-alias) is, or is not, being recovered", Runs::PerInstance, explain,
-         "Prints problems, evidence, blockers and history; more and fresher with --api."},
-    };
+    return {{"readiness", readiness}, {"explain", explain}};
 }
 
 } // namespace baton

@@ -40,15 +40,9 @@ Status snapshotTopologies(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> historyCommands()
+QList<CommandFunction> historyCommands()
 {
-    return {
-        {"history", "", "Information", "-i -alias", "History of a server (-i) or cluster (-alias)", Runs::PerInstance,
-         history,
-         "The latest 100 changes, audited operations and recoveries each, newest first. Tab-separated: time (UTC), server, type, text."},
-        {"snapshot-topologies", "", "Meta", "", "Take a snapshot of all topologies", Runs::Once, snapshotTopologies,
-         "topology -pattern draws it.", Effect::Writes},
-    };
+    return {{"history", history}, {"snapshot-topologies", snapshotTopologies}};
 }
 
 } // namespace baton

@@ -84,18 +84,15 @@ Status instanceStatus(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> instanceCommands()
+QList<CommandFunction> instanceCommands()
 {
-    constexpr const char *kInfo = "Information";
-    constexpr const char *kManage = "Instance management";
     return {
-        {"discover", "", kManage, "-i", "Probe a server and start monitoring it", Runs::PerInstance, discover, "",
-         Effect::Writes},
-        {"forget", "", kManage, "-i", "Stop monitoring a server", Runs::PerInstance, forget, "", Effect::Writes},
-        {"which-instance", "", kInfo, "-i", "The full name of a known server", Runs::PerInstance, whichInstance},
-        {"which-master", "", kInfo, "-i", "The master of a replica", Runs::PerInstance, whichMaster},
-        {"which-replicas", "which-slaves", kInfo, "-i", "The replicas of a server", Runs::PerInstance, whichReplicas},
-        {"instance-status", "", kInfo, "-i", "A server's state in one line", Runs::PerInstance, instanceStatus},
+        {"discover", discover},
+        {"forget", forget},
+        {"which-instance", whichInstance},
+        {"which-master", whichMaster},
+        {"which-replicas", whichReplicas},
+        {"instance-status", instanceStatus},
     };
 }
 

@@ -217,27 +217,12 @@ Status masterPosWait(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> logCommands()
+QList<CommandFunction> logCommands()
 {
-    constexpr const char *kLogs = "Binary logs";
     return {
-        {"last-pseudo-gtid", "", kLogs, "-i -strict -skip-binlog-search",
-         "The newest Pseudo-GTID entry in a server's logs", Runs::PerInstance, lastPseudoGtid,
-         "Prints file:position:text. Searches all binlogs; relay logs with -skip-binlog-search or without log_slave_updates."},
-        {"find-binlog-entry", "", kLogs, "-i -pattern", "Find a binlog entry", Runs::PerInstance, findEntry,
-         "Prints file:position of the newest entry that equals -pattern."},
-        {"last-executed-relay-entry", "", kLogs, "-i", "The last relay log event that a replica executed",
-         Runs::PerInstance, lastRelayEntry,
-         "Prints {file:F pos:P type:T end_log_pos:E info:TEXT}:N. The event ends at E in the master's binlog, at N in relay log F."},
-        {"correlate-relaylog-pos", "", kLogs, "-i -d -binlog", "The same relay log entry on a sibling",
-         Runs::PerInstance, correlateRelay,
-         "Prints own;theirs;next, each as file:position, for the last executed entry or the one at -binlog."},
-        {"correlate-binlog-pos", "", kLogs, "-i -d -binlog -skip-binlog-search",
-         "The equivalent binlog position on another server", Runs::PerInstance, correlateBinlog,
-         "Translates -binlog, or the current position of -i, to -d. Needs PseudoGTIDPattern."},
-        {"master-pos-wait", "", "Replication, general", "-i -binlog",
-         "Wait for a replica to reach its master's binlog position", Runs::PerInstance, masterPosWait,
-         "Times out after MySQLTopologyReadTimeoutSeconds."},
+        {"last-pseudo-gtid", lastPseudoGtid},          {"find-binlog-entry", findEntry},
+        {"last-executed-relay-entry", lastRelayEntry}, {"correlate-relaylog-pos", correlateRelay},
+        {"correlate-binlog-pos", correlateBinlog},     {"master-pos-wait", masterPosWait},
     };
 }
 

@@ -181,47 +181,6 @@ Status checkGlobalRecoveries(const CommandContext &context)
     return Done{};
 }
 
-} // namespace
-
-QList<CommandSpec> markCommands()
-{
-    constexpr const char *kManage = "Instance management";
-    constexpr const char *kRecovery = "Recovery";
-    constexpr const char *kMeta = "Instance, meta";
-    constexpr const char *kInfo = "Information";
-    return {
-        {"begin-maintenance", "", kManage, "-i -reason -owner -duration", "Lock a server against other operations",
-         Runs::PerInstance, beginMaintenance, "", Effect::Writes},
-        {"end-maintenance", "", kManage, "-i", "Release a maintenance lock", Runs::PerInstance, endMaintenance, "",
-         Effect::Writes},
-        {"in-maintenance", "", kManage, "-i", "Print the server if it is in maintenance", Runs::PerInstance,
-         inMaintenance},
-        {"begin-downtime", "", kManage, "-i -reason -owner -duration", "Keep a server out of automatic recovery",
-         Runs::PerInstance, beginDowntime, "", Effect::Writes},
-        {"end-downtime", "", kManage, "-i", "End a downtime", Runs::PerInstance, endDowntime, "", Effect::Writes},
-        {"ack-all-recoveries", "", kRecovery, "-reason -owner", "Acknowledge every recovery", Runs::Once,
-         ackAllRecoveries, "", Effect::Writes},
-        {"ack-cluster-recoveries", "", kRecovery, "-reason -i -alias -owner", "Acknowledge a cluster's recoveries",
-         Runs::PerInstance, ackClusterRecoveries, "", Effect::Writes},
-        {"ack-instance-recoveries", "", kRecovery, "-reason -i -owner", "Acknowledge a server's recoveries",
-         Runs::PerInstance, ackInstanceRecoveries, "", Effect::Writes},
-        {"disable-global-recoveries", "", kRecovery, "", "Disable automatic recovery for all clusters", Runs::Once,
-         disableGlobalRecoveries, "", Effect::Writes},
-        {"enable-global-recoveries", "", kRecovery, "", "Enable automatic recovery again", Runs::Once,
-         enableGlobalRecoveries, "", Effect::Writes},
-        {"check-global-recoveries", "", kRecovery, "", "Whether automatic recovery is disabled", Runs::Once,
-         checkGlobalRecoveries},
-        {"register-candidate", "", kMeta, "-i -promotion-rule", "Set a promotion rule", Runs::PerInstance,
-         registerCandidate, "The default is prefer.", Effect::Writes},
-        {"bulk-promotion-rules", "", kInfo, "", "All registered promotion rules", Runs::Once, bulkPromotionRules},
-        {"bulk-instances", "", kInfo, "", "All known servers, ordered as text", Runs::Once, bulkInstances},
-    };
-}
-
-using namespace Qt::StringLiterals;
-
-namespace {
-
 void printKeys(const CommandContext &context, const QList<InstanceKey> &keys)
 {
     for (const InstanceKey &key : keys)
@@ -408,37 +367,37 @@ Status activeNodes(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> groupMarkCommands()
+QList<CommandFunction> markCommands()
 {
-    constexpr const char *kTags = "tags";
-    constexpr const char *kPools = "Pools";
-    constexpr const char *kInfo = "Information";
-    constexpr const char *kHint = "-i -alias";
     return {
-        {"tags", "", kTags, "-i", "A server's tags", Runs::PerInstance, tags},
-        {"tag-value", "", kTags, "-i -tag", "The value of one of its tags", Runs::PerInstance, tagValue},
-        {"tagged", "", kTags, "-tag", "Servers for which every comma-separated term holds: a, a=b, ~a, ~a=b",
-         Runs::Once, tagged},
-        {"tag", "", kTags, "-i -tag", "Add a tag, or overwrite it", Runs::PerInstance, tag, "", Effect::Writes},
-        {"untag", "", kTags, "-i -tag", "Remove a tag", Runs::PerInstance, untag, "", Effect::Writes},
-        {"untag-all", "", kTags, "-tag", "Remove name=value from every server", Runs::Once, untagAll, "",
-         Effect::Writes},
-        {"submit-pool-instances", "", kPools, "-pool -i", "Replace the members of a pool", Runs::Once,
-         submitPoolInstances, "", Effect::Writes},
-        {"cluster-pool-instances", "", kPools, "", "Which servers are in which pool", Runs::Once, clusterPoolInstances},
-        {"which-heuristic-cluster-pool-instances", "", kPools, "-i -alias -pool",
-         "A cluster's reachable servers that are in a pool", Runs::PerInstance, heuristicClusterPoolInstances},
-        {"which-heuristic-domain-instance", "", kInfo, kHint, "The writer recorded for a cluster's domain",
-         Runs::PerInstance, whichHeuristicDomainInstance},
-        {"set-heuristic-domain-instance", "", "Instance, meta", kHint,
-         "Record a cluster's master as its domain's writer", Runs::PerInstance, setHeuristicDomainInstance, "",
-         Effect::Writes},
-        {"submit-masters-to-kv-stores", "", "Key-value", kHint,
-         "Publish masters in kv_store, and in every store and proxy", Runs::PerInstance, submitMastersToKvStores, "",
-         Effect::Writes},
-        {"access-token", "", "Meta", "-owner", "Create a one-time browser login token", Runs::Once, accessToken, "",
-         Effect::Writes},
-        {"active-nodes", "", "Meta", "", "Processes that use this backend now, as host:token", Runs::Once, activeNodes},
+        {"begin-maintenance", beginMaintenance},
+        {"end-maintenance", endMaintenance},
+        {"in-maintenance", inMaintenance},
+        {"begin-downtime", beginDowntime},
+        {"end-downtime", endDowntime},
+        {"ack-all-recoveries", ackAllRecoveries},
+        {"ack-cluster-recoveries", ackClusterRecoveries},
+        {"ack-instance-recoveries", ackInstanceRecoveries},
+        {"disable-global-recoveries", disableGlobalRecoveries},
+        {"enable-global-recoveries", enableGlobalRecoveries},
+        {"check-global-recoveries", checkGlobalRecoveries},
+        {"register-candidate", registerCandidate},
+        {"bulk-promotion-rules", bulkPromotionRules},
+        {"bulk-instances", bulkInstances},
+        {"tags", tags},
+        {"tag-value", tagValue},
+        {"tagged", tagged},
+        {"tag", tag},
+        {"untag", untag},
+        {"untag-all", untagAll},
+        {"submit-pool-instances", submitPoolInstances},
+        {"cluster-pool-instances", clusterPoolInstances},
+        {"which-heuristic-cluster-pool-instances", heuristicClusterPoolInstances},
+        {"which-heuristic-domain-instance", whichHeuristicDomainInstance},
+        {"set-heuristic-domain-instance", setHeuristicDomainInstance},
+        {"submit-masters-to-kv-stores", submitMastersToKvStores},
+        {"access-token", accessToken},
+        {"active-nodes", activeNodes},
     };
 }
 

@@ -62,22 +62,12 @@ Result<int> customCommand(const AloneContext &context)
 
 } // namespace
 
-QList<CommandSpec> metaCommands()
+QList<CommandFunction> metaCommands()
 {
-    constexpr const char *kMeta = "Meta";
     return {
-        {"continuous", "", kMeta, "-grab-election", "Monitor and recover without the HTTP API", Runs::Alone, nullptr,
-         "Runs until SIGTERM.", Effect::Reads, continuous},
-        {"dump-config", "", kMeta, "", "The effective configuration as one line of JSON", Runs::Alone, nullptr,
-         "Masks secrets. Needs no backend.", Effect::Reads, dumpConfig},
-        {"redeploy-internal-db", "", kMeta, "", "Bring the backend's schema up to date", Runs::Alone, nullptr,
-         "Overrides SkipOrchestratorDatabaseUpdate.", Effect::Writes, redeploy},
-        {"raft-force-new-group", "", kMeta, "", "Continue with this raft node after losing the quorum", Runs::Alone,
-         nullptr,
-         "Stop the node first. Everything in its log is kept. Refused while another node has a leader or a longer log.",
-         Effect::Writes, raftForceNewGroup},
-        {"custom-command", "", "Agent", "-hostname -pattern", "Run the command -pattern on a host's agent", Runs::Alone,
-         nullptr, "", Effect::Writes, customCommand},
+        {"continuous", continuous},         {"dump-config", dumpConfig},
+        {"redeploy-internal-db", redeploy}, {"raft-force-new-group", raftForceNewGroup},
+        {"custom-command", customCommand},
     };
 }
 

@@ -94,22 +94,15 @@ Status deregisterName(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> nameCommands()
+QList<CommandFunction> nameCommands()
 {
-    constexpr const char *kMeta = "Meta";
-    constexpr const char *kInstance = "Instance, meta";
     return {
-        {"register-hostname-unresolve", "", kInstance, "-i -hostname",
-         "Give a host the virtual name that replicas are pointed to", Runs::PerInstance, registerName,
-         "An empty -hostname removes it.", Effect::Writes},
-        {"deregister-hostname-unresolve", "", kInstance, "-i", "Remove a host's virtual name", Runs::PerInstance,
-         deregisterName, "", Effect::Writes},
-        {"resolve", "", kMeta, "-i", "The canonical name of a server that accepts connections", Runs::PerInstance,
-         resolve, "Takes -i literally. Exit code 1 on failure."},
-        {"reset-hostname-resolve-cache", "", kMeta, "", "Clear the host name cache", Runs::Once, resetCache,
-         "Use --api for a running service.", Effect::Writes},
-        {"show-resolve-hosts", "", kMeta, "", "Show the host name cache", Runs::Once, showResolves},
-        {"show-unresolve-hosts", "", kMeta, "", "Which hosts have a virtual name", Runs::Once, showVirtualNames},
+        {"register-hostname-unresolve", registerName},
+        {"deregister-hostname-unresolve", deregisterName},
+        {"resolve", resolve},
+        {"reset-hostname-resolve-cache", resetCache},
+        {"show-resolve-hosts", showResolves},
+        {"show-unresolve-hosts", showVirtualNames},
     };
 }
 

@@ -59,18 +59,14 @@ Status releaseFailoverBrake(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> pauseCommands()
+QList<CommandFunction> pauseCommands()
 {
-    constexpr const char *kRecovery = "Recovery";
     return {
-        {"pause-failover", "", kRecovery, "-alias -i -reason -owner -duration",
-         "Pause automatic recovery for one cluster", Runs::PerInstance, pauseFailover, "", Effect::Writes},
-        {"resume-failover", "", kRecovery, "-alias -i -owner", "End the pause", Runs::PerInstance, resumeFailover, "",
-         Effect::Writes},
-        {"failover-pauses", "", kRecovery, "", "The paused clusters", Runs::Once, listFailoverPauses},
-        {"failover-brake", "", kRecovery, "", "Whether the failover brake is engaged", Runs::Once, showFailoverBrake},
-        {"release-failover-brake", "", kRecovery, "-alias -owner", "Release it for some clusters, or with '*' for all",
-         Runs::Once, releaseFailoverBrake, "", Effect::Writes},
+        {"pause-failover", pauseFailover},
+        {"resume-failover", resumeFailover},
+        {"failover-pauses", listFailoverPauses},
+        {"failover-brake", showFailoverBrake},
+        {"release-failover-brake", releaseFailoverBrake},
     };
 }
 

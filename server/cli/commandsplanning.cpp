@@ -67,25 +67,15 @@ Status printRestart(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> planningCommands()
+QList<CommandFunction> planningCommands()
 {
-    constexpr const char *kReplication = "Replication information";
     return {
-        {"can-replicate-from", "", kReplication, "-i -d", "Whether -i could replicate from -d", Runs::PerInstance,
-         canReplicate, "Prints -d if so; exit code 0 either way."},
-        {"is-replicating", "", kReplication, "-i", "Print the replica if its IO and SQL threads run", Runs::PerInstance,
-         isReplicating, "Exit code 0 either way."},
-        {"is-replication-stopped", "", kReplication, "-i", "Print the replica if its IO and SQL threads are stopped",
-         Runs::PerInstance, isReplicationStopped, "Exit code 0 either way."},
-        {"get-candidate-replica", "get-candidate-slave", "Recovery", "-i",
-         "The replica that would be promoted if -i died now", Runs::PerInstance, getCandidate,
-         "Uses stored state only."},
-        {"internal-suggest-promoted-replacement", "", "Recovery", "-i -d",
-         "Which server should replace -d, promoted after -i died", Runs::PerInstance, suggestPromoted,
-         "-d itself when no replica is better placed."},
-        {"restart-replica-statements", "restart-slave-statements", "Replication, general", "-i -statement",
-         "Print -statement between the statements that stop and start replication", Runs::PerInstance, printRestart,
-         "Stopped threads are left out."},
+        {"can-replicate-from", canReplicate},
+        {"is-replicating", isReplicating},
+        {"is-replication-stopped", isReplicationStopped},
+        {"get-candidate-replica", getCandidate},
+        {"internal-suggest-promoted-replacement", suggestPromoted},
+        {"restart-replica-statements", printRestart},
     };
 }
 

@@ -53,19 +53,14 @@ Status whichLost(const CommandContext &context)
 
 } // namespace
 
-QList<CommandSpec> searchCommands()
+QList<CommandFunction> searchCommands()
 {
-    constexpr const char *kInfo = "Information";
     return {
-        {"find", "", kInfo, "-pattern", "Servers whose host:port matches a regular expression", Runs::Once, find,
-         "Sorted by depth, replica count, cluster, name."},
-        {"search", "", kInfo, "-pattern", "Search servers by text", Runs::Once, search,
-         "Matches host:port, cluster name, version, version comment, suggested alias, or a whole port or server id."},
-        {"all-instances", "", kInfo, "", "All known servers", Runs::Once, allInstances},
-        {"which-downtimed-instances", "", kInfo, "-i -alias", "Servers in downtime, of a cluster or of all",
-         Runs::PerInstance, whichDowntimed},
-        {"which-lost-in-recovery", "", kInfo, "", "Servers in downtime because a recovery lost them", Runs::Once,
-         whichLost},
+        {"find", find},
+        {"search", search},
+        {"all-instances", allInstances},
+        {"which-downtimed-instances", whichDowntimed},
+        {"which-lost-in-recovery", whichLost},
     };
 }
 

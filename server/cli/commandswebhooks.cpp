@@ -57,11 +57,9 @@ Result<int> testWebhooks(const AloneContext &context)
 
 } // namespace
 
-QList<CommandSpec> webhookCommands()
+QList<CommandFunction> webhookCommands()
 {
-    return {{"test-webhooks", "", "Meta", "-pattern", "Send a test message to each webhook", Runs::Alone, nullptr,
-             "-pattern selects webhooks by name. Exit code 1 if one fails. Needs no backend.", Effect::Reads,
-             testWebhooks}};
+    return {{"test-webhooks", testWebhooks}};
 }
 
 } // namespace baton

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/help.h"
 
+#include "model/api/commandspec.h"
 #include "model/text/nearestword.h"
-#include "server/cli/command.h"
 #include "server/cli/manual.h"
 #include "server/mysql/grants.h"
 
@@ -35,18 +35,14 @@ QString promptText()
 
 QString commandListing()
 {
-    QStringList sections;
-    for (const CommandSpec &spec : commandSpecs()) {
-        if (!sections.contains(QString::fromLatin1(spec.section)))
-            sections << QString::fromLatin1(spec.section);
-    }
     QString text = u"Commands (baton -c COMMAND ...):\n"_s;
-    for (const QString &section : sections) {
-        text += section + u":\n"_s;
-        for (const CommandSpec &spec : commandSpecs()) {
-            if (section == QLatin1StringView(spec.section))
-                text += u"\t%1%2\n"_s.arg(QString::fromLatin1(spec.name), -40).arg(QString::fromLatin1(spec.summary));
-        }
+    QByteArrayView section;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (!spec.isLocal())
+            continue;
+        if (std::exchange(section, spec.section) != spec.section)
+            text += QString::fromLatin1(section) + u":\n"_s;
+        text += u"\t%1%2\n"_s.arg(QString::fromLatin1(spec.name), -40).arg(QString::fromLatin1(spec.summary));
     }
     return text;
 }
@@ -78,10 +74,6 @@ static QString ownTopic(const QString &topic)
         return u"  Checks what a cluster would lose in a failover, and prints the remedies. Read-only; needs no service or backend.\n"
                "  baton doctor [-i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-output json]\n"
                "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"_s;
-    if (topic == u"rolling-restart")
-        return u"  Has the running service restart or upgrade all servers of a cluster, one at a time, and shows the progress.\n"
-               "  baton [--api URL] -c rolling-restart -alias NAME [-d SERVER] [-switch-back] [-at TIME [-window 30m]] [-dry-run]\n"
-               "  See also the commands jobs, job, pause-job, resume-job and abort-job, which take -job NUMBER.\n"_s;
     if (topic == u"backup")
         return u"  Writes a consistent copy of Baton's data to a new file, also while the service runs.\n"
                "  baton backup FILE [-config FILE]\n"_s;
@@ -119,8 +111,10 @@ int runHelp(const QString &topic, const Streams &streams)
         streams.out << u"  "_s << QString::fromLatin1(spec->summary) << u".\n"_s;
         if (*spec->details)
             streams.out << u"  "_s << QString::fromLatin1(spec->details) << u'\n';
-        if (*spec->flags)
-            streams.out << u"  Flags: "_s << QString::fromLatin1(spec->flags) << u'\n';
+        if (spec->local.runs == CommandSpec::Runs::InService)
+            streams.out << u"  Asks the running service, at --api URL; `baton --api URL -h` explains the flags.\n"_s;
+        if (*spec->local.flags)
+            streams.out << u"  Flags: "_s << QString::fromLatin1(spec->local.flags) << u'\n';
         if (*spec->synonyms)
             streams.out << u"  Also called: "_s << QString::fromLatin1(spec->synonyms) << u'\n';
     }

@@ -15,9 +15,7 @@ bool hasJsonOutput(const CommandSpec &spec, const Arguments &arguments)
 {
     if (looksAt(spec, u"dry-run"_s))
         return arguments.dryRun;
-    if (spec.runs == Runs::Alone)
-        return QByteArrayView(spec.name) == "dump-config";
-    return spec.effect == Effect::Reads;
+    return spec.effect == CommandSpec::Effect::Reads;
 }
 
 Error noJsonOutput(const QString &command)

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/manual.h"
 
-#include "server/cli/command.h"
+#include "model/api/commandspec.h"
+#include "server/cli/arguments.h"
 
 namespace baton {
 
@@ -13,6 +14,7 @@ namespace {
 constexpr auto kIntroduction =
     uR"(`baton -c COMMAND` works directly on the backend and needs no running service. Most commands also work over HTTP, with
 `baton --api URL… -c COMMAND` or `orchestrator-client`, whose flags differ (`orchestrator-client -h`).
+Jobs are the exception: their commands always ask the service, and take the client's flags.
 
 - Results go to standard output, everything else to standard error. Exit codes: 0 success, 1 failure (see the FATAL line), 2 wrong flag.
 - Flags take one or two dashes, and a value after a space or `=`. They end at the first word that is not a flag.
@@ -24,17 +26,6 @@ constexpr auto kIntroduction =
   one string. Empty lists are `[]`; `is-`, `in-` and `can-` commands print `true` or `false`. Several instances in `-i` give
   a list of results. Exit codes are unchanged.
 )";
-
-QStringList sections()
-{
-    QStringList names;
-    for (const CommandSpec &spec : commandSpecs()) {
-        const QString name = QString::fromLatin1(spec.section);
-        if (!names.contains(name))
-            names << name;
-    }
-    return names;
-}
 
 QString escaped(const char *text)
 {
@@ -52,7 +43,7 @@ QString codes(const char *words)
 QString synopsis(const CommandSpec &spec)
 {
     const QString planFlags = u" -dry-run -confirm"_s;
-    QString words = u"%1 %2"_s.arg(QString::fromLatin1(spec.name), QString::fromLatin1(spec.flags)).trimmed();
+    QString words = u"%1 %2"_s.arg(QString::fromLatin1(spec.name), QString::fromLatin1(spec.local.flags)).trimmed();
     const bool hasPlan = words.contains(planFlags);
     return u"`%1`%2"_s.arg(words.remove(planFlags), hasPlan ? u"†"_s : QString());
 }
@@ -85,12 +76,13 @@ QString manualMarkdown()
 {
     QString text = u"# Command reference\n\n<!-- Generated: baton help --markdown -->\n\n"_s;
     text += QString::fromUtf16(kIntroduction) + u"\nCommands marked † also take `-dry-run` and `-confirm`.\n"_s;
-    for (const QString &section : sections()) {
-        text += u"\n## %1\n\n"_s.arg(section);
-        for (const CommandSpec &spec : commandSpecs()) {
-            if (section == QLatin1StringView(spec.section))
-                text += u"- %1: %2\n"_s.arg(synopsis(spec), sentence(spec));
-        }
+    QByteArrayView section;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (!spec.isLocal())
+            continue;
+        if (std::exchange(section, spec.section) != spec.section)
+            text += u"\n## %1\n\n"_s.arg(QString::fromLatin1(section));
+        text += u"- %1: %2\n"_s.arg(synopsis(spec), sentence(spec));
     }
     text += u"\n## Flags\n\n"_s;
     for (const FlagSpec &spec : flagSpecs())
@@ -111,15 +103,15 @@ QString manualPage()
         text += line.startsWith(u"- ") ? u".IP \\(bu 2\n"_s + plain(line.mid(2)) + u'\n'
             : line.isEmpty()           ? QString()
                                        : plain(line.trimmed()) + u'\n';
-    for (const QString &section : sections()) {
-        text += u".SH %1\n"_s.arg(section.toUpper());
-        for (const CommandSpec &spec : commandSpecs()) {
-            if (section != QLatin1StringView(spec.section))
-                continue;
-            text += u".TP\n.B %1 %2\n%3.\n"_s.arg(plain(spec.name), plain(spec.flags), plain(spec.summary));
-            if (*spec.details)
-                text += plain(spec.details) + u'\n';
-        }
+    QByteArrayView section;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (!spec.isLocal())
+            continue;
+        if (std::exchange(section, spec.section) != spec.section)
+            text += u".SH %1\n"_s.arg(QString::fromLatin1(section).toUpper());
+        text += u".TP\n.B %1 %2\n%3.\n"_s.arg(plain(spec.name), plain(spec.local.flags), plain(spec.summary));
+        if (*spec.details)
+            text += plain(spec.details) + u'\n';
     }
     text += u".SH FLAGS\n"_s;
     for (const FlagSpec &spec : flagSpecs())

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/runcommand.h"
 
-#include "model/api/operation.h"
 #include "model/text/nearestword.h"
 #include "server/cli/checkflags.h"
 #include "server/cli/command.h"
@@ -19,38 +18,20 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
-const QList<CommandSpec> &commandSpecs()
+const QList<CommandFunction> &commandFunctions()
 {
-    static const QList<CommandSpec> specs = clusterCommands() + searchCommands() + controlCommands()
-        + instanceCommands() + planningCommands() + binlogCommands() + logCommands() + historyCommands()
-        + nameCommands() + explainCommands() + metaCommands() + webhookCommands() + markCommands() + groupMarkCommands()
-        + pauseCommands() + changeCommandSpecs();
-    return specs;
-}
-
-const CommandSpec *findCommand(const QString &name)
-{
-    for (const CommandSpec &spec : commandSpecs()) {
-        if (name == QLatin1StringView(spec.name)
-            || QString::fromLatin1(spec.synonyms).split(u' ', Qt::SkipEmptyParts).contains(name))
-            return &spec;
-    }
-    return nullptr;
-}
-
-QStringList commandNames()
-{
-    QStringList names;
-    for (const CommandSpec &spec : commandSpecs())
-        names << QString::fromLatin1(spec.name) << QString::fromLatin1(spec.synonyms).split(u' ', Qt::SkipEmptyParts);
-    return names;
+    static const QList<CommandFunction> functions = binlogCommands() + changeFunctions() + clusterCommands()
+        + controlCommands() + explainCommands() + historyCommands() + instanceCommands() + logCommands()
+        + markCommands() + metaCommands() + nameCommands() + pauseCommands() + planningCommands() + searchCommands()
+        + webhookCommands();
+    return functions;
 }
 
 /// The instances to run for; a single std::nullopt when `-i` is not given or the command runs once.
 static QList<std::optional<QString>> instancesFor(const CommandSpec &spec, const Arguments &arguments)
 {
     QList<std::optional<QString>> instances;
-    if (spec.runs == Runs::PerInstance) {
+    if (spec.local.runs == CommandSpec::Runs::PerInstance) {
         for (const QString &instance : splitInstances(arguments.instance))
             instances << instance;
     }
@@ -59,11 +40,11 @@ static QList<std::optional<QString>> instancesFor(const CommandSpec &spec, const
     return instances;
 }
 
-static Status runForText(const CommandSpec &spec, CommandContext context)
+static Status runForText(const CommandSpec &spec, CommandFunction::OnBackend run, CommandContext context)
 {
     for (const std::optional<QString> &instance : instancesFor(spec, context.arguments)) {
         context.instance = instance;
-        BATON_CHECK(spec.run(context));
+        BATON_CHECK(run(context));
         context.out.flush();
     }
     return Done{};
@@ -71,7 +52,8 @@ static Status runForText(const CommandSpec &spec, CommandContext context)
 
 /// Prints one document: the result, or for several instances a list of the results up to the first failure. Without any result,
 /// nothing is printed.
-static Status runForJson(const CommandSpec &spec, CommandContext context, QTextStream &out)
+static Status runForJson(const CommandSpec &spec, CommandFunction::OnBackend run, CommandContext context,
+                         QTextStream &out)
 {
     const QList<std::optional<QString>> instances = instancesFor(spec, context.arguments);
     QByteArrayList results;
@@ -80,7 +62,7 @@ static Status runForJson(const CommandSpec &spec, CommandContext context, QTextS
         QByteArray json;
         context.instance = instances.at(at);
         context.json = &json;
-        status = spec.run(context);
+        status = run(context);
         if (!json.isEmpty())
             results << json;
         else if (status)
@@ -93,8 +75,8 @@ static Status runForJson(const CommandSpec &spec, CommandContext context, QTextS
     return status;
 }
 
-static Status runOnStore(const CommandSpec &spec, const Arguments &arguments, const Settings &settings,
-                         const Streams &streams, const CliPorts &ports)
+static Status runOnStore(const CommandSpec &spec, CommandFunction::OnBackend run, const Arguments &arguments,
+                         const Settings &settings, const Streams &streams, const CliPorts &ports)
 {
     BATON_TRY(database, openBackend(settings));
     SharedClock clock(ports.clock);
@@ -123,7 +105,7 @@ static Status runOnStore(const CommandSpec &spec, const Arguments &arguments, co
                                  QString::fromLatin1(spec.name),
                                  user,
                                  std::nullopt};
-    return arguments.wantsJson() ? runForJson(spec, context, streams.out) : runForText(spec, context);
+    return arguments.wantsJson() ? runForJson(spec, run, context, streams.out) : runForText(spec, run, context);
 }
 
 /// ` (/api/…)` for a command that has a route of its name.
@@ -139,10 +121,7 @@ static QString routeOf(const CommandSpec *spec)
 /// Why this command cannot be run at all.
 static Status checkCommand(const CommandSpec *spec, const Arguments &arguments, const Settings &settings)
 {
-    // The token goes into the log when it is used, and test-webhooks opens no backend.
-    const bool leavesBackendsAlike = arguments.command == u"access-token" || arguments.command == u"test-webhooks";
-    const bool isForRaft = arguments.command == u"raft-force-new-group";
-    if (settings.raftEnabled && !arguments.ignoreRaftSetup && !leavesBackendsAlike && !isForRaft) {
+    if (settings.raftEnabled && !arguments.ignoreRaftSetup && !(spec && spec->local.alsoWithRaft)) {
         return Error{
             ErrorCode::Forbidden,
             u"RaftEnabled is set: commands go to the leader, through orchestrator-client or the HTTP API%1. "
@@ -156,21 +135,30 @@ static Status checkCommand(const CommandSpec *spec, const Arguments &arguments, 
                      arguments.command, didYouMean(arguments.command, commandNames()))};
 }
 
-int runCommand(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)
+/// The exit code.
+static Result<int> checkAndRun(const Arguments &arguments, const Settings &settings, const Streams &streams,
+                               const CliPorts &ports)
 {
     const CommandSpec *spec = findCommand(arguments.command);
-    Status status = checkCommand(spec, arguments, settings);
-    if (status && spec->runs == Runs::Alone) {
-        const Result<int> exit = spec->runAlone({arguments, settings, ports, streams.out});
-        if (exit)
-            return *exit;
-        status = exit.error();
-    } else if (status) {
-        status = runOnStore(*spec, arguments, settings, streams, ports);
-    }
-    if (status)
+    BATON_CHECK(checkCommand(spec, arguments, settings));
+    for (const CommandFunction &function : commandFunctions()) {
+        if (qstrcmp(function.name, spec->name) != 0)
+            continue;
+        if (const auto *alone = std::get_if<CommandFunction::Alone>(&function.run))
+            return (*alone)({arguments, settings, ports, streams.out});
+        BATON_CHECK(
+            runOnStore(*spec, std::get<CommandFunction::OnBackend>(function.run), arguments, settings, streams, ports));
         return kExitDone;
-    logLine(LogLevel::Fatal, status.error().message);
+    }
+    return Error{ErrorCode::InvalidArgument, u"%1 asks the running service: give -api URL"_s.arg(arguments.command)};
+}
+
+int runCommand(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)
+{
+    const Result<int> exit = checkAndRun(arguments, settings, streams, ports);
+    if (exit)
+        return *exit;
+    logLine(LogLevel::Fatal, exit.error().message);
     return kExitFatal;
 }
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_library(baton_client
-  SOURCES client.cpp clientarguments.cpp clientcommands.cpp clientjson.cpp clientmeaning.cpp clientnames.cpp clientoffer.cpp
+  SOURCES client.cpp clientarguments.cpp clientmeaning.cpp clientnames.cpp clientoffer.cpp
     clientpath.cpp clientprinters.cpp clienttls.cpp
     httpcaller.cpp
   LINK baton_model baton_core Qt6::Network)

@@ -2,12 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/client.h"
 
-#include "model/api/operation.h"
-#include "model/planning/changes/changes.h"
 #include "model/planning/changes/changetext.h"
-#include "model/planning/failover/orderedrecovery.h"
 #include "server/client/clientcommands.h"
-#include "server/client/clientjson.h"
+#include "server/client/clientprinters.h"
 #include "server/client/clienttls.h"
 #include "server/client/httpcaller.h"
 
@@ -38,6 +35,12 @@ std::optional<QJsonValue> parsed(const QByteArray &body)
     if (error.error != QJsonParseError::NoError || document.array().size() != 1)
         return std::nullopt;
     return document.array().first();
+}
+
+/// The Details of an APIResponse, or all of any other response.
+QJsonValue payloadOf(const QJsonValue &answer)
+{
+    return answer.toObject().contains(u"Code") ? answer[u"Details"] : answer;
 }
 
 /// Whether the question changes servers: then it gets an id, and the service carries it out once for each id.
@@ -80,33 +83,32 @@ public:
 
     int run()
     {
-        const ClientCommand *command = findClientCommand(m_arguments.command);
+        const CommandSpec *command = findClientCommand(m_arguments.command);
         if (!command)
             return fail(unknownCommand(m_arguments.command).message);
         Result<ClientArguments> meant = meantFor(*command, m_arguments);
         if (!meant)
             return fail(meant.error().message);
         m_arguments = std::move(*meant);
-        if (m_arguments.wantsJson() && !hasJsonOutput(*command) && !m_arguments.dryRun)
+        if (m_arguments.wantsJson() && command->effect != CommandSpec::Effect::Reads && !m_arguments.dryRun)
             return fail(noJsonText(m_arguments.command));
-        if (m_arguments.wantsJson() && m_arguments.command == u"instance-status") // its text is cut from a drawing
-            command = findClientCommand(u"instance"_s);
-        const bool raw = m_arguments.command == u"api";
+        if (m_arguments.wantsJson() && *command->remote.jsonOf)
+            command = findClientCommand(QString::fromLatin1(command->remote.jsonOf));
+        const bool raw = command->remote.print == CommandSpec::Print::Response;
         if (raw && m_arguments.path.isEmpty())
             return fail(u"-P is missing: the path below /api"_s);
-        const Result<QString> path =
-            raw ? Result<QString>(m_arguments.path) : clientPath(QString::fromLatin1(command->path), m_arguments);
+        const Result<QString> path = raw ? Result<QString>(m_arguments.path)
+                                         : clientPath(QString::fromLatin1(command->remote.request), m_arguments);
         if (!path)
             return fail(path.error().message);
         const Result<QString> endpoint = chooseEndpoint();
         if (!endpoint)
             return fail(endpoint.error().message);
-        if (m_arguments.command == u"which-api")
+        if (command->remote.print == CommandSpec::Print::Endpoint)
             return show(*endpoint, *command);
         const bool isPlanned = m_arguments.dryRun || !m_arguments.confirm.isEmpty();
-        const bool startsJob =
-            m_arguments.command == u"rolling-restart" || m_arguments.command == u"schedule-switchover";
-        if (isPlanned && !startsJob && !hasPlan(m_arguments.command))
+        const bool startsJob = command->effect == CommandSpec::Effect::StartsJob;
+        if (isPlanned && !startsJob && !command->remote.showsPlan)
             return fail(
                 u"-dry-run and -confirm are for changes that are planned, which %1 is not"_s.arg(m_arguments.command));
         QString question = relative(*path);
@@ -124,21 +126,12 @@ public:
             return m_arguments.wantsJson() ? showRaw(plan) : startsJob ? showJobPlan(plan) : showPlan(plan.toObject());
         }
         const int code = raw ? showRaw(*answer) : show(*answer, *command);
-        const bool followsJob = startsJob || m_arguments.command == u"job" || m_arguments.command == u"resume-job";
-        if (code != kExitDone || !followsJob)
+        if (code != kExitDone || command->remote.print != CommandSpec::Print::JobProgress)
             return code;
-        return followJob(*endpoint, m_arguments.command == u"job" ? *answer : (*answer)[u"Details"]);
+        return followJob(*endpoint, payloadOf(*answer));
     }
 
 private:
-    /// Whether the service makes a plan for the command. Recoveries that are asked for over HTTP have none.
-    static bool hasPlan(const QString &command)
-    {
-        // Two commands have a shorter name here: detach-replica and reattach-replica.
-        const bool isChange = changeCommand(command) || changeCommand(command + u"-master-host"_s);
-        return command == kUndoCommand || (isChange && command != kRecoverCommand && command != kRecoverLiteCommand);
-    }
-
     /// Adds that a plan is wanted, or the hash of the one to carry out.
     QString withTerms(const QString &path) const
     {
@@ -302,27 +295,25 @@ private:
         return answer[u"Code"].toString() == u"ERROR" ? kExitFailed : kExitDone;
     }
 
-    int show(const QJsonValue &answer, const ClientCommand &command)
+    int show(const QJsonValue &answer, const CommandSpec &command)
     {
-        const bool wrapped = answer.isObject() && answer.toObject().contains(u"Code");
-        const QJsonValue payload = wrapped ? answer[u"Details"] : answer;
-        if (wrapped && answer[u"Code"].toString() == u"ERROR") {
+        const QJsonValue payload = payloadOf(answer);
+        if (answer[u"Code"].toString() == u"ERROR") {
             // The error may name the server that it is about.
-            if (const auto lines = command.print(payload, m_arguments);
+            if (const auto lines = printedLines(command, payload, m_arguments);
                 !payload.isNull() && lines && !m_arguments.wantsJson())
                 print(*lines);
             return fail(answer[u"Message"].toString());
         }
-        if (m_arguments.wantsJson() && !hasJsonOutput(command))
+        if (m_arguments.wantsJson() && command.effect != CommandSpec::Effect::Reads)
             return fail(u"the service returned something other than a plan"_s);
-        const Result<QStringList> lines =
-            m_arguments.wantsJson() ? printAsJson(command, payload, m_arguments) : command.print(payload, m_arguments);
+        const Result<QStringList> lines = printedLines(command, payload, m_arguments);
         if (!lines) {
             const int failed = fail(lines.error().message);
             return lines.error().code == ErrorCode::Internal ? kExitShape : failed;
         }
         print(*lines);
-        const Status verdict = command.verdict ? command.verdict(payload) : Done{};
+        const Status verdict = verdictOn(command, payload);
         return verdict ? kExitDone : fail(verdict.error().message);
     }
 

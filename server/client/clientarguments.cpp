@@ -218,8 +218,11 @@ Result<ClientArguments> parseClientArguments(const QStringList &words, const QPr
             arguments.typed << u'-' + name << withoutSecret(name, value);
     }
     arguments.command = clientCommandName(arguments.command);
-    if (arguments.command == u"graceful-master-takeover-auto" && !arguments.at.isEmpty())
-        arguments.command = u"schedule-switchover"_s;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (!arguments.at.isEmpty() && *spec.remote.schedules
+            && arguments.command == QLatin1StringView(spec.remote.schedules))
+            arguments.command = QString::fromLatin1(spec.name);
+    }
     if (arguments.endpoints.isEmpty())
         arguments.endpoints = endpointsOf(u"http://localhost:3000"_s);
     BATON_CHECK(checkEndpoints(arguments.endpoints));
@@ -242,17 +245,14 @@ bool asksForClient(const QString &calledAs, const QStringList &words)
 {
     if (QFileInfo(calledAs).fileName() == u"orchestrator-client")
         return true;
-    // Only a running service carries out jobs.
-    static const QStringList jobCommands{
-        u"rolling-restart"_s, u"schedule-switchover"_s, u"jobs"_s,      u"job"_s,
-        u"pause-job"_s,       u"resume-job"_s,          u"abort-job"_s, u"cancel-job"_s};
     for (qsizetype at = 0; at < words.size(); ++at) {
         const QString &word = words.at(at);
         if (!word.startsWith(u'-')) // a value, or a word of baton's own
             continue;
         const QString name = word.mid(word.startsWith(u"--") ? 2 : 1).section(u'=', 0, 0);
         const QString value = word.contains(u'=') ? word.section(u'=', 1) : words.value(at + 1);
-        if (name == u"api" || name == u"at" || (name == u"c" && jobCommands.contains(value)))
+        const CommandSpec *spec = name == u"c" ? findCommand(value) : nullptr;
+        if (name == u"api" || name == u"at" || (spec && spec->local.runs == CommandSpec::Runs::InService))
             return true;
     }
     return false;
@@ -274,8 +274,15 @@ QString clientHelp()
     text += u"For https: $ORCHESTRATOR_SSL_CA_FILE (else $CURL_CA_BUNDLE, $SSL_CERT_FILE) names whom to trust,\n"
             "  $ORCHESTRATOR_SSL_CERT_FILE and $ORCHESTRATOR_SSL_PRIVATE_KEY_FILE what to show; all in PEM\n"_s;
     text += u"Commands:\n"_s;
-    for (const ClientCommand &command : clientCommands())
-        text += u"  %1%2\n"_s.arg(QString::fromLatin1(command.name), -42).arg(QString::fromLatin1(command.prints));
+    QByteArrayView section;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (!spec.isRemote())
+            continue;
+        if (std::exchange(section, spec.section) != spec.section)
+            text += QString::fromLatin1(section) + u":\n"_s;
+        text += u"  %1%2"_s.arg(QString::fromLatin1(spec.name), -42).arg(QString::fromLatin1(spec.summary));
+        text += *spec.remote.differs ? u" (%1)\n"_s.arg(QString::fromLatin1(spec.remote.differs)) : u"\n"_s;
+    }
     return text;
 }
 

@@ -8,9 +8,9 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
-Result<ClientArguments> meantFor(const ClientCommand &command, ClientArguments arguments)
+Result<ClientArguments> meantFor(const CommandSpec &command, ClientArguments arguments)
 {
-    const QString path = QString::fromLatin1(command.path);
+    const QString path = QString::fromLatin1(command.remote.request);
     const bool takesPattern = path.contains(u"{p");
     // Alone, -pattern has always been another name of -i, as in `search -pattern TEXT`.
     if (!takesPattern && !arguments.pattern.isEmpty() && !arguments.instanceIsTyped && arguments.alias.isEmpty())

@@ -14,11 +14,12 @@
 #include <algorithm>
 #include <functional>
 
-namespace baton::clientprint {
+namespace baton {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+namespace clientprint {
 
 Error unexpected(const QString &wanted)
 {
@@ -78,7 +79,11 @@ Result<QStringList> member(const QJsonValue &payload, const QString &name)
     return QStringList(printable(payload[name].toString()));
 }
 
-} // namespace
+Result<QStringList> json(const QJsonValue &payload, const ClientArguments &)
+{
+    const QByteArray wrapped = QJsonDocument(QJsonArray{payload}).toJson(QJsonDocument::Compact);
+    return QStringList(QString::fromUtf8(wrapped.mid(1, wrapped.size() - 2)));
+}
 
 Result<QStringList> nothing(const QJsonValue &, const ClientArguments &)
 {
@@ -98,14 +103,6 @@ Result<QStringList> jobLines(const QJsonValue &payload, const ClientArguments &)
     for (const QJsonValue job : payload.isArray() ? payload.toArray() : QJsonArray{payload})
         lines << job[u"line"].toString();
     return lines;
-}
-
-Status allReady(const QJsonValue &payload)
-{
-    const QJsonArray clusters = payload.toArray();
-    const auto notReady = std::count_if(clusters.begin(), clusters.end(),
-                                        [](const QJsonValue &cluster) { return !cluster[u"ready"].toBool(); });
-    return notReady == 0 ? Status(Done{}) : Error{ErrorCode::Conflict, u"%1 clusters are not ready"_s.arg(notReady), 0};
 }
 
 Result<QStringList> told(const QJsonValue &payload, const ClientArguments &)
@@ -134,12 +131,6 @@ Result<QStringList> raftLeaderHost(const QJsonValue &payload, const ClientArgume
     if (payload[u"IsRaftLeader"].toBool())
         return text(payload[u"Hostname"], arguments);
     return Error{ErrorCode::Conflict, u"this node is not the raft leader; name all nodes in ORCHESTRATOR_API"_s};
-}
-
-Result<QStringList> json(const QJsonValue &payload, const ClientArguments &)
-{
-    const QByteArray wrapped = QJsonDocument(QJsonArray{payload}).toJson(QJsonDocument::Compact);
-    return QStringList(QString::fromUtf8(wrapped.mid(1, wrapped.size() - 2)));
 }
 
 Result<QStringList> lines(const QJsonValue &payload, const ClientArguments &)
@@ -336,4 +327,108 @@ Result<QStringList> analysis(const QJsonValue &payload, const ClientArguments &)
     });
 }
 
-} // namespace baton::clientprint
+/// Which part of the response a command prints as JSON.
+enum class JsonForm {
+    Whole,
+    List,      ///< the entries that the text lists; `[]` for null
+    Lines,     ///< the lines of the text, as a list
+    Line,      ///< the only line of the text, or null
+    YesOrNo,   ///< whether there is any text
+    MasterKey, ///< of an instance; null for a master
+};
+
+struct Printer {
+    Result<QStringList> (*lines)(const QJsonValue &payload, const ClientArguments &arguments);
+    JsonForm json = JsonForm::Whole;
+};
+
+Printer printerOf(CommandSpec::Print print)
+{
+    using enum CommandSpec::Print;
+    switch (print) {
+    case NotOffered:
+    case Nothing: return {nothing};
+    case Response:
+    case Endpoint:
+    case Text: return {text};
+    case Json: return {json};
+    case TextIfAny: return {textIfAny, JsonForm::YesOrNo};
+    case Lines: return {lines, JsonForm::List};
+    case TextMember:
+    case JobProgress: return {told};
+    case TextMembers:
+    case Readiness: return {toldOfEach, JsonForm::List};
+    case JobLines: return {jobLines, JsonForm::List};
+    case GivenKey: return {asked};
+    case Key: return {key};
+    case Keys: return {keys, JsonForm::List};
+    case MatchingKeys: return {matchingKeys, JsonForm::List};
+    case BrokenKeys: return {brokenKeys, JsonForm::List};
+    case RunningKeys: return {runningKeys, JsonForm::List};
+    case LostKeys: return {lostKeys, JsonForm::List};
+    case MasterKey: return {masterKey, JsonForm::MasterKey};
+    case KeyIfRunning: return {keyIfRunning, JsonForm::YesOrNo};
+    case KeyIfStopped: return {keyIfStopped, JsonForm::YesOrNo};
+    case BelowMaster: return {belowMaster};
+    case Successor: return {successor};
+    case StatusLine: return {status};
+    case Errant: return {errant, JsonForm::Line};
+    case ClusterName: return {clusterName};
+    case ClusterAlias: return {clusterAlias};
+    case ClusterDomain: return {clusterDomain};
+    case ClusterNames: return {clusterNames, JsonForm::Lines};
+    case ClusterAliases: return {clusterAliases, JsonForm::List};
+    case DominantDataCenter: return {dominantDataCenter, JsonForm::Line};
+    case PromotionRules: return {promotionRules, JsonForm::List};
+    case KeyValues: return {keyValues};
+    case Happenings: return {happenings, JsonForm::List};
+    case Analysis: return {analysis, JsonForm::List};
+    case RaftLeaderHost: return {raftLeaderHost, JsonForm::Line};
+    }
+    return {nothing};
+}
+
+QJsonArray listedEntries(const Printer &printer, const QJsonValue &payload, const ClientArguments &arguments)
+{
+    QJsonArray listed;
+    for (const QJsonValue entry : payload.toArray()) {
+        if (!printer.lines(QJsonArray{entry}, arguments).valueOr({}).isEmpty())
+            listed.append(entry);
+    }
+    return listed;
+}
+
+} // namespace clientprint
+} // namespace
+
+Result<QStringList> printedLines(const CommandSpec &command, const QJsonValue &payload,
+                                 const ClientArguments &arguments)
+{
+    using clientprint::JsonForm;
+    const clientprint::Printer printer = clientprint::printerOf(command.remote.print);
+    BATON_TRY(lines, printer.lines(payload, arguments));
+    if (!arguments.wantsJson())
+        return lines;
+    QJsonValue value;
+    switch (printer.json) {
+    case JsonForm::Whole: value = payload; break;
+    case JsonForm::List: value = clientprint::listedEntries(printer, payload, arguments); break;
+    case JsonForm::Lines: value = QJsonArray::fromStringList(lines); break;
+    case JsonForm::Line: value = lines.isEmpty() ? QJsonValue() : QJsonValue(lines.first()); break;
+    case JsonForm::YesOrNo: value = !lines.isEmpty(); break;
+    case JsonForm::MasterKey: value = lines.isEmpty() ? QJsonValue() : payload[u"MasterKey"]; break;
+    }
+    return clientprint::json(value, arguments);
+}
+
+Status verdictOn(const CommandSpec &command, const QJsonValue &payload)
+{
+    if (command.remote.print != CommandSpec::Print::Readiness)
+        return Done{};
+    const QJsonArray clusters = payload.toArray();
+    const auto notReady = std::count_if(clusters.begin(), clusters.end(),
+                                        [](const QJsonValue &cluster) { return !cluster[u"ready"].toBool(); });
+    return notReady == 0 ? Status(Done{}) : Error{ErrorCode::Conflict, u"%1 clusters are not ready"_s.arg(notReady), 0};
+}
+
+} // namespace baton

@@ -130,7 +130,8 @@ class Commands:
         self._service, self.port = service, str(service.client.port)
         self.url = f"http://127.0.0.1:{self.port}/api"
         self.sides = {"backend": ["-config", str(service.config), "-skip-continuous-registration"], "client": ["--api", self.url]}
-        self.names = {"backend": re.findall(r"^\t(\S+)", self.call("backend", "help").stdout, re.MULTILINE),
+        without_jobs = re.sub(r"\nJobs.*(\n\t.*)+", "", self.call("backend", "help").stdout)  # those go to the client
+        self.names = {"backend": re.findall(r"^\t(\S+)", without_jobs, re.MULTILINE),
                       "client": re.findall(r"^  (\S+)", self.call("client", "-h").stdout.partition("Commands:")[2], re.MULTILINE)}
 
     def call(self, side: str, words: str) -> subprocess.CompletedProcess:

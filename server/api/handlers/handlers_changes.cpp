@@ -167,7 +167,7 @@ HttpReply planReply(const Result<Plan> &plan)
 void bindChangeHandlers(Api &api, const HandlerParts &parts)
 {
     for (const ChangeCommand &command : changeCommands()) {
-        if (!command.route.paths.empty())
+        if (command.route.hasChangeHandler())
             api.bind(command.route.id,
                      [parts, &command](const ApiRequest &r, const Responder &to) { change(parts, r, to, command); });
     }

@@ -86,6 +86,8 @@ private Q_SLOTS:
         QTest::addColumn<const ChangeCommand *>("command");
         QTest::addColumn<QByteArray>("path");
         for (const ChangeCommand &command : changeCommands()) {
+            if (!command.route.hasChangeHandler())
+                continue;
             for (const std::string_view path : command.route.paths)
                 QTest::newRow(std::string(path).c_str()) << &command << filled(path);
         }

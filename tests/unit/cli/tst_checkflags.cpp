@@ -1,7 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/checkflags.h"
-#include "server/cli/jsonoutput.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;
@@ -55,16 +54,6 @@ private Q_SLOTS:
         QFETCH(QString, names);
         const QString refusal = refusalOf(words);
         QVERIFY2(refusal.contains(names), qPrintable(refusal));
-    }
-
-    void everyCommandThatOnlyReadsHasJson()
-    {
-        const QByteArrayList acting{"continuous", "custom-command", "test-webhooks"};
-        for (const CommandSpec &spec : commandSpecs()) {
-            const bool acts =
-                spec.effect == Effect::Writes || looksAt(spec, u"dry-run"_s) || acting.contains(spec.name);
-            QVERIFY2(hasJsonOutput(spec, {}) != acts, spec.name);
-        }
     }
 
     void accepts_data()

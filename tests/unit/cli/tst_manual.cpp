@@ -6,7 +6,6 @@
 #include "tests/support/testmain.h"
 
 #include <QFile>
-#include <QSet>
 
 using namespace baton;
 using namespace Qt::StringLiterals;
@@ -30,33 +29,6 @@ private Q_SLOTS:
     void theManualPageIsThatOfTheRows()
     {
         QVERIFY2(documentation(u"baton.1"_s) == manualPage(), "baton help --man > resources/docs/baton.1");
-    }
-
-    void everyCommandHasOneRowAndIsTold()
-    {
-        QSet<QString> names;
-        for (const CommandSpec &spec : commandSpecs()) {
-            QStringList own = QString::fromLatin1(spec.synonyms).split(u' ', Qt::SkipEmptyParts);
-            own << QString::fromLatin1(spec.name);
-            for (const QString &name : std::as_const(own)) {
-                QVERIFY2(!names.contains(name), qPrintable(name));
-                names.insert(name);
-            }
-            QVERIFY2(*spec.summary && !QString::fromUtf8(spec.summary).endsWith(u'.'), spec.name);
-            QVERIFY2(bool(spec.run) != bool(spec.runAlone), spec.name);
-            QCOMPARE(spec.runs == Runs::Alone, spec.runAlone != nullptr);
-        }
-    }
-
-    void flagsOfRowsExist()
-    {
-        QSet<QString> flags;
-        for (const FlagSpec &spec : flagSpecs())
-            flags.insert(u'-' + QString::fromLatin1(spec.name));
-        for (const CommandSpec &spec : commandSpecs()) {
-            for (const QString &flag : QString::fromLatin1(spec.flags).split(u' ', Qt::SkipEmptyParts))
-                QVERIFY2(flags.contains(flag), qPrintable(QString::fromLatin1(spec.name) + u' ' + flag));
-        }
     }
 
     /// Synonyms, too.

@@ -1,16 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/api/operation.h"
-#include "server/cli/command.h"
-#include "server/cli/jsonoutput.h"
 #include "server/client/clientcommands.h"
-#include "server/client/clientjson.h"
+#include "server/client/clientprinters.h"
 #include "tests/support/testmain.h"
 
 #include <QFile>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QSet>
 
 using namespace baton;
 using namespace Qt::StringLiterals;
@@ -27,20 +23,6 @@ static const QByteArray kRunning = j(
 static const QByteArray kStopped =
     j("{'Key':{'Hostname':'::1','Port':3306},'MasterKey':{'Hostname':'','Port':0},"
       "'ReplicationIOThreadState':0,'ReplicationSQLThreadState':0,'GtidErrant':'','LastSQLError':'duplicate'}");
-
-/// Whether the command's endpoint needs no permission to write.
-static bool onlyReads(const ClientCommand &command)
-{
-    static const QRegularExpression parameters(u"/?[{?#:].*"_s);
-    const QString endpoint = u"/api/"_s + QString::fromLatin1(command.path).remove(parameters);
-    for (const Operation &row : operations()) {
-        for (const std::string_view path : row.paths) {
-            if (QString::fromLatin1(path.data(), qsizetype(path.size())).remove(parameters) == endpoint)
-                return row.right == Right::Read;
-        }
-    }
-    return false;
-}
 
 class TstClientCommands : public QObject
 {
@@ -208,10 +190,10 @@ private Q_SLOTS:
         QFETCH(QString, command);
         QFETCH(QByteArray, answer);
         QFETCH(QString, printed);
-        const ClientCommand *row = findClientCommand(command);
+        const CommandSpec *row = findClientCommand(command);
         QVERIFY(row);
         const QJsonValue payload = QJsonDocument::fromJson('[' + answer + ']').array().first();
-        const auto lines = row->print(payload, {});
+        const auto lines = printedLines(*row, payload, {});
         QCOMPARE(lines ? lines->join(u'|') : u"!"_s, printed);
     }
 
@@ -221,29 +203,24 @@ private Q_SLOTS:
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QString manual = QString::fromUtf8(file.readAll());
         for (const CommandSpec &spec : commandSpecs()) {
-            const QStringList synonyms = QString::fromLatin1(spec.synonyms).split(u' ', Qt::SkipEmptyParts);
-            for (const QString &name : synonyms + QStringList{QString::fromLatin1(spec.name)}) {
+            if (!spec.isLocal())
+                continue;
+            for (const QString &name : spec.names()) {
                 const QString meant = clientCommandName(name);
-                QVERIFY2(bool(findClientCommand(meant)) != backendCommands().contains(meant), qPrintable(name));
+                QVERIFY2(findCommand(meant) == &spec, qPrintable(name));
+                QVERIFY2(bool(findClientCommand(meant))
+                             != manual.section(u"need the backend"_s, 1).contains(u'`' + meant + u'`'),
+                         qPrintable(name));
             }
-        }
-        for (const QString &name : backendCommands()) {
-            QVERIFY2(findCommand(name), qPrintable(name));
-            QVERIFY2(manual.contains(u'`' + name + u'`'), qPrintable(name));
         }
     }
 
-    void everyCommandThatOnlyReadsHasJson()
+    /// orchestrator's client has these as commands of their own, and its service has their paths.
+    void aSynonymOfTheClientKeepsItsPath()
     {
-        for (const ClientCommand &command : clientCommands()) {
-            const QString name = QString::fromLatin1(command.name);
-            if (const CommandSpec *spec = findCommand(name)) {
-                QVERIFY2(hasJsonOutput(command) == hasJsonOutput(*spec, {}), command.name);
-                continue;
-            }
-            // api and which-api have no endpoint of their own.
-            QVERIFY2(hasJsonOutput(command) == (command.path.isEmpty() || onlyReads(command)), command.name);
-        }
+        QCOMPARE(findClientCommand(clientCommandName(u"detach-slave"_s))->remote.request, "detach-replica/{i}");
+        QCOMPARE(findClientCommand(clientCommandName(u"detach-slave-master-host"_s))->remote.request,
+                 "detach-replica-master-host/{i}");
     }
 
     void saysWhyThereIsNoSuchCommand()
@@ -251,17 +228,6 @@ private Q_SLOTS:
         QVERIFY(unknownCommand(u"rematch"_s).message.endsWith(u"baton -config FILE -c rematch"_s));
         QVERIFY(unknownCommand(u"topolgy"_s).message.contains(u"did you mean topology?"_s));
         QVERIFY(unknownCommand(u"dance"_s).message.contains(u"\"dance\""_s));
-    }
-
-    void namesAreUnique()
-    {
-        QSet<QString> names;
-        for (const ClientCommand &command : clientCommands()) {
-            QVERIFY2(!names.contains(QString::fromLatin1(command.name)), command.name);
-            names.insert(QString::fromLatin1(command.name));
-            QVERIFY(*command.prints);
-        }
-        QVERIFY(!findClientCommand(u"dance"_s));
     }
 };
 

@@ -1,0 +1,58 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/api/commandspec.h"
+
+#include "model/api/operationrows.h"
+
+#include <algorithm>
+
+namespace baton {
+
+QStringList CommandSpec::names() const
+{
+    return QStringList(QString::fromLatin1(name)) + QString::fromLatin1(synonyms).split(u' ', Qt::SkipEmptyParts);
+}
+
+const std::vector<CommandSpec> &commandSpecs()
+{
+    static const std::vector<CommandSpec> specs = [] {
+        std::vector<CommandSpec> all;
+        const auto addToSection = [&all](CommandSpec spec) {
+            const auto last = std::find_if(all.rbegin(), all.rend(), [&spec](const CommandSpec &other) {
+                return qstrcmp(other.section, spec.section) == 0;
+            });
+            all.insert(last == all.rend() ? all.end() : last.base(), std::move(spec));
+        };
+        for (CommandSection &section : commandRows()) {
+            for (CommandSpec &spec : section.rows) {
+                spec.section = section.title;
+                addToSection(std::move(spec));
+            }
+        }
+        for (CommandSpec &spec : changeRows())
+            addToSection(std::move(spec));
+        return all;
+    }();
+    return specs;
+}
+
+const CommandSpec *findCommand(const QString &name)
+{
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (spec.isLocal() && spec.names().contains(name))
+            return &spec;
+    }
+    return nullptr;
+}
+
+QStringList commandNames()
+{
+    QStringList names;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (spec.isLocal())
+            names += spec.names();
+    }
+    return names;
+}
+
+} // namespace baton
