@@ -20,6 +20,7 @@ set(BATON_MODEL_DECISIONS
   doctor/durabilityrules.cpp
   doctor/replicationrules.cpp
   doctor/subject.cpp
+  admission.cpp
   isolation.cpp
   jobs/job.cpp
   jobs/jobplanning.cpp

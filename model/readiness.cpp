@@ -228,13 +228,13 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     return readiness;
 }
 
-bool isMasterProtected(const Cluster &cluster, bool globallyDisabled, const Policy &policy, Mono now)
+bool hasAutomaticFailover(const Cluster &cluster, const Policy &policy)
 {
     const ServerPtr master = cluster.master();
-    GateContext context;
-    context.globallyDisabled = globallyDisabled;
-    return master && !master->instance.belongsToGroup()
-        && admit(deathOf(cluster, *master, policy, now), context, policy, now).open();
+    if (!master || master->instance.belongsToGroup())
+        return false;
+    const Facts facts = countFacts(cluster, *master, policy);
+    return clusterMatches(policy.recoverMasterFilters, facts.clusterName, facts.clusterAlias, facts.formerClusterNames);
 }
 
 QStringList accountsNeededAt(const Cluster &cluster, const Server &replica)

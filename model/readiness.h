@@ -59,8 +59,8 @@ struct Readiness {
 std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &context, const Policy &policy, Mono now,
                                      const Rehearsal &rehearsal = {}, const QList<Recovery> &attempts = {});
 
-/// Whether settings and marks let Baton replace the cluster's master when it dies.
-bool isMasterProtected(const Cluster &cluster, bool globallyDisabled, const Policy &policy, Mono now);
+/// Whether the configuration lets Baton replace the cluster's master when it dies.
+bool hasAutomaticFailover(const Cluster &cluster, const Policy &policy);
 
 /// The accounts that the other replicas of its master replicate with: they log in to `replica` with the same ones if it takes over.
 QStringList accountsNeededAt(const Cluster &cluster, const Server &replica);

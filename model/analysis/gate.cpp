@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/gate.h"
 
+#include "model/admission.h"
 #include "model/analysis/analyzer.h"
 #include "model/isolation.h"
 
@@ -18,7 +19,23 @@ struct Question {
     const GateContext &context;
     const Policy &policy;
     Mono now;
+    Blockers blockers;
 };
+
+/// What the admission table holds against this recovery. No switch and no mark stops one that an operator has forced.
+Blockers blockersOfRecovery(const Finding &finding, const GateContext &context, const Policy &policy)
+{
+    const Facts &facts = finding.facts;
+    Blockers present =
+        blockersAt({context.isLeader && context.noQuorum.isEmpty(), policy.noop, context.backendAvailable});
+    if (!context.forced)
+        present.setFlag(Blocker::GlobalSwitch, context.globallyDisabled)
+            .setFlag(Blocker::Pause, facts.failoverPause.has_value())
+            .setFlag(Blocker::Brake, context.brake.holds(facts.clusterName, facts.formerClusterNames))
+            .setFlag(Blocker::Downtime, finding.skippableDueToDowntime)
+            .setFlag(Blocker::Maintenance, finding.skippableDueToMaintenance);
+    return blockersOf(AutoAction::Recovery, present);
+}
 
 /// Codes without a recovery that a dead server gets until a receiver test has proved its death: the gate then tells what the evidence
 /// lacks, not that there is no recovery. With `forced` they have none: a server that only looks dead cannot be recovered by force.
@@ -73,16 +90,14 @@ GateVerdict marksGate(const Question &q)
     const QString key = q.finding.key().toString();
     if (!q.finding.actionable && (q.context.forced || !suspectsDeath(q.finding.code)))
         return noRecovery(q);
-    if (q.context.forced)
-        return {};
-    if (q.finding.skippableDueToDowntime) {
+    if (q.blockers.testFlag(Blocker::Downtime)) {
         const bool own = q.finding.facts.isDowntimed;
         return closed(Gate::Downtimed,
                       own ? say("in-downtime", {key, toSqlText(q.finding.facts.downtimeEnd)})
                           : say("replicas-in-downtime", {QString::number(q.finding.facts.countReplicas), key}),
                       say("end-downtime"));
     }
-    if (q.finding.skippableDueToMaintenance) {
+    if (q.blockers.testFlag(Blocker::Maintenance)) {
         return closed(Gate::InMaintenance, say("in-maintenance", {key}), say("end-maintenance"));
     }
     return {};
@@ -91,13 +106,13 @@ GateVerdict marksGate(const Question &q)
 GateVerdict serviceGate(const Question &q)
 {
     // This comes first: while the backend is away no lease is renewed, and it is not known which node leads.
-    if (!q.context.backendAvailable)
+    if (q.blockers.testFlag(Blocker::NoBackend))
         return closed(Gate::BackendUnavailable, say("backend-away"), say("restore-backend"));
-    if (!q.context.noQuorum.isEmpty())
-        return closed(Gate::NotLeader, say("no-quorum", {q.context.noQuorum}), say("restore-quorum"));
-    if (!q.context.isLeader)
-        return closed(Gate::NotLeader, say("not-leader"));
-    if (q.context.globallyDisabled && !q.context.forced)
+    if (q.blockers.testFlag(Blocker::NotLeader))
+        return q.context.noQuorum.isEmpty()
+            ? closed(Gate::NotLeader, say("not-leader"))
+            : closed(Gate::NotLeader, say("no-quorum", {q.context.noQuorum}), say("restore-quorum"));
+    if (q.blockers.testFlag(Blocker::GlobalSwitch))
         return closed(Gate::GloballyDisabled, say("disabled"), say("enable"));
     return {};
 }
@@ -105,15 +120,13 @@ GateVerdict serviceGate(const Question &q)
 GateVerdict pauseGate(const Question &q)
 {
     const Facts &facts = q.finding.facts;
-    return facts.failoverPause && !q.context.forced ? pausedBy(*facts.failoverPause, facts.clusterAlias)
-                                                    : GateVerdict{};
+    return q.blockers.testFlag(Blocker::Pause) ? pausedBy(*facts.failoverPause, facts.clusterAlias) : GateVerdict{};
 }
 
 GateVerdict brakeGate(const Question &q)
 {
-    const Facts &facts = q.finding.facts;
-    const bool holds = !q.context.forced && q.context.brake.holds(facts.clusterName, facts.formerClusterNames);
-    return holds ? brakedBy(q.context.brake, facts.clusterAlias) : GateVerdict{};
+    return q.blockers.testFlag(Blocker::Brake) ? brakedBy(q.context.brake, q.finding.facts.clusterAlias)
+                                               : GateVerdict{};
 }
 
 GateVerdict filterGate(const Question &q)
@@ -244,7 +257,7 @@ GateVerdict historyGate(const Question &q)
 
 GateVerdict shadowGate(const Question &q)
 {
-    if (!q.policy.noop)
+    if (!q.blockers.testFlag(Blocker::ShadowMode))
         return {};
     return closed(Gate::ShadowMode, say("noop"));
 }
@@ -312,7 +325,7 @@ bool awaitsFence(const Finding &finding, const Policy &policy, Mono now)
 
 QList<GateVerdict> obstaclesTo(const Finding &finding, const GateContext &context, const Policy &policy, Mono now)
 {
-    const Question question{finding, context, policy, now};
+    const Question question{finding, context, policy, now, blockersOfRecovery(finding, context, policy)};
     QList<GateVerdict> closed;
     for (auto *ask : {marksGate, serviceGate, pauseGate, brakeGate, filterGate, evidenceGate, recoveryGate, historyGate,
                       shadowGate}) {

@@ -8,7 +8,7 @@ namespace baton {
 
 /// The settings of a job that Baton does on servers by itself.
 struct JobSettings {
-    bool on = false; ///< the job is wanted, and Baton is not in shadow mode
+    bool on = false; ///< the configuration asks for the job
     LinkOptions link;
     ServerJobs::Connect connect = ServerJobs::connectLink;
 };

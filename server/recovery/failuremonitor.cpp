@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/failuremonitor.h"
 
+#include "model/admission.h"
 #include "model/planning/failover/planners.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
@@ -306,7 +307,10 @@ void FailureMonitor::lookAtDemoted(const Cluster &cluster, Mono now)
     bool isOurs = false;
     {
         const std::lock_guard lock(m_mutex);
-        isOurs = !m_stopped && leads(now) && !m_policy.get()->noop;
+        isOurs = !m_stopped
+            && !blockersOf(AutoAction::Fencing,
+                           blockersAt({leads(now), m_policy.get()->noop, m_standing.backendAvailable,
+                                       m_standing.globallyDisabled}));
     }
     m_demoted.look(cluster, isOurs, now);
 }

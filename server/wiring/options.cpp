@@ -52,22 +52,22 @@ LinkOptions operationLink(const Settings &settings, const TlsRequirementsPtr &tl
 
 JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
-    return {settings.autoPseudoGtid && !settings.policy.noop, operationLink(settings, tlsRequirements)};
+    return {settings.autoPseudoGtid, operationLink(settings, tlsRequirements)};
 }
 
 JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
-    return {!settings.policy.noop, operationLink(settings, tlsRequirements)};
+    return {true, operationLink(settings, tlsRequirements)};
 }
 
 JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
-    return {settings.moveEventsToNewMaster && !settings.policy.noop, operationLink(settings, tlsRequirements)};
+    return {settings.moveEventsToNewMaster, operationLink(settings, tlsRequirements)};
 }
 
 JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
 {
-    return {settings.detectUnwritableMaster && !settings.policy.noop, operationLink(settings, tlsRequirements)};
+    return {settings.detectUnwritableMaster, operationLink(settings, tlsRequirements)};
 }
 
 static CustomQueries customQueries(const Settings &settings)

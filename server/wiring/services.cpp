@@ -94,6 +94,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                    std::optional<RaftOptions> group)
     : discovers(claims.discovers)
     , ownsBackend(claims.ownsBackend && !group)
+    , isShadow(configured.policy.noop)
     , settings(configured)
     , database(std::move(backend))
     , plans(*database, PlanOwner{self.host, self.token})
@@ -164,19 +165,19 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                        readiness.tick(leads);
                        maintenanceJobs.tick(leads);
                        retention.tick();
-                       pseudoGtids.tick(leads);
-                       sourceLists.tick(leads && !backendSync.node().globallyDisabled);
-                       eventMover.tick(leads);
-                       writeWatch.tick(leads);
-                       rejoiner.tick(leads);
-                       stragglers.tick(leads);
-                       refusedReceivers.tick(leads);
-                       semiSync.tick(leads);
+                       pseudoGtids.tick(admit);
+                       sourceLists.tick(admit);
+                       eventMover.tick(admit);
+                       writeWatch.tick(admit);
+                       rejoiner.tick(admit);
+                       stragglers.tick(admit);
+                       refusedReceivers.tick(admit);
+                       semiSync.tick(admit);
                        if (discovers)
                            noteFleet(leads);
                        if (publishes)
-                           publish(leads);
-                       jobRunner.tick(leads);
+                           publish(leads && admit(AutoAction::Publishing, {}));
+                       jobRunner.tick(leads && admit(AutoAction::Job, {}));
                        notifier.tick(leads, leadership.state().noQuorum);
                        ++metrics.rounds.jobs;
                    },
@@ -318,9 +319,8 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
         configureMetrics(now, metrics);
         if (now.accountResolver)
             now.accountResolver->useFleet([this] { return watch.fleet(); });
-        rejoiner.switchOn(now.policy.rejoinOldMaster && !now.policy.noop);
-        stragglers.switchOn(now.policy.rejoinOldMaster && !now.policy.noop);
-        refusedReceivers.switchOn(!now.policy.noop);
+        rejoiner.switchOn(now.policy.rejoinOldMaster);
+        stragglers.switchOn(now.policy.rejoinOldMaster);
     });
     leadership.onChange([this](bool) {
         jobRunner.noteLeaderChange();
@@ -348,6 +348,11 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
 Services::~Services()
 {
     stop();
+}
+
+bool Services::admits(AutoAction action, const InstanceKey &key) const
+{
+    return !blockersOf(action, blockersAt(conditionOf(backendSync.node(), isShadow), *watch.fleet(), key));
 }
 
 IsolationFence::Parts Services::isolationParts()

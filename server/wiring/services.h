@@ -74,6 +74,8 @@ struct Services final : public ConfigurationReload {
 
     const bool discovers;
     const bool ownsBackend;
+    const bool isShadow;
+    const Admit admit = [this](AutoAction action, const InstanceKey &key) { return admits(action, key); };
     LiveSettings settings;
     SystemClock machineClock;
     SharedClock clock{machineClock};
@@ -153,6 +155,7 @@ struct Services final : public ConfigurationReload {
 
 private:
     Result<QStringList> applyReading(const ConfigurationReading &reading);
+    bool admits(AutoAction action, const InstanceKey &key) const;
     IsolationFence::Parts isolationParts();
     MasterPublisher::Parts publisherParts(const QString &nodeHost);
     JobRunner::Parts jobParts(const QString &nodeHost);

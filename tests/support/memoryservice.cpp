@@ -7,6 +7,7 @@
 #include "server/store/raft/storecommands.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/nodetable.h"
+#include "tests/support/admitting.h"
 
 #include <future>
 
@@ -199,7 +200,6 @@ MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const Mem
     watch.start(monitor, left ? left->fleet : nullptr);
     rejoiner.switchOn(policy.rejoinOldMaster);
     stragglers.switchOn(policy.rejoinOldMaster);
-    refusedReceivers.switchOn(!policy.noop);
     round();
     m_thread = std::thread([this] { run(); });
 }
@@ -307,10 +307,10 @@ void MemoryService::round()
     if ((raft && !standing.isLeader) || isBackendAway())
         return;
     dispatcher.resume(plans.unfinished().valueOr({}));
-    rejoiner.tick(true);
-    stragglers.tick(true);
-    refusedReceivers.tick(true);
-    semiSync.tick(true);
+    rejoiner.tick(admitAll);
+    stragglers.tick(admitAll);
+    refusedReceivers.tick(admitAll);
+    semiSync.tick(admitAll);
     // As BackendSync::followLost() does.
     for (const InstanceKey &key : foundAgain(*watch.fleet(), m_policy, clock.now(), clock.wall()))
         (void)decisions.submit(decision::endDowntime(u"node"_s, clock.wall(), key, kLostInRecovery.toString()));

@@ -129,7 +129,7 @@ void WriteWatch::reconfigure(const JobSettings &settings)
         seen.nextWrite = kNever;
 }
 
-void WriteWatch::tick(bool leads)
+void WriteWatch::tick(const Admit &admit)
 {
     const Mono now = m_clock.now();
     const std::lock_guard lock(m_mutex);
@@ -141,7 +141,8 @@ void WriteWatch::tick(bool leads)
     for (const ClusterPtr &cluster : std::as_const(fleet->clusters)) {
         for (const ServerPtr &server : watchedIn(*cluster)) {
             watched.insert(server->key());
-            watch(server, leads && m_context->on && !server->instance.superReadOnly);
+            watch(server,
+                  m_context->on && !server->instance.superReadOnly && admit(AutoAction::TestWrite, server->key()));
         }
     }
     forgetOthers(watched);

@@ -6,6 +6,7 @@
 #include "model/topology/fleet.h"
 #include "server/background/jobcontext.h"
 #include "server/core/mailbox.h"
+#include "server/usecases/admitting.h"
 
 #include <QSet>
 
@@ -22,8 +23,8 @@ public:
     using Tell = std::function<void(const InstanceKey &, const WriteTrouble &)>;
     WriteWatch(const Clock &clock, WorkerPool &work, std::function<FleetPtr()> fleet, Tell tell,
                const JobSettings &settings);
-    /// Once a second. `leads`: this node writes.
-    void tick(bool leads);
+    /// Once a second.
+    void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void reconfigure(const JobSettings &settings);
     /// Waits for what is under way.

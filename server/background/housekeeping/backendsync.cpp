@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/housekeeping/backendsync.h"
 
+#include "model/admission.h"
 #include "model/topology/lostservers.h"
 #include "server/core/log.h"
 
@@ -125,7 +126,8 @@ void BackendSync::tell(const NodeFacts &facts)
 NodeFacts BackendSync::node() const
 {
     NodeFacts facts = *m_node.get();
-    facts.isLeader = facts.isLeader && leads(); // the lease may have ended since the last tick
+    facts.isLeader = facts.isLeader && leads();  // the lease may have ended since the last tick
+    facts.globallyDisabled = m_globallyDisabled; // a request may have changed it since
     return facts;
 }
 
@@ -157,7 +159,7 @@ bool BackendSync::leads() const
 /// longer leads, or of this one from before the backend was away.
 Status BackendSync::resumeLeft()
 {
-    if (!leads() || rules()->policy.noop)
+    if (blockersOf(AutoAction::PlanResumption, blockersAt({leads(), rules()->policy.noop})))
         return Done{};
     BATON_TRY(left, m_parts.plans.unfinished());
     m_parts.resume(left);

@@ -48,15 +48,15 @@ void PseudoGtidWriter::reconfigure(const JobSettings &settings)
     m_attempts.forgetPauses();
 }
 
-void PseudoGtidWriter::tick(bool leads)
+void PseudoGtidWriter::tick(const Admit &admit)
 {
     const std::shared_ptr<const JobContext> context = m_context.get();
-    if (!leads || !context->on)
+    if (!context->on)
         return;
     const FleetPtr fleet = m_fleet();
     for (const ClusterPtr &cluster : std::as_const(fleet->clusters)) {
         const ServerPtr master = cluster->master();
-        if (master && takesEntries(*cluster, *master))
+        if (master && takesEntries(*cluster, *master) && admit(AutoAction::PseudoGtid, master->key()))
             m_attempts.begin(master->key(), [this, context, master] { return write(*context, *master); });
     }
 }

@@ -6,6 +6,7 @@
 #include "server/background/jobcontext.h"
 #include "server/background/repair/attempts.h"
 #include "server/core/mailbox.h"
+#include "server/usecases/admitting.h"
 
 namespace baton {
 
@@ -16,8 +17,8 @@ class PseudoGtidWriter
 public:
     PseudoGtidWriter(const Clock &clock, WorkerPool &work, std::function<FleetPtr()> fleet,
                      const JobSettings &settings);
-    /// Once a second. `leads`: this node writes.
-    void tick(bool leads);
+    /// Once a second.
+    void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void reconfigure(const JobSettings &settings);
     /// Waits for what is being written.

@@ -86,16 +86,16 @@ void EventMover::reconfigure(const JobSettings &settings)
     m_formers.forgetPauses();
 }
 
-void EventMover::tick(bool leads)
+void EventMover::tick(const Admit &admit)
 {
     const std::shared_ptr<const JobContext> context = m_context.get();
-    if (!leads || !context->on)
+    if (!context->on)
         return;
     const FleetPtr fleet = m_fleet();
     for (const ClusterPtr &cluster : std::as_const(fleet->clusters)) {
         const ServerPtr master = cluster->master();
         const bool isAlone = cluster->servers.size() < 2 && cluster->formerNames.isEmpty();
-        if (!master || !isInOffice(*master) || isAlone)
+        if (!master || !isInOffice(*master) || isAlone || !admit(AutoAction::EventMove, master->key()))
             continue;
         m_masters.begin(master->key(), [this, context, key = master->key(), before = cluster->formerNames] {
             return seeTo(*context, key, before);

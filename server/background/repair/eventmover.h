@@ -7,6 +7,7 @@
 #include "server/background/repair/attempts.h"
 #include "server/core/mailbox.h"
 #include "server/store/decisions/decisionlog.h"
+#include "server/usecases/admitting.h"
 
 #include <QJsonObject>
 
@@ -20,8 +21,8 @@ public:
     /// `nodeHost`: this node, as the author of the notes.
     EventMover(const Clock &clock, WorkerPool &work, std::function<FleetPtr()> fleet, Database &database,
                DecisionLog &decisions, const QString &nodeHost, const JobSettings &settings);
-    /// Once a second. `leads`: this node does it.
-    void tick(bool leads);
+    /// Once a second.
+    void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void reconfigure(const JobSettings &settings);
     /// Waits for what is under way.

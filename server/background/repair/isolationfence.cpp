@@ -55,14 +55,18 @@ void IsolationFence::tick(const FleetPtr &fleet, Mono, Mono now)
         m_closedSinceCutOff.clear();
     }
     announce(*fleet);
-    if (raft->isLeader() && m_parts.node().isLeader)
+    if (raft->isLeader())
         reopenUnreplaced(*fleet, *raft);
+}
+
+bool IsolationFence::admits(AutoAction action, const FleetSnapshot &fleet, const InstanceKey &master) const
+{
+    return !blockersOf(action, blockersAt(conditionOf(m_parts.node(), m_policy.get()->noop), fleet, master));
 }
 
 void IsolationFence::closeEndangered(const FleetSnapshot &fleet, Mono now)
 {
     const auto policy = m_policy.get();
-    const bool isDisabled = m_parts.node().globallyDisabled;
     QList<InstanceKey> watched;
     QHash<InstanceKey, Mono> endangered;
     for (const ClusterPtr &cluster : fleet.clusters) {
@@ -77,7 +81,8 @@ void IsolationFence::closeEndangered(const FleetSnapshot &fleet, Mono now)
             continue;
         const Mono since = endangered[master->key()] = m_endangeredSince.value(master->key(), now);
         if (now - since >= kCutOffFor && master->observation.valid() && !master->instance.readOnly
-            && !isMeantWriteable(*master, witnesses.size()) && isMasterProtected(*cluster, isDisabled, *policy, now))
+            && !isMeantWriteable(*master, witnesses.size()) && hasAutomaticFailover(*cluster, *policy)
+            && admits(AutoAction::IsolationFencing, fleet, master->key()))
             m_attempts.begin(master->key(), [this, cluster, witnesses] { return close(*cluster, witnesses); });
     }
     m_endangeredSince = endangered;
@@ -184,7 +189,8 @@ void IsolationFence::reopenUnreplaced(const FleetSnapshot &fleet, const RaftStat
         for (const ClosedMaster &closed : node.closedMasters) {
             const ServerPtr master = fleet.find(closed.key);
             const ClusterPtr cluster = fleet.clusterOf(closed.key);
-            if (master && cluster && master->observation.valid() && awaitsReopening(*master))
+            if (master && cluster && master->observation.valid() && awaitsReopening(*master)
+                && admits(AutoAction::IsolationUnfencing, fleet, closed.key))
                 m_attempts.begin(closed.key, [this, closed, cluster] { return reopen(closed, *cluster); });
         }
     }
@@ -193,7 +199,7 @@ void IsolationFence::reopenUnreplaced(const FleetSnapshot &fleet, const RaftStat
     for (const ClusterPtr &cluster : fleet.clusters) {
         const ServerPtr master = cluster->master();
         if (master && master->observation.valid() && master->observation.closing.seen != kNever
-            && awaitsReopening(*master))
+            && awaitsReopening(*master) && admits(AutoAction::IsolationUnfencing, fleet, master->key()))
             m_attempts.begin(master->key(), [this, cluster] { return reopenIfLocked(*cluster); });
     }
 }

@@ -9,6 +9,7 @@
 #include "server/discovery/fleetlistener.h"
 #include "server/ha/raftstatus.h"
 #include "server/steps/serverjobs.h"
+#include "server/usecases/admitting.h"
 
 namespace baton {
 
@@ -51,6 +52,7 @@ private:
         Mono at = kNever;
         qsizetype lostWitnesses = 0;
     };
+    bool admits(AutoAction action, const FleetSnapshot &fleet, const InstanceKey &master) const;
     void closeEndangered(const FleetSnapshot &fleet, Mono now);
     bool isMeantWriteable(const Server &master, qsizetype lostWitnesses) const;
     Attempts::End close(const Cluster &cluster, const QList<InstanceKey> &witnesses);

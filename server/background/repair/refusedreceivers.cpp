@@ -17,10 +17,8 @@ RefusedReceivers::RefusedReceivers(const Clock &clock, std::function<FleetPtr()>
 {
 }
 
-void RefusedReceivers::tick(bool leads)
+void RefusedReceivers::tick(const Admit &admit)
 {
-    if (!leads || !m_on)
-        return;
     const FleetPtr fleet = m_fleet();
     for (const ServerPtr &server : fleet->servers) {
         const Replication &link = server->instance.replication;
@@ -33,7 +31,8 @@ void RefusedReceivers::tick(bool leads)
             continue;
         }
         const ServerPtr master = fleet->find(link.master);
-        if (!master || !master->observation.valid() || isLostInRecovery(master->marks))
+        if (!master || !master->observation.valid() || isLostInRecovery(master->marks)
+            || !admit(AutoAction::IoThreadRestart, server->key()))
             continue;
         m_attempts.begin(server->key(), [this, replica = server->key(), master = master->key()]() -> Attempts::End {
             const Status started = m_start(replica);

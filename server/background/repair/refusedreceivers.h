@@ -4,6 +4,7 @@
 
 #include "model/topology/fleet.h"
 #include "server/background/repair/attempts.h"
+#include "server/usecases/admitting.h"
 
 namespace baton {
 
@@ -16,17 +17,14 @@ public:
     using Start = std::function<Status(const InstanceKey &replica)>;
     RefusedReceivers(const Clock &clock, std::function<FleetPtr()> fleet, Start start);
 
-    /// Once a second. `leads`: this node does it.
-    void tick(bool leads);
-    /// From the next tick on. Any thread.
-    void switchOn(bool on) { m_on = on; }
+    /// Once a second.
+    void tick(const Admit &admit);
     /// Waits for what is under way.
     void stop() { m_attempts.stop(); }
 
 private:
     const std::function<FleetPtr()> m_fleet;
     const Start m_start;
-    std::atomic<bool> m_on{false};
     Attempts m_attempts; ///< last: they use everything above
 };
 

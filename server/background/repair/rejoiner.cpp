@@ -26,27 +26,27 @@ Rejoiner::Rejoiner(const Clock &clock, std::function<FleetPtr()> fleet, Rejoin r
 {
 }
 
-void Rejoiner::tick(bool leads)
+void Rejoiner::tick(const Admit &admit)
 {
-    if (!leads || !m_on)
+    if (!m_on)
         return;
     const FleetPtr fleet = m_fleet();
     for (const ServerPtr &server : fleet->servers) {
-        if (isBack(*server))
-            m_attempts.begin(server->key(), [this, key = server->key()] { return rejoin(key); });
+        if (isBack(*server) && admit(AutoAction::Rejoin, server->key()))
+            m_attempts.begin(server->key(), [this, admit, key = server->key()] { return rejoin(key, admit); });
         else if (server->instance.isReplica())
             m_attempts.isWell(server->key());
     }
 }
 
-Attempts::End Rejoiner::rejoin(const InstanceKey &former)
+Attempts::End Rejoiner::rejoin(const InstanceKey &former, const Admit &admit)
 {
     const auto mayCopy = [&] {
         const std::lock_guard lock(m_mutex);
         return !m_copiedInVain.contains(former);
     };
     Status done = m_rejoin(former);
-    if (!done.ok() && mayCopy()) {
+    if (!done.ok() && mayCopy() && admit(AutoAction::Rebuild, former)) {
         if (const std::optional<Status> copied = m_rebuild(former)) {
             done = *copied;
             const std::lock_guard lock(m_mutex);

@@ -4,6 +4,7 @@
 
 #include "model/topology/fleet.h"
 #include "server/background/repair/attempts.h"
+#include "server/usecases/admitting.h"
 
 #include <QSet>
 
@@ -20,15 +21,15 @@ public:
     using Rebuild = std::function<std::optional<Status>(const InstanceKey &former)>;
     Rejoiner(const Clock &clock, std::function<FleetPtr()> fleet, Rejoin rejoin, Rebuild rebuild);
 
-    /// Once a second. `leads`: this node does it.
-    void tick(bool leads);
+    /// Once a second.
+    void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void switchOn(bool on) { m_on = on; }
     /// Waits for what is under way.
     void stop() { m_attempts.stop(); }
 
 private:
-    Attempts::End rejoin(const InstanceKey &former);
+    Attempts::End rejoin(const InstanceKey &former, const Admit &admit);
 
     const std::function<FleetPtr()> m_fleet;
     const Rejoin m_rejoin;

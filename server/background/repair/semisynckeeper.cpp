@@ -40,11 +40,9 @@ SemiSyncKeeper::SemiSyncKeeper(const Clock &clock, std::function<FleetPtr()> fle
 {
 }
 
-void SemiSyncKeeper::tick(bool leads)
+void SemiSyncKeeper::tick(const Admit &admit)
 {
     const auto policy = m_policy.get();
-    if (!leads || policy->noop)
-        return;
     const FleetPtr fleet = m_fleet();
     for (const ClusterPtr &cluster : std::as_const(fleet->clusters)) {
         const ServerPtr master = cluster->master();
@@ -54,7 +52,8 @@ void SemiSyncKeeper::tick(bool leads)
                 m_attempts.isWell(server->key());
         }
         if (!master || !isInOffice(*master) || !master->instance.semiSync.available
-            || !clusterMatches(policy->recoverMasterFilters, cluster->name, cluster->alias, cluster->formerNames))
+            || !clusterMatches(policy->recoverMasterFilters, cluster->name, cluster->alias, cluster->formerNames)
+            || !admit(AutoAction::SemiSyncRepair, master->key()))
             continue;
         m_attempts.begin(master->key(),
                          [this, master, before = cluster->formerNames] { return seeTo(*master, before); });

@@ -6,6 +6,7 @@
 #include "model/topology/fleet.h"
 #include "server/background/repair/attempts.h"
 #include "server/core/mailbox.h"
+#include "server/usecases/admitting.h"
 
 namespace baton {
 
@@ -26,8 +27,8 @@ public:
     };
     SemiSyncKeeper(const Clock &clock, std::function<FleetPtr()> fleet, Callbacks hands, const Policy &policy);
 
-    /// Once a second. `leads`: this node does it.
-    void tick(bool leads);
+    /// Once a second.
+    void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
     /// Waits for what is under way.

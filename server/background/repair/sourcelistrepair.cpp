@@ -113,19 +113,20 @@ SourceListRepair::SourceListRepair(const Clock &clock, WorkerPool &work, ServerC
 {
 }
 
-void SourceListRepair::tick(bool recovers)
+void SourceListRepair::tick(const Admit &admit)
 {
     const std::shared_ptr<const JobContext> context = m_context.get();
-    if (!recovers || !context->on)
-        return;
     const FleetPtr fleet = m_callbacks.fleet();
     for (const ClusterPtr &cluster : fleet->clusters) {
         if (const ServerPtr master = cluster->master(); master && isLostInRecovery(master->marks))
-            keepAwayFrom(context, fleet, master);
+            keepAwayFrom(context, fleet, master, admit);
         if (!isReadOnlyLoop(*cluster))
             continue;
-        m_attempts.begin(cluster->servers.first()->key(), [this, context, fleet, cluster]() -> Attempts::End {
-            const Status done = dissolve(context->jobs, *fleet, *cluster);
+        const QList<InstanceKey> dead = deadMasters(*fleet, admit);
+        if (dead.isEmpty())
+            continue;
+        m_attempts.begin(cluster->servers.first()->key(), [this, context, fleet, cluster, dead]() -> Attempts::End {
+            const Status done = dissolve(context->jobs, *fleet, *cluster, dead);
             return {2s,
                     done.ok()
                         ? QString()
@@ -135,14 +136,14 @@ void SourceListRepair::tick(bool recovers)
 }
 
 void SourceListRepair::keepAwayFrom(const std::shared_ptr<const JobContext> &context, const FleetPtr &fleet,
-                                    const ServerPtr &replaced)
+                                    const ServerPtr &replaced, const Admit &admit)
 {
     const ServerPtr successor = successorOf(*fleet, replaced->key());
     const ClusterPtr cluster =
         successor && successor->observation.valid() ? fleet->clusters.value(successor->clusterName) : nullptr;
     for (const ServerPtr &server : cluster ? cluster->servers : QList<ServerPtr>()) {
-        if (!server->observation.valid() || server->marks.inMaintenance
-            || server->instance.replication.gtidUse != GtidUse::MySql)
+        if (!server->observation.valid() || server->instance.replication.gtidUse != GtidUse::MySql
+            || !admit(AutoAction::SourceListRemoval, server->key()))
             continue;
         m_attempts.begin(server->key(), [this, context, fleet, replaced, key = server->key()]() -> Attempts::End {
             const Status done = keepListAway(context->jobs, m_claims, key, fleet, replaced);
@@ -155,23 +156,21 @@ void SourceListRepair::keepAwayFrom(const std::shared_ptr<const JobContext> &con
 }
 
 /// Unreachable masters that have not been replaced, and that Baton may replace by itself.
-QList<InstanceKey> SourceListRepair::deadMasters(const FleetSnapshot &fleet) const
+QList<InstanceKey> SourceListRepair::deadMasters(const FleetSnapshot &fleet, const Admit &admit) const
 {
     QList<InstanceKey> dead;
     for (const ClusterPtr &cluster : fleet.clusters) {
         const ServerPtr master = cluster->master();
-        if (master && !master->observation.valid() && !master->instance.readOnly && !isLostInRecovery(master->marks)
-            && isMasterProtected(*cluster, false, *m_policy.get(), m_clock.now()))
+        if (master && !master->observation.valid() && !master->instance.readOnly
+            && hasAutomaticFailover(*cluster, *m_policy.get()) && admit(AutoAction::LoopRepair, master->key()))
             dead << master->key();
     }
     return dead;
 }
 
-Status SourceListRepair::dissolve(ServerJobs &jobs, const FleetSnapshot &fleet, const Cluster &loop) const
+Status SourceListRepair::dissolve(ServerJobs &jobs, const FleetSnapshot &fleet, const Cluster &loop,
+                                  const QList<InstanceKey> &dead) const
 {
-    const QList<InstanceKey> dead = deadMasters(fleet);
-    if (dead.isEmpty())
-        return Done{};
     QHash<InstanceKey, QList<InstanceKey>> replicasOf;
     for (const ServerPtr &server : loop.servers) {
         BATON_TRY(sources, jobs.with<QList<InstanceKey>>(server->key(), kLoopBudget, listOfIdleReplica));

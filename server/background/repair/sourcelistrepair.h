@@ -8,6 +8,7 @@
 #include "server/background/repair/attempts.h"
 #include "server/core/mailbox.h"
 #include "server/plans/serverclaims.h"
+#include "server/usecases/admitting.h"
 
 namespace baton {
 
@@ -24,8 +25,8 @@ public:
     };
     SourceListRepair(const Clock &clock, WorkerPool &work, ServerClaims claims, Callbacks callbacks,
                      const JobSettings &settings, const Policy &policy);
-    /// Once a second. `recovers`: this node leads, and recoveries are enabled.
-    void tick(bool recovers);
+    /// Once a second.
+    void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void reconfigure(const JobSettings &settings)
     {
@@ -36,10 +37,11 @@ public:
     void stop() { m_attempts.stop(); }
 
 private:
-    QList<InstanceKey> deadMasters(const FleetSnapshot &fleet) const;
+    QList<InstanceKey> deadMasters(const FleetSnapshot &fleet, const Admit &admit) const;
     void keepAwayFrom(const std::shared_ptr<const JobContext> &context, const FleetPtr &fleet,
-                      const ServerPtr &replaced);
-    Status dissolve(ServerJobs &jobs, const FleetSnapshot &fleet, const Cluster &loop) const;
+                      const ServerPtr &replaced, const Admit &admit);
+    Status dissolve(ServerJobs &jobs, const FleetSnapshot &fleet, const Cluster &loop,
+                    const QList<InstanceKey> &dead) const;
     Status pointBack(ServerJobs &jobs, const QList<InstanceKey> &replicas, const InstanceKey &master) const;
 
     const Clock &m_clock;

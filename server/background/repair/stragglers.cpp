@@ -17,9 +17,9 @@ Stragglers::Stragglers(const Clock &clock, std::function<FleetPtr()> fleet, Call
 {
 }
 
-void Stragglers::tick(bool leads)
+void Stragglers::tick(const Admit &admit)
 {
-    if (!leads || !m_on)
+    if (!m_on)
         return;
     const FleetPtr fleet = m_fleet();
     for (const ServerPtr &server : fleet->servers) {
@@ -29,6 +29,8 @@ void Stragglers::tick(bool leads)
                 m_attempts.isWell(server->key());
             continue;
         }
+        if (!admit(AutoAction::Rejoin, server->key()))
+            continue;
         m_attempts.begin(server->key(), [this, replica = server->key(), master = master->key()]() -> Attempts::End {
             const Status done = move(replica, master);
             return {kNextMove,

@@ -4,6 +4,7 @@
 
 #include "model/topology/fleet.h"
 #include "server/background/repair/attempts.h"
+#include "server/usecases/admitting.h"
 
 namespace baton {
 
@@ -20,8 +21,8 @@ public:
     };
     Stragglers(const Clock &clock, std::function<FleetPtr()> fleet, Callbacks hands);
 
-    /// Once a second. `leads`: this node does it.
-    void tick(bool leads);
+    /// Once a second.
+    void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void switchOn(bool on) { m_on = on; }
     /// Waits for what is under way.

@@ -4,6 +4,7 @@
 
 #include "model/topology/fedmasters.h"
 #include "server/recovery/findingviews.h"
+#include "server/usecases/admitting.h"
 #include "server/usecases/explain/analysing.h"
 #include "server/usecases/explain/notedfindings.h"
 #include "server/usecases/explain/replicationtrouble.h"
@@ -98,6 +99,12 @@ QList<GateState> gatesOf(const Server &server, const Cluster &cluster, const QLi
     return gates;
 }
 
+void addPreconditions(Explanation &told, const FleetSnapshot &fleet, const NodeFacts &node, const Policy &policy)
+{
+    told.gates = gatesOf(*told.server, *told.cluster, told.findings, node, policy);
+    told.blockers = blockersAt(conditionOf(node, policy.noop), fleet, told.server->key());
+}
+
 /// The finding that matters most: two masters that take writes, then one that may be recovered before one that may not.
 const FindingView *foremost(const QList<FindingView> &findings)
 {
@@ -152,7 +159,7 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
 {
     BATON_TRY(cluster, m_clusters.byMember(key));
     Explanation told{false, cluster->find(key), cluster, ofInstance(key), {}, {}};
-    told.gates = gatesOf(*told.server, *cluster, told.findings, node, policy);
+    addPreconditions(told, *m_fleet.fleet(), node, policy);
     told.summary = summaryOf(told);
     return told;
 }
@@ -166,7 +173,7 @@ Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &nod
             told.server = subject;
     }
     if (told.server)
-        told.gates = gatesOf(*told.server, *cluster, told.findings, node, policy);
+        addPreconditions(told, *m_fleet.fleet(), node, policy);
     told.summary = summaryOf(told);
     return told;
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/admission.h"
 #include "server/store/recoveries/analysistable.h"
 #include "server/store/tables/audittable.h"
 #include "server/usecases/clusters.h"
@@ -26,6 +27,7 @@ struct Explanation {
     QList<FindingView> findings; ///< about the server, or about all of the cluster
     QList<GateState> gates;      ///< each one that a recovery of the server would pass
     QString summary;             ///< one sentence
+    Blockers blockers{};         ///< those that are present for the server
 };
 
 /// What the record says of a server or a cluster; each list is limited, and has the newest first.

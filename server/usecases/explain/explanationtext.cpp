@@ -111,6 +111,28 @@ QStringList gateLines(const QList<GateState> &gates)
     return lines;
 }
 
+/// A line for each blocker that is present, and one for the actions that none of them stops.
+QStringList admissionLines(Blockers present)
+{
+    if (!present)
+        return {u"  Nothing stops any of them."_s};
+    const auto actions = [](Blockers blockers, bool areStopped) {
+        QStringList names;
+        for (const AdmissionRow &row : admissionTable()) {
+            if (bool(blockersOf(row.action, blockers)) == areStopped)
+                names << row.name.toString();
+        }
+        return names.isEmpty() ? u"none"_s : names.join(u", ");
+    };
+    QStringList lines;
+    for (const BlockerRow &row : blockerTable()) {
+        if (present.testFlag(row.blocker))
+            lines << u"  Stopped (%1): %2"_s.arg(row.name,
+                                                 withRemedy(actions(row.blocker, true), row.remedy.toString()));
+    }
+    return lines << u"  Not stopped: "_s + actions(present, false);
+}
+
 QString recordLine(Wall at, const InstanceKey &key, const QString &what)
 {
     return u"  %1  %2  %3"_s.arg(toSqlText(at), key.isValid() ? key.toString() : u"-"_s, oneLine(what));
@@ -150,9 +172,12 @@ QString explanationText(const Explanation &told, const StandingHistory &history,
     for (const AuditEntry &entry : history.audit)
         decisions << recordLine(entry.at, entry.key, u"%1: %2"_s.arg(entry.type, entry.message));
     addPart(lines, u"What is wrong"_s, findings);
-    if (told.server)
-        addPart(lines, u"Preconditions for a recovery of %1"_s.arg(told.server->key().toString()),
-                gateLines(gatesWithRecord(told, history)));
+    if (told.server) {
+        const QString server = told.server->key().toString();
+        addPart(lines, u"Preconditions for a recovery of %1"_s.arg(server), gateLines(gatesWithRecord(told, history)));
+        addPart(lines, u"Automatic actions on %1, where they are configured"_s.arg(server),
+                admissionLines(told.blockers));
+    }
     addPart(lines, u"Recoveries"_s, recoveries);
     addPart(lines, u"What was found"_s, analyses);
     addPart(lines, u"What was decided and done"_s, decisions);

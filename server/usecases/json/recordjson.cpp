@@ -55,6 +55,24 @@ static void writeGates(JsonWriter &out, const QList<GateState> &gates)
     out.endArray();
 }
 
+static void writeAdmission(JsonWriter &out, const Explanation &told)
+{
+    out.beginArray();
+    for (const AdmissionRow &row : told.server ? admissionTable() : QList<AdmissionRow>()) {
+        out.beginObject();
+        out.text("action", row.name.toString());
+        out.name("stoppedBy");
+        out.beginArray();
+        for (const BlockerRow &one : blockerTable()) {
+            if (blockersOf(row.action, told.blockers).testFlag(one.blocker))
+                out.text(one.name.toString());
+        }
+        out.endArray();
+        out.endObject();
+    }
+    out.endArray();
+}
+
 static void writeHistory(JsonWriter &out, const StandingHistory &history, const WireContext &context)
 {
     out.name("recoveries");
@@ -107,6 +125,8 @@ void writeExplanation(JsonWriter &out, const Explanation &told, const Result<Sta
     writeFindings(out, told.findings, context);
     out.name("gates");
     writeGates(out, history ? gatesWithRecord(told, known) : told.gates);
+    out.name("actions");
+    writeAdmission(out, told);
     writeHistory(out, known, context);
     out.text("recordError", history ? QString() : history.error().message);
     out.text("text", explanationText(told, known, context.now));

@@ -188,6 +188,20 @@ class Hooked(Diverging):
         self.assertFalse(self.has_its_own())
         self.assertEqual(self.told.read_text(), f"{self.sb.master.port} {successor.port} {own}\n")
 
+    def test_a_pause_and_the_global_switch_each_stop_the_hook(self):
+        successor, common = self.diverged()
+        self.rewinds(common)
+        self.command("pause-failover", "-i", successor.address, "-reason", "investigating")
+        self.start_again(RejoinOldMaster=True)
+        self.wait_printed("Stopped (pause): recovery, fencing on isolation, rejoin, rebuild", "explain", "-i", self.sb.master.address)
+        self.holds_for(3, lambda: not self.told.exists(), "the hook has run in a paused cluster")
+        self.command("disable-global-recoveries")
+        self.command("resume-failover", "-i", successor.address)
+        self.holds_for(3, lambda: not self.told.exists(), "the hook has run although recoveries are disabled")
+        self.assertFalse(servers.writeable(self.sb.master))
+        self.command("enable-global-recoveries")
+        self.assert_follows(successor)
+
     def test_a_hook_that_fails_leaves_it_alone_until_somebody_asks_again(self):
         successor, common = self.diverged()
         self.tool.write_text("exit 7\n")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/eventmover.h"
 #include "server/plans/serverclaims.h"
+#include "tests/support/admitting.h"
 #include "tests/support/bothflavors.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
@@ -39,7 +40,7 @@ class TstEventMover : public QObject
                 EventMover mover(
                     stage.clock, stage.pool, [fleet] { return fleet; }, store.db(), decisions, u"node"_s,
                     stage.settings());
-                mover.tick(true);
+                mover.tick(admitAll);
                 mover.stop();
             }
         }
@@ -240,7 +241,7 @@ private Q_SLOTS:
         JobSettings off = room.stage.settings();
         off.on = false;
         mover.reconfigure(off);
-        mover.tick(true);
+        mover.tick(admitAll);
         mover.stop();
         QCOMPARE(room.on(u"b"_s), QStringList());
     }

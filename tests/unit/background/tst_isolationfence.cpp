@@ -38,6 +38,7 @@ struct Site {
                                   [this](const QList<InstanceKey> &keys) { probed = keys; },
                                   [this] {
                                       NodeFacts node;
+                                      node.healthy = true;
                                       node.isLeader = raft.isLeader();
                                       return node;
                                   },

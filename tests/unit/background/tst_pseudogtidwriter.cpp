@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/housekeeping/pseudogtidwriter.h"
+#include "tests/support/admitting.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/background/masterstage.h"
 
@@ -21,11 +22,11 @@ private Q_SLOTS:
         MasterStage stage;
         PseudoGtidWriter writer(
             stage.clock, stage.pool, [&] { return stage.fleet(u"a"_s); }, stage.settings());
-        writer.tick(false); // another node leads
+        writer.tick(refusing(AutoAction::PseudoGtid)); // another node leads
         for (int second = 0; second <= 10; ++second) {
             // The entry is in the log a moment before the writer knows that, and begins nothing else.
             const auto hasWritten = [&] {
-                writer.tick(true);
+                writer.tick(admitAll);
                 return stage.servers.state(u"a"_s).log.size() >= 1 + second / 5;
             };
             QVERIFY(test::waitUntil(hasWritten));
@@ -44,7 +45,7 @@ private Q_SLOTS:
         JobSettings off = stage.settings();
         off.on = false;
         writer.reconfigure(off);
-        writer.tick(true);
+        writer.tick(admitAll);
         writer.stop();
         QCOMPARE(stage.servers.state(u"a"_s).log, QStringList());
     }
@@ -72,7 +73,7 @@ private Q_SLOTS:
         MasterStage stage;
         PseudoGtidWriter writer(
             stage.clock, stage.pool, [&] { return stage.fleet(u"a"_s, {}, change); }, stage.settings());
-        writer.tick(true);
+        writer.tick(admitAll);
         writer.stop();
         QCOMPARE(stage.servers.state(u"a"_s).log, QStringList());
     }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/refusedreceivers.h"
+#include "tests/support/admitting.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
@@ -20,27 +21,24 @@ private Q_SLOTS:
     {
         QTest::addColumn<PairEdit>("change");
         QTest::addColumn<bool>("leads");
-        QTest::addColumn<bool>("on");
         QTest::addColumn<bool>("starts");
         const PairEdit none = [](Server &, Server &) {};
-        QTest::newRow("refused after a test") << none << true << true << true;
-        QTest::newRow("another node leads") << none << false << true << false;
-        QTest::newRow("Baton changes nothing") << none << true << false << false;
+        QTest::newRow("refused after a test") << none << true << true;
+        QTest::newRow("another node leads") << none << false << false;
         QTest::newRow("never tested") << PairEdit([](Server &replica, Server &) {
             replica.observation.receiverTested = kNever;
-        }) << true << true << false;
+        }) << true << false;
         QTest::newRow("another error") << PairEdit([](Server &replica, Server &) {
             replica.instance.replication.lastIoErrno = 2003;
-        }) << true << true << false;
+        }) << true << false;
         QTest::newRow("the master is silent")
             << PairEdit([](Server &, Server &master) { master.observation.contact = Contact::Unreachable; }) << true
-            << true << false;
+            << false;
     }
     void onlyReceiversThatBatonRestartedAreStarted()
     {
         QFETCH(PairEdit, change);
         QFETCH(bool, leads);
-        QFETCH(bool, on);
         QFETCH(bool, starts);
         const HandClock clock;
         FleetBuilder fleet;
@@ -62,8 +60,7 @@ private Q_SLOTS:
                 started << one;
                 return Done{};
             });
-        receivers.switchOn(on);
-        receivers.tick(leads);
+        receivers.tick(leads ? admitAll : refusing(AutoAction::IoThreadRestart));
         receivers.stop();
         QCOMPARE(started, starts ? QList<InstanceKey>{keyOf(u"r2"_s)} : QList<InstanceKey>());
     }
@@ -89,12 +86,11 @@ private Q_SLOTS:
                 ++starts;
                 return Error{ErrorCode::Conflict, u"not now"_s, 0};
             });
-        receivers.switchOn(true);
         const auto startsAnew = [&] {
             seen = fleetWith(0);
-            receivers.tick(true);
+            receivers.tick(admitAll);
             seen = fleetWith(2061);
-            receivers.tick(true);
+            receivers.tick(admitAll);
             return starts >= 3;
         };
         QTRY_VERIFY(startsAnew());

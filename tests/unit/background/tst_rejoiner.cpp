@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/rejoiner.h"
 #include "server/core/log.h"
+#include "tests/support/admitting.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
@@ -42,7 +43,7 @@ class TstRejoiner : public QObject
     /// Ticks once; the number of attempts so far.
     qsizetype asked(Rejoiner &rejoiner)
     {
-        rejoiner.tick(true);
+        rejoiner.tick(admitAll);
         const std::lock_guard lock(m_mutex);
         return m_asked.size();
     }
@@ -95,7 +96,7 @@ private Q_SLOTS:
         };
         const auto askedAfterItFollowed = [&] {
             know(follows);
-            rejoiner->tick(true);
+            rejoiner->tick(admitAll);
             know({});
             return asked(*rejoiner);
         };
@@ -119,7 +120,7 @@ private Q_SLOTS:
         QFETCH(Edit, change);
         know(change);
         const auto rejoiner = make();
-        rejoiner->tick(true);
+        rejoiner->tick(admitAll);
         rejoiner->stop();
         QCOMPARE(m_asked, QList<InstanceKey>());
     }
@@ -128,13 +129,25 @@ private Q_SLOTS:
     {
         know({});
         const auto off = make(false);
-        off->tick(true);
+        off->tick(admitAll);
         off->stop();
         QCOMPARE(m_asked, QList<InstanceKey>());
         const auto follower = make();
-        follower->tick(false);
+        follower->tick(refusing(AutoAction::Rejoin));
         follower->stop();
         QCOMPARE(m_asked, QList<InstanceKey>());
+    }
+
+    /// An operator may pause the cluster while the rejoin is being tried.
+    void aRebuildNeedsItsOwnAdmission()
+    {
+        know({});
+        m_answer = Error{ErrorCode::Conflict, u"it has more"_s, 0};
+        const auto rejoiner = make();
+        rejoiner->tick(refusing(AutoAction::Rebuild));
+        rejoiner->stop();
+        QCOMPARE(m_asked.size(), 1);
+        QCOMPARE(m_copied, QList<InstanceKey>());
     }
 
     /// A copy that failed is left to an operator; one that could not even begin is tried again.

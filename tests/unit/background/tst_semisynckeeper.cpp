@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/semisynckeeper.h"
+#include "tests/support/admitting.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
@@ -58,7 +59,7 @@ class TstSemiSyncKeeper : public QObject
                                               return Done{};
                                           }},
                 m_policy);
-            keeper.tick(true);
+            keeper.tick(m_policy.noop ? refusing(AutoAction::SemiSyncRepair) : admitAll);
             keeper.stop();
         }
         m_switchedOn.removeDuplicates();
@@ -112,7 +113,7 @@ private Q_SLOTS:
         const auto isLookedAtAgain = [&] {
             for (const bool isClosed : {true, false}) {
                 m_isClosed = isClosed;
-                keeper.tick(true);
+                keeper.tick(admitAll);
             }
             return notes > 1;
         };

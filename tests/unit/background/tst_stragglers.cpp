@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/stragglers.h"
+#include "tests/support/admitting.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
@@ -65,7 +66,7 @@ class TstStragglers : public QObject
     }
     qsizetype movedAtNextTick(Stragglers &stragglers)
     {
-        stragglers.tick(true);
+        stragglers.tick(admitAll);
         const std::lock_guard lock(m_mutex);
         return m_moved.size();
     }
@@ -73,7 +74,7 @@ class TstStragglers : public QObject
     QStringList moved(const Edit &change, bool on = true, bool leads = true)
     {
         const auto stragglers = make(change, on);
-        stragglers->tick(leads);
+        stragglers->tick(leads ? admitAll : refusing(AutoAction::Rejoin));
         stragglers->stop();
         return m_moved;
     }
@@ -107,7 +108,7 @@ private Q_SLOTS:
                                    },
                                    [](const InstanceKey &) { return false; }});
             stragglers.switchOn(true);
-            stragglers.tick(true);
+            stragglers.tick(admitAll);
             stragglers.stop();
             QCOMPARE(done.join(u' '), receiver == applier ? u"relocate"_s : u"relocate start-replica"_s);
         }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/writewatch.h"
+#include "tests/support/admitting.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/background/masterstage.h"
@@ -122,7 +123,7 @@ class TstWriteWatch : public QObject
             };
             return test::waitUntil([&, enough = looks() + times] {
                 stage.clock.pass(1s);
-                watch.tick(true);
+                watch.tick(admitAll);
                 return looks() >= enough;
             });
         }
@@ -131,7 +132,7 @@ class TstWriteWatch : public QObject
         {
             return test::waitUntil([&] {
                 stage.clock.pass(200ms);
-                watch.tick(true);
+                watch.tick(admitAll);
                 const std::lock_guard lock(mutex);
                 return told == text;
             });
@@ -297,12 +298,12 @@ private Q_SLOTS:
         Room room;
         for (int second = 0; second < 20; ++second) {
             room.stage.clock.pass(1s);
-            room.watch.tick(false);
+            room.watch.tick(refusing(AutoAction::TestWrite));
         }
         room.change = [](Server &server) { server.instance.superReadOnly = true; };
         for (int second = 0; second < 20; ++second) {
             room.stage.clock.pass(1s);
-            room.watch.tick(true);
+            room.watch.tick(admitAll);
         }
         room.watch.stop();
         QCOMPARE(room.hindrance.writtenTo, QStringList());

@@ -74,13 +74,10 @@ private Q_SLOTS:
     void aMasterThatTheMajorityWouldNotReplaceIsLeftOpen()
     {
         FleetBuilder fleet = withSilentReplica();
-        QVERIFY(isMasterProtected(fleet.cluster(), false, fencing(), at(0s)));
-        QVERIFY(!isMasterProtected(fleet.cluster(), true, fencing(), at(0s)));
+        QVERIFY(hasAutomaticFailover(fleet.cluster(), fencing()));
         Policy other = fencing();
         other.recoverMasterFilters = {u"elsewhere"_s};
-        QVERIFY(!isMasterProtected(fleet.cluster(), false, other, at(0s)));
-        fleet.find(u"m"_s).downtimed();
-        QVERIFY(!isMasterProtected(fleet.cluster(), false, fencing(), at(0s)));
+        QVERIFY(!hasAutomaticFailover(fleet.cluster(), other));
     }
     void theMajorityWaitsOnlyForANodeThatHasNotAnsweredSince()
     {

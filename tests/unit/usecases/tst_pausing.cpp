@@ -94,7 +94,6 @@ private Q_SLOTS:
         const Readiness readiness = readinessOf(servers.cluster(), {}, policy, test::at(1s)).value_or(Readiness());
         QCOMPARE(readiness.blockers.value(0).why,
                  u"anna has paused automatic failover until 2026-03-01 12:00:00 UTC (move)"_s);
-        QVERIFY(!isMasterProtected(servers.cluster(), false, policy, test::at(1s)));
     }
 };
 

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/admission.h"
+#include "server/core/events.h"
+
+#include <functional>
+
+namespace baton {
+
+inline NodeCondition conditionOf(const NodeFacts &node, bool isShadow)
+{
+    return {node.isLeader, isShadow, node.healthy || node.isUnfit, node.globallyDisabled, node.brake};
+}
+
+/// Whether the admission table allows the action on that server at this moment. Any thread; it does not wait.
+using Admit = std::function<bool(AutoAction, const InstanceKey &)>;
+
+} // namespace baton
