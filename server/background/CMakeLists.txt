@@ -34,6 +34,8 @@ baton_add_library(baton_background
     repair/stragglers.cpp
     housekeeping/tlsmemory.cpp
     housekeeping/topologyrecorder.cpp
+    taskscheduler.cpp
+    publishing/unrecordedalerts.cpp
     watchedfleet.cpp
     checks/writewatch.cpp
   LINK baton_ha baton_recovery baton_usecases)

@@ -157,30 +157,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , backendSync({clock, leadership, instances, decisions, recoveries, plans, audit, decisionLog, store, watch,
                    monitor, events, settings.of(backendSync, backendSyncRules), self, discovers,
                    [this](const QList<UnfinishedPlan> &left) { dispatcher.resume(left); },
-                   [this, hasRaft = settings.now().raftEnabled](bool leads) {
-                       analyses.tick(leads);
-                       dispatcher.tick();
-                       reasons.tick(leads);
-                       checkups.tick(*watch.fleet(), leads || hasRaft);
-                       readiness.tick(leads);
-                       maintenanceJobs.tick(leads);
-                       retention.tick();
-                       pseudoGtids.tick(admit);
-                       sourceLists.tick(admit);
-                       eventMover.tick(admit);
-                       writeWatch.tick(admit);
-                       rejoiner.tick(admit);
-                       stragglers.tick(admit);
-                       refusedReceivers.tick(admit);
-                       semiSync.tick(admit);
-                       if (discovers)
-                           noteFleet(leads);
-                       if (publishes)
-                           publish(leads && admit(AutoAction::Publishing, {}));
-                       jobRunner.tick(leads && admit(AutoAction::Job, {}));
-                       notifier.tick(leads, leadership.state().noQuorum);
-                       ++metrics.rounds.jobs;
-                   },
+                   [this](bool hasBackend, bool leads) { tasks.tick(hasBackend, leads); },
                    [this] { return failoverTrials.refusing(); }})
     , follower(backendSync, watch, events)
     , marking(*database, decisionLog, clock, settings.of(marking, markingPolicy),
@@ -275,7 +252,10 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , jobRunner(jobParts(self.host))
     , notifier({clock, *database, decisionLog, self.host, [this] { return watch.fleet(); },
                 [this] { return leadership.state().leads(clock.now()); }, [this] { return monitor.findings({}); },
-                [this] { return jobBook.held(); }},
+                [this] {
+                    jobBook.follow(leadership.state().leads(clock.now())); // the task for the jobs may not have run yet
+                    return jobBook.held();
+                }},
                settings.of(notifier, notifierOptions, &clock))
     , watched(watch, monitor, readiness, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
@@ -310,8 +290,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
              settings.of(agents, agentOptions))
     , graphite(settings.of(graphite, graphiteOptions, self.host), clock,
                [this] { return measuresOf(metrics, backendSync.node(), clock.wall()); })
-    , publishes(discovers && !settings.now().policy.noop)
-    , publishesReaders(settings.now().publishReaders)
+    , tasks(clock, backgroundTasks(), metrics.rounds.jobs)
 {
     database->countInto(metrics.counters);
     settings.follow([this](const Settings &now) {
@@ -404,22 +383,6 @@ JobRunner::Parts Services::jobParts(const QString &nodeHost)
         [this](const InstanceKey &key) { return quickLink(key, *questionLink.get()); }};
 }
 
-void Services::publish(bool leads)
-{
-    publisher.tick(leads);
-    if (publishesReaders)
-        publisher.setReaders(readerKeeper.tick(leads, *watch.fleet(), publisher.publishing().entries));
-}
-
-void Services::noteFleet(bool leads)
-{
-    const FleetPtr fleet = watch.fleet();
-    silentReplicas.tick(*fleet, clock.now());
-    missingReplicas.tick(*fleet, clock.now());
-    curves.note(*fleet, clock.now());
-    topologyRecorder.tick(*fleet, leads || raft);
-}
-
 Duration Services::followBackend(Wall theirs, Wall asked)
 {
     const Duration jump = clock.follow(theirs, asked);
@@ -508,6 +471,7 @@ void Services::stop()
     serverWork.stop();
     tlsRequirements->setListener({});
     store.stop();
+    tasks.stop();
     events.unsubscribe(http.events());
     events.unsubscribe(analyses);
     events.unsubscribe(publisher);

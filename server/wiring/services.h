@@ -29,6 +29,7 @@
 #include "server/background/repair/semisynckeeper.h"
 #include "server/background/repair/sourcelistrepair.h"
 #include "server/background/repair/stragglers.h"
+#include "server/background/taskscheduler.h"
 #include "server/background/watchedfleet.h"
 #include "server/core/clock.h"
 #include "server/core/eventbus.h"
@@ -148,8 +149,7 @@ struct Services final : public ConfigurationReload {
     HttpService http;
     AgentService agents;
     Graphite graphite;
-    const bool publishes; ///< it asks servers, and is not in shadow mode
-    const bool publishesReaders;
+    TaskScheduler tasks;
     bool listens = true; ///< false: no HTTP API. Set before start().
     bool running = false;
 
@@ -159,8 +159,8 @@ private:
     IsolationFence::Parts isolationParts();
     MasterPublisher::Parts publisherParts(const QString &nodeHost);
     JobRunner::Parts jobParts(const QString &nodeHost);
-    void publish(bool leads);
-    void noteFleet(bool leads);
+    QList<BackgroundTask> backgroundTasks();
+    UnrecordedAlerts::NodeState nodeState() const;
     Duration followBackend(Wall theirs, Wall asked);
 
     ConfigurationReader configurationReader;

@@ -9,7 +9,7 @@
 namespace baton {
 
 /// The doctor within the service. Reads the servers' settings on threads and connections of its own, so that neither probes nor
-/// failovers wait for it. tick() and of() belong to the store's thread.
+/// failovers wait for it. tick() and of() belong to one background task.
 class Checkups
 {
 public:

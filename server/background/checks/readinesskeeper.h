@@ -27,7 +27,7 @@ public:
                     const Policy &policy, EventSink &events, Metrics &metrics);
 
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
-    /// Every second on the store's thread: judges as many clusters as a moment allows, the others next time. In a large cluster or
+    /// Every second: judges as many clusters as a moment allows, the others next time. In a large cluster or
     /// fleet, a cluster in which nothing has happened is judged less often. `leads`: this node would make the failovers, so it tries
     /// beforehand what they need, and stores for commands what is wrong with it.
     void tick(bool leads);

@@ -22,7 +22,7 @@ public:
         , m_findings(std::move(findings))
     {
     }
-    /// Every second on the store's thread; only the active node's word counts.
+    /// Every second; only the active node's word counts.
     void tick(bool leads);
 
 private:

@@ -57,13 +57,9 @@ Status AnalysisLog::endLeft()
 {
     BATON_TRY(left, m_table.withProblem());
     for (const InstanceKey &key : std::as_const(left)) {
-        bool found = false;
-        {
-            const std::lock_guard lock(m_mutex);
-            found = m_noted.value(key, AnalysisCode::NoProblem) != AnalysisCode::NoProblem;
-        }
-        if (!found)
-            write(key, AnalysisCode::NoProblem, m_clock.wall());
+        const std::lock_guard lock(m_mutex); // a problem that note() finds now is written afterwards
+        if (m_noted.value(key, AnalysisCode::NoProblem) == AnalysisCode::NoProblem)
+            m_store.post([this, key, at = m_clock.wall()] { write(key, AnalysisCode::NoProblem, at); });
     }
     return Done{};
 }

@@ -25,7 +25,7 @@ public:
     {
     }
     void publish(Event event) override;
-    /// Every second on the store's thread: deletes old entries. On the active node it also
+    /// Every second: deletes old entries. On the active node it also
     /// records the end of problems that a former process left open and this one does not find.
     void tick(bool leads);
     /// A new `keep`, from the next deletion on. Any thread.
@@ -36,14 +36,14 @@ private:
     void write(const InstanceKey &key, AnalysisCode code, Wall at);
     Status endLeft();
 
-    AnalysisTable m_table; ///< the store's thread only
+    AnalysisTable m_table;
     WriteBehind &m_store;
     const Clock &m_clock;
     std::atomic<Duration> m_keep;
     std::mutex m_mutex;
     QHash<InstanceKey, AnalysisCode> m_noted; ///< what was passed on last; guarded by m_mutex
     const Mono m_started = m_clock.now();
-    // The store's thread only.
+    // Used by tick() alone.
     Mono m_nextPurge = kNever;
     bool m_endedLeft = false;
 };

@@ -87,6 +87,8 @@ void BackendSync::noteSilence()
     facts.why = QStringLiteral("%1 does not respond").arg(m_parts.self.backend);
     tell(facts);
     m_parts.leadership.noticeChange(m_parts.clock.now());
+    if (m_parts.discovers)
+        m_parts.startTasks(false, false);
 }
 
 /// Takes effect at once. Leading begins only at the end of a tick, when decisions are read and abandoned plans are taken up.
@@ -146,7 +148,6 @@ Status BackendSync::run()
         BATON_CHECK(
             m_parts.recoveries.expireBlocks(rules()->policy.recoveryBlock.period, rules()->policy.detectionBlock, now));
     BATON_CHECK(followLost(leading));
-    m_parts.jobs(leading);
     return resumeLeft();
 }
 
@@ -314,6 +315,8 @@ void BackendSync::conclude(const Status &status)
     tell(facts);
     m_parts.leadership.report(
         {facts.healthy, serverViewOf(*m_parts.watch.fleet(), m_parts.refusingServers()), rules()->commonSettings});
+    if (m_parts.discovers)
+        m_parts.startTasks(status.ok(), facts.isLeader);
 }
 
 } // namespace baton

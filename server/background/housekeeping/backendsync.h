@@ -45,7 +45,8 @@ struct BackendSyncParts {
     Node self;
     bool discovers = true; ///< false: this node shows what others stored, see BackendSync::show()
     std::function<void(QList<UnfinishedPlan>)> resume;
-    std::function<void(bool leads)> jobs; ///< called at every tick
+    /// Called after every tick, and while one hangs. It must not wait.
+    std::function<void(bool hasBackend, bool leads)> startTasks;
     /// See serverViewOf().
     std::function<QSet<InstanceKey>()> refusingServers = [] { return QSet<InstanceKey>(); };
 };

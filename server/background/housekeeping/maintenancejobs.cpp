@@ -343,7 +343,7 @@ void MaintenanceJobs::renamed(const InstanceKey &was, const InstanceKey &now)
                         QStringLiteral("The downtime, tags and promotion rule of %1 stay there").arg(was.toString()))
                     .message);
         if (m_parts.database.isReplicated())
-            m_renames.append({was, now, wasTwo, m_parts.clock.now() + 1h});
+            m_newRenames.post({was, now, wasTwo, m_parts.clock.now() + 1h});
         const Status forgotten = InstanceTable(m_parts.database).forget(was);
         if (!forgotten.ok() && forgotten.error().code != ErrorCode::NotFound)
             logWarning(forgotten.error().message);
@@ -355,6 +355,8 @@ void MaintenanceJobs::renamed(const InstanceKey &was, const InstanceKey &now)
 Status MaintenanceJobs::repeatRenames(bool leads)
 {
     const FleetPtr fleet = m_parts.watch.fleet();
+    while (const std::optional<Rename> rename = m_newRenames.tryTake())
+        m_renames << *rename;
     m_renames.removeIf(
         [&](const Rename &one) { return m_parts.clock.now() > one.until || fleet->servers.contains(one.was); });
     for (const Rename &one : leads ? m_renames : QList<Rename>())

@@ -43,7 +43,7 @@ public:
 
     /// Loads the host names that were resolved earlier. To be called before the watch starts.
     Status begin();
-    /// Once a second on the store's thread. `leads`: this node decides. A job that fails is
+    /// Once a second. `leads`: this node decides. A job that fails is
     /// logged and tried again; it never prevents a recovery.
     void tick(bool leads);
     /// From the next tick on. Any thread.
@@ -75,7 +75,7 @@ private:
 
     const MaintenanceParts m_parts;
     Published<MaintenanceRules> m_rules;
-    // The store's thread only.
+    // Used by tick() alone, as is the rest but m_newRenames.
     QString m_trouble; ///< of the last tick
     Mono m_nextPoll = kNever;
     Mono m_nextMinute = kNever;
@@ -91,6 +91,7 @@ private:
         bool wasTwo = false;
         Mono until = kNever;
     };
+    Mailbox<Rename> m_newRenames;
     QList<Rename> m_renames;              ///< with raft: the recent ones
     QHash<QString, QString> m_superseded; ///< clusters that were part of another one at the last poll
 };

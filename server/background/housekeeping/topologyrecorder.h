@@ -19,7 +19,7 @@ public:
         , m_keep(keep)
     {
     }
-    /// Every second, on the store's thread. `records`: no other node writes to this backend's table.
+    /// Every second. `records`: no other node writes to this backend's table.
     void tick(const FleetSnapshot &fleet, bool records);
     /// Any thread.
     void reconfigure(Duration keep) { m_keep = keep; }

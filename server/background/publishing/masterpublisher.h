@@ -39,7 +39,7 @@ public:
     MasterPublisher(Parts parts, const Options &options);
 
     void publish(Event event) override;
-    /// Once a second, on the store's thread.
+    /// Once a second.
     void tick(bool leads);
     /// Any thread, as are all that follow.
     void reconfigure(const Options &options);

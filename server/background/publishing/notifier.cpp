@@ -4,7 +4,6 @@
 
 #include "model/json/jsontext.h"
 #include "server/core/log.h"
-#include "server/publishing/eventtext.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/keyvaluetable.h"
@@ -20,8 +19,6 @@ namespace {
 
 /// Well within the five minutes after which an alert expires in Alertmanager.
 constexpr Duration kReminderInterval = 1min;
-/// An election is no news.
-constexpr Duration kQuorumStands = 5s;
 
 QJsonObject rowsJson(const ToldRows &rows)
 {
@@ -73,16 +70,20 @@ QList<KeyValue> changedAlertRows(const Alerts &before, const Alerts &after)
     return rows;
 }
 
-/// Resolved when `noQuorum` is empty.
-Notice quorumAlert(const QString &noQuorum, Wall now)
+/// Takes the alerts that were sent from memory into `open`. A resolution is sent once more, in order: it may have overtaken the numbered
+/// event that opened its alert.
+QList<Notice> adoptAlerts(const Alerts &sent, Wall wall, Alerts &open)
 {
-    const bool isFiring = !noQuorum.isEmpty();
-    QJsonObject data =
-        alertData({}, true, u"no raft quorum"_s,
-                  eventText(isFiring ? u"quorum.lost"_s : u"quorum.regained"_s, {{u"reason"_s, noQuorum}}));
-    data.insert(u"status", isFiring ? u"firing"_s : u"resolved"_s);
-    data.insert(u"since", toIsoText(now));
-    return {u"alert.quorum"_s, now, data};
+    QList<Notice> notices;
+    for (const auto &[key, data] : sent.asKeyValueRange()) {
+        if (!data.isEmpty()) {
+            open.insert(key, data);
+        } else if (open.contains(key)) {
+            notices << Notice{alertType(key), wall, open.take(key)};
+            notices.last().data.insert(u"status", u"resolved"_s);
+        }
+    }
+    return notices;
 }
 
 } // namespace
@@ -90,10 +91,11 @@ Notice quorumAlert(const QString &noQuorum, Wall now)
 Notifier::Notifier(Parts parts, const Options &options, Duration firstPause)
     : m_parts(std::move(parts))
     , m_mostLag(options.mostLag)
-    , m_mayHaveOldQuorumAlert(options.isRaft)
+    , m_isRaft(options.isRaft)
 {
     for (const WebhookSpec &spec : options.webhooks)
-        m_senders.push_back(std::make_unique<WebhookSender>(spec, m_parts.leads, firstPause));
+        m_senders.push_back(std::make_unique<WebhookSender>(
+            spec, [this] { return m_parts.leads() || m_unrecorded.standsIn(); }, firstPause));
 }
 
 QMap<QString, int> Notifier::pending() const
@@ -104,13 +106,12 @@ QMap<QString, int> Notifier::pending() const
     return counts;
 }
 
-void Notifier::tick(bool leads, const QString &noQuorum)
+void Notifier::tick(bool leads)
 {
     if (m_senders.empty())
         return;
-    tellOfQuorum(noQuorum);
-    remindOfAlerts();
     if (!leads) {
+        m_unrecorded.noteFollowing();
         m_told.reset();
         m_servers = {};
         m_alerts = {};
@@ -118,6 +119,8 @@ void Notifier::tick(bool leads, const QString &noQuorum)
             sender->restartAfter(sender->accepted());
         return;
     }
+    if (m_hasLackedBackend.exchange(false))
+        m_told.reset();
     Status done = m_told ? Status(Done{}) : load();
     if (done.ok())
         done = look();
@@ -209,7 +212,8 @@ Status Notifier::look()
     const Wall wall = m_parts.clock.wall();
     Told after = *m_told;
     BATON_TRY(notices, recordNotices(m_parts.database, wall, after.records));
-    notices << jobNotices(after.jobNotice);
+    const Alerts sent = m_unrecorded.unrecorded();
+    notices = adoptAlerts(sent, wall, after.alerts) + notices + jobNotices(after.jobNotice);
     const FleetPtr fleet = m_parts.fleet();
     notices << m_servers.look(*fleet, m_mostLag, m_parts.clock.now(), wall, after.servers);
     BATON_TRY(alerts, currentAlerts(*fleet, notices, after));
@@ -225,15 +229,18 @@ Status Notifier::look()
         rows << KeyValue{kOutboxUnder + QString::number(after.sequence % WebhookSender::kMostKept),
                          jsonText(events.last())};
     }
-    if ((rows.isEmpty() && headOf(after) == headOf(*m_told)) || !m_parts.leads())
+    if (!m_parts.leads())
         return Done{};
-    rows << KeyValue{kWebhookHeadKey, headOf(after)};
-    const Outcome outcome = m_parts.decisions.submit(decision::putKeyValues(m_parts.nodeHost, wall, rows));
-    if (!outcome.applied()) {
-        m_told.reset(); // the backend tells whether it was stored after all
-        return Error{ErrorCode::Storage, outcome.message};
+    if (!rows.isEmpty() || headOf(after) != headOf(*m_told)) {
+        rows << KeyValue{kWebhookHeadKey, headOf(after)};
+        const Outcome outcome = m_parts.decisions.submit(decision::putKeyValues(m_parts.nodeHost, wall, rows));
+        if (!outcome.applied()) {
+            m_told.reset(); // the backend tells whether it was stored after all
+            return Error{ErrorCode::Storage, outcome.message};
+        }
+        m_told = after;
     }
-    m_told = after;
+    m_unrecorded.noteRecorded(after.alerts, sent);
     for (const auto &sender : m_senders) {
         for (const QJsonObject &event : std::as_const(events))
             sender->add(event);
@@ -274,31 +281,28 @@ QJsonObject Notifier::eventOf(const Notice &notice, qint64 sequence) const
             {u"data"_s, notice.data}};
 }
 
-/// Each node for itself and from its memory, because nothing can be recorded without a quorum.
-void Notifier::tellOfQuorum(const QString &noQuorum)
+void Notifier::tickFromMemory(const UnrecordedAlerts::NodeState &node)
 {
-    const Mono now = m_parts.clock.now();
-    const Wall wall = m_parts.clock.wall();
-    if (noQuorum.isEmpty() && std::exchange(m_mayHaveOldQuorumAlert, false) && !m_quorumAlert) {
-        for (const auto &sender : m_senders) {
-            if (sender->spec().isPager)
-                sender->add(eventOf(quorumAlert({}, wall), 0));
-        }
-    }
-    const bool differs = noQuorum.isEmpty() == m_quorumAlert.has_value();
-    if (!differs || m_quorumDiffersSince == kNever)
-        m_quorumDiffersSince = differs ? now : kNever;
-    if (!differs || now - m_quorumDiffersSince < kQuorumStands)
+    if (m_senders.empty())
         return;
-    m_quorumDiffersSince = kNever;
-    const Notice alert = quorumAlert(noQuorum, wall);
-    m_quorumAlert = noQuorum.isEmpty() ? std::nullopt : std::optional(alert);
-    const Notice change = m_quorumAlert ? Notice{u"quorum.lost"_s, wall, {{u"reason"_s, noQuorum}}}
-                                        : Notice{u"quorum.regained"_s, wall, {}};
-    for (const QJsonObject &event : {eventOf(change, 0), eventOf(alert, 0)}) {
-        for (const auto &sender : m_senders)
-            sender->add(event);
-    }
+    if (!node.noBackend.isEmpty())
+        m_hasLackedBackend = true;
+    const Wall wall = m_parts.clock.wall();
+    const auto problems = [this](const Alerts &open) {
+        return problemAlerts(m_parts.findings(), *m_parts.fleet(), open);
+    };
+    const auto send = [this](const QList<Notice> &notices, bool onlyToPagers) {
+        for (const Notice &notice : notices) {
+            const QJsonObject event = eventOf(notice, 0);
+            for (const auto &sender : m_senders) {
+                if (!onlyToPagers || sender->spec().isPager)
+                    sender->add(event);
+            }
+        }
+    };
+    send(m_unrecorded.resolveLeftovers(node, m_isRaft, wall), true);
+    send(m_unrecorded.update(node, problems, m_parts.clock.now(), wall), false);
+    remindOfAlerts();
 }
 
 /// Not while other events wait: a reminder is sent before them, and reminders would pile up for a receiver that is down.
@@ -307,16 +311,11 @@ void Notifier::remindOfAlerts()
     if (m_parts.clock.now() < m_nextReminder)
         return;
     m_nextReminder = m_parts.clock.now() + kReminderInterval;
-    QList<Notice> open;
-    if (m_quorumAlert)
-        open << *m_quorumAlert;
-    const Alerts stored = m_told ? m_told->alerts : Alerts();
-    for (const auto &[key, data] : stored.asKeyValueRange())
-        open << Notice{alertType(key), m_parts.clock.wall(), data};
+    const QList<Notice> open = m_unrecorded.open(m_parts.clock.wall());
     for (const auto &sender : m_senders) {
         if (!sender->spec().needsReminders || sender->pending() > 0)
             continue;
-        for (const Notice &notice : std::as_const(open))
+        for (const Notice &notice : open)
             sender->add(eventOf(notice, 0));
     }
 }

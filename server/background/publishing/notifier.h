@@ -3,8 +3,8 @@
 #pragma once
 
 #include "model/jobs/job.h"
-#include "server/background/publishing/alerts.h"
 #include "server/background/publishing/recordnotices.h"
+#include "server/background/publishing/unrecordedalerts.h"
 #include "server/publishing/webhook.h"
 #include "server/store/decisions/decisionlog.h"
 
@@ -32,8 +32,10 @@ public:
     };
     Notifier(Parts parts, const Options &options, Duration firstPause = 1s);
 
-    /// Once a second, on the store's thread. `noQuorum`: why a raft node has none; empty otherwise.
-    void tick(bool leads, const QString &noQuorum);
+    /// Once a second while the backend works.
+    void tick(bool leads);
+    /// Once a second, and possibly beside tick(): sends what needs no backend.
+    void tickFromMemory(const UnrecordedAlerts::NodeState &node);
     /// Any thread.
     void reconfigure(const Options &options) { m_mostLag = options.mostLag; }
     /// By the name of the webhook: how many events wait. Any thread.
@@ -55,7 +57,6 @@ private:
     QList<Notice> jobNotices(qint64 &told) const;
     QJsonObject eventOf(const Notice &notice, qint64 sequence) const;
     Result<Alerts> currentAlerts(const FleetSnapshot &fleet, const QList<Notice> &notices, const Told &told) const;
-    void tellOfQuorum(const QString &noQuorum);
     void remindOfAlerts();
     static QString headOf(const Told &told);
     static Told toldFrom(const QHash<QString, QString> &rows);
@@ -63,13 +64,13 @@ private:
     const Parts m_parts;
     std::atomic<qint64> m_mostLag;
     std::optional<Told> m_told; ///< nothing until it was read, and again when this node may have missed a write
+    std::atomic<bool> m_hasLackedBackend = false; ///< since the last tick(); another node may have led meanwhile
     ServerNotices m_servers;
     QString m_trouble;
     AlertTracker m_alerts;
-    Mono m_nextReminder = kNever;
-    std::optional<Notice> m_quorumAlert; ///< while it is open
-    bool m_mayHaveOldQuorumAlert;        ///< which an earlier process on this node has left open
-    Mono m_quorumDiffersSince = kNever;
+    Mono m_nextReminder = kNever; ///< used by tickFromMemory() alone
+    const bool m_isRaft;
+    UnrecordedAlerts m_unrecorded;
     std::vector<std::unique_ptr<WebhookSender>> m_senders;
 };
 

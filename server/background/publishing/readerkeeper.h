@@ -18,7 +18,7 @@ public:
     ReaderKeeper(const Clock &clock, Database &database, DecisionLog &decisions, QString nodeHost,
                  const ReaderRules &rules);
 
-    /// Once a second, on the store's thread. Returns the present readers.
+    /// Once a second. Returns the present readers.
     const Readers &tick(bool leads, const FleetSnapshot &fleet, const PublishedMasters &masters);
     /// Any thread, as is the next.
     void noteLeaderChange() { m_isLeading = false; }

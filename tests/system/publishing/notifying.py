@@ -11,6 +11,7 @@ import jsonschema
 from harness.receiver import Receiver
 from support import certificates
 
+from ..backend.keeping import Kept
 from ..raft.electing import Grouped
 from ..failover.killing import Failover, address_of
 from ..stage import Scenario, only_when_named
@@ -185,6 +186,23 @@ class NotifiedOfQuorum(Notified, Grouped):
         self.wait(lambda: self.events("alert.quorum", status="firing") and self.events("alert.quorum", status="resolved"), 90,
                   "the alert is not opened and resolved")
         self.follow_leader()
+
+
+class NotifiedWithoutBackend(Notified, Kept, Failover):
+    nodes = 3
+    lasts = 45
+
+    def test_the_backend_and_then_the_master_die(self):
+        old = self.sb.master.address
+        self.keeper.fault("kill9")
+        self.assertIn("runs no failover", self.told("alert.backend", status="firing")["data"]["summary"])
+        self.sb.fault("n1", "kill9")
+        self.assertIn("the backend does not respond", self.told("alert.problem", status="firing", server=old)["data"]["summary"])
+        self.keeper.fault("start")
+        self.told("recovery.ended", server=old, successful=True)
+        self.told("alert.backend", status="resolved")
+        self.told("alert.problem", status="resolved", server=old)
+        self.assertEqual(len(self.events("alert.problem", status="firing")), 1)
 
 
 class NotifiedSlowly(Notified, Scenario):

@@ -29,6 +29,7 @@ baton_add_test(unit/background
     tst_semisynckeeper.cpp
     tst_silentreplicalog.cpp
     tst_stragglers.cpp
+    tst_taskscheduler.cpp
     tst_tlsmemory.cpp
     tst_topologyrecorder.cpp
     tst_visiblechange.cpp

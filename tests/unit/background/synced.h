@@ -31,7 +31,8 @@ struct Synced {
     BackendLease leadership{store.db(), clock, self(QStringLiteral("node1")), {}};
     BackendLease other{store.db(), clock, self(QStringLiteral("node2")), {}};
     QList<bool> jobs;
-    std::function<void()> duringJobs; ///< happens in the middle of a tick
+    std::function<void()> duringJobs; ///< happens at the end of a tick
+    std::atomic<int> ticksWithoutBackend = 0;
     int resumed = 0;
     const bool discovers;
     BackendSync backendSync{{clock,
@@ -50,7 +51,11 @@ struct Synced {
                              self(QStringLiteral("node1")),
                              discovers,
                              [this](const QList<UnfinishedPlan> &) { ++resumed; },
-                             [this](bool leads) {
+                             [this](bool hasBackend, bool leads) {
+                                 if (!hasBackend) {
+                                     ++ticksWithoutBackend;
+                                     return;
+                                 }
                                  jobs << leads;
                                  if (duringJobs)
                                      duringJobs();

@@ -213,12 +213,29 @@ private Q_SLOTS:
         node.tick();
         VERIFY_OK(node.other.grab());
         QString done = u"not asked"_s;
-        node.duringJobs = [&] {
+        node.leadership.onChange([&](bool) {
             node.room.masterDies();
             done = node.room.changed();
-        };
+        });
         node.tick();
         QCOMPARE(done, QString());
+    }
+
+    void tasksAreStartedWithoutABackendToo()
+    {
+        Synced node;
+        VERIFY_OK(node.store.db().write(u"pragma query_only = 1"_s));
+        node.tick();
+        QCOMPARE(node.ticksWithoutBackend.load(), 1);
+        Latch responds;
+        node.writer.post([&responds] { (void)responds.wait(); });
+        node.backendSync.tick();
+        node.clock.pass(4s);
+        node.backendSync.tick();
+        const int whileHanging = node.ticksWithoutBackend;
+        responds.open();
+        node.settle();
+        QCOMPARE(whileHanging, 2);
     }
 
     /// The machine was suspended, and another node leads.

@@ -27,6 +27,7 @@ class TstNotifier : public QObject
         bool losesAnswers = false;
         QList<FindingView> findings;
         bool isPager = false;
+        bool isLedByOther = false;
 
         Notifier::Options options()
         {
@@ -78,7 +79,15 @@ class TstNotifier : public QObject
         {
             for (int second = 0; second < seconds; ++second) {
                 site.clock.pass(1s);
-                notifier.tick(noQuorum.isEmpty(), noQuorum);
+                notifier.tickFromMemory({{}, noQuorum});
+                notifier.tick(noQuorum.isEmpty() && !site.isLedByOther);
+            }
+        }
+        void tickWithoutBackend(int seconds)
+        {
+            for (int second = 0; second < seconds; ++second) {
+                site.clock.pass(1s);
+                notifier.tickFromMemory({u"connection refused"_s, {}, site.isLedByOther});
             }
         }
         /// All that the webhook has got, once nothing waits.
@@ -209,9 +218,10 @@ private Q_SLOTS:
         Node node{site};
         node.tick(30);
         QCOMPARE(node.alerts(),
-                 (QStringList{u"resolved no raft quorum"_s, u"firing DeadMasterWithoutReplicas on m:3306"_s}));
+                 (QStringList{u"resolved no raft quorum"_s, u"resolved backend unavailable"_s,
+                              u"firing DeadMasterWithoutReplicas on m:3306"_s}));
         node.tick(60);
-        QCOMPARE(node.told().mid(2), QStringList{u"0 alert.problem"_s});
+        QCOMPARE(node.told().mid(3), QStringList{u"0 alert.problem"_s});
     }
 
     void moreRecordsThanAPageAreAllTold()
@@ -255,6 +265,74 @@ private Q_SLOTS:
         site.losesAnswers = false;
         node.tick(3);
         QCOMPARE(node.told(), QStringList{u"1 downtime.begun"_s});
+    }
+
+    void aMasterThatDiesWithoutABackendIsReportedOnce()
+    {
+        Site site;
+        {
+            Node node{site};
+            node.tick();
+            site.find(AnalysisCode::DeadMaster);
+            node.tickWithoutBackend(12);
+            QCOMPARE(node.alerts(), (QStringList{u"firing backend unavailable"_s, u"firing DeadMaster on m:3306"_s}));
+            node.tick(30);
+            QCOMPARE(node.alerts().mid(2), QStringList{u"resolved backend unavailable"_s});
+        }
+        site.findings.clear();
+        Node next{site}; // the record has taken the alert over
+        next.tick(12);
+        QCOMPARE(next.alerts().mid(3), QStringList{u"resolved DeadMaster on m:3306"_s});
+    }
+
+    void openAlertsAreRepeatedAndResolvedWithoutABackend()
+    {
+        Site site;
+        site.isPager = true;
+        site.find(AnalysisCode::DeadMaster);
+        Node node{site};
+        node.tick(12);
+        const qsizetype before = node.alerts().size();
+        node.tickWithoutBackend(10);
+        QCOMPARE(node.alerts().mid(before), QStringList{u"firing backend unavailable"_s});
+        node.tickWithoutBackend(50);
+        QCOMPARE(node.alerts().mid(before + 1),
+                 (QStringList{u"firing backend unavailable"_s, u"firing DeadMaster on m:3306"_s}));
+        site.findings.clear();
+        node.tickWithoutBackend(12);
+        QCOMPARE(node.alerts().last(), u"resolved DeadMaster on m:3306"_s);
+        site.find(AnalysisCode::DeadMaster); // the record still has it as open
+        node.tick(12);
+        QCOMPARE(node.alerts().last(), u"firing DeadMaster on m:3306"_s);
+    }
+
+    void aNodeThatNoLongerLeadsResolvesWhatItHasSentFromMemory()
+    {
+        Site site;
+        Node node{site};
+        node.tick();
+        site.find(AnalysisCode::DeadMaster);
+        node.tickWithoutBackend(12);
+        site.isLedByOther = true;
+        node.tick(20);
+        QCOMPARE(node.alerts().last(), u"resolved backend unavailable"_s);
+        site.findings.clear();
+        node.tick(12);
+        QCOMPARE(node.alerts().last(), u"resolved DeadMaster on m:3306"_s);
+    }
+
+    void withoutABackendOnlyTheLastLeaderReportsServers()
+    {
+        for (const bool hasLed : {true, false}) {
+            Site site;
+            site.isLedByOther = !hasLed;
+            Node node{site};
+            node.tick();
+            site.isLedByOther = hasLed;
+            site.find(AnalysisCode::DeadMaster);
+            node.tickWithoutBackend(30);
+            QCOMPARE(node.alerts(), QStringList{u"firing backend unavailable"_s});
+        }
     }
 
     void anElectionIsNoLossOfTheQuorum()
