@@ -3,6 +3,7 @@
 #include "server/service.h"
 
 #include "server/config/checks/servertlscheck.h"
+#include "server/core/clock.h"
 #include "server/core/log.h"
 #include "server/core/process.h"
 #include "server/core/randomtoken.h"
@@ -192,7 +193,8 @@ int runService(const Settings &settings, const ServiceOptions &options)
         return fatal(group.error().message);
     effective.isOutsideRaft = settings.raftEnabled && !options.discovery;
 
-    Services services(effective, std::move(database).value(), self, claims, *group);
+    const SystemClock clock;
+    Services services(effective, *database.value(), {clock}, self, claims, *group);
     const Wakeup stop([] { QCoreApplication::quit(); });
     stopHandle = &stop.handle();
     services.listens = options.listens;

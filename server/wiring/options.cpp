@@ -50,24 +50,28 @@ LinkOptions operationLink(const Settings &settings, const TlsRequirementsPtr &tl
     return link(settings, settings.mySqlTopologyReadTimeoutSeconds, tlsRequirements);
 }
 
-JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
+JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                              const ServerJobs::Connect &connect)
 {
-    return {settings.autoPseudoGtid, operationLink(settings, tlsRequirements)};
+    return {settings.autoPseudoGtid, operationLink(settings, tlsRequirements), connect};
 }
 
-JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
+JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                                const ServerJobs::Connect &connect)
 {
-    return {true, operationLink(settings, tlsRequirements)};
+    return {true, operationLink(settings, tlsRequirements), connect};
 }
 
-JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
+JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                        const ServerJobs::Connect &connect)
 {
-    return {settings.moveEventsToNewMaster, operationLink(settings, tlsRequirements)};
+    return {settings.moveEventsToNewMaster, operationLink(settings, tlsRequirements), connect};
 }
 
-JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements)
+JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                          const ServerJobs::Connect &connect)
 {
-    return {settings.detectUnwritableMaster, operationLink(settings, tlsRequirements)};
+    return {settings.detectUnwritableMaster, operationLink(settings, tlsRequirements), connect};
 }
 
 static CustomQueries customQueries(const Settings &settings)
@@ -273,7 +277,9 @@ Result<Server> probeOnce(const Settings &settings, const InstanceKey &given)
 {
     const SystemClock clock;
     HostnameResolver names(clock, nameOptions(settings), [&settings](const InstanceKey &one, const InstanceKey &other) {
-        return isOneServer(one, other, probeLink(settings));
+        return isOneServer(one, other, [&settings](const InstanceKey &key) {
+            return std::make_unique<Link>(key, probeLink(settings));
+        });
     });
     BATON_TRY(key, names.resolveNow(given));
     Link link(key, probeLink(settings));

@@ -21,10 +21,14 @@ using TlsRequirementsPtr = std::shared_ptr<TlsRequirements>;
 
 /// The settings as each part of the service takes them.
 LinkOptions probeLink(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {});
-JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
-JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
-JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
-JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr &tlsRequirements);
+JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                                const ServerJobs::Connect &connect);
+JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                        const ServerJobs::Connect &connect);
+JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                          const ServerJobs::Connect &connect);
+JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                              const ServerJobs::Connect &connect);
 LinkOptions operationLink(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {});
 WatchOptions watchOptions(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {}, bool asks = true);
 CustomQueryOptions customQueryOptions(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {});

@@ -13,13 +13,6 @@
 
 namespace baton {
 
-/// For queries that a healthy server answers at once.
-static std::unique_ptr<Session> quickLink(const InstanceKey &key, LinkOptions options)
-{
-    options.readTimeoutSeconds = options.connectTimeoutSeconds;
-    return std::make_unique<Link>(key, options);
-}
-
 namespace {
 
 Duration milliseconds(qint64 count)
@@ -37,9 +30,9 @@ Duration recordsKept(const Settings &settings)
     return std::chrono::days(settings.auditPurgeDays);
 }
 
-MasterPublisher::Options publisherOptions(const Settings &settings)
+MasterPublisher::Options publisherOptions(const Settings &settings, const Environment *environment)
 {
-    return {destinationsOf(settings), settings.kvClusterMasterPrefix};
+    return {environment->destinations(settings), settings.kvClusterMasterPrefix};
 }
 
 ReaderRules readerRules(const Settings &settings)
@@ -62,9 +55,9 @@ bool isInActiveJob(const JobBook &book, const InstanceKey &server)
     return !jobs || otherActiveJob(*jobs, {0, {}, {server}}) != 0;
 }
 
-Notifier::Options notifierOptions(const Settings &settings, const Clock *clock)
+Notifier::Options notifierOptions(const Settings &settings, const Environment *environment, const Clock *clock)
 {
-    return {webhooksOf(settings, *clock), settings.policy.reasonableLagSeconds, settings.raftEnabled};
+    return {environment->webhooks(settings, *clock), settings.policy.reasonableLagSeconds, settings.raftEnabled};
 }
 
 void configureMetrics(const Settings &settings, Metrics &metrics)
@@ -90,84 +83,89 @@ HttpOptions serviceOptions(HttpOptions options, const Database &database, Markin
 
 } // namespace
 
-Services::Services(const Settings &configured, std::unique_ptr<Database> backend, Node self, Claims claims,
+Services::Services(const Settings &configured, Database &backend, Environment outside, Node self, Claims claims,
                    std::optional<RaftOptions> group)
     : discovers(claims.discovers)
     , ownsBackend(claims.ownsBackend && !group)
     , isShadow(configured.policy.noop)
     , settings(configured)
-    , database(std::move(backend))
-    , plans(*database, PlanOwner{self.host, self.token})
-    , raft(group ? std::make_unique<RaftLeadership>(std::move(*group), *database, clock, machineClock, self,
+    , environment(std::move(outside))
+    , database(backend)
+    , plans(database, PlanOwner{self.host, self.token})
+    , raft(group ? std::make_unique<RaftLeadership>(std::move(*group), database, clock, environment.clock, self,
                                                     [this] { backendSync.tickNow(); })
                  : nullptr)
-    , lease(*database, clock, self, claims, [this](Wall theirs, Wall asked) { return followBackend(theirs, asked); })
-    , leadership(raft ? static_cast<Leadership &>(*raft) : lease)
+    , lease(database, clock, self, claims, [this](Wall theirs, Wall asked) { return followBackend(theirs, asked); })
+    , leadership(raft                       ? static_cast<Leadership &>(*raft)
+                     : environment.election ? *environment.election
+                                            : lease)
     , questionLink(settings.of(questionLink, operationLink, tlsRequirements))
-    , hostnameResolver(clock, settings.of(hostnameResolver, nameOptions),
-                       [this](const InstanceKey &one, const InstanceKey &other) {
-                           return isOneServer(one, other, *questionLink.get());
-                       })
-    , store(*database, milliseconds(settings.now().instanceFlushIntervalMilliseconds))
-    , hooks(settings.of(hooks, hookSettings))
-    , watch(clock, settings.of(watch, watchOptions, tlsRequirements, discovers), hostnameResolver, metrics)
+    , hostnameResolver(
+          clock, settings.of(hostnameResolver, nameOptions),
+          [this](const InstanceKey &one, const InstanceKey &other) {
+              return isOneServer(one, other, [this](const InstanceKey &key) { return connect(key); });
+          },
+          environment.lookUpName, environment.lookUpAddresses)
+    , store(database, milliseconds(settings.now().instanceFlushIntervalMilliseconds))
+    , hooks(settings.of(hooks, hookSettings), environment.runHook)
+    , watch(clock, settings.of(watch, watchOptions, tlsRequirements, discovers), hostnameResolver, metrics,
+            environment.probeNetwork)
     , recoverer({clock, watch, serverWork, settings.of(recoverer, operationLink, tlsRequirements),
                  settings.of(recoverer, &Settings::policy), hooks, plans, planClaims, recoveries, audit, decisionLog,
-                 events, self.host, self.token, ServerJobs::connectLink,
+                 events, self.host, self.token, environment.connect,
                  [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); }})
     , demotedMasters(clock, recoverer)
-    , brake({clock, *database, decisionLog, events, self.host, [this] { return watch.fleet(); }},
+    , brake({clock, database, decisionLog, events, self.host, [this] { return watch.fleet(); }},
             settings.of(brake, &Settings::policy))
     , dispatcher(clock, recoverer, demotedMasters)
     , monitor(settings.of(monitor, &Settings::policy), {}, dispatcher, demotedMasters, events)
     , changePublisher(store, events, discovers)
-    , analyses(*database, store, clock, settings.of(analyses, analysesKept))
-    , retention(*database, clock, settings.of(retention, retentionRules))
-    , reasons(*database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); })
+    , analyses(database, store, clock, settings.of(analyses, analysesKept))
+    , retention(database, clock, settings.of(retention, retentionRules))
+    , reasons(database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); })
     , failoverTrials(
-          clock, [this](const InstanceKey &key) { return quickLink(key, *questionLink.get()); },
-          settings.of(failoverTrials, hookSettings))
+          clock, [this](const InstanceKey &key) { return quickLink(key); }, settings.of(failoverTrials, hookSettings))
     , checkups(
-          *database, clock, [this](const InstanceKey &key) { return quickLink(key, *questionLink.get()); },
+          database, clock, [this](const InstanceKey &key) { return quickLink(key); },
           settings.of(checkups, &Settings::policy), settings.of(checkups, &Settings::doctorSilencedRules))
-    , readiness(*database, clock,
+    , readiness(database, clock,
                 {[this] { return watch.fleet(); }, [this] { return backendSync.node(); },
                  [this](const Cluster &cluster) { return checkups.of(cluster); }},
                 failoverTrials, settings.of(readiness, &Settings::policy), events, metrics)
     , customQueries(
           clock, settings.of(customQueries, customQueryOptions, tlsRequirements),
           [this](const InstanceKey &key, const CustomQueryResults &results) { watch.noteQueryResults(key, results); })
-    , maintenanceJobs({clock, *database, decisionLog, store, watch, hostnameResolver, self.host},
+    , maintenanceJobs({clock, database, decisionLog, store, watch, hostnameResolver, self.host},
                       settings.of(maintenanceJobs, maintenanceRules))
     , pseudoGtids(
           clock, serverWork, [this] { return watch.fleet(); },
-          settings.of(pseudoGtids, pseudoGtidWriting, tlsRequirements))
-    , sourceLists(clock, serverWork, {*database, clock},
+          settings.of(pseudoGtids, pseudoGtidWriting, tlsRequirements, environment.connect))
+    , sourceLists(clock, serverWork, {database, clock},
                   {[this] { return watch.fleet(); },
                    [this](const QList<InstanceKey> &keys) { watch.awaitSeen(keys, clock.now()); }},
-                  settings.of(sourceLists, sourceListRepairing, tlsRequirements),
+                  settings.of(sourceLists, sourceListRepairing, tlsRequirements, environment.connect),
                   settings.of(sourceLists, &Settings::policy))
     , eventMover(
-          clock, serverWork, [this] { return watch.fleet(); }, *database, decisionLog, self.host,
-          settings.of(eventMover, eventMoving, tlsRequirements))
+          clock, serverWork, [this] { return watch.fleet(); }, database, decisionLog, self.host,
+          settings.of(eventMover, eventMoving, tlsRequirements, environment.connect))
     , writeWatch(
           clock, serverWork, [this] { return watch.fleet(); },
           [this](const InstanceKey &key, const WriteTrouble &trouble) { watch.noteWriting(key, trouble); },
-          settings.of(writeWatch, writeWatching, tlsRequirements))
+          settings.of(writeWatch, writeWatching, tlsRequirements, environment.connect))
     , backendSync({clock, leadership, instances, decisions, recoveries, plans, audit, decisionLog, store, watch,
                    monitor, events, settings.of(backendSync, backendSyncRules), self, discovers,
                    [this](const QList<UnfinishedPlan> &left) { dispatcher.resume(left); },
                    [this](bool hasBackend, bool leads) { tasks.tick(hasBackend, leads); },
                    [this] { return failoverTrials.refusing(); }})
     , follower(backendSync, watch, events)
-    , marking(*database, decisionLog, clock, settings.of(marking, markingPolicy),
+    , marking(database, decisionLog, clock, settings.of(marking, markingPolicy),
               [this](const Decision &decision, const AuditEntry &entry) { follower.decided(decision, entry); })
     , changes({clock,
                serverWork,
                plans,
                requests,
                planClaims,
-               {*database, clock},
+               {database, clock},
                audit,
                decisionLog,
                events,
@@ -184,7 +182,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
                },
                [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
                [this](const InstanceKey &key) { recoverer.noteAsMaster(key); },
-               ServerJobs::connectLink,
+               environment.connect,
                [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); },
                &publisher},
               settings.of(changes, operationLink, tlsRequirements), settings.of(changes, &Settings::policy))
@@ -215,7 +213,7 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
     , semiSync(
           clock, [this] { return watch.fleet(); },
           {[this](const QString &server) {
-               return KeyValueTable(*database)
+               return KeyValueTable(database)
                    .value(kSemiSyncUnder.toString() + server)
                    .valueOr(std::nullopt)
                    .value_or(QString());
@@ -234,9 +232,9 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
           settings.of(semiSync, &Settings::policy))
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
     , missingReplicas(settings.of(missingReplicas, &Settings::discoverByShowSlaveHosts))
-    , topologyRecorder(*database, clock, settings.of(topologyRecorder, recordsKept))
-    , publisher(publisherParts(self.host), settings.of(publisher, publisherOptions))
-    , readerKeeper(clock, *database, decisionLog, self.host, settings.of(readerKeeper, readerRules))
+    , topologyRecorder(database, clock, settings.of(topologyRecorder, recordsKept))
+    , publisher(publisherParts(self.host), settings.of(publisher, publisherOptions, &environment))
+    , readerKeeper(clock, database, decisionLog, self.host, settings.of(readerKeeper, readerRules))
     , haProxyAgent(
           int(settings.now().defaultInstancePort),
           [this](const QString &cluster, const InstanceKey &server) {
@@ -246,22 +244,22 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
           [this](const QString &cluster, const InstanceKey &server) {
               return leadership.state().noQuorum.isEmpty() ? publisher.isReader(cluster, server) : std::nullopt;
           })
-    , jobBook({clock, *database, decisionLog, audit, self.host, [this] { return watch.fleet(); },
+    , jobBook({clock, database, decisionLog, audit, self.host, [this] { return watch.fleet(); },
                [this] { return leadership.state().leads(clock.now()); }},
               settings.of(jobBook, jobRules))
     , jobRunner(jobParts(self.host))
-    , notifier({clock, *database, decisionLog, self.host, [this] { return watch.fleet(); },
+    , notifier({clock, database, decisionLog, self.host, [this] { return watch.fleet(); },
                 [this] { return leadership.state().leads(clock.now()); }, [this] { return monitor.findings({}); },
                 [this] {
                     jobBook.follow(leadership.state().leads(clock.now())); // the task for the jobs may not have run yet
                     return jobBook.held();
                 }},
-               settings.of(notifier, notifierOptions, &clock))
+               settings.of(notifier, notifierOptions, &environment, &clock))
     , watched(watch, monitor, readiness, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })
     , history(recoveries, plans)
     , servers(
-          hostnameResolver, [this](const InstanceKey &key) { return std::make_unique<Link>(key, *questionLink.get()); },
+          hostnameResolver, [this](const InstanceKey &key) { return connect(key); },
           settings.of(servers, questionRules))
     , http({watched,
             watched,
@@ -285,16 +283,16 @@ Services::Services(const Settings &configured, std::unique_ptr<Database> backend
             &settings.now(),
             [this](const QString &cluster, const InstanceKey &server) { return publisher.isReader(cluster, server); },
             &jobBook},
-           serviceOptions(settings.of(http, httpOptions), *database, marking))
-    , agents({*database, clock, marking, watched, watched, [this] { return raft && !raft->leads(); }},
+           serviceOptions(settings.of(http, httpOptions), database, marking))
+    , agents({database, clock, marking, watched, watched, [this] { return raft && !raft->leads(); }},
              settings.of(agents, agentOptions))
     , graphite(settings.of(graphite, graphiteOptions, self.host), clock,
                [this] { return measuresOf(metrics, backendSync.node(), clock.wall()); })
     , tasks(clock, backgroundTasks(), metrics.rounds.jobs)
 {
-    database->countInto(metrics.counters);
+    database.countInto(metrics.counters);
     settings.follow([this](const Settings &now) {
-        database->setAuditOutputs(auditOutputs(now));
+        database.setAuditOutputs(auditOutputs(now));
         configureMetrics(now, metrics);
         if (now.accountResolver)
             now.accountResolver->useFleet([this] { return watch.fleet(); });
@@ -329,6 +327,19 @@ Services::~Services()
     stop();
 }
 
+std::unique_ptr<Session> Services::connect(const InstanceKey &key, int readTimeoutSeconds) const
+{
+    LinkOptions options = *questionLink.get();
+    if (readTimeoutSeconds > 0)
+        options.readTimeoutSeconds = readTimeoutSeconds;
+    return environment.connect(key, options);
+}
+
+std::unique_ptr<Session> Services::quickLink(const InstanceKey &key) const
+{
+    return connect(key, questionLink.get()->connectTimeoutSeconds);
+}
+
 bool Services::admits(AutoAction action, const InstanceKey &key) const
 {
     return !blockersOf(action, blockersAt(conditionOf(backendSync.node(), isShadow), *watch.fleet(), key));
@@ -343,11 +354,7 @@ IsolationFence::Parts Services::isolationParts()
         [this](const QList<ClosedMaster> &masters) { raft->announce(masters); },
         [this](const QList<InstanceKey> &keys) { watch.probeSoon(keys); },
         [this] { return backendSync.node(); },
-        [this](const InstanceKey &key, int readTimeoutSeconds) {
-            LinkOptions options = *questionLink.get();
-            options.readTimeoutSeconds = readTimeoutSeconds;
-            return std::make_unique<Link>(key, options);
-        },
+        [this](const InstanceKey &key, int readTimeoutSeconds) { return connect(key, readTimeoutSeconds); },
         [this](const InstanceKey &master) { return recoverer.standsReplaced(master); },
         [this](const InstanceKey &master) { return plans.closedByHand(master); },
         [this](const InstanceKey &master) {
@@ -358,7 +365,7 @@ IsolationFence::Parts Services::isolationParts()
 MasterPublisher::Parts Services::publisherParts(const QString &nodeHost)
 {
     return {clock,
-            *database,
+            database,
             decisionLog,
             nodeHost,
             [this] { return watch.fleet(); },
@@ -375,12 +382,12 @@ JobRunner::Parts Services::jobParts(const QString &nodeHost)
         changes,
         marking,
         hooks,
-        {*database, clock},
+        {database, clock},
         nodeHost,
         [this] { return watch.fleet(); },
         [this](const QList<InstanceKey> &keys) { watch.awaitSeen(keys, clock.now()); },
         [this](const InstanceKey &master, const InstanceKey &server) { return publisher.isDrained(master, server); },
-        [this](const InstanceKey &key) { return quickLink(key, *questionLink.get()); }};
+        [this](const InstanceKey &key) { return quickLink(key); }};
 }
 
 Duration Services::followBackend(Wall theirs, Wall asked)

@@ -31,7 +31,6 @@
 #include "server/background/repair/stragglers.h"
 #include "server/background/taskscheduler.h"
 #include "server/background/watchedfleet.h"
-#include "server/core/clock.h"
 #include "server/core/eventbus.h"
 #include "server/core/metrics.h"
 #include "server/core/sharedclock.h"
@@ -49,6 +48,7 @@
 #include "server/usecases/history/storehistory.h"
 #include "server/usecases/marking.h"
 #include "server/wiring/configurationreader.h"
+#include "server/wiring/environment.h"
 #include "server/wiring/livesettings.h"
 #include "server/wiring/options.h"
 
@@ -62,8 +62,8 @@ struct QuestionLink : Published<LinkOptions> {
 
 /// The whole service. Members are built in this order, so that each can use those above it.
 struct Services final : public ConfigurationReload {
-    /// Takes an open, migrated backend. `group`: the node is a member of a raft group.
-    Services(const Settings &configured, std::unique_ptr<Database> backend, Node self, Claims claims,
+    /// `backend` is open and migrated, and outlives it. `group`: the node is a member of a raft group.
+    Services(const Settings &configured, Database &backend, Environment outside, Node self, Claims claims,
              std::optional<RaftOptions> group);
     ~Services() override;
     /// Begins to watch and to serve.
@@ -78,23 +78,23 @@ struct Services final : public ConfigurationReload {
     const bool isShadow;
     const Admit admit = [this](AutoAction action, const InstanceKey &key) { return admits(action, key); };
     LiveSettings settings;
-    SystemClock machineClock;
-    SharedClock clock{machineClock};
-    std::unique_ptr<Database> database;
-    InstanceTable instances{*database};
-    DecisionTable decisions{*database};
-    RecoveryTable recoveries{*database};
+    const Environment environment;
+    SharedClock clock{environment.clock};
+    Database &database;
+    InstanceTable instances{database};
+    DecisionTable decisions{database};
+    RecoveryTable recoveries{database};
     PlanTable plans;
-    RequestTable requests{*database};
+    RequestTable requests{database};
     PlanClaims planClaims;
     const std::unique_ptr<RaftLeadership> raft; ///< null without raft
     BackendLease lease;
     Leadership &leadership;
-    AuditTable audit{*database};
-    NameTable names{*database};
-    TlsTable tlsTable{*database};
-    TopologyHistory topologyHistory{*database};
-    StoreDecisionLog decisionLog{*database};
+    AuditTable audit{database};
+    NameTable names{database};
+    TlsTable tlsTable{database};
+    TopologyHistory topologyHistory{database};
+    StoreDecisionLog decisionLog{database};
     EventBus events;
     Metrics metrics;
     RecoveryCount recoveryCount{metrics.counters};
@@ -144,7 +144,7 @@ struct Services final : public ConfigurationReload {
     Notifier notifier;
     WatchedFleet watched;
     StoreRecoveryHistory history;
-    Records records{*database, clock};
+    Records records{database, clock};
     ServerQuestions servers;
     HttpService http;
     AgentService agents;
@@ -155,6 +155,10 @@ struct Services final : public ConfigurationReload {
 
 private:
     Result<QStringList> applyReading(const ConfigurationReading &reading);
+    /// For single queries. With a timeout of zero, as long as an operation may take.
+    std::unique_ptr<Session> connect(const InstanceKey &key, int readTimeoutSeconds = 0) const;
+    /// For queries that a healthy server responds to at once.
+    std::unique_ptr<Session> quickLink(const InstanceKey &key) const;
     bool admits(AutoAction action, const InstanceKey &key) const;
     IsolationFence::Parts isolationParts();
     MasterPublisher::Parts publisherParts(const QString &nodeHost);

@@ -484,6 +484,8 @@ Answer show(const MemoryServer &server, const Neighbours &others, const QString 
             rows << ResultSet::Row{replica.host, QString::number(replica.port)};
         return done(ResultSet({u"Host"_s, u"Port"_s}, rows));
     }
+    if (statement == u"SHOW GRANTS")
+        return done(row({{u"Grants for baton@%"_s, u"GRANT ALL PRIVILEGES ON *.* TO `baton`@`%`"_s}}));
     if (statement == u"SHOW BINARY LOGS")
         return done(row({{u"Log_name"_s, u"binlog.000001"_s}}));
     if (statement == u"SHOW FULL PROCESSLIST")

@@ -265,10 +265,12 @@ int MemoryFleet::changes()
     return m_changes;
 }
 
-void MemoryFleet::observe(std::function<void(const MemoryServer &)> observer)
+void MemoryFleet::observe(const void *owner, std::function<void(const MemoryServer &)> observer)
 {
     const std::lock_guard lock(m_mutex);
-    m_observer = std::move(observer);
+    m_observers.removeIf([owner](const auto &one) { return one.first == owner; });
+    if (observer)
+        m_observers.emplace_back(owner, std::move(observer));
     flow();
 }
 
@@ -308,10 +310,10 @@ void MemoryFleet::flow()
     const auto isWritable = [](const auto &one) { return one.second.runs && !one.second.isOn(u"read_only"_s); };
     m_mostWriters =
         std::max(m_mostWriters.load(), int(std::count_if(m_servers.cbegin(), m_servers.cend(), isWritable)));
-    if (!m_observer)
-        return;
-    for (const auto &[key, server] : m_servers)
-        m_observer(server);
+    for (const auto &[owner, observer] : std::as_const(m_observers)) {
+        for (const auto &[key, server] : m_servers)
+            observer(server);
+    }
 }
 
 /// Replicas that lag go on as time passes.

@@ -51,8 +51,8 @@ public:
     void refuseChange(int number);
     /// How many of them there have been since.
     int changes();
-    /// Shows each server to the only observer, now and after every change. The fleet is locked meanwhile. Empty: to none any more.
-    void observe(std::function<void(const MemoryServer &)> observer);
+    /// Shows each server to the observer, now and after every change. The fleet is locked meanwhile. An empty one ends that for its `owner`.
+    void observe(const void *owner, std::function<void(const MemoryServer &)> observer);
     std::unique_ptr<Session> connect(const InstanceKey &key);
     /// What a server remembers of one connection.
     struct Connection {
@@ -84,7 +84,7 @@ private:
     std::map<std::pair<InstanceKey, QString>, Answer> m_answers; ///< to questions since the last change
     Mono m_due = Mono::max();                                    ///< then a replica applies more
     int m_statements = 0, m_interruptedAt = 0;
-    std::function<void(const MemoryServer &)> m_observer;
+    QList<std::pair<const void *, std::function<void(const MemoryServer &)>>> m_observers;
     Interruption m_interruption;
     QString m_refused, m_unanswered;
     bool m_happens = false;

@@ -43,12 +43,13 @@ MemoryRemains::MemoryRemains(const TempStore &original, FleetPtr known)
         throw std::runtime_error("the store cannot be copied");
 }
 
-MemoryGroup::Leader::Leader(MemoryGroup &group, TempStore &store, const Clock &clock,
+MemoryGroup::Leader::Leader(MemoryGroup &group, TempStore &store, const Clock &clock, Node self,
                             std::shared_ptr<const std::atomic<bool>> killed)
     : m_group(group)
     , m_store(store)
     , m_machine(store.db(), store.folder.path())
     , m_clock(clock)
+    , m_self(std::move(self))
     , m_killed(std::move(killed))
 {
     store.db().replicateBy(*this);
@@ -69,6 +70,26 @@ Outcome MemoryGroup::Leader::commit(const StoreCommand &command)
     }
     entries << entry;
     return surely(m_machine.apply(positionOf(entries.size()), entry));
+}
+
+LeaderState MemoryGroup::Leader::state() const
+{
+    LeaderState state;
+    state.isRaft = true;
+    if (!leads())
+        state.noQuorum = u"no other node responds"_s;
+    if (leads() && m_hasStoredLead) {
+        state.leadsUntil = m_clock.now() + 1h;
+        state.leader = m_self;
+    }
+    return state;
+}
+
+Status MemoryGroup::Leader::renew()
+{
+    m_hasStoredLead = commit(storeCommand(StoreOperation::Lead, m_self.host, m_self.token, m_clock.wall())).applied();
+    noticeChange(m_clock.now());
+    return Done{};
 }
 
 void MemoryGroup::Leader::loseQuorumAt(int entry, bool isStored)

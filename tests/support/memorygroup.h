@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
+#include "server/ha/leadership.h"
 #include "server/store/raft/replicatedstore.h"
 #include "tests/unit/store/tempstore.h"
 
@@ -24,15 +25,21 @@ class MemoryGroup
 {
 public:
     /// The log as one process sees it, which leads until it is killed or loses its quorum.
-    class Leader final : public ReplicatedLog
+    class Leader final : public ReplicatedLog, public Leadership
     {
     public:
-        Leader(MemoryGroup &group, TempStore &store, const Clock &clock,
+        Leader(MemoryGroup &group, TempStore &store, const Clock &clock, Node self,
                std::shared_ptr<const std::atomic<bool>> killed);
         Outcome commit(const StoreCommand &command) override;
         Outcome commitWhileLeading(const StoreCommand &command) override { return commit(command); }
         bool leads() const override { return !*m_killed && m_deposed.load() == kNever; }
         Wall now() const override { return m_clock.wall(); }
+
+        LeaderState state() const override;
+        Status renew() override;
+        void report(const NodeReport &) override {}
+        Status grab() override { return Done{}; }
+        Status reelect() override { return Done{}; }
 
         /// That entry, counted from now, is not confirmed, and no later one is taken; 0: none. `isStored`: the next leader has it.
         void loseQuorumAt(int entry, bool isStored);
@@ -46,6 +53,8 @@ public:
         TempStore &m_store;
         ReplicatedStore m_machine;
         const Clock &m_clock;
+        const Node m_self;
+        std::atomic<bool> m_hasStoredLead = false;
         const std::shared_ptr<const std::atomic<bool>> m_killed;
         std::atomic<Mono> m_deposed{kNever};
         int m_entriesLeft = 0; ///< under the group's mutex, as the next

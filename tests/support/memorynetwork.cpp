@@ -174,11 +174,11 @@ public:
         , m_killed(std::move(killed))
         , m_lost(std::move(lost))
     {
-        m_fleet.observe([this](const MemoryServer &server) { portOf(server.key)->follow(server); });
+        m_fleet.observe(this, [this](const MemoryServer &server) { portOf(server.key)->follow(server); });
     }
     ~MemoryNetwork() override
     {
-        m_fleet.observe({});
+        m_fleet.observe(this, {});
         for (const auto &[key, port] : m_ports)
             port->watch(0, {});
     }

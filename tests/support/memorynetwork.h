@@ -10,7 +10,7 @@
 namespace baton::test {
 
 /// Connections of a real Watch to servers in memory. A server that dies or restarts ends them. One that hangs keeps a question waiting until
-/// it goes on, the connection is broken, or its timeout is over. Once `killed` is set, nothing gets through. One for a fleet at a time.
+/// it goes on, the connection is broken, or its timeout is over. Once `killed` is set, nothing gets through.
 ProbeNetwork::Make memoryNetwork(MemoryFleet &fleet, std::shared_ptr<const std::atomic<bool>> killed);
 
 } // namespace baton::test

@@ -2,12 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memoryservice.h"
 
-#include "model/planning/changes/rejoining.h"
-#include "model/topology/lostservers.h"
-#include "server/store/raft/storecommands.h"
-#include "server/store/tables/keyvaluetable.h"
-#include "server/store/tables/nodetable.h"
-#include "tests/support/admitting.h"
+#include "tests/support/memorynetwork.h"
 
 #include <future>
 
@@ -26,7 +21,7 @@ Policy MemoryService::everywhere()
 
 namespace {
 
-constexpr Duration kRound = 1s; ///< of the service, when nothing happens
+constexpr Duration kRound = 1s;
 constexpr Duration kElection = 2s;
 
 /// A connection of a process. Once that is killed, nothing gets through. An answer takes a moment, and a server that hangs takes all the
@@ -34,9 +29,10 @@ constexpr Duration kElection = 2s;
 class ProcessSession final : public Session
 {
 public:
-    ProcessSession(std::unique_ptr<Session> session, Duration patience, std::shared_ptr<const std::atomic<bool>> killed)
+    ProcessSession(std::unique_ptr<Session> session, const LinkOptions &options, KilledFlag killed)
         : m_session(std::move(session))
-        , m_patience(patience)
+        , m_patience(std::chrono::seconds(options.connectTimeoutSeconds))
+        , m_readTimeout(std::chrono::seconds(options.readTimeoutSeconds))
         , m_killed(std::move(killed))
     {
     }
@@ -46,8 +42,10 @@ public:
         if (*m_killed)
             return Answer{{}, kGone};
         Answer answer = m_session->ask(statements);
-        if (answer.error && answer.error->code == ErrorCode::Timeout && VirtualTime::isPossible())
+        if (answer.error && answer.error->code == ErrorCode::Timeout)
             m_breaker->awaitBreak(m_patience);
+        else
+            m_patience = m_readTimeout;
         return answer;
     }
     Status execute(const QString &statement) override
@@ -64,7 +62,7 @@ public:
     bool isReachable(Duration patience) override
     {
         const bool is = !*m_killed && m_session->isReachable(patience);
-        if (!is && VirtualTime::isPossible())
+        if (!is)
             m_breaker->awaitBreak(250ms);
         return is;
     }
@@ -94,10 +92,28 @@ private:
     };
 
     const std::unique_ptr<Session> m_session;
-    const Duration m_patience;
+    Duration m_patience; ///< the connect timeout, until the server has responded
+    const Duration m_readTimeout;
     const std::shared_ptr<const std::atomic<bool>> m_killed;
     const std::shared_ptr<Breaker> m_breaker = std::make_shared<Breaker>();
 };
+
+Settings settingsWith(const Policy &policy)
+{
+    Settings settings;
+    settings.policy = policy;
+    return settings;
+}
+
+Node nextNode(MemoryWorld &world, const QString &host)
+{
+    Node node;
+    node.host = world.group ? host + QString::number(world.processes % 3) : host;
+    node.token = u"token%1"_s.arg(world.processes++);
+    node.mode = u"HttpMode"_s;
+    node.backend = u"the backend"_s;
+    return node;
+}
 
 } // namespace
 
@@ -112,120 +128,70 @@ MemoryWorld::MemoryWorld(const QStringList &names, Flavor flavor, quint32 seed)
 }
 
 MemoryService::MemoryService(MemoryWorld &world, const Policy &policy, const MemoryRemains *left)
-    : store(left ? left->store : QString())
+    : MemoryService(world, settingsWith(policy), left)
+{
+}
+
+MemoryService::MemoryService(MemoryWorld &world, const Settings &settings, const MemoryRemains *left,
+                             const QString &host)
+    : m_ownStore(world.sharedBackend ? nullptr : std::make_unique<TempStore>(left ? left->store : QString()))
+    , m_sharedConnection(world.sharedBackend ? world.sharedBackend->backend.connect() : nullptr)
+    , store(m_ownStore ? *m_ownStore : *world.sharedBackend)
+    , database(m_ownStore ? m_ownStore->db() : *m_sharedConnection)
     , clock(world.clock)
     , servers(world.servers)
-    , m_policy(policy)
-    , m_connect([killed = m_killed, &fleet = world.servers](const InstanceKey &key, const LinkOptions &options) {
-        return std::make_unique<ProcessSession>(fleet.connect(key), std::chrono::seconds(options.readTimeoutSeconds),
-                                                killed);
-    })
-    , m_self(world.group ? PlanOwner{u"node%1"_s.arg(world.processes % 3), u"token%1"_s.arg(world.processes++)}
-                         : PlanOwner{u"node"_s, u"token"_s})
-    , raft(world.group ? std::make_unique<MemoryGroup::Leader>(*world.group, store, clock, m_killed) : nullptr)
-    , watch(
-          clock, servers, world.hosts, [this] { return readMarks(); }, m_killed)
-    , recoverer({clock,
-                 watch.port(),
-                 pool,
-                 {},
-                 policy,
-                 hooks,
-                 plans,
-                 claims,
-                 recoveries,
-                 audit,
-                 decisions,
-                 events,
-                 m_self.host,
-                 m_self.token,
-                 m_connect})
-    , demotedMasters(clock, recoverer)
-    , dispatcher(clock, recoverer, demotedMasters)
-    , monitor(policy, {}, dispatcher, demotedMasters, events)
-    , changes({clock,
-               pool,
-               plans,
-               requests,
-               claims,
-               {store.db(), clock},
-               audit,
-               decisions,
-               events,
-               hooks,
-               m_self.host,
-               m_self.token,
-               [this] { return watch.fleet(); },
-               [this](const QList<InstanceKey> &keys) { watch.catchUp(keys); },
-               [this](const InstanceKey &key, bool is) { dispatcher.replaced(key, is); },
-               [this](const InstanceKey &key) { recoverer.noteAsMaster(key); },
-               m_connect},
-              {}, policy)
-    , rejoiner(
-          clock, [this] { return watch.fleet(); },
-          [this](const InstanceKey &former) {
-              return changes.carryOut({kRejoinCommand.toString(), former, {}, {}, kRejoinsByItself.toString()}).status;
-          },
-          [](const InstanceKey &) { return std::nullopt; })
-    , stragglers(clock, [this] { return watch.fleet(); },
-                 {[this](const QString &command, const InstanceKey &replica, const InstanceKey &master) {
-                      return changes.carryOut({command, replica, master, {}, kRejoinsByItself.toString()}).status;
-                  },
-                  [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); }})
-    , refusedReceivers(
-          clock, [this] { return watch.fleet(); },
-          [this](const InstanceKey &replica) {
-              return changes.carryOut({u"start-replica"_s, replica, {}, {}, kBatonItself.toString()}).status;
-          })
-    , semiSync(
-          clock, [this] { return watch.fleet(); },
-          {[this](const QString &server) {
-               return KeyValueTable(store.db())
-                   .value(kSemiSyncUnder.toString() + server)
-                   .valueOr(std::nullopt)
-                   .value_or(QString());
-           },
-           [this](const QString &server, const QString &text) -> Status {
-               const Outcome noted = decisions.submit(
-                   decision::putKeyValues(u"node"_s, clock.wall(), {{kSemiSyncUnder.toString() + server, text}}));
-               return noted.applied() ? Status(Done{}) : Status(Error{ErrorCode::Storage, noted.message, 0});
-           },
-           [this](const InstanceKey &master) { return plans.lastPromotionOf(master); },
-           [this](const InstanceKey &master) {
-               return changes.carryOut({u"enable-semi-sync-master"_s, master, {}, {}, kBatonItself.toString()}).status;
-           }},
-          policy)
+    , self(nextNode(world, host))
+    , raft(world.group ? std::make_unique<MemoryGroup::Leader>(*world.group, store, clock, self, m_killed) : nullptr)
+    , real(settings, database, environmentIn(world), self,
+           {.ownsBackend = m_ownStore && !raft, .pretends = settings.policy.noop}, std::nullopt)
 {
-    dispatcher.report(monitor);
-    watch.start(monitor, left ? left->fleet : nullptr);
-    rejoiner.switchOn(policy.rejoinOldMaster);
-    stragglers.switchOn(policy.rejoinOldMaster);
-    round();
+    const bool isFirst = real.instances.keys().valueOr({}).isEmpty() && !left;
+    // The next raft leader has probed the servers itself, while it followed.
+    const Status known = raft && left ? real.instances.saveAll(left->fleet->servers.values()) : Done{};
+    real.events.subscribe(events);
+    real.listens = false;
+    if (const Status started = known.ok() ? real.start() : known; !started.ok())
+        throw std::runtime_error(started.error().message.toStdString());
+    for (const QString &server : isFirst ? world.hosts : QStringList())
+        discover(server);
+    (void)real.store.awaitWritten(kRound);
     m_thread = std::thread([this] { run(); });
+}
+
+Environment MemoryService::environmentIn(MemoryWorld &world) const
+{
+    Environment environment{world.clock};
+    environment.connect = [killed = m_killed, &fleet = world.servers](const InstanceKey &key,
+                                                                      const LinkOptions &options) {
+        return std::make_unique<ProcessSession>(fleet.connect(key), options, killed);
+    };
+    environment.probeNetwork = memoryNetwork(world.servers, m_killed);
+    environment.lookUpName = [](const QString &host) -> Result<QString> { return host; };
+    environment.lookUpAddresses = [](const QString &host) -> Result<HostAddresses> {
+        return HostAddresses{host, {}, {}};
+    };
+    environment.election = raft.get();
+    if (world.equip)
+        world.equip(environment, m_killed);
+    return environment;
 }
 
 MemoryService::~MemoryService()
 {
     servers.interrupt(0, {});
-    m_ending = true;
+    m_ending.close();
     m_thread.join();
-    watch.stop();
-    clock.stride(50ms); // what still waits for something gives up soon
-    monitor.stop();
-    dispatcher.stop();
-    changes.stop();
-    rejoiner.stop();
-    stragglers.stop();
-    refusedReceivers.stop();
-    semiSync.stop();
-    pool.stop();
-    clock.stride(0ms);
+    m_thaw.close();
+    real.stop();
 }
 
 void MemoryService::kill()
 {
-    m_remains = std::make_unique<MemoryRemains>(store, watch.fleet());
+    if (m_ownStore)
+        m_remains = std::make_unique<MemoryRemains>(store, watch.fleet());
     *m_killed = true;
+    if (m_sharedConnection)
+        (void)database.write(u"pragma query_only = 1"_s);
 }
 
 void MemoryService::killAt(int statement)
@@ -236,84 +202,62 @@ void MemoryService::killAt(int statement)
     });
 }
 
+void MemoryService::loseBackend(Duration time)
+{
+    if (!database.write(u"pragma query_only = 1"_s).ok())
+        throw std::runtime_error("the backend stays writable");
+    m_backendReturns = clock.now() + time;
+}
+
 void MemoryService::loseBackendAt(int statement, bool isTakenOver)
 {
-    m_isTakenOver = isTakenOver;
-    servers.interrupt(statement, [this](const MemoryServer &) -> std::optional<Error> {
-        if (!store.db().write(u"pragma query_only = 1"_s).ok())
-            throw std::runtime_error("the backend stays writable");
-        m_backendReturns = clock.now() + PlanLog::kSilence;
+    servers.interrupt(statement, [this, isTakenOver](const MemoryServer &) -> std::optional<Error> {
+        m_isTakenOver = isTakenOver;
+        loseBackend(PlanLog::kSilence);
         return std::nullopt;
     });
 }
 
+/// In place of the timer of the main thread.
 void MemoryService::run()
 {
-    auto before = std::chrono::steady_clock::now();
-    while (!m_ending && !isKilled()) {
-        round();
+    while (!m_ending.closed() && !isKilled()) {
+        m_ending.take(std::chrono::steady_clock::now() + kRound);
         if (clock.now() >= m_backendReturns.load()) {
             if (m_isTakenOver)
                 kill();
-            (void)store.db().write(u"pragma query_only = 0"_s);
+            if (m_ownStore || !isKilled())
+                (void)database.write(u"pragma query_only = 0"_s);
             m_backendReturns = Mono::max();
         }
         if (raft && !isKilled() && raft->deposed() != kNever && clock.now() - raft->deposed() > kElection)
             kill();
-        if (VirtualTime::isPossible()) {
-            events.awaitNext(kRound);
-            VirtualTime::pass(20ms); // more may happen at once
-        } else {
-            // While a plan is under way, its threads get the time of this machine that they need. What they wait for comes no later than by
-            // this machine's clock, by which their patience ends.
-            const auto open = plans.unfinished();
-            const auto now = std::chrono::steady_clock::now();
-            const auto passed = std::chrono::ceil<Duration>(now - std::exchange(before, now));
-            clock.pass(open.ok() && open->isEmpty() ? 100ms : std::max<Duration>(5ms, passed));
-            events.awaitNext(1ms);
-        }
+        if (!isKilled())
+            real.backendSync.tick();
     }
-    if ((raft || m_isTakenOver)
-        && isKilled()) // a change would wait for the next leader to end its plan, in a store that no longer follows the log
+    if (isKilled()) // a change would wait for the next leader to end its plan, in a store that no other process writes
         changes.stop();
 }
 
-FleetMarks MemoryService::readMarks()
+void MemoryService::discover(const QString &server)
 {
-    const StandingDecisions all = marks.readAll(clock.wall()).valueOr({});
-    return {all.marks, all.clusterAlias, all.clusterDomain, all.aliasOverride, all.virtualNames, all.formerNames};
+    const auto probed = std::make_shared<Mailbox<Done>>();
+    watch.discover({server, 3306}, [probed](const Result<ServerPtr> &) { probed->close(); });
+    probed->take();
 }
 
-bool MemoryService::renewLead()
+void MemoryService::probeAll()
 {
-    if (!raft)
-        return NodeTable(store.db()).attemptElection(m_self.host, m_self.token, clock.wall()).valueOr(false);
-    if (clock.now() >= m_nextLead) {
-        m_nextLead = clock.now() + kRound;
-        (void)raft->commit(storeCommand(StoreOperation::Lead, m_self.host, m_self.token, clock.wall()));
-    }
-    return raft->leads();
+    watch.awaitSeen(watch.fleet()->servers.keys(), clock.now());
+    (void)real.backendSync.catchUp({});
 }
 
-void MemoryService::round()
+void MemoryService::freezeWatch(bool freezes)
 {
-    Standing standing;
-    standing.isLeader = renewLead();
-    standing.backendAvailable = !isBackendAway();
-    standing.leaderUntil = clock.now() + 1h;
-    monitor.setStanding(standing);
-    watch.tick();
-    dispatcher.tick();
-    if ((raft && !standing.isLeader) || isBackendAway())
-        return;
-    dispatcher.resume(plans.unfinished().valueOr({}));
-    rejoiner.tick(admitAll);
-    stragglers.tick(admitAll);
-    refusedReceivers.tick(admitAll);
-    semiSync.tick(admitAll);
-    // As BackendSync::followLost() does.
-    for (const InstanceKey &key : foundAgain(*watch.fleet(), m_policy, clock.now(), clock.wall()))
-        (void)decisions.submit(decision::endDowntime(u"node"_s, clock.wall(), key, kLostInRecovery.toString()));
+    if (freezes)
+        watch.settle([this] { m_thaw.take(); });
+    else
+        m_thaw.post({});
 }
 
 bool MemoryService::until(const std::function<bool()> &holds)
@@ -323,7 +267,7 @@ bool MemoryService::until(const std::function<bool()> &holds)
     while (!holds()) {
         if (clock.now() - begun > kLongest)
             return false;
-        events.awaitNext(VirtualTime::isPossible() ? kRound : 1ms);
+        events.awaitNext(kRound);
     }
     return true;
 }
@@ -378,9 +322,8 @@ QString MemoryService::recover(const QString &failed)
 
 void MemoryService::rule(const QString &server, PromotionRule rule)
 {
-    if (!decisions.submit(decision::registerCandidate(u"node"_s, clock.wall(), {server, 3306}, rule)).applied())
+    if (!real.marking.registerCandidate(u"dba"_s, {server, 3306}, rule).ok())
         throw std::runtime_error("the rule is not recorded");
-    watch.catchUp({});
 }
 
 } // namespace baton::test

@@ -2,21 +2,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/background/repair/recoverydispatcher.h"
-#include "server/background/repair/refusedreceivers.h"
-#include "server/background/repair/rejoiner.h"
-#include "server/background/repair/semisynckeeper.h"
-#include "server/background/repair/stragglers.h"
-#include "server/store/decisions/decisions.h"
-#include "server/usecases/changing.h"
+#include "server/wiring/services.h"
 #include "tests/support/bothflavors.h"
 #include "tests/support/eventlog.h"
 #include "tests/support/handclock.h"
+#include "tests/support/memoryfleet.h"
 #include "tests/support/memorygroup.h"
-#include "tests/support/servicewatch.h"
 #include "tests/support/virtualtime.h"
 
 namespace baton::test {
+
+/// Set when a process is killed. Nothing that it does from then on may reach the world.
+using KilledFlag = std::shared_ptr<const std::atomic<bool>>;
 
 /// Servers in memory, and the time that they and Baton live in. The first host is the master; the others replicate from it.
 struct MemoryWorld {
@@ -25,16 +22,22 @@ struct MemoryWorld {
     VirtualTime time; ///< moves the clock
     MemoryFleet servers;
     const QStringList hosts;
-    std::optional<MemoryGroup> group; ///< with raft; set before the first service is made
-    int processes = 0;                ///< services that have led that group
+    std::optional<MemoryGroup> group;       ///< with raft; set before the first service is made
+    std::optional<TempStore> sharedBackend; ///< for nodes that share one; likewise
+    int processes = 0;                      ///< services that were made
+    /// Gives each new service its hooks, proxies and webhooks. Without it, there are none.
+    std::function<void(Environment &, const KilledFlag &)> equip;
 };
 
-/// The parts of a service that see and act, on a real store. The node leads; one that has lost its raft quorum ends a little later. A thread of its own does the part of BackendSync.
+/// The real Services on servers in memory and an SQLite backend, without the HTTP listener. With raft the node leads, and it ends a little
+/// after it has lost its quorum.
 class MemoryService
 {
 public:
     explicit MemoryService(MemoryWorld &world, const Policy &policy = everywhere(),
                            const MemoryRemains *left = nullptr);
+    MemoryService(MemoryWorld &world, const Settings &settings, const MemoryRemains *left = nullptr,
+                  const QString &host = QStringLiteral("node"));
     ~MemoryService();
     MemoryService(const MemoryService &) = delete;
     MemoryService &operator=(const MemoryService &) = delete;
@@ -55,6 +58,8 @@ public:
     void killAt(int statement);
     /// From that statement on, the backend accepts no writes for some seconds. `isTakenOver`: then the process is killed, too.
     void loseBackendAt(int statement, bool isTakenOver);
+    /// The same from now on, for this long.
+    void loseBackend(Duration time);
     bool isBackendAway() const { return m_backendReturns.load() != Mono::max(); }
     bool isKilled() const { return *m_killed; }
     /// Of a killed one; to be taken before its end.
@@ -64,55 +69,48 @@ public:
     /// Recovers from a master's death by hand: what is wrong, or nothing.
     QString recover(const QString &failed);
     void rule(const QString &server, PromotionRule rule);
+    /// Returns when the server has been probed.
+    void discover(const QString &server);
+    /// Returns when the fleet shows new responses of all servers, and the marks.
+    void probeAll();
+    /// A frozen watch sees nothing after its present round.
+    void freezeWatch(bool freezes);
     /// The picture of the fleet, the findings and the recoveries.
     QString described();
     /// The recoveries so far, newest first.
     QList<Recovery> recorded() { return recoveries.list({}).valueOr({}); }
 
-    TempStore store;
-    HandClock &clock;
-    MemoryFleet &servers;
-
 private:
     void run();
-    void round();
-    bool renewLead();
-    FleetMarks readMarks();
+    Environment environmentIn(MemoryWorld &world) const;
 
     const std::shared_ptr<std::atomic<bool>> m_killed = std::make_shared<std::atomic<bool>>(false);
+    const std::unique_ptr<TempStore> m_ownStore; ///< either this or the next
+    const std::unique_ptr<Database> m_sharedConnection;
     std::unique_ptr<MemoryRemains> m_remains;
-    const Policy m_policy;
-    const ServerJobs::Connect m_connect;
-    const PlanOwner m_self;
-    Mono m_nextLead = kNever;
     std::atomic<Mono> m_backendReturns = Mono::max();
     std::atomic<bool> m_isTakenOver = false;
+    Mailbox<Done> m_thaw;
 
 public:
+    TempStore &store;
+    Database &database; ///< this node's connection to the store
+    HandClock &clock;
+    MemoryFleet &servers;
+    const Node self;
     const std::unique_ptr<MemoryGroup::Leader> raft; ///< null without raft
-    WorkerPool pool{16};
-    PlanTable plans{store.db(), m_self};
-    RequestTable requests{store.db()};
-    PlanClaims claims;
-    RecoveryTable recoveries{store.db()};
-    DecisionTable marks{store.db()};
-    AuditTable audit{store.db()};
-    StoreDecisionLog decisions{store.db()};
     EventLog events;
-    HookRunner hooks{HookSettings{}};
-    ServiceWatch watch;
-    Recoverer recoverer;
-    DemotedMasters demotedMasters;
-    RecoveryDispatcher dispatcher;
-    FailureMonitor monitor;
-    TopologyChanges changes;
-    Rejoiner rejoiner;
-    Stragglers stragglers;
-    RefusedReceivers refusedReceivers;
-    SemiSyncKeeper semiSync;
+    Services real;
+    PlanTable &plans = real.plans;
+    RecoveryTable &recoveries = real.recoveries;
+    Watch &watch = real.watch;
+    Recoverer &recoverer = real.recoverer;
+    RecoveryDispatcher &dispatcher = real.dispatcher;
+    FailureMonitor &monitor = real.monitor;
+    TopologyChanges &changes = real.changes;
 
 private:
-    std::atomic<bool> m_ending = false;
+    Mailbox<Done> m_ending;
     std::thread m_thread; ///< last: it uses everything above
 };
 
@@ -120,7 +118,7 @@ private:
 /// and memory on either, so there it runs on MySQL alone.
 inline void addFlavorsOfService()
 {
-    if (VirtualTime::isPossible())
+    if (!kIsSanitized)
         return addFlavors();
     QTest::addColumn<int>("flavor");
     QTest::newRow("MySQL") << int(Flavor::MySQL);
@@ -130,7 +128,7 @@ inline void addFlavorsOfService()
 inline int everyNth()
 {
     const int wanted = qEnvironmentVariableIntValue("BATON_EVERY_NTH");
-    return wanted > 0 ? wanted : VirtualTime::isPossible() ? 40 : 400;
+    return wanted > 0 ? wanted : kIsSanitized ? 400 : 40;
 }
 
 } // namespace baton::test

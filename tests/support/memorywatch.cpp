@@ -28,18 +28,6 @@ MemoryWatch::MemoryWatch(const Clock &clock, MemoryFleet &servers, const QString
     }
 }
 
-void MemoryWatch::remember(const FleetSnapshot &before)
-{
-    const std::lock_guard lock(m_mutex);
-    m_voidBefore = m_clock.now();
-    for (const ServerPtr &known : before.servers) {
-        Server server = *known;
-        server.observation = {};
-        server.everSeen = true;
-        m_state.put(std::move(server));
-    }
-}
-
 ProbeMemory MemoryWatch::recall(const InstanceKey &key) const
 {
     const std::lock_guard lock(m_mutex);
@@ -78,12 +66,7 @@ void MemoryWatch::round()
 /// Under m_mutex.
 void MemoryWatch::publish()
 {
-    const FleetState::Commit commit = m_state.commit();
-    m_fleet.set(commit.fleet);
-    for (FleetListener *listener : std::as_const(m_listeners)) {
-        listener->fleetChanged(commit.fleet, commit.changedClusters, commit.news, voidBefore(), m_clock.now());
-        listener->tick(commit.fleet, voidBefore(), m_clock.now());
-    }
+    m_fleet.set(m_state.commit().fleet);
 }
 
 void MemoryWatch::change(const InstanceKey &key, const std::function<Server(const Server &)> &how)

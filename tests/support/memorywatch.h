@@ -17,10 +17,6 @@ class MemoryWatch final : public FleetWatch
 {
 public:
     MemoryWatch(const Clock &clock, MemoryFleet &servers, const QStringList &hosts);
-    /// What a former process knew of the servers, as the store has it. It is no evidence.
-    void remember(const FleetSnapshot &before);
-    /// Before the first round(). Not owned; told on the thread of the round.
-    void addListener(FleetListener &listener) { m_listeners << &listener; }
     /// What the store says of the servers; read at the beginning of each round.
     void readMarks(std::function<FleetMarks()> marks) { m_marks = std::move(marks); }
     void round();
@@ -54,7 +50,6 @@ private:
     void publish();
 
     const Clock &m_clock;
-    QList<FleetListener *> m_listeners;
     std::function<FleetMarks()> m_marks = [] { return FleetMarks(); };
     Published<FleetSnapshot> m_fleet;
     std::atomic<bool> m_stands = false;

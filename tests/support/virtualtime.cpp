@@ -2,16 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/virtualtime.h"
 
-#ifdef BATON_IS_SANITIZED
+#ifdef BATON_FINDS_RACES
 
 namespace baton::test {
 
 VirtualTime::VirtualTime(quint32 /*seed*/, std::function<void(Duration)> /*passed*/) {}
 VirtualTime::~VirtualTime() = default;
-bool VirtualTime::isPossible()
-{
-    return false;
-}
 void VirtualTime::pass(Duration /*time*/) {}
 
 } // namespace baton::test
@@ -54,7 +50,11 @@ public:
     {
         void *found = m_found.load(std::memory_order_relaxed);
         if (found == nullptr) {
-            found = dlsym(RTLD_NEXT, m_name);
+            // AddressSanitizer has to see each new thread, through its own version of the function.
+            std::array<char, 64> intercepted{};
+            std::snprintf(intercepted.data(), intercepted.size(), "__interceptor_%s", m_name);
+            found = baton::test::kIsSanitized ? dlsym(RTLD_DEFAULT, intercepted.data()) : nullptr;
+            found = found != nullptr ? found : dlsym(RTLD_NEXT, m_name);
             m_found.store(found, std::memory_order_relaxed);
         }
         return reinterpret_cast<Function *>(found)(arguments...);
@@ -436,11 +436,6 @@ VirtualTime::~VirtualTime()
     delete std::exchange(self, nullptr);
     scheduler.reset();
     sched_setaffinity(0, sizeof(processors), &processors);
-}
-
-bool VirtualTime::isPossible()
-{
-    return true;
 }
 
 void VirtualTime::pass(Duration time)

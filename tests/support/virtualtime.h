@@ -6,21 +6,32 @@
 
 #include <functional>
 
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
-#define BATON_IS_SANITIZED 1
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer) || __has_feature(thread_sanitizer)
-#define BATON_IS_SANITIZED 1
+#ifdef __has_feature
+#define BATON_HAS_FEATURE(feature) __has_feature(feature)
+#else
+#define BATON_HAS_FEATURE(feature) 0
 #endif
+#if defined(__SANITIZE_THREAD__) || BATON_HAS_FEATURE(thread_sanitizer)
+#define BATON_FINDS_RACES 1
+#endif
+#if defined(BATON_FINDS_RACES) || defined(__SANITIZE_ADDRESS__) || BATON_HAS_FEATURE(address_sanitizer)
+#define BATON_IS_SANITIZED 1
 #endif
 
 namespace baton::test {
+
+#ifdef BATON_IS_SANITIZED
+constexpr bool kIsSanitized = true;
+#else
+constexpr bool kIsSanitized = false;
+#endif
 
 /// Time that passes only while everything waits. As long as such an object lives, its thread and those that are started meanwhile run one
 /// at a time; where several could go on, the seed decides. When all of them wait, the clocks of the process jump to the next moment that one
 /// waits for. So a wait of ten seconds costs nothing, and a seed leads to the same run each time.
 ///
-/// It takes the place of the C library's functions that wait or tell the time, as sanitizers do: it is not possible with them.
+/// It takes the place of the C library's functions that wait or tell the time. Under ThreadSanitizer it does nothing: threads that take
+/// turns have no races to find.
 class VirtualTime
 {
 public:
@@ -31,8 +42,7 @@ public:
     VirtualTime(const VirtualTime &) = delete;
     VirtualTime &operator=(const VirtualTime &) = delete;
 
-    static bool isPossible();
-    /// Lets the calling thread wait that long. Does nothing where virtual time is not possible.
+    /// Lets the calling thread wait that long. Does nothing outside of virtual time.
     static void pass(Duration time);
 };
 

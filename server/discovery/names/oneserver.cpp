@@ -8,15 +8,17 @@
 
 namespace baton {
 
-Result<bool> isOneServer(const InstanceKey &one, const InstanceKey &other, const LinkOptions &options)
+Result<bool> isOneServer(const InstanceKey &one, const InstanceKey &other,
+                         const std::function<std::unique_ptr<Session>(const InstanceKey &)> &connect)
 {
     const QString lock = sqlQuoted(QStringLiteral("baton-") + QUuid::createUuid().toString(QUuid::WithoutBraces));
-    Link holding(one, options), looking(other, options); // the lock ends with its connection
+    const std::unique_ptr<Session> holding = connect(one),
+                                   looking = connect(other); // the lock ends with its connection
     const Answer held =
-        holding.ask(QStringLiteral("SELECT GET_LOCK(%1, 0) AS held, CONNECTION_ID() AS holder").arg(lock));
+        holding->ask(QStringLiteral("SELECT GET_LOCK(%1, 0) AS held, CONNECTION_ID() AS holder").arg(lock));
     if (held.error)
         return *held.error;
-    const Answer seen = looking.ask(QStringLiteral("SELECT IS_USED_LOCK(%1) AS holder").arg(lock));
+    const Answer seen = looking->ask(QStringLiteral("SELECT IS_USED_LOCK(%1) AS holder").arg(lock));
     if (seen.error)
         return *seen.error;
     if (held.sets.isEmpty() || seen.sets.isEmpty() || !held.sets.first().flag(u"held"))

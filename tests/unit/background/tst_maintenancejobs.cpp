@@ -383,7 +383,7 @@ private Q_SLOTS:
         MemoryGroup group;
         Maintained node;
         const auto isFollower = std::make_shared<std::atomic<bool>>(false);
-        MemoryGroup::Leader log(group, node.store, node.clock, isFollower);
+        MemoryGroup::Leader log(group, node.store, node.clock, {}, isFollower);
         const InstanceKey was = keyOf(QStringLiteral("was"));
         const QString word = QStringLiteral("dba"),
                       tagged = QStringLiteral("select hostname from database_instance_tags");

@@ -210,7 +210,8 @@ private Q_SLOTS:
         const ScriptedServer other({kAnswersAll}, [&](const QByteArray &) {
             return ScriptedServer::Row{{"holder", holder}};
         });
-        const Result<bool> same = isOneServer(one.key(), other.key(), waitingLong());
+        const Result<bool> same = isOneServer(
+            one.key(), other.key(), [](const InstanceKey &key) { return std::make_unique<Link>(key, waitingLong()); });
         const QString text = !same.ok() ? same.error().message : *same ? u"same"_s : u"different"_s;
         QVERIFY2(text.endsWith(found), qPrintable(text));
     }

@@ -8,4 +8,4 @@ baton_add_test(unit/plans
     tst_planrunnerafterwards.cpp
     tst_planrunnerowner.cpp
     tst_plansinmemory.cpp
-  LINK baton_recovery baton_memoryfleet)
+  LINK baton_ha baton_recovery baton_memoryfleet)

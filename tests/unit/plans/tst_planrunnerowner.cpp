@@ -125,7 +125,7 @@ private Q_SLOTS:
             MemoryGroup group;
             Officer officer([&servers](const InstanceKey &key, const LinkOptions &) { return servers.connect(key); });
             const auto hasLostLead = std::make_shared<std::atomic<bool>>(false);
-            MemoryGroup::Leader log(group, officer.store, officer.clock, hasLostLead);
+            MemoryGroup::Leader log(group, officer.store, officer.clock, {}, hasLostLead);
             Step reset = step(1, StepKind::ResetReplication);
             reset.target = key("b");
             reset.budget = 60s;
@@ -148,7 +148,7 @@ private Q_SLOTS:
         servers.add(QStringLiteral("b"), QStringLiteral("a"));
         Officer officer([&servers](const InstanceKey &key, const LinkOptions &) { return servers.connect(key); });
         MemoryGroup group;
-        MemoryGroup::Leader leader(group, officer.store, officer.clock, std::make_shared<std::atomic<bool>>(false));
+        MemoryGroup::Leader leader(group, officer.store, officer.clock, {}, std::make_shared<std::atomic<bool>>(false));
         struct NoRenewals final : ReplicatedLog {
             explicit NoRenewals(ReplicatedLog &whole) : log(whole) {}
             Outcome commit(const StoreCommand &command) override

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_test(unit/service
   SOURCES
-    ${PROJECT_SOURCE_DIR}/tests/support/memoryservice.cpp ${PROJECT_SOURCE_DIR}/tests/support/memorywatch.cpp
-    ${PROJECT_SOURCE_DIR}/tests/support/memorynetwork.cpp ${PROJECT_SOURCE_DIR}/tests/support/servicewatch.cpp
+    ${PROJECT_SOURCE_DIR}/tests/support/memoryservice.cpp
+    ${PROJECT_SOURCE_DIR}/tests/support/memorynetwork.cpp
     ${PROJECT_SOURCE_DIR}/tests/support/memorygroup.cpp
     memorylife.cpp memoryquestions.cpp tst_aftermath.cpp tst_failoversinmemory.cpp tst_livesinmemory.cpp tst_recoverydispatcher.cpp
     tst_singlemaster.cpp tst_switchhooks.cpp tst_takeoversinmemory.cpp tst_watchinmemory.cpp

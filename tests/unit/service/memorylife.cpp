@@ -110,11 +110,8 @@ MemoryLife::MemoryLife(Flavor flavor, quint32 seed, bool isRaft)
             server.lag = kLags[size_t(m_random.bounded(int(kLags.size())))];
         });
     m_service = std::make_unique<MemoryService>(m_world, m_policy);
-    const Decision named =
-        decision::setClusterAliasOverride(u"node"_s, m_world.clock.wall(), u"a:3306"_s, kAlias.toString());
-    if (!m_service->decisions.submit(named).applied())
+    if (!m_service->real.marking.setClusterAlias(u"dba"_s, u"a:3306"_s, kAlias.toString()).ok())
         throw std::runtime_error("the alias is not recorded");
-    m_service->watch.catchUp({});
     write();
 }
 
@@ -201,14 +198,10 @@ QString MemoryLife::live(const QString &act)
             continue;
         }
         const Duration then = std::chrono::milliseconds(words.takeFirst().toInt());
-        const auto later = [this, then, words, &said] {
+        others.emplace_back([this, then, words, &said] {
             VirtualTime::pass(then);
             said << carryOut(words);
-        };
-        if (VirtualTime::isPossible())
-            others.emplace_back(later);
-        else
-            later(); // two threads would really run at once
+        });
     }
     said << carryOut(parts.first().split(u' '));
     for (std::thread &other : others)
@@ -289,7 +282,7 @@ QString MemoryLife::copy(const QString &server, const QString &)
     });
     for (int answers = 0; answers < 3; ++answers) { // copying takes a while; what it had before is forgotten
         m_world.clock.pass(10s);
-        m_service->watch.round();
+        m_service->probeAll();
     }
     const QString said = change(u"rejoin"_s, server, seen.master);
     if (!said.isEmpty()) // a later `start` tries again

@@ -344,8 +344,7 @@ private Q_SLOTS:
         QVERIFY(service.recoveries.acknowledge(all, u"dba"_s, u"seen"_s, service.clock.wall()).ok());
         const Mono acknowledged = service.clock.now();
         QVERIFY(service.until([&] { return service.recorded().size() == 2; }));
-        if (VirtualTime::isPossible())
-            QVERIFY(service.clock.now() - acknowledged < 5s);
+        QVERIFY(service.clock.now() - acknowledged < 5s);
         QVERIFY(service.until([&] { return service.isQuiet(); }));
         QVERIFY(service.clock.now() - acknowledged < 1min);
     }
@@ -365,7 +364,7 @@ private Q_SLOTS:
     void withoutAWatchNoMasterIsReplaced_data()
     {
         QTest::addColumn<int>("steps"); // that have begun or ended until then
-        for (int steps = 1; steps <= 12; steps += VirtualTime::isPossible() ? 1 : 5)
+        for (int steps = 1; steps <= 12; steps += kIsSanitized ? 5 : 1)
             QTest::addRow("%d", steps) << steps;
     }
     void withoutAWatchNoMasterIsReplaced()
@@ -377,14 +376,14 @@ private Q_SLOTS:
         service.events.onEvent = [&](const Event &event) {
             if (!std::holds_alternative<event::RecoveryStep>(event) || --left != 0)
                 return;
-            service.watch.stand(true);
+            service.freezeWatch(true);
             service.clock.pass(1ms); // its last round lies in the past now
             service.servers.start(u"a"_s);
         };
         service.servers.kill(u"a"_s);
         QVERIFY(service.until([&] { return service.recorded().value(0, {}).end != Wall{}; }));
         QCOMPARE(service.servers.picture().count(u'*'), 1);
-        service.watch.stand(false);
+        service.freezeWatch(false);
         QCOMPARE(service.becomes(u"a* b<a c<a"_s), u"a* b<a c<a"_s);
     }
 

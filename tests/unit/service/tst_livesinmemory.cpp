@@ -23,7 +23,7 @@ private Q_SLOTS:
         const int nodes = qEnvironmentVariableIntValue("BATON_LIFE_NODES");
         const int first = std::max(1, qEnvironmentVariableIntValue("BATON_LIFE_SEED"));
         const int wanted = qEnvironmentVariableIntValue("BATON_LIVES");
-        const int lives = wanted > 0 ? wanted : VirtualTime::isPossible() ? 6 : 2;
+        const int lives = wanted > 0 ? wanted : kIsSanitized ? 2 : 6;
         for (int seed = first; seed < first + lives; ++seed) {
             if (nodes != 3)
                 QTest::addRow("seed %d", seed) << seed << 1;
@@ -37,10 +37,7 @@ private Q_SLOTS:
         QFETCH(int, nodes);
         const QStringList given = qEnvironmentVariable("BATON_LIFE").split(u"; "_s, Qt::SkipEmptyParts);
         const int wanted = qEnvironmentVariableIntValue("BATON_ACTS");
-        const qsizetype acts = !given.isEmpty() ? given.size()
-            : wanted > 0                        ? wanted
-            : VirtualTime::isPossible()         ? 30
-                                                : 8;
+        const qsizetype acts = !given.isEmpty() ? given.size() : wanted > 0 ? wanted : kIsSanitized ? 8 : 30;
         if (!given.isEmpty())
             setLogLevel(LogLevel::Info);
         live(quint32(seed), nodes, acts, given);

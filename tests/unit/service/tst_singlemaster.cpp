@@ -244,8 +244,6 @@ private Q_SLOTS:
 
     void aStalledMasterIsNotReplacedUntilItsTimeIsOver()
     {
-        if (!VirtualTime::isPossible())
-            QSKIP("needs virtual time");
         MemoryWorld world(threeHosts(), flavorOfRun());
         MemoryService service(world);
         world.servers.with(u"a"_s, [](MemoryServer &a) { a.hangs = true; });
@@ -285,7 +283,7 @@ private Q_SLOTS:
     {
         MemoryWorld world(threeHosts(), flavorOfRun());
         MemoryService service(world);
-        service.rejoiner.switchOn(false);
+        service.real.rejoiner.switchOn(false);
         world.servers.write(u"a"_s);
         world.servers.kill(u"a"_s);
         QCOMPARE(service.becomesQuiet(), u"b* c<b"_s);

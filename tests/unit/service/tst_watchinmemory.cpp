@@ -64,7 +64,7 @@ private Q_SLOTS:
             MemoryService service(world, Policy());
             VirtualTime::pass(1100ms);
             world.servers.with(host, [](MemoryServer &server) { server.hangs = true; });
-            service.watch.port().probeSoon({{host, 3306}});
+            service.watch.probeSoon({{host, 3306}});
             QVERIFY(seenAfter(deadline - 5ms, service, host).contact == Contact::Answered);
             QVERIFY(seenAfter(10ms, service, host).contact == Contact::Hanging);
             world.servers.with(host, [](MemoryServer &server) { server.hangs = false; });
@@ -79,7 +79,7 @@ private Q_SLOTS:
         VirtualTime::pass(1s);
         world.servers.with(u"b"_s, [](MemoryServer &b) { b.stopReplication(true, true); });
         const Mono asked = world.clock.now();
-        service.watch.port().awaitSeen({{u"b"_s, 3306}}, asked);
+        service.watch.awaitSeen({{u"b"_s, 3306}}, asked);
         QVERIFY(seenAfter(0s, service, u"b"_s).lastComplete >= asked);
         QVERIFY(world.clock.now() - asked < 1ms);
     }
@@ -91,7 +91,7 @@ private Q_SLOTS:
         MemoryService service(world);
         VirtualTime::pass(1500ms);
         const Mono asked = world.clock.now();
-        service.watch.port().awaitSeen({{u"b"_s, 3306}}, asked);
+        service.watch.awaitSeen({{u"b"_s, 3306}}, asked);
         QVERIFY(seenAfter(0s, service, u"b"_s).lastComplete >= asked);
         QVERIFY(world.clock.now() - asked < 1ms);
     }
@@ -104,7 +104,5 @@ private Q_SLOTS:
     }
 };
 
-#ifndef BATON_IS_SANITIZED // a sanitizer rules out virtual time, without which the real watch is not used
 BATON_TEST(TstWatchInMemory)
-#endif
 #include "tst_watchinmemory.moc"
