@@ -9,7 +9,7 @@
 lanes_quick="lint unit contract compat qml packages"
 lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install image"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install image"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -243,6 +243,11 @@ lane_year() {
     python_lane year --raft --seed 40 --shorten 0 --replay 'kill-with-master; wipe 1; hang-leader; return; yield 1; blackout'
   fi
   passed=$((passed + before)) skipped=$((skipped + left_out))
+}
+
+lane_simulation() {
+  counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m year.inmemory --seed 1 --acts 100000 \
+    --tests "$(bin_of dev)/tst_unit_service"
 }
 
 # sanitized PRESET COMMAND...: with what the sanitizers of that preset are told, for it and whatever it starts.

@@ -4,6 +4,7 @@
 
 #include "server/store/raft/storecommands.h"
 #include "server/store/raft/storeimage.h"
+#include "server/store/tables/instancetable.h"
 
 namespace baton::test {
 
@@ -62,7 +63,8 @@ Outcome MemoryGroup::Leader::commit(const StoreCommand &command)
         return {Outcome::State::Unknown, u"no raft quorum"_s, {}, false};
     QByteArrayList &entries = m_group.m_entries;
     const QByteArray entry = entryOf(command, now());
-    if (command.operation != StoreOperation::Lead && m_entriesLeft > 0 && --m_entriesLeft == 0) {
+    if (command.operation != StoreOperation::Lead && command.operation != StoreOperation::ListServers
+        && m_entriesLeft > 0 && --m_entriesLeft == 0) {
         m_deposed = m_clock.now();
         if (m_isLastStored)
             entries << entry;
@@ -88,6 +90,12 @@ LeaderState MemoryGroup::Leader::state() const
 Status MemoryGroup::Leader::renew()
 {
     m_hasStoredLead = commit(storeCommand(StoreOperation::Lead, m_self.host, m_self.token, m_clock.wall())).applied();
+    const QList<InstanceKey> keys = surely(InstanceTable(m_store.db()).keys());
+    const QSet<InstanceKey> known(keys.cbegin(), keys.cend());
+    if (known != m_listed
+        && commit(storeCommand(StoreOperation::ListServers, (known - m_listed).values(), (m_listed - known).values()))
+               .applied())
+        m_listed = known;
     noticeChange(m_clock.now());
     return Done{};
 }

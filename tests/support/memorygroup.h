@@ -55,6 +55,7 @@ public:
         const Clock &m_clock;
         const Node m_self;
         std::atomic<bool> m_hasStoredLead = false;
+        QSet<InstanceKey> m_listed; ///< used by renew() alone
         const std::shared_ptr<const std::atomic<bool>> m_killed;
         std::atomic<Mono> m_deposed{kNever};
         int m_entriesLeft = 0; ///< under the group's mutex, as the next

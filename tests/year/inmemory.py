@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`python3 -m year.inmemory [--seed N] [--acts N] [--raft] --tests BINARY`: random lives of fleets whose servers are in memory.
+"""`python3 -m year.inmemory [--seed N] [--acts N] [--nodes N] --tests BINARY`: random lives of fleets whose servers are in memory.
 
 Each seed is a fleet and a life of 50 acts, and runs in the same way every time. Exit code 0 when all was well after each act, 1 when
 not. The last line counts the lives.
@@ -15,14 +15,14 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 ACTS = 50  # of each life
-LIVES = 20  # of each process, on MySQL and on MariaDB
+LIVES = 12  # of each process, on MySQL and on MariaDB
 QUICK = "/dev/shm"  # for the backends of all these Batons
 
 
-def lived(binary: str, seed: int, raft: bool) -> list[str]:
+def lived(binary: str, seed: int, nodes: int) -> list[str]:
     """What the process says of its lives, in Qt Test's words."""
     given = {"BATON_TEST_CLASS": "TstLivesInMemory", "BATON_LIFE_SEED": str(seed), "BATON_LIVES": str(LIVES), "BATON_ACTS": str(ACTS),
-             "BATON_LIFE_NODES": "3" if raft else "1", "QT_QPA_PLATFORM": "offscreen", "TMPDIR": QUICK if os.path.isdir(QUICK) else tempfile.gettempdir()}
+             "BATON_LIFE_NODES": str(nodes), "QT_QPA_PLATFORM": "offscreen", "TMPDIR": QUICK if os.path.isdir(QUICK) else tempfile.gettempdir()}
     done = subprocess.run([binary, "allIsWellAfterEachAct"], env=os.environ | given, capture_output=True, text=True, check=False)
     if done.returncode < 0:
         return [f"FAIL!  : the process ended with signal {-done.returncode}, lives {seed} to {seed + LIVES - 1}: {done.stderr[-2000:]}"]
@@ -47,7 +47,9 @@ def main() -> int:
     parser.add_argument("--in-memory", action="store_true", help=argparse.SUPPRESS)
     parser.add_argument("--seed", type=int, default=time.time_ns() // 1_000_000 % 1_000_000, help="the first one (default: drawn)")
     parser.add_argument("--acts", type=int, default=10_000, help="of all lives together (default: %(default)s)")
-    parser.add_argument("--raft", action="store_true", help="three raft nodes instead of one Baton")
+    parser.add_argument("--nodes", type=int, choices=(1, 2, 3), default=0,
+                        help="one Baton, two on one backend, or three with raft (default: some lives of each)")
+    parser.add_argument("--raft", action="store_const", dest="nodes", const=3, help="the same as --nodes 3")
     parser.add_argument("--tests", required=True, help=argparse.SUPPRESS)
     options = parser.parse_args()
     each = 2 * LIVES
@@ -56,7 +58,7 @@ def main() -> int:
     began = time.monotonic()
     passed = failed = 0
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        for lines in pool.map(lambda seed: lived(options.tests, seed, options.raft), seeds):
+        for lines in pool.map(lambda seed: lived(options.tests, seed, options.nodes), seeds):
             wrong = violations(lines)
             passed, failed = passed + sum(line.startswith("PASS") and "seed" in line for line in lines), failed + len(wrong)
             for one in wrong:

@@ -12,9 +12,14 @@ struct MemoryLife::Act {
     Deed deed;
     /// The servers that it can be done to now.
     QStringList (*possible)(const MemoryLife &life, const Seen &seen);
-    enum class Kind { Change, Move, Fault, Alone };
+    enum class Kind { Change, Move, Fault, Job, Alone };
     Kind kind = Kind::Change; ///< `Move`: it takes another follower, too; `Alone`: nothing else happens meanwhile
 };
+
+static QStringList onlyIf(bool isPossible, const QStringList &arguments)
+{
+    return isPossible ? arguments : QStringList();
+}
 
 const QList<MemoryLife::Act> &MemoryLife::acts()
 {
@@ -51,6 +56,28 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         return life.m_world.group ? QStringList{QString()} : QStringList();
     };
     const auto besideAnother = [](const Life &, const Seen &) { return QStringList(); };
+    const auto unmarkedMaster = [](const Life &life, const Seen &seen) {
+        return life.m_marked.isEmpty() && !seen.master.isEmpty() ? QStringList{seen.master} : QStringList();
+    };
+    const auto blocked = [](const Life &life, const Seen &) { return onlyIf(life.hasBlockers(), {QString()}); };
+    const auto brakes = [](const Life &life, const Seen &seen) {
+        return onlyIf(life.m_policy.brakeMasters > 0 && !life.hasBlockers() && !seen.followers().isEmpty(),
+                      {seen.master});
+    };
+    const auto hooks = [](const Life &, const Seen &seen) {
+        return onlyIf(!seen.followers().isEmpty(), {u"ok"_s, u"ok"_s, u"failing"_s, u"unrecorded"_s});
+    };
+    const auto pausedJob = [](const Life &life, const Seen &) {
+        return onlyIf(!life.jobsIn(JobState::Paused).isEmpty(), {QString()});
+    };
+    const auto controls = [](const Life &, const Seen &) { return QStringList{u"pause"_s, u"abort"_s}; };
+    const auto oneNode = [](const Life &life, const Seen &seen) {
+        return onlyIf(!life.m_world.group && !life.m_peer && seen.hanging.isEmpty(), {QString()});
+    };
+    const auto outages = [](const Life &life, const Seen &seen) {
+        return onlyIf(!life.m_world.group && life.m_marked.isEmpty() && !seen.followers().isEmpty(),
+                      {u"failing"_s, u"hanging"_s});
+    };
     using enum Act::Kind;
     static const QList<Act> all{
         {"switch", 12, &Life::switchTo, follower},
@@ -77,6 +104,22 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"member", 2, &Life::member, follower, Alone},
         {"depose", 0, &Life::depose, besideAnother},
         {"doubt", 0, &Life::doubt, besideAnother},
+        {"pause", 3, &Life::pause, always, Alone},
+        {"disable", 2, &Life::disable, always, Alone},
+        {"downtime", 1, &Life::downtime, unmarkedMaster, Alone},
+        {"maintenance", 1, &Life::maintenance, unmarkedMaster, Alone},
+        {"lift", 4, &Life::lift, blocked, Alone},
+        {"rack", 3, &Life::rack, brakes, Alone},
+        {"roll", 6, &Life::roll, hooks, Job},
+        {"resume-job", 12, &Life::resumeJob, pausedJob, Job},
+        {"stop-job", 1, &Life::stopJob, controls},
+        {"schedule", 4, &Life::schedule, follower},
+        {"rename", 1, &Life::rename, always, Alone},
+        {"forget", 1, &Life::forget, follower, Alone},
+        {"boot-read-only", 8, &Life::bootReadOnly, away},
+        {"restore", 4, &Life::restore, oneNode, Alone},
+        {"outage", 2, &Life::outage, outages, Alone},
+        {"review", 3, &Life::review, always, Alone},
     };
     return all;
 }
@@ -93,13 +136,12 @@ static QStringList hostsOf(quint32 seed)
     return QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s}.first(3 + seed % 3);
 }
 
-MemoryLife::MemoryLife(Flavor flavor, quint32 seed, bool isRaft)
-    : m_random(seed)
-    , m_world(hostsOf(seed), flavor, seed)
-    , m_policy(MemoryService::everywhere())
+MemoryLife::MemoryLife(Flavor flavor, quint32 seed, int nodes) : m_random(seed), m_world(hostsOf(seed), flavor, seed)
 {
-    if (isRaft)
+    if (nodes == 3)
         m_world.group.emplace();
+    if (nodes == 2)
+        m_world.sharedBackend.emplace();
     m_policy.rejoinOldMaster = m_random.bounded(4) > 0;
     m_policy.recoverNonWriteableMaster = true;
     if (m_random.bounded(2) > 0)
@@ -109,10 +151,48 @@ MemoryLife::MemoryLife(Flavor flavor, quint32 seed, bool isRaft)
             constexpr std::array<Duration, 6> kLags{0ms, 0ms, 0ms, 20ms, 300ms, 3s};
             server.lag = kLags[size_t(m_random.bounded(int(kLags.size())))];
         });
-    m_service = std::make_unique<MemoryService>(m_world, m_policy);
-    if (!m_service->real.marking.setClusterAlias(u"dba"_s, u"a:3306"_s, kAlias.toString()).ok())
+    chooseFeatures(seed);
+    m_service = startNode(nullptr, u"node"_s);
+    if (m_policy.brakeMasters > 0)
+        m_service->discover(kOtherMaster.toString());
+    if (nodes == 2)
+        m_peer = startNode(nullptr, u"peer"_s);
+    if (!m_service->real.marking.setClusterAlias(u"dba"_s, u"a:3306"_s, m_alias).ok())
         throw std::runtime_error("the alias is not recorded");
     write();
+    if (const QString wrong = rest(); !wrong.isEmpty())
+        throw std::runtime_error(wrong.toStdString());
+}
+
+void MemoryLife::chooseFeatures(quint32 seed)
+{
+    QRandomGenerator random(~seed);
+    m_settings.discoverByShowSlaveHosts = true;
+    m_site.hasProxy = random.bounded(4) > 0;
+    m_policy.hasHooksToRebuild = random.bounded(2) > 0;
+    if (!m_policy.hasHooksToRebuild)
+        m_settings.rebuildOldMasterProcesses.clear();
+    if (random.bounded(3) == 0) {
+        m_policy.brakeMasters = 1;
+        m_policy.brakeWindow = 10s;
+        m_policy.recoveryIgnoreHosts = {QRegularExpression(kOtherMaster.toString())};
+        m_world.servers.add(kOtherMaster.toString());
+        m_world.servers.add(u"y"_s, kOtherMaster.toString());
+    }
+    m_site.hookStarts = [this](const MemorySite::HookRun &run) {
+        m_rules.seeHookStart(run);
+        m_outside << run.host;
+    };
+    m_site.hookEnds = [this](const MemorySite::HookRun &run) { return endHook(run); };
+}
+
+bool MemoryLife::isPossible(const QString &act)
+{
+    const QStringList words = act.section(u" & "_s, 0, 0).split(u' ');
+    const Seen seen = look();
+    return std::any_of(acts().cbegin(), acts().cend(), [&](const Act &one) {
+        return words.first() == QLatin1StringView(one.name) && one.possible(*this, seen).contains(words.value(1));
+    });
 }
 
 void MemoryLife::joinSemiSync()
@@ -171,6 +251,12 @@ QString MemoryLife::draw()
     const QString act = drawn(false);
     const int more = m_random.bounded(8);
     const bool isAlone = actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Alone;
+    if (actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Job && more > 3) {
+        const int delay = m_random.bounded(20'000);
+        const QString second = m_random.bounded(2) > 0 ? drawn(true) : u"switch "_s + oneOf(m_world.hosts);
+        const bool isFault = actOf(second.section(u' ', 0, 0))->kind == Act::Kind::Fault;
+        return isFault && seen.followers().size() < 3 ? act : u"%1 & %2 %3"_s.arg(act).arg(delay).arg(second);
+    }
     if (m_world.group && !isAlone && (more == 2 || more == 3))
         return u"%1 & %2 %3"_s.arg(act, more == 2 ? u"depose"_s : u"doubt"_s).arg(1 + m_random.bounded(30));
     if (!isAlone && more == 2)
@@ -184,6 +270,8 @@ QString MemoryLife::draw()
 QString MemoryLife::live(const QString &act)
 {
     const QStringList parts = act.split(u" & "_s);
+    ++m_steps;
+    m_isAlone = parts.size() == 1 && jobsIn(JobState::Scheduled).isEmpty();
     QStringList said;
     std::vector<std::thread> others;
     if (std::any_of(parts.cbegin(), parts.cend(), [](const QString &part) {
@@ -228,7 +316,12 @@ QString MemoryLife::change(const QString &command, const QString &server, const 
 
 QString MemoryLife::switchTo(const QString &server, const QString &)
 {
-    return change(u"graceful-master-takeover-auto"_s, look().master, server);
+    const QString before = look().master;
+    const QString said = change(u"graceful-master-takeover-auto"_s, before, server);
+    const QString claimed = said.isEmpty() ? server : said.endsWith(u"Everything was rolled back") ? before : QString();
+    if (m_isAlone && !claimed.isEmpty() && look().master != claimed)
+        m_rules.violations << u"the switchover said \"%1\", and %2 is not the master"_s.arg(said, claimed);
+    return said;
 }
 
 QString MemoryLife::forceTo(const QString &server, const QString &)
@@ -267,24 +360,12 @@ QString MemoryLife::rejoin(const QString &server, const QString &)
 /// Its data is replaced by the master's, as people do it without Baton.
 QString MemoryLife::copy(const QString &server, const QString &)
 {
-    const Seen seen = look();
-    const MemoryServer &master = seen.servers.at(seen.master);
-    m_world.servers.with(server, [&](MemoryServer &copied) {
-        copied.link = {};
-        copied.log = master.log;
-        copied.executed = master.executed;
-        copied.purged = master.purged;
-        copied.applied = master.lastLogged();
-        copied.variables[u"read_only"_s] = u"ON"_s;
-        if (!copied.isMariaDb()) // without auto.cnf it gets another one
-            copied.uuid =
-                u"%1-%2-0000-0000-000000000000"_s.arg(copied.uuid.left(8)).arg(++m_copies, 4, 10, QChar(u'0'));
-    });
+    m_site.copy(server, m_lastMaster);
     for (int answers = 0; answers < 3; ++answers) { // copying takes a while; what it had before is forgotten
         m_world.clock.pass(10s);
         m_service->probeAll();
     }
-    const QString said = change(u"rejoin"_s, server, seen.master);
+    const QString said = change(u"rejoin"_s, server, m_lastMaster);
     if (!said.isEmpty()) // a later `start` tries again
         m_stopped << server;
     return said;
@@ -443,105 +524,26 @@ QString MemoryLife::replaceDisk(const QString &, const QString &)
     return {};
 }
 
+/// With two nodes the other one takes over.
 void MemoryLife::startBaton()
 {
     std::unique_ptr<MemoryRemains> left = m_service->takeRemains();
+    const QString host = m_world.group ? u"node"_s : m_service->self.host;
     m_service.reset();
+    m_rules.hasHookFailed = false; // the process may have died before it could record that
     if (m_world.group)
         left = m_world.group->elect(*left);
-    m_service = std::make_unique<MemoryService>(m_world, m_policy, left.get());
+    m_service = startNode(left.get(), host);
 }
 
-// ---- what must be so ---------------------------------------------------------------------------
-
-/// An application writes to each server that accepts it. What it gives to one of several, or to one that has just come back, is lost, unless
-/// that one stays the master.
-void MemoryLife::write()
+std::unique_ptr<MemoryService> MemoryLife::startNode(const MemoryRemains *left, const QString &host)
 {
-    const QStringList writers = look().writers;
-    GtidSet &written = writers.size() == 1 && !m_outside.contains(writers.first()) ? m_acknowledged : m_lost;
-    for (const QString &host : writers) {
-        if (m_world.servers.write(host) > 0)
-            written = written.united(setOf(m_world.servers.state(host).log.last()));
-    }
-    countLosses();
-}
-
-/// Without semi-sync a master takes with it what no other server has received.
-void MemoryLife::countLosses()
-{
-    GtidSet there;
-    const Seen seen = look();
-    for (const auto &[host, server] : seen.servers)
-        there = there.united(server.executed).united(server.link.retrieved);
-    m_lost = m_lost.united(m_acknowledged.subtracted(there));
-    m_acknowledged = m_acknowledged.intersected(there);
-}
-
-/// Until all is well for a second, or is not within 90, of the service's time.
-QString MemoryLife::rest()
-{
-    constexpr Duration kRest = 1s, kSilence = 60s, kLongest = 90s;
-    QStringList wrong;
-    Mono since = kNever, mayPass = kNever, end = m_world.clock.now() + kLongest;
-    const auto isWell = [&] {
-        if (end - m_world.clock.now() < kLongest - kSilence)
-            m_world.servers.endSilence();
-        wrong = complaints();
-        if (!wrong.isEmpty() || m_service->isBackendAway())
-            since = kNever;
-        else if (since == kNever)
-            since = m_world.clock.now();
-        if (m_world.clock.now() >= mayPass && isBlocked()) {
-            m_world.clock.pass(2h);
-            end = m_world.clock.now() + kLongest;
-            mayPass = m_world.clock.now() + 30s; // the service has to see that
-        }
-        const Mono now = m_world.clock.now();
-        return m_service->isKilled() || now > end || (since != kNever && now - since >= kRest);
+    auto service = std::make_unique<MemoryService>(m_world, m_settings, left, host);
+    service->events.onEvent = [this, node = service.get()](const Event &event) {
+        if (!node->isKilled())
+            m_rules.see(event);
     };
-    for (bool ended = false; !ended;) {
-        ended = m_service->until(isWell) && !m_service->isKilled();
-        if (m_service->isKilled())
-            startBaton();
-    }
-    m_world.servers.interrupt(0, {});
-    if (m_service->raft) {
-        m_service->raft->loseQuorumAt(0, false);
-        if (const QStringList tables = m_service->raft->differences(); wrong.isEmpty() && !tables.isEmpty())
-            wrong << u"the stores of the raft nodes differ in %1"_s.arg(tables.join(u", "));
-    }
-    if (wrong.isEmpty())
-        settle();
-    return wrong.join(u'\n');
-}
-
-/// All is well.
-void MemoryLife::settle()
-{
-    const Seen seen = look();
-    m_outside.remove(seen.master);
-    const MemoryServer &master = seen.servers.at(seen.master);
-    // What a MySQL master has again, all others get. A MariaDB gets nothing that is older than its position.
-    if (!master.isMariaDb())
-        m_acknowledged = m_acknowledged.united(m_lost.intersected(master.executed));
-    m_lost = m_lost.subtracted(m_acknowledged);
-    for (const auto &[host, server] : seen.servers) {
-        if (seen.follows(host))
-            m_outside.remove(host);
-        // Its position no longer tells of them once it has written as a master.
-        if (server.isMariaDb())
-            m_told = m_told.united(seen.alone(host));
-    }
-}
-
-/// Whether a recovery waits for the end of RecoveryPeriodBlockSeconds.
-bool MemoryLife::isBlocked()
-{
-    const QList<FindingView> views = m_service->monitor.findings({});
-    return std::any_of(views.cbegin(), views.cend(), [](const FindingView &view) {
-        return view.gate.gate == Gate::AntiFlapping && view.gate.retryIn > 5min;
-    });
+    return service;
 }
 
 } // namespace baton::test

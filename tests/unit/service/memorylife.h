@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "tests/support/memoryservice.h"
+#include "tests/unit/service/rulemonitor.h"
 
 #include <QRandomGenerator>
 
@@ -16,8 +16,10 @@ namespace baton::test {
 class MemoryLife
 {
 public:
-    /// The seed decides about the fleet and the acts.
-    MemoryLife(Flavor flavor, quint32 seed, bool isRaft);
+    /// The seed decides about the fleet, the settings and the acts. `nodes`: 1; 2, which share a backend; or 3, with raft.
+    MemoryLife(Flavor flavor, quint32 seed, int nodes);
+    /// Whether the first part of the act could be drawn now.
+    bool isPossible(const QString &act);
     /// An act that is possible now.
     QString draw();
     /// Carries it out, and lets the service come to rest. Returns what is not as it must be then; empty when all is well.
@@ -61,6 +63,35 @@ private:
     QString doubt(const QString &entry, const QString &);
     QString replaceDisk(const QString &, const QString &);
     void joinSemiSync();
+    void chooseFeatures(quint32 seed);
+
+    // The operations between the features, and what is asked of them (memoryoperations.cpp).
+    QString pause(const QString &, const QString &);
+    QString disable(const QString &, const QString &);
+    QString downtime(const QString &server, const QString &);
+    QString maintenance(const QString &server, const QString &);
+    QString lift(const QString &, const QString &);
+    QString rack(const QString &server, const QString &);
+    QString roll(const QString &hooks, const QString &);
+    QString resumeJob(const QString &, const QString &);
+    QString stopJob(const QString &control, const QString &);
+    QString schedule(const QString &server, const QString &);
+    QString rename(const QString &, const QString &);
+    QString forget(const QString &server, const QString &);
+    QString bootReadOnly(const QString &server, const QString &);
+    QString restore(const QString &, const QString &);
+    QString outage(const QString &how, const QString &);
+    QString review(const QString &, const QString &);
+    Marking &marking();
+    QList<Job> jobsIn(JobState state) const;
+    QString mark(const QString &server, bool isDowntime);
+    QString submit(JobOrder order);
+    int endHook(const MemorySite::HookRun &run);
+    bool hasBlockers() const;
+    void helpAfter(Duration time);
+    QStringList staleAlerts(const Seen &seen) const;
+    QStringList wrongReaders(const Seen &seen) const;
+    QStringList proxyAndJobs(const Seen &seen);
 
     void awaitReadiness();
     void write();
@@ -69,6 +100,7 @@ private:
     void settle();
     bool isBlocked();
     void startBaton();
+    std::unique_ptr<MemoryService> startNode(const MemoryRemains *left, const QString &host);
 
     // The questions at rest (memoryquestions.cpp). Each returns what is wrong.
     QStringList complaints();
@@ -78,19 +110,29 @@ private:
     bool mayStandAside(QString host, const Seen &seen) const;
     QString told(const QString &host);
 
-    static constexpr QStringView kAlias = u"shop"; ///< of the cluster
+    static constexpr QStringView kOtherMaster = u"x"; ///< of a second cluster, which Baton does not recover
 
     QRandomGenerator m_random;
     MemoryWorld m_world;
-    Policy m_policy;
+    MemorySite m_site{m_world};
+    RuleMonitor m_rules{m_world, m_site};
+    Settings m_settings = MemorySite::settings();
+    Policy &m_policy = m_settings.policy;
+    QString m_alias = QStringLiteral("shop");
+    QString m_lastMaster = QStringLiteral("a");
+    QString m_marked;                          ///< in the operator's downtime or maintenance
+    QString m_nextHook = QStringLiteral("ok"); ///< see roll()
+    int m_steps = 0;
+    bool m_isAlone = false; ///< nothing else happens beside the present act
     bool m_hasSemiSync = false;
-    int m_copies = 0;
-    std::unique_ptr<MemoryService> m_service;
-    GtidSet m_acknowledged;  ///< each of these must be on the master
-    GtidSet m_lost;          ///< acknowledged, and then on no server that runs
-    GtidSet m_told;          ///< on a replica alone, and Baton has told of it (MariaDB)
-    QSet<QString> m_stopped; ///< replicas that an act stopped
-    QSet<QString> m_outside; ///< servers that were away, until they follow again
+    GtidSet m_acknowledged;                   ///< each of these must be on the master
+    GtidSet m_lost;                           ///< acknowledged, and then on no server that runs
+    GtidSet m_told;                           ///< on a replica alone, and Baton has told of it (MariaDB)
+    QSet<QString> m_stopped;                  ///< replicas that an act stopped
+    QSet<QString> m_outside;                  ///< servers that were away, until they follow again
+    QSet<QString> m_leftBehind;               ///< those of them that a restore has made Baton forget about
+    std::unique_ptr<MemoryService> m_peer;    ///< the second node on a shared backend
+    std::unique_ptr<MemoryService> m_service; ///< the leader; last, since its hooks and events use everything above
 };
 
 /// What the servers themselves say.

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/topology/restoredservers.h"
 #include "model/topology/serverstatus.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/usecases/clusters.h"
@@ -8,6 +9,115 @@
 namespace baton::test {
 
 using namespace Qt::StringLiterals;
+
+/// An application writes to each server that accepts it. What it gives to one of several, or to one that has just come back, is lost, unless
+/// that one stays the master.
+void MemoryLife::write()
+{
+    const QStringList writers = look().writers;
+    GtidSet &written = writers.size() == 1 && !m_outside.contains(writers.first()) ? m_acknowledged : m_lost;
+    for (const QString &host : writers) {
+        if (m_world.servers.write(host) > 0)
+            written = written.united(setOf(m_world.servers.state(host).log.last()));
+    }
+    countLosses();
+}
+
+/// Without semi-sync a master takes with it what no other server has received.
+void MemoryLife::countLosses()
+{
+    GtidSet there;
+    const Seen seen = look();
+    for (const auto &[host, server] : seen.servers)
+        there = there.united(server.executed).united(server.link.retrieved);
+    m_lost = m_lost.united(m_acknowledged.subtracted(there));
+    m_acknowledged = m_acknowledged.intersected(there);
+}
+
+/// Until all is well for a second, or is not within 90, of the service's time.
+QString MemoryLife::rest()
+{
+    constexpr Duration kRest = 1s, kSilence = 60s, kLongest = 90s;
+    QStringList wrong;
+    Mono since = kNever, mayPass = kNever, end = m_world.clock.now() + kLongest;
+    const Mono longestJob = m_world.clock.now() + 5min;
+    const auto isWell = [&] {
+        if (m_peer && m_peer->real.backendSync.node().isLeader && !m_service->isKilled()) {
+            std::swap(m_service, m_peer);
+            m_rules.hasHookFailed = false;
+        }
+        if (m_world.clock.now() < longestJob && !jobsIn(JobState::Running).isEmpty() && !look().master.isEmpty())
+            end = m_world.clock.now() + kLongest;
+        if (end - m_world.clock.now() < kLongest - kSilence)
+            m_world.servers.endSilence();
+        wrong = complaints();
+        if (!wrong.isEmpty() && !m_service->isKilled())
+            helpAfter(m_world.clock.now() - (end - kLongest));
+        if (!wrong.isEmpty() || m_service->isBackendAway())
+            since = kNever;
+        else if (since == kNever)
+            since = m_world.clock.now();
+        if (m_world.clock.now() >= mayPass && isBlocked()) {
+            m_world.clock.pass(2h);
+            end = m_world.clock.now() + kLongest;
+            mayPass = m_world.clock.now() + 30s; // the service has to see that
+        }
+        const Mono now = m_world.clock.now();
+        return m_service->isKilled() || !m_rules.violations.isEmpty() || now > end
+            || (since != kNever && now - since >= kRest);
+    };
+    for (bool ended = false; !ended;) {
+        ended = m_service->until(isWell) && !m_service->isKilled();
+        if (m_service->isKilled()) {
+            startBaton();
+            end = m_world.clock.now() + kLongest;
+        }
+    }
+    m_world.servers.interrupt(0, {});
+    if (!m_rules.violations.isEmpty())
+        return m_rules.violations.join(u'\n');
+    if (m_service->raft) {
+        m_service->raft->loseQuorumAt(0, false);
+        if (const QStringList tables = m_service->raft->differences(); wrong.isEmpty() && !tables.isEmpty())
+            wrong << u"the stores of the raft nodes differ in %1"_s.arg(tables.join(u", "));
+    }
+    if (wrong.isEmpty())
+        settle();
+    return wrong.join(u'\n');
+}
+
+/// All is well.
+void MemoryLife::settle()
+{
+    const Seen seen = look();
+    m_outside.remove(seen.master);
+    m_lastMaster = seen.master;
+    if (m_marked != seen.master) // a recovery may replace its downtime
+        m_rules.markedServer.clear();
+    const MemoryServer &master = seen.servers.at(seen.master);
+    // What a MySQL master has again, all others get. A MariaDB gets nothing that is older than its position.
+    if (!master.isMariaDb())
+        m_acknowledged = m_acknowledged.united(m_lost.intersected(master.executed));
+    m_lost = m_lost.subtracted(m_acknowledged);
+    for (const auto &[host, server] : seen.servers) {
+        if (seen.follows(host)) {
+            m_outside.remove(host);
+            m_leftBehind.remove(host);
+        }
+        // Its position no longer tells of them once it has written as a master.
+        if (server.isMariaDb())
+            m_told = m_told.united(seen.alone(host));
+    }
+}
+
+/// Whether a recovery waits for the end of RecoveryPeriodBlockSeconds.
+bool MemoryLife::isBlocked()
+{
+    const QList<FindingView> views = m_service->monitor.findings({});
+    return std::any_of(views.cbegin(), views.cend(), [](const FindingView &view) {
+        return view.gate.gate == Gate::AntiFlapping && view.gate.retryIn > 5min;
+    });
+}
 
 QStringList MemoryLife::complaints()
 {
@@ -31,15 +141,15 @@ QStringList MemoryLife::complaints()
         wrong << open.error().message;
     for (const UnfinishedPlan &one : open.valueOr({}))
         wrong << u"a plan is open: "_s + one.plan.summary;
-    if (m_service->raft && !m_service->raft->leads())
-        wrong << u"no raft node leads"_s;
-    return wrong + namesLeadToTheWriter(seen) + commitsWait(seen);
+    if (!m_service->real.backendSync.node().isLeader)
+        wrong << u"no node leads"_s;
+    return wrong + namesLeadToTheWriter(seen) + commitsWait(seen) + proxyAndJobs(seen);
 }
 
 /// What /api/master/ answers for the alias, and for the address of the master and of each server that follows it.
 QStringList MemoryLife::namesLeadToTheWriter(const Seen &seen)
 {
-    QStringList names{kAlias.toString()}, wrong;
+    QStringList names{m_alias}, wrong;
     for (const QString &host : seen.followers() + QStringList{seen.master})
         names << InstanceKey{host, 3306}.toString();
     const FleetPtr fleet = m_service->watch.fleet();
@@ -100,7 +210,8 @@ bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
     if (!seen.servers.at(host).executed.subtracted(seen.servers.at(seen.master).executed).isEmpty())
         return true;
     for (size_t steps = 0; steps < seen.servers.size() && seen.servers.contains(host); ++steps) {
-        if (m_stopped.contains(host) || (!m_policy.rejoinOldMaster && m_outside.contains(host)))
+        if (m_stopped.contains(host)
+            || ((!m_policy.rejoinOldMaster || m_leftBehind.contains(host)) && m_outside.contains(host)))
             return true;
         host = seen.servers.at(host).link.source.host;
     }
@@ -120,6 +231,8 @@ QString MemoryLife::told(const QString &host)
         said << problemsOf(server->instance, m_policy, {server->observation.valid(), true, true, {}});
         if (server->marks.downtime)
             said << server->marks.downtime->reason;
+        if (isUnverified(server->marks))
+            said << kUnverifiedTag.toString();
     }
     const QString record = u"select message from topology_recovery_steps where message like '%%1:3306 is back%the new "
                            "master lacks: %' order by recovery_step_id desc limit 1"_s;

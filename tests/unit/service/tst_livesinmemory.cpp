@@ -9,13 +9,15 @@ using namespace baton::test;
 using namespace Qt::StringLiterals;
 
 /// Lives of fleets in memory. BATON_LIFE_SEED is the first seed, BATON_LIVES the number of lives, and BATON_ACTS that of the acts in each.
-/// BATON_LIFE='kill a; boot a' gives the acts, and shows Baton's log. BATON_LIFE_NODES is 1, or 3 for raft; without it there are lives of both kinds.
+/// BATON_LIFE='kill a; boot a' gives the acts, and shows Baton's log. BATON_LIFE_NODES is 1, 2 on one backend, or 3 for raft; without it there are lives of each kind.
 class TstLivesInMemory : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
     void initTestCase_data() { addFlavorsOfService(); }
+    void init() { setLogLevel(LogLevel::Fatal); }
+    void cleanup() { setLogLevel(LogLevel::Error); }
     void allIsWellAfterEachAct_data()
     {
         QTest::addColumn<int>("seed");
@@ -23,12 +25,11 @@ private Q_SLOTS:
         const int nodes = qEnvironmentVariableIntValue("BATON_LIFE_NODES");
         const int first = std::max(1, qEnvironmentVariableIntValue("BATON_LIFE_SEED"));
         const int wanted = qEnvironmentVariableIntValue("BATON_LIVES");
-        const int lives = wanted > 0 ? wanted : kIsSanitized ? 2 : 6;
+        const int lives = wanted > 0 ? wanted : kIsSanitized || qEnvironmentVariableIsSet("BATON_LIFE") ? 1 : 4;
         for (int seed = first; seed < first + lives; ++seed) {
-            if (nodes != 3)
-                QTest::addRow("seed %d", seed) << seed << 1;
-            if (nodes == 3 || (nodes == 0 && seed < first + (lives + 1) / 2))
-                QTest::addRow("seed %d, raft", seed) << seed << 3;
+            constexpr std::array kNodes{1, 1, 3, 2};
+            const int count = nodes > 0 ? nodes : kNodes.at(size_t(seed) % kNodes.size());
+            QTest::addRow("seed %d, %d nodes", seed, count) << seed << count;
         }
     }
     void allIsWellAfterEachAct()
@@ -65,24 +66,65 @@ private Q_SLOTS:
     }
 
 private:
-    /// `given`: the acts; empty: as the seed draws them.
+    struct Outcome {
+        QStringList acts{}; ///< up to the one after which something was wrong
+        QString wrong{};
+        QString details{};
+
+        /// The same for the same fault on other servers.
+        QString kind() const
+        {
+            return wrong.section(u'\n', 0, 0)
+                .section(u';', 0, 0)
+                .remove(QRegularExpression(uR"(\b[a-e]\b|[\d:,-]+)"_s));
+        }
+    };
+    /// `given`: the acts; empty: as the seed draws them. With `skipsImpossible`, those that make no sense at their turn are left out.
+    static Outcome run(quint32 seed, int nodes, qsizetype acts, const QStringList &given, bool skipsImpossible)
+    {
+        MemoryLife life(flavorOfRun(), seed, nodes);
+        Outcome outcome;
+        QStringList pictures;
+        for (qsizetype number = 0; number < acts && outcome.wrong.isEmpty(); ++number) {
+            const QString act = given.isEmpty() ? life.draw() : given[number];
+            if (skipsImpossible && !life.isPossible(act))
+                continue;
+            outcome.acts << act;
+            logInfo(u"---- "_s + act);
+            outcome.wrong = life.live(act);
+            pictures << u"%1  %2"_s.arg(act, -24).arg(life.picture());
+        }
+        if (!outcome.wrong.isEmpty())
+            outcome.details = pictures.mid(pictures.size() - 8).join(u'\n') + u'\n' + life.described();
+        return outcome;
+    }
+    /// Leaves out acts, many at first and then single ones, for as long as the same fault remains.
+    static Outcome shortest(quint32 seed, int nodes, Outcome failed)
+    {
+        for (qsizetype count = failed.acts.size() / 2; count > 0;) {
+            const qsizetype before = failed.acts.size();
+            for (qsizetype first = 0; first + count < failed.acts.size();) {
+                const QStringList fewer = failed.acts.first(first) + failed.acts.mid(first + count);
+                if (Outcome again = run(seed, nodes, fewer.size(), fewer, true); again.kind() == failed.kind())
+                    failed = std::move(again);
+                else
+                    first += count;
+            }
+            count = count > 1 ? count / 2 : qsizetype(failed.acts.size() < before);
+        }
+        return failed;
+    }
     static void live(quint32 seed, int nodes, qsizetype acts, const QStringList &given)
     {
-        MemoryLife life(flavorOfRun(), seed, nodes > 1);
-        QStringList lived, pictures;
-        while (lived.size() < acts) {
-            lived << (given.isEmpty() ? life.draw() : given[lived.size()]);
-            const QString wrong = life.live(lived.last());
-            pictures << u"%1  %2"_s.arg(lived.last(), -24).arg(life.picture());
-            if (wrong.isEmpty())
-                continue;
-            QTest::qFail(qPrintable(wrong), __FILE__, __LINE__);
-            // Not in that message, which Qt Test cuts off.
-            std::printf("again: BATON_LIFE_NODES=%d BATON_LIFE_SEED=%u BATON_LIFE='%s'\n%s\n%s\n", nodes, seed,
-                        qPrintable(lived.join(u"; "_s)), qPrintable(pictures.mid(pictures.size() - 8).join(u'\n')),
-                        qPrintable(life.described()));
+        Outcome outcome = run(seed, nodes, acts, given, false);
+        if (outcome.wrong.isEmpty())
             return;
-        }
+        if (given.isEmpty())
+            outcome = shortest(seed, nodes, outcome);
+        QTest::qFail(qPrintable(outcome.wrong), __FILE__, __LINE__);
+        // Not in that message, which Qt Test cuts off.
+        std::printf("again: BATON_LIFE_NODES=%d BATON_LIFE_SEED=%u BATON_LIFE='%s'\n%s\n", nodes, seed,
+                    qPrintable(outcome.acts.join(u"; "_s)), qPrintable(outcome.details));
     }
 };
 

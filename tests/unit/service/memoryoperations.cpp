@@ -1,0 +1,334 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// MemoryLife's steps for the switches, jobs, backups, names and the backend, and the operator who helps when nothing else will.
+#include "server/store/backup.h"
+#include "tests/unit/service/memorylife.h"
+
+#include <QBuffer>
+
+namespace baton::test {
+
+using namespace Qt::StringLiterals;
+using Switch = RuleMonitor::Switch;
+
+static const QString kOperator = u"dba"_s;
+
+template<typename T>
+static QString errorIn(const Result<T> &result)
+{
+    return result.ok() ? QString() : result.error().message;
+}
+
+Marking &MemoryLife::marking()
+{
+    return m_service->real.marking;
+}
+
+QList<Job> MemoryLife::jobsIn(JobState state) const
+{
+    QList<Job> jobs = m_service->real.jobBook.list().valueOr({});
+    jobs.removeIf([state](const Job &job) { return job.state != state; });
+    return jobs;
+}
+
+QString MemoryLife::pause(const QString & /*server*/, const QString & /*other*/)
+{
+    const ClusterPtr cluster = m_service->watch.fleet()->findCluster(m_alias);
+    if (!cluster)
+        return u"the cluster is not known"_s;
+    const auto paused = marking().pauseFailover(kOperator, *cluster, kOperator, u"maintenance"_s, {});
+    if (paused.ok())
+        m_rules.set(Switch::Paused, true);
+    return errorIn(paused);
+}
+
+QString MemoryLife::disable(const QString & /*server*/, const QString & /*other*/)
+{
+    const Status disabled = marking().disableGlobalRecoveries(kOperator);
+    if (disabled.ok())
+        m_rules.set(Switch::Disabled, true);
+    return errorIn(disabled);
+}
+
+QString MemoryLife::mark(const QString &server, bool isDowntime)
+{
+    const InstanceKey key{server, 3306};
+    const Duration time = std::chrono::days(30);
+    QString error = isDowntime ? errorIn(marking().beginDowntime(kOperator, key, kOperator, u"work"_s, time))
+                               : errorIn(marking().beginMaintenance(kOperator, key, kOperator, u"work"_s, time));
+    if (error.isEmpty())
+        m_marked = m_rules.markedServer = server;
+    return error;
+}
+
+QString MemoryLife::downtime(const QString &server, const QString & /*other*/)
+{
+    return mark(server, true);
+}
+
+QString MemoryLife::maintenance(const QString &server, const QString & /*other*/)
+{
+    return mark(server, false);
+}
+
+bool MemoryLife::hasBlockers() const
+{
+    return m_rules.isOn(Switch::Paused) || m_rules.isOn(Switch::Disabled)
+        || m_service->real.backendSync.node().brake.isEngaged() || !m_marked.isEmpty()
+        || !jobsIn(JobState::Paused).isEmpty();
+}
+
+/// The operator ends whatever keeps Baton from acting.
+QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
+{
+    for (const Switch which : {Switch::Paused, Switch::Disabled, Switch::Braked})
+        m_rules.set(which, false);
+    m_rules.markedServer.clear();
+    const FleetPtr fleet = m_service->watch.fleet();
+    for (const ClusterPtr &cluster : fleet->clusters) {
+        if (cluster->failoverPause())
+            (void)marking().resumeFailover(kOperator, *cluster);
+    }
+    (void)marking().enableGlobalRecoveries(kOperator);
+    (void)marking().releaseFailoverBrake(kOperator, u"*"_s, *fleet);
+    if (const ServerPtr marked = fleet->find({std::exchange(m_marked, {}), 3306})) {
+        if (!isLostInRecovery(marked->marks))
+            (void)marking().endDowntime(kOperator, marked->key());
+        (void)marking().endMaintenance(kOperator, marked->key());
+    }
+    for (const Job &job : jobsIn(JobState::Paused))
+        (void)m_service->real.jobBook.control(job.id, JobControl::Abort, kOperator);
+    return {};
+}
+
+/// Called again and again while something has been wrong for this long. At first the operator only watches that Baton keeps still.
+void MemoryLife::helpAfter(Duration time)
+{
+    if (time < 12s || m_service->isBackendAway() || !hasBlockers())
+        return;
+    if (time >= 20s) {
+        (void)lift({}, {});
+    } else if (look().writers.isEmpty()) {
+        m_rules.recoversByHand = true;
+        (void)m_service->recover(m_lastMaster);
+        m_rules.recoversByHand = false;
+    }
+}
+
+/// The master dies together with that of another cluster.
+QString MemoryLife::rack(const QString &server, const QString & /*other*/)
+{
+    awaitReadiness();
+    m_world.servers.kill(kOtherMaster.toString());
+    VirtualTime::pass(1s);
+    (void)kill(server, {});
+    VirtualTime::pass(5s);
+    if (!look().writers.isEmpty())
+        m_rules.violations << u"%1 was replaced although more masters than FailoverBrakeMasters had failed"_s.arg(
+            server);
+    m_world.servers.start(kOtherMaster.toString());
+    return {};
+}
+
+QString MemoryLife::submit(JobOrder order)
+{
+    order.by = kOperator;
+    JobBook &book = m_service->real.jobBook;
+    const Result<Job> previewed = book.preview(order);
+    const Result<Job> job = previewed.ok() ? book.submit(order, previewed->plan.hash()) : previewed;
+    if (job.ok())
+        m_rules.noteJob(*job);
+    return errorIn(job);
+}
+
+/// `hooks`: `ok`; `failing`, of which the next exits with 1; or `unrecorded`, which does so while the backend is down.
+QString MemoryLife::roll(const QString &hooks, const QString & /*other*/)
+{
+    if (!jobsIn(JobState::Paused).isEmpty())
+        return {};
+    m_nextHook = hooks;
+    m_rules.hasHookFailed = false;
+    return submit({.cluster = m_alias, .switchesBack = m_steps % 3 == 0});
+}
+
+int MemoryLife::endHook(const MemorySite::HookRun &run)
+{
+    if (run.isRebuild || m_nextHook == u"ok" || !m_service || m_service->isKilled())
+        return 0;
+    if (std::exchange(m_nextHook, u"ok"_s) == u"unrecorded" && !m_world.group)
+        m_service->loseBackend(2s);
+    m_rules.hasHookFailed = true;
+    return 1;
+}
+
+QString MemoryLife::resumeJob(const QString & /*server*/, const QString & /*other*/)
+{
+    m_rules.hasHookFailed = false;
+    return errorIn(
+        m_service->real.jobBook.control(jobsIn(JobState::Paused).value(0).id, JobControl::Resume, kOperator));
+}
+
+/// `control`: `pause` or `abort`.
+QString MemoryLife::stopJob(const QString &control, const QString & /*other*/)
+{
+    const qint64 id = (jobsIn(JobState::Running) + jobsIn(JobState::Scheduled)).value(0).id;
+    return errorIn(
+        m_service->real.jobBook.control(id, control == u"pause" ? JobControl::Pause : JobControl::Abort, kOperator));
+}
+
+QString MemoryLife::schedule(const QString &server, const QString & /*other*/)
+{
+    const Wall at = std::chrono::floor<std::chrono::seconds>(m_world.clock.wall()) + 20s;
+    return submit({.kind = JobKind::Switchover,
+                   .cluster = m_alias,
+                   .destination = m_steps % 2 == 0 ? InstanceKey{server, 3306} : InstanceKey(),
+                   .at = at,
+                   .window = 60s});
+}
+
+QString MemoryLife::rename(const QString & /*server*/, const QString & /*other*/)
+{
+    const QString alias = m_alias == u"shop" ? u"store"_s : u"shop"_s;
+    const Status renamed = marking().setClusterAlias(kOperator, look().master + u":3306"_s, alias);
+    if (renamed.ok())
+        m_alias = alias;
+    return errorIn(renamed);
+}
+
+/// Baton finds it again through its master.
+QString MemoryLife::forget(const QString &server, const QString & /*other*/)
+{
+    return errorIn(marking().forget(kOperator, {server, 3306}));
+}
+
+/// It starts with read_only in its configuration.
+QString MemoryLife::bootReadOnly(const QString &server, const QString & /*other*/)
+{
+    m_world.servers.with(server, [](MemoryServer &one) { one.configured[u"read_only"_s] = u"ON"_s; });
+    return boot(server, {});
+}
+
+/// Baton's machine is lost, and a new one starts from a backup that was just made.
+QString MemoryLife::restore(const QString & /*server*/, const QString & /*other*/)
+{
+    QBuffer file;
+    file.open(QIODevice::ReadWrite);
+    TempStore empty;
+    const Wall now = m_world.clock.wall();
+    if (const auto written = writeBackup(m_service->database, file, now); !written.ok())
+        return written.error().message;
+    if (const auto restored = restoreBackup(empty.db(), file, now); !restored.ok())
+        m_rules.violations << u"the backup cannot be restored: "_s + restored.error().message;
+    m_service->kill();
+    m_service.reset();
+    // A backup has neither the brake nor the open alerts, and nobody fences or rejoins the servers that were left behind.
+    m_rules.set(Switch::Braked, false);
+    m_site.resolveAlerts();
+    m_leftBehind = m_outside;
+    for (const QString &host : std::as_const(m_leftBehind))
+        m_world.servers.with(host, [](MemoryServer &one) { one.configured[u"read_only"_s] = u"ON"_s; });
+    const MemoryRemains restored(empty, nullptr);
+    m_service = startNode(&restored, u"node"_s);
+    return {};
+}
+
+/// The master dies while the backend refuses writes, or does not respond at all if `how` is `hanging`.
+QString MemoryLife::outage(const QString &how, const QString & /*other*/)
+{
+    constexpr Duration kOutage = 25s;
+    awaitReadiness();
+    const QString master = look().master;
+    const auto suffer = [&]() -> Status {
+        VirtualTime::pass(6s);
+        (void)kill(master, {});
+        VirtualTime::pass(kOutage - 7s);
+        const QStringList open = m_site.openAlerts();
+        if (!open.contains(u"alert.backend "_s + m_service->self.host) || !open.contains(u"alert.problem "_s + master))
+            m_rules.violations << u"the backend and the master are down, and the pager has only: "_s + open.join(u", ");
+        return Done{};
+    };
+    if (m_peer)
+        m_peer->loseBackend(kOutage);
+    if (how == u"hanging")
+        return errorIn(m_service->database.snapshot(suffer));
+    m_service->loseBackend(kOutage);
+    return errorIn(suffer());
+}
+
+/// Waits for what follows the servers only after a delay, and compares it with them.
+QString MemoryLife::review(const QString & /*server*/, const QString & /*other*/)
+{
+    AckScope all;
+    all.all = true;
+    (void)marking().acknowledge(kOperator, all, u"seen"_s);
+    const QString before = picture();
+    const qsizetype hooks = m_site.hookRuns.size();
+    const bool isQuiet = jobsIn(JobState::Scheduled).isEmpty() && m_site.runningHooks.isEmpty();
+    VirtualTime::pass(30s);
+    if (isQuiet && picture() == before && m_site.hookRuns.size() == hooks) {
+        const Seen seen = look();
+        m_rules.violations << staleAlerts(seen) << wrongReaders(seen);
+    }
+    return {};
+}
+
+QStringList MemoryLife::staleAlerts(const Seen &seen) const
+{
+    const QStringList followers = seen.followers();
+    QStringList wrong;
+    for (const QString &alert : m_site.openAlerts()) {
+        const QString type = alert.section(u' ', 0, 0);
+        const QString host = alert.section(u' ', 1);
+        const bool isWell = host == seen.master || followers.contains(host);
+        const bool hasCause = (type == u"alert.replica" && !isWell)
+            || (type == u"alert.problem" && (!isWell || followers.size() + 1 < m_world.hosts.size()))
+            || (type == u"alert.brake" && m_service->real.backendSync.node().brake.isEngaged());
+        if (!hasCause)
+            wrong << u"the cause of %1 has ended, and the alert is still open"_s.arg(alert);
+    }
+    return wrong;
+}
+
+QStringList MemoryLife::wrongReaders(const Seen &seen) const
+{
+    if (!m_site.hasProxy)
+        return {};
+    const FleetPtr fleet = m_service->watch.fleet();
+    QList<InstanceKey> wanted;
+    for (const QString &host : seen.followers()) {
+        const ServerPtr server = fleet->find({host, 3306});
+        if (server && !server->marks.downtime)
+            wanted << server->key();
+        else if (server && host != m_marked && jobsIn(JobState::Paused).isEmpty())
+            return {u"%1 replicates, and is still in the downtime %2"_s.arg(host, server->marks.downtime->reason)};
+    }
+    if (wanted.isEmpty())
+        wanted << InstanceKey{seen.master, 3306};
+    const QList<InstanceKey> readers = m_site.published(m_alias).readers;
+    if (readers == wanted)
+        return {};
+    return {u"the proxy has the readers %1 instead of %2"_s.arg(readersText(readers), readersText(wanted))};
+}
+
+QStringList MemoryLife::proxyAndJobs(const Seen &seen)
+{
+    QStringList wrong;
+    const PublishedMaster entry = m_site.published(m_alias);
+    if (m_site.hasProxy && (entry.master.host != seen.master || entry.isHeld || entry.isWithdrawn))
+        wrong << u"the proxy has %1%2%3, and the master is %4"_s.arg(
+            entry.master.host, entry.isHeld ? u" held"_s : QString(), entry.isWithdrawn ? u" withdrawn"_s : QString(),
+            seen.master);
+    for (const Job &job : m_service->real.jobBook.list().valueOr({})) {
+        if (job.state == JobState::Running)
+            wrong << u"job %1 is running: %2"_s.arg(job.id).arg(job.status);
+        if (const QString untruth = job.state == JobState::Done ? m_rules.untruthOf(job) : QString();
+            !untruth.isEmpty())
+            wrong << untruth;
+    }
+    if (!m_site.runningHooks.isEmpty())
+        wrong << u"a hook is running"_s;
+    return wrong;
+}
+
+} // namespace baton::test

@@ -1,0 +1,123 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/unit/service/rulemonitor.h"
+
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/rejoining.h"
+
+namespace baton::test {
+
+using namespace Qt::StringLiterals;
+
+/// An action that was admitted just before a switch may still begin, and another node reads the switch only with its next tick.
+constexpr Duration kSwitchTakes = 1500ms;
+
+RuleMonitor::RuleMonitor(MemoryWorld &world, MemorySite &site) : m_world(world), m_site(site)
+{
+    m_world.servers.observe(this, [this](const MemoryServer &server) { seeServer(server); });
+}
+
+void RuleMonitor::seeServer(const MemoryServer &server)
+{
+    const QString &host = server.key.host;
+    if (!m_world.hosts.contains(host))
+        return;
+    const bool hasRestarted = std::exchange(m_counts.restarts[host], server.restarts) != server.restarts;
+    const bool isWritable = server.runs && !server.isOn(u"read_only"_s);
+    if (hasRestarted || !isWritable || server.hangs)
+        m_masters.remove(host);
+    if (isWritable && !hasRestarted && !m_writable.contains(host)) {
+        ++m_counts.promotions[host];
+        if (!m_masters.isEmpty())
+            violations << u"Baton made %1 writable beside the master %2"_s.arg(host, *m_masters.cbegin());
+        m_masters << host;
+    }
+    if (isWritable)
+        m_writable << host;
+    else
+        m_writable.remove(host);
+}
+
+void RuleMonitor::set(Switch which, bool isOn)
+{
+    if (!isOn)
+        m_switchedOn.remove(which);
+    else if (!m_switchedOn.contains(which))
+        m_switchedOn.insert(which, m_world.clock.wall());
+}
+
+void RuleMonitor::forbid(const QString &action, Wall began, std::initializer_list<Switch> switches)
+{
+    static const QStringList kStates{u"recoveries are disabled"_s, u"the cluster is paused"_s,
+                                     u"the brake is engaged"_s};
+    for (const Switch which : switches) {
+        if (isOn(which) && began > m_switchedOn.value(which) + kSwitchTakes)
+            violations << u"%1 began although %2"_s.arg(action, kStates.at(qsizetype(which)));
+    }
+}
+
+void RuleMonitor::see(const Event &event)
+{
+    if (const auto *audit = std::get_if<event::AuditAdded>(&event);
+        audit && audit->line.type == u"engage-failover-brake")
+        set(Switch::Braked, true);
+    if (const auto *change = std::get_if<event::ChangeBegun>(&event))
+        seeChange(change->plan);
+    const auto *begun = std::get_if<event::RecoveryBegun>(&event);
+    if (!begun || begun->plan.isByHand() || recoversByHand)
+        return;
+    const QString &failed = begun->recovery.oldMaster.host;
+    forbid(u"a recovery of "_s + failed, begun->recovery.start, {Switch::Disabled, Switch::Paused, Switch::Braked});
+    if (failed == markedServer)
+        violations << u"a recovery of %1 began although it is in downtime or maintenance"_s.arg(failed);
+}
+
+void RuleMonitor::seeChange(const Plan &plan)
+{
+    const ChangeOrder &order = plan.order;
+    if (order.by == kRejoinsByItself)
+        forbid(order.toString(), m_world.clock.wall(), {Switch::Disabled, Switch::Paused});
+    for (const QString &host : std::as_const(m_site.runningHooks)) {
+        const InstanceKey key{host, 3306};
+        // A forced takeover is a failover, which takes the servers that it needs.
+        if (!order.command.startsWith(u"force-") && (order.server == key || plan.successor == key))
+            violations << u"%1 began while a hook works on %2"_s.arg(order.toString(), host);
+    }
+    for (const Ordered &one : std::as_const(m_jobs)) {
+        const bool isOfJob =
+            one.job.order.kind == JobKind::Switchover && order.by.endsWith(u"(job %1)"_s.arg(one.job.id));
+        if (isOfJob && plan.oldMaster != one.job.plan.master)
+            violations << u"a switchover that was scheduled from %1 replaces %2"_s.arg(one.job.plan.master.host,
+                                                                                       plan.oldMaster.host);
+    }
+}
+
+void RuleMonitor::seeHookStart(const MemorySite::HookRun &run)
+{
+    if (m_site.runningHooks.contains(run.host))
+        violations << u"two hooks work on %1"_s.arg(run.host);
+    if (m_masters.contains(run.host))
+        violations << u"a hook works on the master %1"_s.arg(run.host);
+    if (!run.isRebuild && hasHookFailed)
+        violations << u"%1 is restarted although the last restart hook has failed"_s.arg(run.host);
+}
+
+void RuleMonitor::noteJob(const Job &job)
+{
+    m_jobs.insert(job.id, {job, m_counts});
+}
+
+QString RuleMonitor::untruthOf(const Job &job) const
+{
+    const Counts before = m_jobs.value(job.id).before;
+    for (const JobTask &task : job.plan.tasks) {
+        const QString &host = task.isSwitchover() ? task.newMaster.host : task.server.host;
+        const auto counts = task.isSwitchover() ? &Counts::promotions : &Counts::restarts;
+        if ((m_counts.*counts).value(host) == (before.*counts).value(host))
+            return u"job %1 is done, but %2 was not %3"_s.arg(QString::number(job.id), host,
+                                                              task.isSwitchover() ? u"promoted"_s : u"restarted"_s);
+    }
+    return {};
+}
+
+} // namespace baton::test
