@@ -93,6 +93,10 @@ Execution PlanRunner::concluded(bool successful)
     m_result.handedOver = m_handedOver;
     m_result.successful = successful && !m_handedOver;
     m_result.outage = outageOf(m_done);
+    while (const std::optional<Decision> decision = m_unstored.tryTake()) {
+        if (!m_result.undone)
+            m_result.unstored << *decision;
+    }
     return m_result;
 }
 

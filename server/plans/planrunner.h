@@ -75,6 +75,8 @@ struct Execution {
     QList<InstanceKey> left;     ///< servers left as they were (OnFailure::LeaveTarget)
     QStringList errors;
     std::optional<Duration> outage{}; ///< how long no client could write, where a master handed over
+    /// Downtimes and names that the backend could not take. They have to be stored before the end of the plan is.
+    QList<Decision> unstored{};
 };
 
 /// The stage of the plan's newest revision that a recorded step belongs to; -1 for a step of an earlier revision.
@@ -136,6 +138,7 @@ private:
     struct Beginning;
     StepOutcome carryOut(const Step &step, StepRecord &record);
     StepOutcome keepRecord(const Step &step);
+    Outcome submit(const Step &step, const Decision &decision);
     Status begin(StepRecord &record);
     Status recordBegin(const StepRecord &record);
     bool isTakenOver(const Status &recorded);
@@ -167,11 +170,12 @@ private:
         std::atomic<bool> isRefused{false}; ///< a statement was not permitted
     };
     const std::shared_ptr<Ownership> m_ownership = std::make_shared<Ownership>();
-    QList<StepRecord> m_former; ///< of the process that began the plan
-    QList<StepRecord> m_done;   ///< of this execution
-    int m_passedAt = -1;        ///< the stage at which this execution passed the point of no return
-    bool m_isAnnounced = false; ///< the delegate takes that point for passed
-    QSet<int> m_alreadyDone;    ///< ids of the newest revision that need not be repeated
+    QList<StepRecord> m_former;   ///< of the process that began the plan
+    QList<StepRecord> m_done;     ///< of this execution
+    int m_passedAt = -1;          ///< the stage at which this execution passed the point of no return
+    bool m_isAnnounced = false;   ///< the delegate takes that point for passed
+    QSet<int> m_alreadyDone;      ///< ids of the newest revision that need not be repeated
+    Mailbox<Decision> m_unstored; ///< see Execution::unstored
     Lessons m_lessons;
     QList<InstanceKey> m_unprepared; ///< servers that get no new master, because a step before that failed
 };

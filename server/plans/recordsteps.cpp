@@ -7,8 +7,7 @@ namespace baton {
 namespace {
 
 /// Gives the alias and the domain of the plan's cluster to the cluster `name`.
-StepOutcome carryNamesOver(DecisionLog &decisions, const QString &originator, Wall now, const Plan &plan,
-                           const QString &name)
+Decision carryNamesOver(const QString &originator, Wall now, const Plan &plan, const QString &name)
 {
     // The cluster of two co-masters may be named after the successor already.
     decision::ClusterNames names{{plan.clusterName, plan.oldMaster.toString()}, plan.formerClusterNames, {}, {}};
@@ -18,7 +17,11 @@ StepOutcome carryNamesOver(DecisionLog &decisions, const QString &originator, Wa
         names.alias = plan.clusterAlias;
     if (plan.clusterDomain != plan.clusterName)
         names.domain = plan.clusterDomain;
-    const Outcome renamed = decisions.submit(decision::renameCluster(originator, now, name, names));
+    return decision::renameCluster(originator, now, name, names);
+}
+
+StepOutcome outcomeOfRenaming(const Outcome &renamed, const QString &name)
+{
     if (!renamed.applied())
         return {Error{ErrorCode::Storage, renamed.message, 0}, renamed.message};
     const QString alias = renamed.result.value(u"alias").toString();
@@ -32,12 +35,21 @@ StepOutcome carryNamesOver(DecisionLog &decisions, const QString &originator, Wa
 
 } // namespace
 
+/// The plan does not wait for a backend that is down, because its later steps may be hooks that lead clients to the new master.
+Outcome PlanRunner::submit(const Step &step, const Decision &decision)
+{
+    Outcome outcome = m_records.decisions.submit(decision);
+    if (outcome.state == Outcome::State::Unknown && step.onFailure == OnFailure::Continue)
+        m_unstored.post(decision);
+    return outcome;
+}
+
 /// Steps on Baton's own records, and on the proxies.
 StepOutcome PlanRunner::keepRecord(const Step &step)
 {
     const Wall now = m_records.clock.wall();
-    const auto submit = [this](const Decision &decision, const QString &text) -> StepOutcome {
-        const Outcome outcome = m_records.decisions.submit(decision);
+    const auto store = [this, &step](const Decision &decision, const QString &text) -> StepOutcome {
+        const Outcome outcome = submit(step, decision);
         if (outcome.applied())
             return {Done{}, text};
         return {Error{ErrorCode::Storage, outcome.message, 0}, outcome.message};
@@ -45,21 +57,23 @@ StepOutcome PlanRunner::keepRecord(const Step &step)
     switch (step.kind) {
     case StepKind::BeginDowntime: {
         const Downtime downtime{m_policy.lostDowntimeOwner, step.text, now, now + m_policy.lostDowntime};
-        return submit(decision::beginDowntime(m_records.originator, now, step.target, downtime),
-                      QStringLiteral("in downtime: %1").arg(step.text));
+        return store(decision::beginDowntime(m_records.originator, now, step.target, downtime),
+                     QStringLiteral("in downtime: %1").arg(step.text));
     }
     case StepKind::PutTag: {
         const QString name = step.text.section(u'=', 0, 0);
-        return submit(decision::putTag(m_records.originator, now, step.target, name, step.text.section(u'=', 1)),
-                      QStringLiteral("tagged: %1").arg(name));
+        return store(decision::putTag(m_records.originator, now, step.target, name, step.text.section(u'=', 1)),
+                     QStringLiteral("tagged: %1").arg(name));
     }
     case StepKind::DeleteTag:
-        return submit(decision::deleteTag(m_records.originator, now, step.target, step.text, std::nullopt),
-                      QStringLiteral("no longer tagged: %1").arg(step.text));
+        return store(decision::deleteTag(m_records.originator, now, step.target, step.text, std::nullopt),
+                     QStringLiteral("no longer tagged: %1").arg(step.text));
     case StepKind::EndDowntime:
-        return submit(decision::endDowntime(m_records.originator, now, step.target), QStringLiteral("no downtime"));
+        return store(decision::endDowntime(m_records.originator, now, step.target), QStringLiteral("no downtime"));
     case StepKind::RenameCluster:
-        return carryNamesOver(m_records.decisions, m_records.originator, now, m_result.plan, step.other.toString());
+        return outcomeOfRenaming(
+            submit(step, carryNamesOver(m_records.originator, now, m_result.plan, step.other.toString())),
+            step.other.toString());
     case StepKind::HoldTraffic: return m_delegate.holdTraffic(step);
     case StepKind::ReleaseTraffic: return m_delegate.releaseTraffic(step.target);
     // Named one by one, so that the compiler asks where a new step belongs.

@@ -505,7 +505,6 @@ void Recoverer::settle(Recovery recovery, const Execution &execution, const Find
              : QStringLiteral("Not recovered after %1%2: %3")
                    .arg(toHumanText(took), execution.undone ? QStringLiteral(", everything rolled back") : QString(),
                         recovery.errors.join(u"; ")));
-    markUnattached(execution, settings()->policy, m_parts.nodeHost, m_parts.decisions, m_parts.clock.wall());
     storeEnd(recovery, execution);
     if (!execution.successful && !settings()->policy.noop)
         (void)hooks.run(QStringLiteral("PostUnsuccessfulFailoverProcesses"), {finding, recovery, {}, m_parts.nodeHost},
@@ -521,13 +520,14 @@ void Recoverer::settle(Recovery recovery, const Execution &execution, const Find
 /// does not, the next start finishes the open plan.
 void Recoverer::storeEnd(const Recovery &recovery, const Execution &execution) const
 {
-    const Decision end = decision::resolveRecovery(m_parts.nodeHost, recovery, endingOf(execution));
+    const QList<Decision> end = marksBeforeEnd(execution, settings()->policy, m_parts.nodeHost, m_parts.clock.wall())
+        << decision::resolveRecovery(m_parts.nodeHost, recovery, endingOf(execution));
     constexpr int kTries = 20;
-    Outcome outcome = m_parts.decisions.submit(end);
+    Outcome outcome = submitInOrder(m_parts.decisions, end);
     for (int attempt = 1; !outcome.applied() && attempt < kTries && !m_stopping; ++attempt) {
         logError(QStringLiteral("Cannot record the end of recovery %1: %2").arg(recovery.uid, outcome.message));
         std::this_thread::sleep_for(1s);
-        outcome = m_parts.decisions.submit(end);
+        outcome = submitInOrder(m_parts.decisions, end);
     }
     const Planner *planner = plannerOf(execution.plan.kind);
     AuditEntry entry{0,

@@ -83,22 +83,39 @@ static bool isLeftAlone(const Plan &plan)
     });
 }
 
+static Decision lostMark(const InstanceKey &server, const Policy &policy, const QString &nodeHost, Wall now)
+{
+    const Downtime lost{policy.lostDowntimeOwner, kLostInRecovery.toString(), now, now + policy.lostDowntime};
+    return decision::beginDowntime(nodeHost, now, server, lost);
+}
+
 void markLost(const InstanceKey &server, const Policy &policy, const QString &nodeHost, DecisionLog &decisions,
               Wall now)
 {
-    const Downtime lost{policy.lostDowntimeOwner, kLostInRecovery.toString(), now, now + policy.lostDowntime};
-    const Outcome outcome = decisions.submit(decision::beginDowntime(nodeHost, now, server, lost));
+    const Outcome outcome = decisions.submit(lostMark(server, policy, nodeHost, now));
     if (!outcome.applied())
         logError(QStringLiteral("Cannot mark %1 as lost: %2").arg(server.toString(), outcome.message));
 }
 
-void markUnattached(const Execution &execution, const Policy &policy, const QString &nodeHost, DecisionLog &decisions,
-                    Wall now)
+QList<Decision> marksBeforeEnd(const Execution &execution, const Policy &policy, const QString &nodeHost, Wall now)
 {
+    QList<Decision> marks = execution.unstored;
     const InstanceKey &master = execution.plan.oldMaster;
     const bool isAlone = execution.lost.contains(master) || isLeftAlone(execution.plan);
     if (execution.plan.isSwitch() && execution.successful && isAlone)
-        markLost(master, policy, nodeHost, decisions, now);
+        marks << lostMark(master, policy, nodeHost, now);
+    return marks;
+}
+
+Outcome submitInOrder(DecisionLog &log, const QList<Decision> &decisions)
+{
+    Outcome last;
+    for (const Decision &decision : decisions) {
+        last = log.submit(decision);
+        if (last.state == Outcome::State::Unknown)
+            break;
+    }
+    return last;
 }
 
 PlanState stateAfter(const Execution &execution)

@@ -24,10 +24,12 @@ Recovery concluded(Recovery recovery, const Execution &execution, Wall end);
 void markLost(const InstanceKey &server, const Policy &policy, const QString &nodeHost, DecisionLog &decisions,
               Wall now);
 
-/// Marks a master that handed over and could not be attached to its successor as lost: should
-/// it come back by itself, it must not take writes.
-void markUnattached(const Execution &execution, const Policy &policy, const QString &nodeHost, DecisionLog &decisions,
-                    Wall now);
+/// What has to be stored before the end of the plan: Execution::unstored, and the downtime of a master that handed over and could not be
+/// attached to its successor. Without its downtime, an old master that returns writable would not be fenced by the next process.
+QList<Decision> marksBeforeEnd(const Execution &execution, const Policy &policy, const QString &nodeHost, Wall now);
+
+/// Submits the decisions in order, and stops at one that the backend could not take. Returns the last outcome. It may be repeated.
+Outcome submitInOrder(DecisionLog &log, const QList<Decision> &decisions);
 
 /// How its plan ended.
 PlanState stateAfter(const Execution &execution);

@@ -484,9 +484,9 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
 void TopologyChanges::close(const QString &uid, const TakeoverEnd &end)
 {
     const auto record = [&]() -> Status {
-        if (!end.record)
+        if (end.record.isEmpty())
             return m_parts.plans.closePlan(uid, stateAfter(end.execution), m_parts.clock.wall());
-        const Outcome outcome = m_parts.decisions.submit(*end.record);
+        const Outcome outcome = submitInOrder(m_parts.decisions, end.record);
         return outcome.applied() ? Status(Done{}) : Error{ErrorCode::Storage, outcome.message, 0};
     };
     constexpr int kTries = 20;

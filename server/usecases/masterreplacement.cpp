@@ -143,8 +143,8 @@ TakeoverEnd replaceMaster(const ChangeParts &parts, ServerJobs &jobs, const QStr
                                     : failOver(parts, jobs, record, plan, policy, hooks, isEnding);
     if (end.execution.handedOver)
         return end;
-    markUnattached(end.execution, policy, parts.nodeHost, parts.decisions, parts.clock.wall());
-    end.record = record.ended(end.execution, parts.clock.wall());
+    end.record = marksBeforeEnd(end.execution, policy, parts.nodeHost, parts.clock.wall())
+        << record.ended(end.execution, parts.clock.wall());
     end.recovery = record.recovery();
     return end;
 }

@@ -10,8 +10,8 @@ namespace baton {
 /// How a master's replacement ended.
 struct TakeoverEnd {
     Execution execution;
-    Recovery recovery{};              ///< as it is to be recorded
-    std::optional<Decision> record{}; ///< closes it, and its plan; nothing when it never began
+    Recovery recovery{};      ///< as it is to be recorded
+    QList<Decision> record{}; ///< the last one closes it, and its plan; empty when it never began
 };
 
 /// The hooks that run for an order; none for recover-lite.

@@ -76,6 +76,23 @@ private Q_SLOTS:
         QCOMPARE(service.becomes(u"a* b<a c<a"_s), u"a* b<a c<a"_s);
     }
 
+    /// Without its downtime the next process would not fence the old master, and the alias would lead to it.
+    void whatTheBackendMissedAfterThePromotionIsStoredLater()
+    {
+        MemoryWorld world({u"a"_s, u"b"_s, u"c"_s}, flavorOfRun());
+        MemoryService service(world);
+        VERIFY_OK(service.real.marking.setClusterAlias(u"dba"_s, u"a:3306"_s, u"shop"_s));
+        service.events.onEvent = [&service](const Event &event) {
+            if (const auto *step = std::get_if<event::RecoveryStep>(&event); step && step->replaces.isValid())
+                service.loseBackend(3s);
+        };
+        service.servers.kill(u"a"_s);
+        QVERIFY(service.until([&] { return service.recorded().value(0).successful; }));
+        service.probeAll();
+        QVERIFY(isLostInRecovery(service.watch.fleet()->find({u"a"_s, 3306})->marks));
+        QCOMPARE(service.watch.fleet()->clusterOf({u"b"_s, 3306})->alias, u"shop"_s);
+    }
+
     /// Its clients wait for acknowledgements that no replica gives.
     void aNewMasterWhoseCommitsHangIsTold()
     {
