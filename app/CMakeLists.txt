@@ -34,7 +34,12 @@ qt_add_qml_module(baton_console
 # The registration that qt_add_qml_module writes includes headers by their bare names.
 target_include_directories(baton_console PRIVATE draw models session state)
 
-qt_add_executable(baton-console desktop/desktop.cpp main.cpp screenshots.cpp trace.cpp)
-target_link_libraries(baton-console PRIVATE baton_console baton_ui Qt6::DBus Qt6::Quick Qt6::QuickControls2)
-target_compile_definitions(baton-console PRIVATE BATON_VERSION="${PROJECT_VERSION}")
+# All of the program but main(), so that tests/console/driver runs the same code.
+qt_add_library(baton_program STATIC desktop/desktop.cpp program.cpp)
+target_link_libraries(baton_program PUBLIC baton_console baton_ui Qt6::DBus Qt6::Quick Qt6::QuickControls2)
+target_compile_definitions(baton_program PRIVATE BATON_VERSION="${PROJECT_VERSION}")
+target_precompile_headers(baton_program REUSE_FROM baton_pch)
+
+qt_add_executable(baton-console main.cpp)
+target_link_libraries(baton-console PRIVATE baton_program)
 target_precompile_headers(baton-console REUSE_FROM baton_pch)

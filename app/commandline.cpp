@@ -39,8 +39,6 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
         option("user", "User name.", "name"),
         option("language", "Language: en, zh_CN or zh_TW.", "code"),
         option("theme", "Theme: dark or light.", "theme"),
-        option("screenshots", "Save screenshots of the demo in this directory, and quit.", "directory"),
-        option("trace", "Read commands from standard input and print what is on the screen (for tests)."),
         option("help", "Show this text."),
         option("version", "Show the version."),
     };
@@ -60,8 +58,6 @@ Result<CommandLine> parseCommandLine(const QStringList &arguments)
     line.user = parser.value(QStringLiteral("user"));
     line.language = parser.value(QStringLiteral("language"));
     line.theme = parser.value(QStringLiteral("theme"));
-    line.screenshots = parser.value(QStringLiteral("screenshots"));
-    line.trace = parser.isSet(QStringLiteral("trace"));
     if (line.demo && !line.address.isEmpty())
         return Error{ErrorCode::InvalidArgument, QStringLiteral("--demo and --connect cannot be combined")};
     if (parser.isSet(QStringLiteral("help")))

@@ -13,9 +13,7 @@ struct CommandLine {
     bool demo = false;
     QString address, user;
     QString language, theme; ///< empty: as remembered, as the system has it
-    QString screenshots;     ///< a folder: render every picture into it and quit
-    bool trace = false;
-    QString answer; ///< to be printed instead of starting (--help, --version)
+    QString answer;          ///< to be printed instead of starting (--help, --version)
 };
 
 /// InvalidArgument says what is wrong, in a sentence.

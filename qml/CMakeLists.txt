@@ -7,7 +7,7 @@ set(CMAKE_AUTOMOC ON)
 set(singletons texts/Acts.qml texts/Findings.qml texts/Format.qml theme/Icons.qml theme/Navigation.qml texts/Phrases.qml texts/Plans.qml
   texts/StateSentence.qml theme/Theme.qml texts/Words.qml)
 set(files
-  Album.qml Main.qml Workbench.qml
+  Main.qml Workbench.qml
   theme/Tokens.qml
   controls/BBadge.qml controls/BBanner.qml controls/BButton.qml controls/BChip.qml controls/BField.qml
   controls/BMenu.qml controls/BMenuItem.qml controls/BText.qml controls/BTip.qml controls/CopyButton.qml controls/EmptyState.qml

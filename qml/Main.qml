@@ -12,12 +12,6 @@ ApplicationWindow {
     id: window
 
     property string theme ///< `dark`, `light`, or empty for what was chosen last, else the system's
-    // The position in the window, for C++; kept equal to Navigation's.
-    property string page: "clusters"
-    property string cluster
-    property string selectedKey
-    readonly property bool dark: Theme.dark
-    readonly property var shots: album.names
     readonly property bool hasPicture: Session.state === SessionState.Live || Session.state === SessionState.Stale
 
     // For the program, which does these on the desktop.
@@ -31,8 +25,6 @@ ApplicationWindow {
         raise()
         requestActivate()
     }
-    function showShot(name) { album.show(name) }
-    function select(keys) { Navigation.selectAll(keys) }
 
     width: fitted(Preferences.windowWidth || 1280, minimumWidth, Screen.desktopAvailableWidth)
     height: fitted(Preferences.windowHeight || 800, minimumHeight, Screen.desktopAvailableHeight)
@@ -71,15 +63,9 @@ ApplicationWindow {
 
     SystemPalette { id: systemPalette }
     Binding { target: Theme; property: "language"; value: Languages.current }
-    onPageChanged: Navigation.page = page
-    onClusterChanged: Navigation.cluster = cluster
-    onSelectedKeyChanged: Navigation.selectedKey = selectedKey
     Connections {
         target: Navigation
         function onAnotherWindowAsked() { window.anotherWindowAsked() }
-        function onPageChanged() { window.page = Navigation.page }
-        function onClusterChanged() { window.cluster = Navigation.cluster }
-        function onSelectedKeyChanged() { window.selectedKey = Navigation.selectedKey }
     }
     Notices {
         objectName: "notices"
@@ -88,12 +74,11 @@ ApplicationWindow {
                 window.noticed(topic, title, text, isUrgent)
         }
     }
-    Album { id: album; workbench: bench }
 
     ConnectPage {
         objectName: "connectPage"
         anchors.fill: parent
-        visible: !window.hasPicture || album.atTheDoor
+        visible: !window.hasPicture
         z: 1
         focus: visible
     }

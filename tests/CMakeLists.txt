@@ -23,9 +23,9 @@ endfunction()
 
 # One binary per room; a room's folder adds its own.
 file(GLOB rooms RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS unit/*/CMakeLists.txt contract/CMakeLists.txt
-  support/CMakeLists.txt compat/CMakeLists.txt bench/CMakeLists.txt qml/CMakeLists.txt)
+  support/CMakeLists.txt compat/CMakeLists.txt bench/CMakeLists.txt qml/CMakeLists.txt console/driver/CMakeLists.txt)
 if(NOT BATON_CONSOLE)
-  list(FILTER rooms EXCLUDE REGEX "^(qml|unit/app)/")
+  list(FILTER rooms EXCLUDE REGEX "^(console|qml|unit/app)/")
 endif()
 if(BATON_RAFT AND BATON_ZOOKEEPER)
   baton_add_python_test(scenarios system -m system --core --baton $<TARGET_FILE:baton>)

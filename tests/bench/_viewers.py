@@ -24,7 +24,7 @@ def seconds_of(start, is_done):
 
 
 def console_seconds(baton, masters):
-    binary = str(pathlib.Path(baton.binary).with_name("baton-console"))
+    binary = str(pathlib.Path(baton.binary).with_name("console-driver"))
     with tempfile.TemporaryDirectory() as name, contextlib.closing(Screen(pathlib.Path(name))) as screen:
         began = time.monotonic()
         with contextlib.closing(Console(binary, screen, pathlib.Path(name), ["--connect", baton.settings["ListenAddress"]])) as console:

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """`python3 -m console --baton BIN [--console BIN] [--keep FOLDER] [-k NAME]…`: the real console on real servers.
 
-The console is the `baton-console` beside `baton`, unless named. With --keep the pictures stay. Exit code 0 when all
+The console is the `console-driver` beside `baton`, unless named. With --keep the pictures stay. Exit code 0 when all
 passed, 1 when not, 69 when there is no Xvfb. The last line counts.
 """
 
@@ -37,7 +37,7 @@ def main() -> int:
         print("there is no Xvfb: install the package xvfb")
         return CANNOT_BE_HAD
     stage.OPTIONS.flavor, stage.OPTIONS.baton = "mariadb", options.baton
-    OPTIONS.console = options.console or str(pathlib.Path(options.baton).absolute().with_name("baton-console"))
+    OPTIONS.console = options.console or str(pathlib.Path(options.baton).absolute().with_name("console-driver"))
     OPTIONS.keep = options.keep
     tests = [test for module in (window, desktop) for group in unittest.defaultTestLoader.loadTestsFromModule(module) for test in group
              if not options.names or any(word in sentence(test) or word in test.id() for word in options.names)]

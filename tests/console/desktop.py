@@ -137,7 +137,7 @@ class Desktop(OnScreen):
         found = []
         for process in pathlib.Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):
-                if ((process / "cmdline").read_bytes().endswith(b"/baton-console\0")
+                if ((process / "cmdline").read_bytes().endswith(b"/console-driver\0")
                         and f"XDG_RUNTIME_DIR={self.folder}\0".encode() in (process / "environ").read_bytes()):
                     found.append(int(process.name))
         return found

@@ -54,7 +54,7 @@ class Screen:
 
 
 class Console:
-    """A running baton-console with `--trace`. `seen` is what the newest line says is on the screen."""
+    """A running console-driver with `--trace`. `seen` is what the newest line says is on the screen."""
 
     def __init__(self, binary: str, screen: Screen, folder: pathlib.Path, arguments: list[str], **environment) -> None:
         self.folder = folder

@@ -8,7 +8,6 @@ import os
 import pathlib
 import re
 import signal
-import subprocess
 import tempfile
 import unittest
 
@@ -112,13 +111,11 @@ class Installing(unittest.TestCase):
 
     def shows_the_console(self) -> None:
         """It draws: every QML module that it imports has come with the package."""
-        # Its end after a minute ends the lines too, if nothing is drawn.
-        argv = self.root.command_line(["timeout", "60", "baton-console", "--demo", "--trace"],
-                                      QT_QPA_PLATFORM="offscreen", QT_QUICK_BACKEND="software", HOME="/tmp")
-        with subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as console:
-            drawn = any(json.loads(line)["clusters"] for line in console.stdout)
-            console.communicate("quit\n" if console.poll() is None else None)
-        self.assertTrue(drawn, "the console draws nothing")
+        script = 'exec 3< <(exec timeout 60 baton-console --demo 2>&1); sed "/Frame rendered/q" <&3; kill $! || true'
+        log = self.root.run("bash", "-c", script, QT_QPA_PLATFORM="offscreen", QT_QUICK_BACKEND="software", HOME="/tmp",
+                            QT_LOGGING_RULES="qt.scenegraph.time.renderloop=true")
+        self.assertIn("Frame rendered", log)
+        self.assertNotIn("qrc:", log)  # QML errors begin with their file
 
     def upgrades(self) -> None:
         for path in OPTIONS.then.glob("*.deb"):

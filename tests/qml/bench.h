@@ -4,7 +4,7 @@
 
 #include "app/console.h"
 #include "app/demo/demoscript.h"
-#include "app/session/longertexts.h"
+#include "tests/qml/longertexts.h"
 #include "tests/support/answeringservice.h"
 
 #include <QPointer>

@@ -8,6 +8,7 @@ import Baton.Ui
 Item {
     width: 10
     height: 10
+    Album { id: album; window: win }
     Main {
         id: win
         BatonCase {
@@ -42,11 +43,11 @@ Item {
                 if (page === "clusters")
                     return
                 if (["problemsPage", "audit", "nodes", "sessions", "purge", "travel"].includes(page)) {
-                    win.showShot(page.replace("Page", ""))
+                    album.show(page.replace("Page", ""))
                     return waitUntil(() => find("readingNote") === null && (page !== "travel" || find("travelTitle") !== null))
                 }
                 if (page === "move" || page === "plan" || page === "ring") {
-                    win.showShot(page)
+                    album.show(page)
                     return waitUntil(() => find(page === "move" ? "moveWords" : "confirmPlan") !== null)
                 }
                 Navigation.openCluster("bill-01.billing.example:3306")

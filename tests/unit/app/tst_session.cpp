@@ -274,7 +274,8 @@ void TstSession::commandLines_data()
     };
     row("--demo", "");
     row("--connect db-mgr:3000 --user ann --theme dark --language zh_TW", "");
-    row("--screenshots /tmp/x", "");
+    row("--screenshots /tmp/x", "screenshots");
+    row("--trace", "trace");
     row("--help", "");
     row("--version", "");
     row("--theme blue", "dark, light");

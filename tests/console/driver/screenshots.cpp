@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/screenshots.h"
+#include "tests/console/driver/screenshots.h"
 
 #include <QCoreApplication>
 #include <QCursor>
 #include <QDir>
+#include <QQmlComponent>
+#include <QQmlEngine>
 #include <QScreen>
 #include <cstdio>
 
@@ -22,24 +24,34 @@ const QString kLong = QStringLiteral("long");
 } // namespace
 
 Screenshots::Screenshots(QQuickWindow &window, Console &console, QString folder)
-    : m_window(window)
+    : QObject(&window)
+    , m_window(window)
     , m_console(console)
     , m_folder(std::move(folder))
 {
     m_pace.setInterval(kPaceMs);
     connect(&m_pace, &QTimer::timeout, this, &Screenshots::frameShown);
+    QTimer::singleShot(0, this, &Screenshots::start);
 }
 
 void Screenshots::start()
 {
     if (!QDir().mkpath(m_folder)) {
-        std::fprintf(stderr, "baton-console: cannot create the directory %s\n", qPrintable(m_folder));
+        std::fprintf(stderr, "console-driver: cannot create the directory %s\n", qPrintable(m_folder));
         QCoreApplication::exit(1);
         return;
     }
+    QQmlComponent album(qmlEngine(&m_window), QUrl(QStringLiteral("qrc:/Album.qml")));
+    m_album = album.createWithInitialProperties({{QStringLiteral("window"), QVariant::fromValue(&m_window)}});
+    if (!m_album) {
+        std::fprintf(stderr, "console-driver: %s", qPrintable(album.errorString()));
+        QCoreApplication::exit(1);
+        return;
+    }
+    m_album->setParent(this);
     // The pointer must not hover over anything.
     QCursor::setPos(m_window.screen()->geometry().bottomRight());
-    const QStringList names = m_window.property("shots").toStringList();
+    const QStringList names = m_album->property("names").toStringList();
     for (const QVariant &language : m_console.languages.available()) {
         for (const char *theme : {"dark", "light"}) {
             for (const QString &name : names)
@@ -66,7 +78,7 @@ void Screenshots::prepare()
         m_console.languages.use(QStringLiteral("en"));
     }
     m_window.setProperty("theme", shot.theme);
-    QMetaObject::invokeMethod(&m_window, "showShot", Q_ARG(QVariant, shot.name));
+    QMetaObject::invokeMethod(m_album, "show", Q_ARG(QVariant, shot.name));
     m_before = {};
     m_frames = 0;
     m_pace.start();
@@ -90,7 +102,7 @@ void Screenshots::take()
     const QString file =
         QDir(m_folder).filePath(QStringLiteral("%1-%2-%3.png").arg(shot.name, shot.theme, shot.language));
     if (!m_before.save(file)) {
-        std::fprintf(stderr, "baton-console: cannot write %s\n", qPrintable(file));
+        std::fprintf(stderr, "console-driver: cannot write %s\n", qPrintable(file));
         QCoreApplication::exit(1);
         return;
     }

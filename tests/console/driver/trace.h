@@ -21,6 +21,7 @@ class Trace final : public QObject
     Q_OBJECT
 
 public:
+    /// Owned by the window.
     Trace(QQuickWindow &window, Console &console);
 
 private:
@@ -46,6 +47,7 @@ private:
 
     QQuickWindow &m_window;
     Console &m_console;
+    QObject &m_navigation, &m_theme;
     QSocketNotifier m_input;
     QByteArray m_unread, m_last;
     QStringList m_watched;

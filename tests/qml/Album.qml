@@ -1,20 +1,23 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-import QtQml
+import QtQuick
 import Baton
 import Baton.Ui
 
-/// The pictures of the demo fleet that `--screenshots` takes; each is a state of the window.
+/// The pictures of the demo fleet that `./dev screenshots` takes; each is a state of the window.
 QtObject {
     id: album
 
-    required property Workbench workbench
+    required property Window window
+    property Workbench workbench
     readonly property var names: ["connect", "clusters", "topology", "trouble", "server", "chips", "dots", "pair", "wide", "move", "plan", "switch", "ring", "downtime", "tending", "unrecovered", "recoveries", "takeover",
                                   "problems", "audit", "nodes", "sessions", "purge", "travel", "promotion", "tags", "maintenance", "forget", "acknowledge", "recoverySwitch"]
-    property bool atTheDoor: false ///< shows the connect page, though there is a picture
+    /// Shows the connect page although the demonstration is running.
+    readonly property Binding connecting: Binding { property: "visible"; value: true; when: false }
     property real stands: -1 ///< the moment of the demonstration, in milliseconds from its beginning
     readonly property ClusterFacts clusters: ClusterFacts {}
 
+    function part(name) { return Array.from(window.contentItem.children).find(item => item.objectName === name) }
     /// The moment for a picture: most is visible just after the master has died; recoveries need a later one.
     function standFor(name) {
         const moment = ["recoveries", "takeover", "audit", "travel", "acknowledge"].includes(name) ? 20000 : 15700
@@ -26,7 +29,9 @@ QtObject {
         standFor(name)
         Theme.move = 0 // a picture holds still
         Theme.quick = 0
-        atTheDoor = name === "connect"
+        workbench = part("workbench")
+        connecting.target = part("connectPage")
+        connecting.when = name === "connect"
         workbench.canvas.moves.cancel()
         workbench.change.close()
         Navigation.reset()

@@ -1,10 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/trace.h"
+#include "tests/console/driver/trace.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QQmlEngine>
+#include <QQmlExpression>
 #include <QQuickItem>
 #include <QQuickWindow>
 #include <cstdio>
@@ -12,9 +14,18 @@
 
 namespace baton {
 
+/// A singleton of Baton.Ui, as the window sees it.
+static QObject &singleton(QQuickWindow &window, const QString &name)
+{
+    return *QQmlExpression(qmlContext(&window), &window, name).evaluate().value<QObject *>();
+}
+
 Trace::Trace(QQuickWindow &window, Console &console)
-    : m_window(window)
+    : QObject(&window)
+    , m_window(window)
     , m_console(console)
+    , m_navigation(singleton(window, QStringLiteral("Navigation")))
+    , m_theme(singleton(window, QStringLiteral("Theme")))
     , m_input(STDIN_FILENO, QSocketNotifier::Read)
 {
     // frameSwapped comes after the frame is on the screen, and may come from the render thread.
@@ -71,10 +82,10 @@ QJsonObject Trace::drawn() const
     Seen seen;
     collect(*m_window.contentItem(), seen);
     return {
-        {QStringLiteral("dark"), m_window.property("dark").toBool()},
+        {QStringLiteral("dark"), m_theme.property("dark").toBool()},
         {QStringLiteral("session"), m_console.session.state()},
-        {QStringLiteral("page"), m_window.property("page").toString()},
-        {QStringLiteral("cluster"), m_window.property("cluster").toString()},
+        {QStringLiteral("page"), m_navigation.property("page").toString()},
+        {QStringLiteral("cluster"), m_navigation.property("cluster").toString()},
         {QStringLiteral("held"), seen.held},
         {QStringLiteral("problems"), m_console.session.problemCount()},
         {QStringLiteral("verdict"), seen.verdict},
@@ -170,13 +181,16 @@ void Trace::drag(const QString &from, const QString &onto)
 
 void Trace::obey(const QString &command, const QString &argument)
 {
-    if (command == u"page" || command == u"theme") {
-        m_window.setProperty(command.toLatin1().constData(), argument);
+    if (command == u"page") {
+        m_navigation.setProperty("page", argument);
+    } else if (command == u"theme") {
+        m_window.setProperty("theme", argument);
     } else if (command == u"open") {
-        m_window.setProperty("cluster", argument);
-        m_window.setProperty("page", QStringLiteral("topology"));
+        m_navigation.setProperty("cluster", argument);
+        m_navigation.setProperty("page", QStringLiteral("topology"));
     } else if (command == u"select") {
-        QMetaObject::invokeMethod(&m_window, "select", Q_ARG(QVariant, argument.split(u' ', Qt::SkipEmptyParts)));
+        QMetaObject::invokeMethod(&m_navigation, "selectAll",
+                                  Q_ARG(QVariant, argument.split(u' ', Qt::SkipEmptyParts)));
     } else if (command == u"type" || command == u"press") {
         touch(command, argument.section(u' ', 0, 0), argument.section(u' ', 1));
     } else if (command == u"drag") {
