@@ -39,6 +39,4 @@ foreach(file ${rooms})
   cmake_path(GET file PARENT_PATH folder)
   add_subdirectory(${folder})
 endforeach()
-if(EXISTS ${PROJECT_SOURCE_DIR}/.git) # the linter asks git for the files
-  baton_add_python_test(lint lint -m lint --self-test)
-endif()
+baton_add_python_test(lint lint -m lint --self-test)

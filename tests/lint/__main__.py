@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""`python3 -m lint [--tidy [BASE]] [--self-test]`: every rule; the last line is `N passed, N failed`."""
+"""`python3 -m lint [--tidy] [--self-test]`: every rule; the last line is `N passed, N failed`."""
 
 import argparse
 import os
@@ -10,11 +10,8 @@ import unittest
 from . import checkerexamples, checkers, effects, examples, formatting, gotchas, javascript, layers, newfiles, runnerexamples, sources, texts, tidy, translations
 
 
-def on_new_files(rule, baseline: str = newfiles.BASELINE):
-    def check(found):
-        exempt = newfiles.exempt_paths(sources.ROOT, baseline)
-        return rule([source for source in found if source.path not in exempt])
-    return check
+def on_new_files(rule):
+    return lambda found: rule(newfiles.new_files(found))
 
 
 # (name, what it demands, rule)
@@ -45,6 +42,7 @@ RULES = (
     ("service-words", "what the service says of plans in every language", translations.service_words),
     ("scripts", "bash reads every script", formatting.scripts),
     ("format", "clang-format has nothing to change", formatting.formats),
+    ("exemptions", "every file that the linters skip exists", newfiles.exemptions),
     ("ruff", "ruff accepts new Python files", on_new_files(checkers.ruff)),
     ("shellcheck", "shellcheck accepts new scripts", on_new_files(checkers.shellcheck)),
     ("eslint", "eslint accepts all JavaScript", javascript.eslint),
@@ -70,14 +68,14 @@ def outcome_of(name: str, demand: str, rule, found) -> str:
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="lint", description="Checks the sources without building them.")
-    parser.add_argument("--tidy", nargs="?", const=newfiles.BASELINE, metavar="BASE", help="also clang-tidy on files that are new since BASE")
+    parser.add_argument("--tidy", action="store_true", help="also clang-tidy on new files")
     parser.add_argument("--only-tidy", action="store_true", help="clang-tidy, and no other rule")
     parser.add_argument("--self-test", action="store_true", help="also check that each rule catches its bad examples")
     chosen = parser.parse_args()
     found = sources.repository()
     rules = [] if chosen.only_tidy else list(RULES)
     if chosen.tidy or chosen.only_tidy:
-        rules.append(("tidy", "clang-tidy accepts new C++ files", on_new_files(tidy.tidy, chosen.tidy or newfiles.BASELINE)))
+        rules.append(("tidy", "clang-tidy accepts new C++ files", on_new_files(tidy.tidy)))
     outcomes = [outcome_of(*row, found) for row in rules]
     passed, failed, skipped = map(outcomes.count, ("passed", "failed", "skipped"))
     if chosen.self_test:

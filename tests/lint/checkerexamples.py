@@ -7,13 +7,12 @@ import io
 import json
 import os
 import pathlib
-import subprocess
 import tempfile
 import unittest
 from unittest import mock
 
 from . import checkers, javascript, newfiles, tidy
-from .sources import Source
+from .sources import Source, repository
 
 
 class Checkers(unittest.TestCase):
@@ -86,19 +85,16 @@ class Checkers(unittest.TestCase):
             self.assertEqual(outcome_of("shellcheck", "", checkers.shellcheck, []), outcome)
         self.assertEqual(self.output.getvalue().count("shellcheck is not installed"), 2)
 
-    def test_a_file_stays_exempt_when_it_is_moved_and_then_rewritten(self):
-        def git(*arguments):
-            subprocess.run(["git", "-c", "user.name=test", "-c", "user.email=test@baton.invalid", "-c", "commit.gpgsign=false", *arguments],
-                           cwd=self.root, check=True, capture_output=True)
-        git("init")
-        self.write("old.py", "old\n")
-        git("add", "old.py")
-        git("commit", "-m", "baseline")
-        git("mv", "old.py", "moved.py")
-        git("commit", "-m", "move")
-        self.write("moved.py", "rewritten\n")
-        self.write("old.py", "a new file at the old path\n")
-        git("add", "old.py", "moved.py")
-        git("commit", "-m", "rewrite")
-        git("mv", "moved.py", "staged.py")
-        self.assertEqual(newfiles.exempt_paths(self.root, "HEAD~2"), {"staged.py"})
+    def test_a_source_archive_knows_its_new_files(self):
+        for directory in ("tests/lint", "objects"):
+            (self.root / directory).mkdir(parents=True)
+        for path in ("old.py", "new.py", "objects/CMakeCache.txt", "objects/generated.py"):
+            self.write(path, "")
+        self.write(newfiles.EXEMPT_LIST, "# comment\nold.py\n")
+        found = repository(self.root)
+        self.assertEqual([source.path for source in newfiles.new_files(found)], ["new.py", newfiles.EXEMPT_LIST])
+        self.assertEqual(newfiles.exemptions(found), [])
+
+    def test_an_exemption_without_its_file_is_refused(self):
+        (problem,) = newfiles.exemptions([Source(newfiles.EXEMPT_LIST, "moved.py\n")])
+        self.assertIn("moved.py does not exist", str(problem))
