@@ -58,8 +58,9 @@ NeededKeys keysOfUndeliveredEvents(Database &database, const Records &records)
     BATON_TRY(text, KeyValueTable(database).value(kWebhookHeadKey));
     const QJsonObject head = jsonFrom(text.value_or(QString()));
     qint64 delivered = head[u"sequence"].toInteger();
-    for (const QJsonValue &accepted : head[u"accepted"].toObject())
-        delivered = std::min(delivered, accepted.toInteger());
+    const QJsonObject accepted = head[u"accepted"].toObject();
+    for (const auto &sequence : accepted)
+        delivered = std::min(delivered, sequence.toInteger());
     return keysWhere(records, [delivered](const QString &event) {
         return jsonFrom(event).value(u"sequence").toInteger() > delivered;
     });
