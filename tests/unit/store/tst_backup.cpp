@@ -158,13 +158,12 @@ private Q_SLOTS:
 
     void aBackendWithoutTablesOrOfANewerVersionIsRefused()
     {
-        TempStore store;
-        QVERIFY(!Database::openToRead(store.folder.filePath(u"mistyped"_s)).ok());
-        QVERIFY(backupOf(**Database::open(store.folder.filePath(u"other"_s)))
-                    .error()
-                    .message.contains(u"none of Baton's tables"));
-        VERIFY_OK(store.db().write(u"insert into baton_schema (version, what, applied_at) values (999, '', 0)"_s));
-        QVERIFY(backupOf(store.db()).error().message.contains(u"newer Baton"));
+        const QTemporaryDir folder;
+        QVERIFY(!Database::openToRead(folder.filePath(u"mistyped"_s)).ok());
+        const auto other = Database::open(folder.filePath(u"other"_s));
+        QVERIFY(backupOf(**other).error().message.contains(u"none of Baton's tables"));
+        VERIFY_OK(migrate(**other, {{999, u"newer"_s, [](Database &) { return Status(Done{}); }}}));
+        QVERIFY(backupOf(**other).error().message.contains(u"newer Baton"));
     }
 
     void everyDamageIsRefused()
