@@ -3,16 +3,19 @@
 # shellcheck shell=bash
 #
 # `./dev test`: the lanes, one function each, and the table at the end. A lane sets `passed`, `failed`, `skipped`, and
-# `why` when it could not run. Only two things may keep a lane from running: a package that cannot be had, and missing
-# rights to make network namespaces.
+# `why` when it could not run. Only three things may keep a lane from running: a package that cannot be had, missing
+# rights to make network namespaces, and a clone that lacks the commit to upgrade from.
 
 lanes_quick="lint unit contract compat qml packages"
 lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install image"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install image"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
+# The release that raft-upgrade upgrades from, and where its program is kept between runs.
+readonly previous_commit=0b127aa4efeadfa21d896680d2eb6ef3dc979ffa
+readonly previous_baton=${XDG_CACHE_HOME:-$HOME/.cache}/baton/releases/$previous_commit/baton
 
 cmd_test() {
   local wanted=() chosen=$lanes_default require=no lane
@@ -110,9 +113,23 @@ build_lanes() {
   for lane in $1; do
     read -ra needs <<<"$(needs_of "$lane")"
     [ ${#needs[@]} -eq 0 ] || lacks_clang "$lane" || build "${needs[@]}"
+    [ "$lane" != raft-upgrade ] || build_previous
   done
   seconds_to_build=$SECONDS
   mkdir -p build/lanes
+}
+
+# Builds $previous_baton, unless it is there and still starts with this system's libraries, or the clone lacks its commit.
+build_previous() {
+  local sources=$root/build/previous
+  if "$previous_baton" --version >/dev/null 2>&1 || ! git cat-file -e "$previous_commit^{commit}" 2>/dev/null; then return 0; fi
+  say "building commit ${previous_commit:0:7}, to upgrade from"
+  rm -rf "$sources"
+  git clone --quiet --shared --no-checkout . "$sources"
+  git -C "$sources" checkout --quiet --detach $previous_commit
+  (cd "$sources" && CCACHE_BASEDIR=$sources build dev baton)
+  install -D "$sources/build/dev/bin/baton" "$previous_baton"
+  rm -rf "$sources"
 }
 
 # On a disk, servers and backends wait for it during a fifth of a lane. Tests kill processes, never the machine, so files in memory
@@ -223,6 +240,13 @@ lane_web() { python_lane web; }
 lane_packages() { counted packages_of dev; }
 lane_install() { install_lane; }
 lane_image() { image_lane; }
+lane_raft_upgrade() {
+  if [ ! -x "$previous_baton" ]; then
+    why="this clone lacks commit ${previous_commit:0:7}: git fetch --unshallow"
+    return
+  fi
+  python_lane system --previous "$previous_baton"
+}
 lane_chaos() {
   if ! unshare --user --map-root-user --net true 2>/dev/null && ! unshare --net true 2>/dev/null; then
     why='network namespaces cannot be made here: needs root, or unprivileged user namespaces'

@@ -219,6 +219,7 @@ def main() -> int:
     parser.add_argument("--long", action="store_true", help="with --chaos: each scenario on all servers")
     parser.add_argument("--fleet", action="store_true", help="the table of untidy replicas (a spread of it; --whole: all)")
     parser.add_argument("--publishing", action="store_true", help="masters in real stores and proxies (--whole: the slow ones, too)")
+    parser.add_argument("--previous", metavar="BIN", help="only the upgrade of a raft group, from this earlier Baton")
     parser.add_argument("--baton", default=os.environ.get("BATON_BIN"))
     parser.add_argument("-k", dest="names", action="append", default=[], metavar="NAME")
     parser.add_argument("--whole", action="store_true", help="every scenario, where a flavour runs fewer")
@@ -229,7 +230,7 @@ def main() -> int:
         parser.error("-k chooses among all scenarios: leave out --core")
     if not options.baton:
         parser.error("which Baton? Give --baton, or set BATON_BIN")
-    stage.OPTIONS.flavor, stage.OPTIONS.baton = options.flavor, options.baton
+    stage.OPTIONS.flavor, stage.OPTIONS.baton, stage.OPTIONS.previous = options.flavor, options.baton, options.previous
     try:
         for name in (USUAL if options.long else ("mariadb", "mysql97")) if options.chaos else (options.flavor,):
             available(name)
@@ -240,6 +241,8 @@ def main() -> int:
         print(f"{error}\n0 passed, 1 failed")
         return 1
     everything = options.whole or bool(options.names)
+    if options.previous:
+        return conclude(run(tests_of(("upgrading",), options.names, True), options.jobs))
     if options.publishing:
         tests = tests_of(PUBLISHING + (PUBLISHING_SLOWLY if everything else ()), options.names, everything)
         return conclude(run_with_programs(tests, list(PROGRAMS), options.jobs))

@@ -20,7 +20,7 @@ from sandbox.flavours import FLAVOURS, flavour
 from . import servers
 from .ending import Ending
 
-OPTIONS = argparse.Namespace(flavor="mariadb", baton=None, missing={})  # missing: stores and proxies that cannot be had
+OPTIONS = argparse.Namespace(flavor="mariadb", baton=None, previous=None, missing={})  # missing: stores and proxies that cannot be had
 # MySQL 5.6 has no named channels, speaks TLS 1.0, and with GTID its replicas always log.
 NOT_OLD = tuple(name for name in FLAVOURS if name != "mysql56")
 # Commands that also read what the service's background jobs have stored.

@@ -27,7 +27,7 @@ class Grouped(Failover):
     sites = ("ctl",) * 3
 
     def begin(self, **overrides) -> None:
-        self.group = RaftGroup(self.sb, OPTIONS.baton, self.baton.settings | {"SQLite3DataFile": None}, self.sites)
+        self.group = RaftGroup(self.sb, self.program(), self.baton.settings | {"SQLite3DataFile": None}, self.sites)
         self.addCleanup(self.group.close)
         for number, node in enumerate(self.group.nodes):
             node.settings |= self.backend_of(node, number)
@@ -35,6 +35,9 @@ class Grouped(Failover):
         self.baton.discover("n1")
         self.baton.wait_discovered("n1", self.nodes)
         self.await_all_watching()
+
+    def program(self) -> str:
+        return OPTIONS.baton
 
     def backend_of(self, node: Baton, _number: int) -> dict:
         return {"SQLite3DataFile": str(node.store)}

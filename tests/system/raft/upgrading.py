@@ -1,0 +1,106 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A raft group is upgraded node by node from an earlier release, the program that --previous names."""
+
+import concurrent.futures
+import contextlib
+import pathlib
+import sqlite3
+
+from harness import Baton
+from harness.raftgroup import stored, wipe
+from sandbox import process
+
+from .. import servers
+from ..stage import OPTIONS
+from .electing import Grouped
+
+# The log keeps this many entries behind a snapshot. Only with more does a new member get the snapshot instead of the log.
+TRAILING_ENTRIES = 8192
+EXPIRED_KEY = "baton/pauses/gone:3306"
+REPLICATED_RECORDS = ("SELECT * FROM kv_store WHERE store_key LIKE 'baton/jobs/%' OR store_key LIKE 'baton/former-names/%' "
+                      f"OR store_key LIKE 'baton/pauses/%' AND store_key <> '{EXPIRED_KEY}'")
+
+
+class Upgrading(Grouped):
+    settings = {"ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY, "InstancePollSeconds": 1}
+
+    def program(self) -> str:
+        return OPTIONS.previous
+
+    def test_every_mix_of_versions_decides_fails_over_and_passes_on_snapshots(self) -> None:
+        self.jobs: list[int] = []
+        self.baton.api(f"set-cluster-alias/{self.sb.node('n1').address}?alias=shop")
+        self.fill_log()
+        old = list(self.group.nodes)
+        while old:
+            new = old.pop()
+            new.stop()
+            new.binary = str(pathlib.Path(OPTIONS.baton).absolute())
+            self.group.start()
+            pairs = ((old[0], new), (new, old[0])) if old else ((new, self.group.others(new)[0]),)
+            for leader, follower in pairs:
+                self.lead_with_expired_record(leader, old)
+                self.decide_through(follower)
+                self.fail_over()
+                self.rebuild_from_snapshot(follower)
+
+    def fill_log(self) -> None:
+        path = f"register-candidate/{self.url('n1')}/neutral"
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            list(pool.map(self.baton.api, [path] * (TRAILING_ENTRIES + 100)))
+
+    def assert_alike(self) -> None:
+        self.group.assert_alike()
+        self.wait(lambda: len({frozenset(stored(node, REPLICATED_RECORDS)) for node in self.group.nodes}) == 1, process.HANG_LIMIT,
+                  "the nodes have different records")
+
+    def lead_with_expired_record(self, leader: Baton, old: list[Baton]) -> None:
+        """A new leader deletes the record. Old nodes keep it, and go on with the log."""
+        self.group.lead_by(self.group.others(leader)[0])
+        leader.wait_rounds("jobs", 2)
+        for node in self.group.nodes:
+            with contextlib.closing(sqlite3.connect(node.store, timeout=10)) as connection, connection:
+                connection.execute("REPLACE INTO kv_store VALUES (?, '', '2001-01-01 00:00:00')", [EXPIRED_KEY])
+        self.baton = self.group.lead_by(leader)
+        keeping = self.group.nodes if leader in old else old
+        query = f"SELECT 1 FROM kv_store WHERE store_key = '{EXPIRED_KEY}'"
+        self.wait(lambda: [node for node in self.group.nodes if stored(node, query)] == keeping, process.HANG_LIMIT,
+                  "the expired record is not deleted on exactly the new nodes")
+        self.group.whole()
+
+    def decide_through(self, follower: Baton) -> None:
+        self.baton.wait_discovered(self.settled().name, self.nodes)
+        follower.api(f"tag/{self.url('n1')}/round/{len(self.jobs)}")
+        follower.api("pause-failover/shop?reason=upgrade&owner=ops")
+        self.assertEqual([pause["reason"] for pause in self.baton.get("v2/failover-pauses")], ["upgrade"])
+        follower.api("resume-failover/shop")
+        self.jobs.insert(0, follower.api("schedule-switchover/shop?at=%2B1h")["id"])
+        follower.api(f"abort-job/{self.jobs[0]}")
+        self.assertEqual([job["id"] for job in self.baton.get("v2/jobs")], self.jobs)
+        self.assert_alike()
+
+    def fail_over(self) -> None:
+        master = self.settled()
+        known = max((one["Id"] for one in self.baton.recoveries()), default=0)
+        self.sb.fault(master.name, "kill9")
+        recovery = self.baton.wait_recovered(master.name, process.HANG_LIMIT, known)
+        self.assertTrue(recovery["IsSuccessful"], recovery)
+        self.sb.fault(master.name, "start")
+        self.wait(lambda: not servers.writeable(master), process.HANG_LIMIT, "the old master stays writable")
+        self.wait(lambda: self.baton.instance(master.name)["IsLastCheckValid"] and self.baton.instance(master.name)["IsDowntimed"],
+                  process.HANG_LIMIT, "the leader does not see the old master return")
+        self.baton.api(f"rejoin/{self.url(master.name)}", timeout=process.HANG_LIMIT)
+        self.baton.api(f"ack-recovery/uid/{recovery['UID']}?comment=seen")
+        self.assertNotEqual(self.settled().name, master.name)
+        self.assert_alike()
+
+    def rebuild_from_snapshot(self, follower: Baton) -> None:
+        self.wait(lambda: self.baton.client.raw("raft-snapshot", timeout=process.HANG_LIMIT)[0] == 200, process.HANG_LIMIT,
+                  "the leader takes no snapshot")
+        follower.kill9()
+        wipe(follower)
+        self.group.start()
+        self.assert_alike()
+        self.assertTrue(list(pathlib.Path(follower.settings["RaftDataDir"]).rglob("snapshot-*")), "the follower got no snapshot")
+        self.await_all_watching()
