@@ -85,7 +85,12 @@ class SourceLists(Switcher):
             return servers.follows(one, other) and servers.follows(other, one)
         self.wait(is_loop, 30, "they form a loop")
         self.holds_for(3, is_loop, "nothing is changed while recoveries are disabled")
+        claimed = other.address.replace(":", "/")
+        self.baton.api(f"tag/{claimed}/baton-seeding/somebody")
         self.baton.api("enable-global-recoveries")
+        self.wait(lambda: "is being overwritten by somebody" in self.baton.log_text(), 20, "the repair names the holder of a claim")
+        self.assertTrue(is_loop())
+        self.baton.api(f"untag/{claimed}/baton-seeding")
         self.assert_replaced_for_good()
 
     def test_a_replica_that_chose_the_candidate_cannot_return_to_the_old_master(self):
