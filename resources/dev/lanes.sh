@@ -261,7 +261,7 @@ lane_year() {
   python_lane year.selftest
   [ "$failed" -eq 0 ] || return 0
   before=$passed
-  python_lane year --seed 40 --acts 14 --seconds 120 --shorten 0
+  python_lane year --seed 42 --acts 14 --seconds 120 --shorten 0
   if [ "$failed" -eq 0 ]; then
     before=$((before + passed)) left_out=$skipped skipped=0
     python_lane year --raft --seed 40 --shorten 0 --replay 'kill-with-master; wipe 1; hang-leader; return; yield 1; blackout'

@@ -7,7 +7,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, NamedTuple
 
-from . import deeds, faults, interference, mishaps
+from . import deeds, faults, interference, mishaps, operations
 from .steps import AT_ONCE, AT_REST, BESIDE, CLOCKS, DISKS, RELAYS, Imagined, Life
 
 
@@ -51,6 +51,10 @@ def _changes(fleet: Imagined) -> Imagined:
     return dataclasses.replace(fleet, changed=True)
 
 
+def _leaves_no_undo(fleet: Imagined) -> Imagined:
+    return dataclasses.replace(fleet, changed=False)
+
+
 ACTS = (
     Act("switch", 12, deeds.switch, 3, _follower, _changes),
     Act("unheard", 2, deeds.unheard, 3, _follower, _changes),
@@ -76,13 +80,21 @@ ACTS = (
     Act("errant", 2, faults.errant, 3, _two_followers),
     Act("password", 2, deeds.password, 0, lambda fleet: fleet.away == 0),
     Act("own-password", 1, deeds.own_password, 0, lambda fleet: fleet.away == 0),
-    Act("backend-in-switch", 2, interference.backend_in_switch, 16, _follower, lambda fleet: dataclasses.replace(fleet, changed=False)),
+    Act("backend-in-switch", 2, interference.backend_in_switch, 16, _follower, _leaves_no_undo),
     Act("backend-in-failover", 2, interference.backend_in_failover, 10, _two_followers, _goes),
     Act("second-baton", 2, interference.second_baton, 0, _two_followers, _goes),
     Act("offline", 1, interference.offline, 3, _follower),
     Act("member", 1, interference.member, 3, _follower),
     Act("kill-baton", 4, faults.baton_killed),
     Act("restart-baton", 2, faults.baton_restarted),
+    Act("rolling", 2, operations.rolling, 2, _two_followers, _leaves_no_undo),
+    Act("switch-in-rolling", 1, operations.switch_in_rolling, 0, _two_followers, _leaves_no_undo),
+    Act("kill-baton-in-rolling", 1, operations.kill_baton_in_rolling, 0, _two_followers, _leaves_no_undo),
+    Act("kill-in-rolling", 1, operations.kill_in_rolling, 0, lambda fleet: fleet.followers >= 3, lambda fleet: _goes(_goes(fleet))),
+    Act("schedule", 3, operations.schedule, 3, _follower, _leaves_no_undo),
+    Act("switch-before-schedule", 2, operations.switch_before_schedule, 3, _follower, _leaves_no_undo),
+    Act("kill-in-pause", 2, operations.kill_in_pause, 0, _two_followers, _goes),
+    Act("kill-while-disabled", 1, operations.kill_while_disabled, 0, _two_followers, _goes),
 )
 
 # With --raft these are drawn, too. The number behind an act "in" a plan counts the steps before it.

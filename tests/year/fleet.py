@@ -14,6 +14,7 @@ from typing import Any, NamedTuple
 
 import pymysql
 from harness import ApiError, Baton
+from harness.restarter import Restarter
 from sandbox import Ack, Node, Sandbox, SandboxError, TooLate, process
 from sandbox.flavours import flavour
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
@@ -109,7 +110,8 @@ class Fleet:
 
     def _settings(self) -> dict[str, Any]:
         settings: dict[str, Any] = {"RejoinOldMaster": self.given.rejoins, "RecoverNonWriteableMaster": True,
-                                    "ReplicationCredentialsQuery": "SELECT name, secret FROM test_baton.account"}
+                                    "ReplicationCredentialsQuery": "SELECT name, secret FROM test_baton.account",
+                                    "RestartServerProcesses": [Restarter(self.sb).hook]}
         if self.kind.family == "mariadb":
             settings["RebuildOldMasterProcesses"] = [f"{tool(self.sb)} {{failedPort}} {{donorPort}}"]
         return settings

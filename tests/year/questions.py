@@ -97,6 +97,10 @@ def nothing_is_left(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
         yield f"plans are open: {plans}"
     if locks := fleet.ask("maintenance"):
         yield f"servers are in maintenance: {locks}"
+    if claims := fleet.store("SELECT port, tag_name, tag_value FROM database_instance_tags WHERE tag_name LIKE 'baton-%ing%'"):
+        yield f"servers are claimed: {claims}"
+    if downtimes := [one["Key"] for one in fleet.ask("downtimed") or [] if one["DowntimeReason"].startswith("rolling restart")]:
+        yield f"a job has left downtimes: {downtimes}"
     for node in fleet.running:
         mine = f"USER = 'baton' AND COMMAND <> 'Sleep' AND TIME > {SLOW}"
         if sessions := node.sql(f"SELECT ID, TIME, STATE, INFO FROM information_schema.PROCESSLIST WHERE {mine}"):
@@ -123,7 +127,7 @@ QUESTIONS = (
     Question(3, "every name of the cluster leads to the writer", names_lead_to_the_writer),
     # 4, each command did what it said, and 5, a new master came in the time that was promised, are asked by the acts.
     Question(6, "every server follows, or Baton says that it does not", all_follow),
-    Question(7, "nothing is left behind: plans, marks, sessions, settings", nothing_is_left),
+    Question(7, "nothing is left behind: plans, claims, marks, sessions, settings", nothing_is_left),
     Question(7, "with semi-sync a master waits for acknowledgements", commits_wait),
 )
 

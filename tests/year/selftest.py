@@ -38,7 +38,7 @@ class Drawing(unittest.TestCase):
 
     def test_without_raft_a_seed_keeps_its_life(self) -> None:
         self.assertEqual(written(draw(40, 7, 4, acts_of(raft=False))),
-                         "backend-in-switch 4; switch 3 & second-baton; return, hang 14; kill-replica 3; return")
+                         "kill-baton; schedule 1; event-of-root, stop 1; restart-replica 3; kill-baton; move 3")
 
     def test_with_raft_commands_go_over_http(self) -> None:
         for seed in range(20):
