@@ -152,7 +152,7 @@ AgentReply commandAgent(AgentContext &context, const AgentRequest &request)
     if (action == u"mysql-start")
         BATON_CHECK(checkIsNotSeeded(context, agent));
     BATON_CHECK(AgentClient(context.database, context.options(), context.stopCheck()).command(host, call));
-    const AgentReply state = oneAgent(context, request);
+    AgentReply state = oneAgent(context, request);
     if (state.ok())
         return state;
     // The command has run, so the caller must not be told that it failed.

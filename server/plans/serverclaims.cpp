@@ -107,7 +107,7 @@ Status ServerClaims::whileHolding(const QList<Claim> &claims, const std::functio
         return work();
     const Claim &claim = claims.first();
     BATON_CHECK(take(claim));
-    const Status done = whileHolding(claims.mid(1), work);
+    Status done = whileHolding(claims.mid(1), work);
     if (const Status released = release(claim); !released.ok())
         logWarning(u"%1 stays claimed by %2 for up to %3: %4"_s.arg(
             claim.server.toString(), claim.holder, toHumanText(kRepairLimit), released.error().message));
