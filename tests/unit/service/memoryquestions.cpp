@@ -189,7 +189,8 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
     if (!seen.follows(host)) // it is told that it does not, and which acknowledged ones went with it
         alone = alone.intersected(m_lost);
     QStringList wrong;
-    if (!alone.isEmpty() && !said.contains(u"errant"_s) && !said.contains(u"the new master lacks"_s))
+    if (!alone.isEmpty() && !said.contains(u"errant"_s) && !said.contains(u"the new master lacks"_s)
+        && !said.contains(kUnverifiedTag))
         wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
             alone.toString(), host, seen.master, said);
     if (seen.follows(host)) {
@@ -234,8 +235,9 @@ QString MemoryLife::told(const QString &host)
         if (isUnverified(server->marks))
             said << kUnverifiedTag.toString();
     }
-    const QString record = u"select message from topology_recovery_steps where message like '%%1:3306 is back%the new "
-                           "master lacks: %' order by recovery_step_id desc limit 1"_s;
+    const QString record =
+        u"select message from topology_recovery_steps where message like '%%1:3306 is back%' and (message "
+        "like '%the new master lacks: %' or message like '%errant transactions are unknown%') order by recovery_step_id desc limit 1"_s;
     if (const QString line = m_service->store.value(record.arg(host)); line != u"(none)")
         said << line;
     return said.join(u"; "_s);

@@ -81,13 +81,15 @@ HookExit MemorySite::runHook(const HookCommand &command)
 {
     const QStringList words = command.text.split(u' ');
     const HookRun run{words.first() == u"rebuild", words.at(1)};
+    // A rebuild takes so long that Baton no longer compares the server with what it had written before.
+    const Duration time = run.isRebuild ? 12s : 4s;
     hookStarts(run);
     hookRuns << run;
     runningHooks << run.host;
-    VirtualTime::pass(kHookTime / 2);
+    VirtualTime::pass(time / 2);
     if (!run.isRebuild)
         m_world.servers.kill(run.host);
-    VirtualTime::pass(kHookTime / 2);
+    VirtualTime::pass(time / 2);
     const MemoryServer donor = m_world.servers.state(words.last());
     const bool fails = run.isRebuild && (!donor.runs || donor.hangs || !m_world.servers.state(run.host).runs);
     if (!run.isRebuild)

@@ -12,8 +12,6 @@ namespace baton::test {
 class MemorySite
 {
 public:
-    static constexpr Duration kHookTime = 4s;
-
     explicit MemorySite(MemoryWorld &world);
     /// Recoveries everywhere, with readers and both hooks.
     static Settings settings();
