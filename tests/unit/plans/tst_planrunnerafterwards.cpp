@@ -94,7 +94,7 @@ private Q_SLOTS:
             end.plan.stages = {stage({forget})};
         if (fails)
             end.lost = {key("m")};
-        markUnattached(end, hand.policy, QStringLiteral("node1"), hand.decisions, at(0));
+        (void)submitInOrder(hand.decisions, marksBeforeEnd(end, hand.policy, QStringLiteral("node1"), at(0)));
         const auto marks = DecisionTable(hand.store.db()).readAll(at(1));
         QVERIFY(marks.ok());
         QTEST(isLostInRecovery(marks->marks.value(key("m"))), "marked");

@@ -129,14 +129,14 @@ private Q_SLOTS:
             Step reset = step(1, StepKind::ResetReplication);
             reset.target = key("b");
             reset.budget = 60s;
-            servers.observe([&](const MemoryServer &server) {
+            servers.observe(this, [&](const MemoryServer &server) {
                 if (!server.link.source.isValid() || server.link.receiver == MemoryServer::Thread::Running)
                     return;
                 officer.clock.pass(3s);
                 *hasLostLead = isDeposed;
             });
             QCOMPARE(officer.execute(planOf({stage({reset})})).handedOver, isDeposed);
-            servers.observe({});
+            servers.observe(this, {});
             QCOMPARE(servers.picture(), isDeposed ? QStringLiteral("a* (b<a)") : QStringLiteral("a* b"));
         }
     }
@@ -164,12 +164,12 @@ private Q_SLOTS:
         Step reset = step(1, StepKind::ResetReplication);
         reset.target = key("b");
         reset.budget = 60s;
-        servers.observe([&](const MemoryServer &server) {
+        servers.observe(this, [&](const MemoryServer &server) {
             if (server.link.source.isValid() && server.link.receiver != MemoryServer::Thread::Running)
                 officer.clock.pass(1s);
         });
         QVERIFY(officer.execute(planOf({stage({reset})})).handedOver);
-        servers.observe({});
+        servers.observe(this, {});
         QCOMPARE(officer.steps(), QStringLiteral("reset-replication started"));
     }
 
