@@ -86,6 +86,13 @@ private Q_SLOTS:
         QVERIFY(!proxy.isHeld);
     }
 
+    void aPlanThatHangsDoesNotHoldTheTrafficForEver()
+    {
+        Proxy proxy;
+        QVERIFY(proxy.hold().status.ok() && proxy.isHeld);
+        QTRY_VERIFY(!proxy.isHeld);
+    }
+
     void aProxyThatFailsIsNamedAndSetsNoTimeLimit()
     {
         Proxy proxy;
@@ -109,5 +116,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST(TstTrafficHold)
+BATON_TEST_IN_VIRTUAL_TIME(TstTrafficHold)
 #include "tst_traffichold.moc"

@@ -181,6 +181,8 @@ void MemoryLife::chooseFeatures(quint32 seed)
     }
     m_site.hookStarts = [this](const MemorySite::HookRun &run) {
         m_rules.seeHookStart(run);
+        if (!run.isRebuild && m_site.published(m_alias).readers.contains(InstanceKey{run.host, 3306}))
+            m_rules.violations << u"%1 is restarted while the proxy has it as a reader"_s.arg(run.host);
         m_outside << run.host;
     };
     m_site.hookEnds = [this](const MemorySite::HookRun &run) { return endHook(run); };

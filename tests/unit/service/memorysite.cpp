@@ -28,10 +28,6 @@ public:
         m_site.onPublished(kept);
         return Done{};
     }
-    Result<QList<ProxySession>> sessions(const PublishedMaster & /*entry*/, bool /*withDetails*/) override
-    {
-        return m_site.proxySessions;
-    }
 
 private:
     MemorySite &m_site;

@@ -36,7 +36,6 @@ public:
     std::function<void(const PublishedMaster &)> onPublished = [](const PublishedMaster &) {};
     bool hasProxy = true; ///< for services that start from now on
     bool isProxyDown = false;
-    QList<ProxySession> proxySessions; ///< they never end
     MemoryWebhook pager;
 
     /// Replaces a server's data by those of another one.

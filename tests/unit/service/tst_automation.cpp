@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/testmain.h"
-#include "tests/unit/service/memorysite.h"
+#include "tests/unit/service/memoryshop.h"
 
 using namespace baton;
 using namespace baton::test;
@@ -12,36 +12,16 @@ class TstAutomation : public QObject
 {
     Q_OBJECT
 
-    static inline const InstanceKey kA{u"a"_s, 3306};
-
-    struct Shop {
-        MemoryWorld world{{u"a"_s, u"b"_s, u"c"_s}, flavorOfRun()};
-        MemorySite site{world};
-        MemoryService service;
-        Marking &marking = service.real.marking;
-
-        explicit Shop(const Settings &settings = MemorySite::settings()) : service(world, settings)
-        {
-            world.servers.write(u"a"_s, 3);
-            (void)marking.setClusterAlias(u"dba"_s, kA.toString(), u"shop"_s);
-            VirtualTime::pass(6s); // until its master is published, and jobs run
-        }
-        /// `how`: `pause` or `disable`.
-        bool setSwitch(const QString &how, bool isOn)
-        {
-            const ClusterPtr cluster = service.watch.fleet()->findCluster(u"shop"_s);
-            if (how == u"disable")
-                return (isOn ? marking.disableGlobalRecoveries(u"dba"_s) : marking.enableGlobalRecoveries(u"dba"_s))
-                    .ok();
-            return isOn ? marking.pauseFailover(u"dba"_s, *cluster, u"dba"_s, u"work"_s, {}).ok()
-                        : marking.resumeFailover(u"dba"_s, *cluster).ok();
-        }
-        QString pictureAfter(Duration time)
-        {
-            VirtualTime::pass(time);
-            return world.servers.picture();
-        }
-    };
+    /// `how`: `pause` or `disable`.
+    static bool setSwitch(const MemoryShop &shop, const QString &how, bool isOn)
+    {
+        Marking &marking = shop.marking();
+        const ClusterPtr cluster = shop.service->watch.fleet()->findCluster(u"shop"_s);
+        if (how == u"disable")
+            return (isOn ? marking.disableGlobalRecoveries(u"dba"_s) : marking.enableGlobalRecoveries(u"dba"_s)).ok();
+        return isOn ? marking.pauseFailover(u"dba"_s, *cluster, u"dba"_s, u"work"_s, {}).ok()
+                    : marking.resumeFailover(u"dba"_s, *cluster).ok();
+    }
 
     static void addSwitches()
     {
@@ -57,18 +37,18 @@ private Q_SLOTS:
     void aSwitchStopsTheRebuildButNotTheFencing()
     {
         QFETCH(QString, how);
-        Shop shop;
+        MemoryShop shop;
         shop.world.servers.with(u"a"_s, [](MemoryServer &a) {
             a.runs = false;
             a.commit();
         });
         QCOMPARE(shop.pictureAfter(5s), u"b* c<b"_s);
-        QVERIFY(shop.setSwitch(how, true));
+        QVERIFY(setSwitch(shop, how, true));
         shop.world.servers.start(u"a"_s);
         QCOMPARE(shop.pictureAfter(20s), u"a b* c<b"_s);
         QCOMPARE(shop.site.hookRuns.size(), 0);
-        QVERIFY(shop.setSwitch(how, false));
-        QCOMPARE(shop.service.becomes(u"a<b b* c<b"_s), u"a<b b* c<b"_s);
+        QVERIFY(setSwitch(shop, how, false));
+        QCOMPARE(shop.service->becomes(u"a<b b* c<b"_s), u"a<b b* c<b"_s);
         QCOMPARE(shop.site.hookRuns.size(), 1);
     }
 
@@ -76,29 +56,28 @@ private Q_SLOTS:
     void aSwitchStopsTheRejoinOfAReplicaThatMissedTheFailover()
     {
         QFETCH(QString, how);
-        Shop shop;
+        MemoryShop shop;
         shop.world.servers.kill(u"c"_s);
         shop.world.servers.kill(u"a"_s);
         QCOMPARE(shop.pictureAfter(5s), u"b*"_s);
-        QVERIFY(shop.setSwitch(how, true));
+        QVERIFY(setSwitch(shop, how, true));
         shop.world.servers.start(u"c"_s);
         QCOMPARE(shop.pictureAfter(20s), u"b* (c<a)"_s);
-        QVERIFY(shop.setSwitch(how, false));
-        QCOMPARE(shop.service.becomes(u"b* c<b"_s), u"b* c<b"_s);
+        QVERIFY(setSwitch(shop, how, false));
+        QCOMPARE(shop.service->becomes(u"b* c<b"_s), u"b* c<b"_s);
     }
 
     void aSwitchStopsNeitherAJobNorPublishing_data() { addSwitches(); }
     void aSwitchStopsNeitherAJobNorPublishing()
     {
         QFETCH(QString, how);
-        Shop shop;
-        QVERIFY(shop.setSwitch(how, true));
-        VERIFY_OK(shop.service.real.jobBook.submit({.cluster = u"shop"_s, .destination = {u"c"_s, 3306}}, {}));
-        QVERIFY(shop.service.until([&] { return shop.service.real.jobBook.find(1)->state != JobState::Running; }));
-        QCOMPARE(toString(shop.service.real.jobBook.find(1)->state), u"done"_s);
+        MemoryShop shop;
+        QVERIFY(setSwitch(shop, how, true));
+        VERIFY_OK(shop.roll());
+        QCOMPARE(shop.endOfJob(), u"done"_s);
         QCOMPARE(shop.world.servers.picture(), u"a<c b<c c*"_s);
-        QCOMPARE(shop.site.published(u"shop"_s).master.host, u"c"_s);
-        QVERIFY(!shop.site.published(u"shop"_s).isHeld);
+        QCOMPARE(shop.published().master.host, u"c"_s);
+        QVERIFY(!shop.published().isHeld);
     }
 
     void aSwitchDoesNotStopPseudoGtid_data() { addSwitches(); }
@@ -107,8 +86,8 @@ private Q_SLOTS:
         QFETCH(QString, how);
         Settings settings = MemorySite::settings();
         settings.autoPseudoGtid = true;
-        Shop shop(settings);
-        QVERIFY(shop.setSwitch(how, true));
+        MemoryShop shop(settings);
+        QVERIFY(setSwitch(shop, how, true));
         const qsizetype before = shop.world.servers.state(u"a"_s).log.size();
         VirtualTime::pass(10s);
         QVERIFY(shop.world.servers.state(u"a"_s).log.size() > before);
@@ -119,17 +98,37 @@ private Q_SLOTS:
         Settings settings = MemorySite::settings();
         settings.policy.noop = settings.autoPseudoGtid = settings.moveEventsToNewMaster =
             settings.detectUnwritableMaster = true;
-        Shop shop(settings);
+        MemoryShop shop(settings);
         QCOMPARE(shop.world.servers.state(u"a"_s).log.size(), 3);
         shop.world.servers.kill(u"a"_s);
         QCOMPARE(shop.pictureAfter(20s), u"(b<a) (c<a)"_s);
-        QVERIFY(!shop.site.published(u"shop"_s).master.isValid());
+        QVERIFY(!shop.published().master.isValid());
+    }
+
+    void theBrakeStopsAFailoverButNotTheRejoin()
+    {
+        Settings settings = MemorySite::settings();
+        settings.policy.brakeMasters = 1;
+        MemoryShop shop(settings);
+        shop.world.servers.kill(u"a"_s);
+        QCOMPARE(shop.pictureAfter(5s), u"b* c<b"_s);
+        shop.world.servers.add(u"x"_s);
+        shop.world.servers.add(u"y"_s, u"x"_s);
+        shop.service->discover(u"y"_s);
+        VirtualTime::pass(5s);
+        shop.world.servers.kill(u"x"_s);
+        QCOMPARE(shop.pictureAfter(5s), u"b* c<b (y<x)"_s);
+        QVERIFY(shop.site.openAlerts().contains(u"alert.brake"_s));
+        shop.world.servers.start(u"a"_s);
+        QCOMPARE(shop.pictureAfter(10s), u"a<b b* c<b (y<x)"_s);
+        VERIFY_OK(shop.marking().releaseFailoverBrake(u"dba"_s, u"*"_s, *shop.service->watch.fleet()));
+        QCOMPARE(shop.pictureAfter(5s), u"a<b b* c<b y*"_s);
     }
 
     void theBackendAndThenTheMasterDie()
     {
-        Shop shop;
-        shop.service.loseBackend(40s);
+        MemoryShop shop;
+        shop.service->loseBackend(40s);
         VirtualTime::pass(10s);
         QCOMPARE(shop.site.openAlerts(), QStringList{u"alert.backend node"_s});
         shop.world.servers.kill(u"a"_s);
