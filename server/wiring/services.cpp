@@ -193,7 +193,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
           },
           [this](const InstanceKey &former) -> std::optional<Status> {
               // In an upgrade, the old master cannot rejoin until its job has restarted it.
-              if (!hooks.hasHooks(kRebuildHooks.toString()) || isInActiveJob(jobBook, former))
+              if (!hooks.hasHooks(kRebuildHooks.toString()) || isInActiveJob(jobBook, former)
+                  || plans.hasUnfinishedRebuild(former).valueOr(true))
                   return std::nullopt;
               const ChangeEnd end =
                   changes.carryOut({kRebuildCommand.toString(), former, {}, {}, kRejoinsByItself.toString()});

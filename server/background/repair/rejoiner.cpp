@@ -41,24 +41,13 @@ void Rejoiner::tick(const Admit &admit)
 
 Attempts::End Rejoiner::rejoin(const InstanceKey &former, const Admit &admit)
 {
-    const auto mayCopy = [&] {
-        const std::lock_guard lock(m_mutex);
-        return !m_copiedInVain.contains(former);
-    };
     Status done = m_rejoin(former);
-    if (!done.ok() && mayCopy() && admit(AutoAction::Rebuild, former)) {
-        if (const std::optional<Status> copied = m_rebuild(former)) {
-            done = *copied;
-            const std::lock_guard lock(m_mutex);
-            m_copiedInVain.insert(former);
-        }
-    }
+    if (!done.ok() && admit(AutoAction::Rebuild, former))
+        done = m_rebuild(former).value_or(done);
     if (!done.ok())
         return {kAgain,
                 QStringLiteral("%1 stays read-only and without a master (RejoinOldMaster): %2")
                     .arg(former.toString(), done.error().message)};
-    const std::lock_guard lock(m_mutex);
-    m_copiedInVain.remove(former);
     return {kAgain};
 }
 

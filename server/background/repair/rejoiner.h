@@ -6,8 +6,6 @@
 #include "server/background/repair/attempts.h"
 #include "server/usecases/admitting.h"
 
-#include <QSet>
-
 namespace baton {
 
 /// RejoinOldMaster: lets masters that were replaced, and are back and read-only, follow their successors.
@@ -35,9 +33,7 @@ private:
     const Rejoin m_rejoin;
     const Rebuild m_rebuild;
     std::atomic<bool> m_on{false};
-    std::mutex m_mutex;
-    QSet<InstanceKey> m_copiedInVain; ///< an operator has to begin their next copy; guarded by m_mutex
-    Attempts m_attempts;              ///< last: they use everything above
+    Attempts m_attempts; ///< last: they use everything above
 };
 
 } // namespace baton

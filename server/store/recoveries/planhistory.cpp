@@ -3,6 +3,7 @@
 
 // What PlanTable tells of plans and steps that have ended.
 #include "model/planning/changes/changes.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoveryquestions.h"
@@ -120,6 +121,25 @@ Result<bool> PlanTable::wasAttachedSince(const InstanceKey &server, Wall since)
                                toString(StepKind::Match), toMicroseconds(since)},
                               [](const Row &) {}));
     return rows > 0;
+}
+
+Result<bool> PlanTable::hasUnfinishedRebuild(const InstanceKey &server)
+{
+    QString uid;
+    Wall at;
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select recovery_uid, started_at from baton_step where target = ? and kind = ? and state <> "
+                       "'planned' order by started_at desc limit 1"),
+        {sqlText(keyToText(server)), toString(StepKind::RunHooks)}, [&](const Row &row) {
+            uid = row.text(0);
+            at = fromMicroseconds(row.number(1));
+        }));
+    if (uid.isEmpty())
+        return false;
+    BATON_TRY(by, plan(uid));
+    BATON_TRY(isAttached, wasAttachedSince(server, at));
+    BATON_TRY(promoted, lastPromotionOf(server));
+    return by.order.command == kRebuildCommand && !isAttached && !(promoted && *promoted > at);
 }
 
 Result<std::optional<Wall>> PlanTable::lastPromotionOf(const InstanceKey &server)

@@ -97,6 +97,9 @@ public:
     /// Whether a step has attached `server` to a master since then. A replaced master that was is a replica again: attaching takes
     /// for granted that it has no transactions which its new master lacks.
     Result<bool> wasAttachedSince(const InstanceKey &server, Wall since);
+    /// Whether a rebuild of `server` by hooks was started, and the server has been neither attached nor promoted since. The hooks have
+    /// then failed, or are still running although the process that started them has died.
+    Result<bool> hasUnfinishedRebuild(const InstanceKey &server);
     /// Conflict when a change or a recovery is under way on one of the servers: says whose, since when and for what.
     Status areFree(const QList<InstanceKey> &servers) { return refuseHeld(QStringLiteral(""), servers); }
     /// In the order they began, all revisions.

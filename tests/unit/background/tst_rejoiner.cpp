@@ -23,7 +23,6 @@ class TstRejoiner : public QObject
     QList<InstanceKey> m_asked; ///< guarded by m_mutex
     Status m_answer = Done{};
     QList<InstanceKey> m_copied; ///< guarded by m_mutex
-    std::optional<Status> m_copy;
 
     /// A former master, as `change` makes it.
     void know(const Edit &change)
@@ -67,7 +66,7 @@ class TstRejoiner : public QObject
             [this](const InstanceKey &key) -> std::optional<Status> {
                 const std::lock_guard lock(m_mutex);
                 m_copied << key;
-                return m_copy;
+                return std::nullopt;
             });
         rejoiner->switchOn(on);
         return rejoiner;
@@ -150,8 +149,7 @@ private Q_SLOTS:
         QCOMPARE(m_copied, QList<InstanceKey>());
     }
 
-    /// A copy that failed is left to an operator; one that could not even begin is tried again.
-    void whoCannotFollowIsCopiedOnce()
+    void aRebuildIsTriedOnlyIfTheRejoinFails()
     {
         know({});
         m_answer = Error{ErrorCode::Conflict, u"it has more"_s, 0};
@@ -164,19 +162,6 @@ private Q_SLOTS:
         QTRY_VERIFY(askedMuchLater(*again) >= 3);
         again->stop();
         QVERIFY(copied() >= 2);
-        m_copy = Status(Error{ErrorCode::Conflict, u"exit code 7"_s, 0});
-        const auto once = make();
-        QTRY_COMPARE(asked(*once), 1);
-        QTRY_VERIFY(askedMuchLater(*once) >= 3);
-        once->stop();
-        QCOMPARE(copied(), 1);
-        m_copy = Status(Done{}); // it died again later
-        const auto later = make();
-        QTRY_COMPARE(asked(*later), 1);
-        QTRY_VERIFY(askedMuchLater(*later) >= 3);
-        later->stop();
-        QVERIFY(copied() >= 2);
-        m_copy.reset();
         m_answer = Done{};
         const auto well = make();
         QTRY_COMPARE(asked(*well), 1);

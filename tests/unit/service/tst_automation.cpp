@@ -52,6 +52,30 @@ private Q_SLOTS:
         QCOMPARE(shop.site.hookRuns.size(), 1);
     }
 
+    /// A hook outlives a Baton that is killed, so a second one would work on the same data directory.
+    void aRebuildThatDidNotFinishIsLeftToTheOperator()
+    {
+        MemoryShop shop;
+        shop.world.servers.with(u"a"_s, [](MemoryServer &a) {
+            a.runs = false;
+            a.commit();
+        });
+        QCOMPARE(shop.pictureAfter(5s), u"b* c<b"_s);
+        shop.site.hookEnds = [&shop](const MemorySite::HookRun &) {
+            shop.world.servers.with(u"a"_s, [](MemoryServer &a) { a.commit(); });
+            return 1;
+        };
+        shop.world.servers.start(u"a"_s);
+        QCOMPARE(shop.pictureAfter(100s), u"a b* c<b"_s);
+        shop.restartBaton();
+        QCOMPARE(shop.pictureAfter(30s), u"a b* c<b"_s);
+        QCOMPARE(shop.site.hookRuns.size(), 1);
+
+        shop.site.hookEnds = [](const MemorySite::HookRun &) { return 0; };
+        QCOMPARE(shop.service->make(u"rebuild"_s, u"a"_s, {}), QString());
+        QCOMPARE(shop.service->real.plans.hasUnfinishedRebuild({u"a"_s, 3306}).valueOr(true), false);
+    }
+
     void aSwitchStopsTheRejoinOfAReplicaThatMissedTheFailover_data() { addSwitches(); }
     void aSwitchStopsTheRejoinOfAReplicaThatMissedTheFailover()
     {

@@ -47,7 +47,7 @@ private Q_SLOTS:
     }
 
     /// The new process knows of no proxy until it has probed and published the master.
-    void soDoesOneThatIsDueWhenBatonStarts()
+    void aSwitchoverThatIsDueAtStartupHoldsTheTraffic()
     {
         MemoryShop shop;
         const Wall at = std::chrono::floor<std::chrono::seconds>(shop.world.clock.wall()) + 5s;
