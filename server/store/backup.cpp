@@ -7,6 +7,7 @@
 #include "server/store/schema/schema.h"
 #include "server/store/tablecopy.h"
 #include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/instanceextras.h"
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/maintenancetable.h"
@@ -71,7 +72,7 @@ public:
         if (columns.isEmpty()) // a later schema has added it
             return 0;
         if (table == kServersTable)
-            columns = {u"hostname"_s, u"port"_s};
+            columns = {u"hostname"_s, u"port"_s, u"cluster_name"_s};
         add(QJsonDocument(QJsonObject{{u"table"_s, table}, {u"columns"_s, QJsonArray::fromStringList(columns)}}));
         return dumpRows(database, backedUpRowsOf(table, schema), columns,
                         [this](const QJsonArray &row) { add(QJsonDocument(row)); });
@@ -135,10 +136,21 @@ Result<TableLoad> beginTableLoad(Database &database, const QJsonObject &head)
     return TableLoad{table, rows};
 }
 
-Status loadRow(Database &database, const TableLoad &load, const QJsonArray &row)
+/// A replica may have been promoted since the backup. Its origin then keeps Baton from giving its former cluster a second master.
+/// Backups of earlier versions have no cluster names.
+Status loadServer(Database &database, const QJsonArray &row, Wall now)
+{
+    const InstanceKey key{row.at(0).toString(), row.at(1).toString().toInt()};
+    const QString cluster = row.at(2).toString();
+    BATON_CHECK(InstanceTable(database).addStubs({key}));
+    const bool wasReplica = !cluster.isEmpty() && cluster != key.toString();
+    return wasReplica ? saveOrigin(database, key, {cluster, now}) : Status(Done{});
+}
+
+Status loadRow(Database &database, const TableLoad &load, const QJsonArray &row, Wall now)
 {
     if (load.table == kServersTable)
-        return InstanceTable(database).addStubs({{row[0].toString(), row[1].toString().toInt()}});
+        return loadServer(database, row, now);
     BATON_TRY(isNew, load.rows.load(row));
     if (!isNew)
         return Error{
@@ -148,7 +160,7 @@ Status loadRow(Database &database, const TableLoad &load, const QJsonArray &row)
     return Done{};
 }
 
-Result<BackupSummary> loadRows(Database &database, QIODevice &file)
+Result<BackupSummary> loadRows(Database &database, QIODevice &file, Wall now)
 {
     file.seek(0);
     BackupSummary summary{QJsonDocument::fromJson(file.readLine())[u"created"].toString()};
@@ -158,7 +170,7 @@ Result<BackupSummary> loadRows(Database &database, QIODevice &file)
         if (line.object().contains(u"sha256"))
             return summary;
         if (line.isArray() && !load.table.isEmpty()) {
-            BATON_CHECK(loadRow(database, load, line.array()));
+            BATON_CHECK(loadRow(database, load, line.array(), now));
             ++(load.table == kServersTable ? summary.servers : summary.records);
         } else if (line.isObject()) {
             BATON_TRY(next, beginTableLoad(database, line.object()));
@@ -296,7 +308,7 @@ Result<BackupSummary> restoreBackup(Database &database, QIODevice &file, Wall no
         BATON_CHECK(checkIsUnused(database, now));
         // A service that has run here would take the restored recoveries for new ones, and send them to webhooks.
         BATON_CHECK(database.write(u"delete from kv_store"_s));
-        BATON_TRY(loaded, loadRows(database, file));
+        BATON_TRY(loaded, loadRows(database, file, now));
         BATON_TRY(unverified, tagUnverifiedServers(database, now));
         summary = loaded;
         summary.unverified = unverified;

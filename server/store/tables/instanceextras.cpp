@@ -62,12 +62,20 @@ Status saveInstanceExtras(Database &database, const QList<ServerPtr> &servers,
     return Done{};
 }
 
+Status saveOrigin(Database &database, const InstanceKey &key, const Origin &origin)
+{
+    Server server;
+    server.instance.key = key;
+    server.observation.origin = origin;
+    return KeyValueTable(database).set(extrasKey(server), extrasText(server), origin.left);
+}
+
 Status loadInstanceExtras(Database &database, QList<Server> &servers)
 {
     BATON_TRY(rows, KeyValueTable(database).valuesUnder(kExtrasUnder.toString()));
     for (Server &server : servers) {
         const auto row = rows.constFind(extrasKey(server));
-        if (row == rows.cend() || !server.everSeen)
+        if (row == rows.cend())
             continue;
         const QJsonDocument json = QJsonDocument::fromJson(row->toUtf8());
         server.observation.origin = {json[u"origin"].toString(), fromMicroseconds(json[u"left"].toInteger())};

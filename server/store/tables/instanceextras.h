@@ -13,6 +13,9 @@ namespace baton {
 Status saveInstanceExtras(Database &database, const QList<ServerPtr> &servers,
                           const QHash<InstanceKey, ServerPtr> &stored);
 
+/// Stores the origin of a server that has not been probed yet.
+Status saveOrigin(Database &database, const InstanceKey &key, const Origin &origin);
+
 Status loadInstanceExtras(Database &database, QList<Server> &servers);
 
 } // namespace baton
