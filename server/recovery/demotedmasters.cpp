@@ -59,8 +59,13 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
     // their marks, because its own memory may be long out of date.
     if (!isOurs)
         m_replaced.remove(key);
+    // A server has one downtime, so an operator's own replaces the mark. That does not make the server a master again.
+    if (isLostInRecovery(server.marks))
+        m_lost.insert(key);
+    else if (!server.marks.downtime || server.instance.isReplica())
+        m_lost.remove(key);
     const bool demoted = isOurs && !server.instance.group.isMember()
-        && (handedOver || m_replaced.contains(key) || isLostInRecovery(server.marks) || isFenced(server.marks));
+        && (handedOver || m_replaced.contains(key) || m_lost.contains(key) || isFenced(server.marks));
     const auto harmless = m_harmless.constFind(key);
     if (!demoted) {
         // The mark of its recovery may be read later than the answer that showed it to be harmless, so that is remembered for a while.
@@ -105,6 +110,7 @@ void DemotedMasters::forgetOthersThan(const FleetSnapshot &fleet)
             if (!fleet.find(it.key()))
                 forgotten.append(it.key());
         }
+        m_lost.removeIf([&fleet](const InstanceKey &key) { return !fleet.find(key); });
         for (const InstanceKey &key : std::as_const(forgotten)) {
             m_closing.remove(key);
             m_replaced.remove(key);

@@ -1,7 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/store/backup.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/memoryshop.h"
+
+#include <QBuffer>
 
 using namespace baton;
 using namespace baton::test;
@@ -50,6 +53,48 @@ private Q_SLOTS:
         QVERIFY(setSwitch(shop, how, false));
         QCOMPARE(shop.service->becomes(u"a<b b* c<b"_s), u"a<b b* c<b"_s);
         QCOMPARE(shop.site.hookRuns.size(), 1);
+    }
+
+    void anOperatorsDowntimeOnAnOldMasterDoesNotEndTheFencing()
+    {
+        MemoryShop shop;
+        shop.world.servers.kill(u"a"_s);
+        QCOMPARE(shop.pictureAfter(5s), u"b* c<b"_s);
+        VERIFY_OK(shop.marking().beginDowntime(u"dba"_s, {u"a"_s, 3306}, u"anna"_s, u"repair"_s, 2h));
+        shop.world.servers.with(u"a"_s, [](MemoryServer &a) { a.configured[u"read_only"_s] = u"OFF"_s; });
+        for (int start = 0; start < 2; ++start) {
+            shop.world.servers.kill(u"a"_s);
+            VirtualTime::pass(10s);
+            shop.world.servers.start(u"a"_s);
+            QCOMPARE(shop.pictureAfter(20s), u"a b* c<b"_s);
+        }
+    }
+
+    void aBackupFromBeforeAFailoverLeadsToNoSecondMaster()
+    {
+        Settings settings = MemorySite::settings();
+        settings.recoverNonWriteableMaster = true;
+        MemoryShop shop(settings);
+        QBuffer file;
+        file.open(QIODevice::ReadWrite);
+        VERIFY_OK(writeBackup(shop.service->database, file, shop.world.clock.wall()));
+        shop.world.servers.kill(u"c"_s);
+        VirtualTime::pass(10s);
+        shop.world.servers.kill(u"a"_s);
+        QCOMPARE(shop.pictureAfter(10s), u"b*"_s);
+        shop.service->kill();
+        shop.service.reset();
+
+        shop.world.servers.with(u"a"_s, [](MemoryServer &a) { a.configured[u"read_only"_s] = u"ON"_s; });
+        shop.world.servers.start(u"a"_s);
+        shop.world.servers.start(u"c"_s);
+        TempStore empty;
+        VERIFY_OK(restoreBackup(empty.db(), file, shop.world.clock.wall()));
+        const MemoryRemains restored(empty, nullptr);
+        shop.service = std::make_unique<MemoryService>(shop.world, settings, &restored);
+        QCOMPARE(shop.pictureAfter(30s), u"a b* c<a"_s);
+        shop.world.servers.kill(u"a"_s);
+        QCOMPARE(shop.pictureAfter(30s), u"b* (c<a)"_s);
     }
 
     /// A hook outlives a Baton that is killed, so a second one would work on the same data directory.
