@@ -44,7 +44,8 @@ const QList<BlockerRow> &blockerTable()
         {Blocker::LostInRecovery, u"lost-in-recovery", u"rejoin"},
         {Blocker::Maintenance, u"maintenance", u"end-maintenance"},
         {Blocker::ShadowMode, u"shadow mode", u"start Baton without --noop"},
-        {Blocker::NotLeader, u"not the leader", u"ask the leader, or start a service"},
+        {Blocker::NotLeader, u"not the leader",
+         u"ask the leader; if there is none, start a service and check its backend"},
         {Blocker::NoBackend, u"no backend", u"restore the backend database"},
     };
     return rows;

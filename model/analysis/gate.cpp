@@ -66,6 +66,8 @@ GateVerdict noRecovery(const Question &q)
     if (q.finding.onlyTold || q.finding.code == AnalysisCode::WriteableReplica)
         return closed(Gate::NotActionable, say("may-be-meant", {key}),
                       say(q.finding.facts.countReplicas > 0 ? "close-master" : "close-it", {key}));
+    if (q.finding.code == AnalysisCode::TwoWriteableMasters && q.blockers.testFlag(Blocker::NoBackend))
+        return closed(Gate::NotActionable, say("backend-away"), say("restore-backend"));
     if (q.finding.code == AnalysisCode::TwoWriteableMasters)
         return closed(Gate::NotActionable, say("make-read-only", {key}),
                       q.finding.facts.hasHandedOver ? say("switch-back", {key}) : say("office"));

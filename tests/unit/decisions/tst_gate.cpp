@@ -51,6 +51,16 @@ class TstGate : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void noFencingIsPromisedWithoutABackend()
+    {
+        Request r;
+        r.finding.code = AnalysisCode::TwoWriteableMasters;
+        r.finding.actionable = false;
+        QVERIFY(r.admitted().why.contains(u"Baton makes it read-only"));
+        r.context.backendAvailable = false;
+        QVERIFY(r.admitted().why.startsWith(u"the backend does not respond"));
+    }
+
     void gates_data()
     {
         QTest::addColumn<Change>("change");
