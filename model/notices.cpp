@@ -66,6 +66,16 @@ QList<ServerNotices::Family> ServerNotices::familiesOf(const FleetSnapshot &flee
     return families.values();
 }
 
+QHash<InstanceKey, ClusterPtr> ServerNotices::homesOf(const FleetSnapshot &fleet)
+{
+    QHash<InstanceKey, ClusterPtr> homes;
+    for (const Family &family : familiesOf(fleet)) {
+        for (const ServerPtr &server : family.servers)
+            homes.insert(server->key(), family.cluster);
+    }
+    return homes;
+}
+
 QList<Notice> ServerNotices::look(const FleetSnapshot &fleet, qint64 mostLag, Mono now, Wall wall, ToldServers &told)
 {
     QList<Notice> notices;

@@ -24,7 +24,19 @@ QString asSentence(const QString &text)
     return text.isEmpty() || text.endsWith(u'.') ? text : text + u'.';
 }
 
-QJsonObject problemData(const FindingView &view)
+/// A master that was replaced or split off is a cluster of its own, without an alias. Webhooks know it by the alias of the cluster it left.
+QString clusterOfProblem(const Facts &facts, const QHash<InstanceKey, ClusterPtr> &homes)
+{
+    if (!facts.clusterAlias.isEmpty() && facts.clusterAlias != facts.clusterName)
+        return facts.clusterAlias;
+    for (const InstanceKey &key : {facts.key, facts.otherMaster}) {
+        if (const ClusterPtr home = homes.value(key); home && !home->alias.isEmpty() && home->alias != home->name)
+            return home->alias;
+    }
+    return facts.clusterName;
+}
+
+QJsonObject problemData(const FindingView &view, const QString &cluster)
 {
     const Finding &finding = view.finding;
     const Facts &facts = finding.facts;
@@ -38,14 +50,14 @@ QJsonObject problemData(const FindingView &view)
     summary += view.gate.remedy.isEmpty() ? u" Run: explain -i "_s + server : u" Remedy: "_s + view.gate.remedy;
     const bool isCritical = finding.code == AnalysisCode::TwoWriteableMasters
         || ((facts.isMaster || facts.isCoMaster) && finding.code != AnalysisCode::MasterWithTooManySemiSyncReplicas);
-    return alertData({{u"cluster"_s, facts.clusterAlias.isEmpty() ? facts.clusterName : facts.clusterAlias},
-                      {u"server"_s, server},
-                      {u"code"_s, code}},
-                     isCritical, title, summary);
+    return alertData({{u"cluster"_s, cluster}, {u"server"_s, server}, {u"code"_s, code}}, isCritical, title, summary);
 }
 
 bool needsAlert(const Finding &finding)
 {
+    // A split brain, even where Baton cannot tell which master is the right one. Writable co-masters are none: they replicate.
+    if (finding.code == AnalysisCode::TwoWriteableMasters && finding.facts.otherMaster.isValid())
+        return true;
     if (finding.onlyTold || finding.skippableDueToDowntime)
         return false;
     // A read-only server without replicas may stand alone on purpose.
@@ -109,11 +121,15 @@ Alerts problemAlerts(const QList<FindingView> &findings, const FleetSnapshot &fl
         if (server && server->observation.contact == Contact::Never)
             alerts.insert(key, data);
     }
+    QHash<InstanceKey, ClusterPtr> homes;
     for (const FindingView &view : findings) {
         const QString key = alertKey(kProblemAlert, view.finding.key().toString());
-        if (needsAlert(view.finding)
-            && (!alerts.contains(key) || view.finding.code == AnalysisCode::TwoWriteableMasters))
-            alerts.insert(key, problemData(view));
+        if (!needsAlert(view.finding)
+            || (alerts.contains(key) && view.finding.code != AnalysisCode::TwoWriteableMasters))
+            continue;
+        if (homes.isEmpty())
+            homes = ServerNotices::homesOf(fleet);
+        alerts.insert(key, problemData(view, clusterOfProblem(view.finding.facts, homes)));
     }
     return alerts;
 }
