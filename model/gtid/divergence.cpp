@@ -3,7 +3,6 @@
 #include "model/gtid/divergence.h"
 
 #include "model/gtid/gtidset.h"
-#include "model/gtid/mariadbgtid.h"
 
 namespace baton {
 
@@ -11,14 +10,18 @@ namespace {
 
 std::optional<Divergence> byBinlogState(const QList<ServerPtr> &others, const Instance &server)
 {
-    const auto own = MariaDbBinlogState::parse(server.gtidBinlogState);
+    auto own = MariaDbBinlogState::parse(server.gtidBinlogState);
     MariaDbBinlogState theirs;
+    bool haveLogged = false;
     for (const ServerPtr &other : others) {
-        if (const auto state = MariaDbBinlogState::parse(other->instance.gtidBinlogState); state.ok())
-            theirs = theirs.merged(*state);
+        theirs = theirs.merged(loggedOrApplied(other->instance));
+        haveLogged = haveLogged || !other->instance.gtidBinlogState.isEmpty();
     }
     if (!own.ok() || theirs.isEmpty())
         return std::nullopt;
+    // Without any log, the positions of the dumps are compared.
+    if (own->isEmpty() && !haveLogged)
+        own = loggedOrApplied(server);
     QStringList newest;
     for (auto it = own->last().cbegin(); it != own->last().cend(); ++it) {
         if (it.value() > theirs.last().value(it.key()))
@@ -28,6 +31,12 @@ std::optional<Divergence> byBinlogState(const QList<ServerPtr> &others, const In
 }
 
 } // namespace
+
+MariaDbBinlogState loggedOrApplied(const Instance &server)
+{
+    const auto applied = MariaDbBinlogState::parse(server.gtidReplicaPos.value_or(QString())).valueOr({});
+    return MariaDbBinlogState::parse(server.gtidBinlogState).valueOr({}).merged(applied);
+}
 
 std::optional<Divergence> divergenceFrom(const QList<ServerPtr> &others, const Instance &server)
 {

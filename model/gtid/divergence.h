@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/gtid/mariadbgtid.h"
 #include "model/topology/fleet.h"
 
 #include <optional>
@@ -13,6 +14,9 @@ struct Divergence {
     qint64 count = 0;
     QString gtids; ///< as the server writes them; on MariaDB the newest of each domain and server
 };
+
+/// What a MariaDB has logged or applied. A server that was seeded from a dump has the dump's position only in gtid_slave_pos.
+MariaDbBinlogState loggedOrApplied(const Instance &server);
 
 /// The transactions that `server` has and none of `others` has; std::nullopt when their GTIDs do not tell.
 std::optional<Divergence> divergenceFrom(const QList<ServerPtr> &others, const Instance &server);

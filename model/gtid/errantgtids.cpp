@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/errantgtids.h"
 
+#include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/mariadbgtid.h"
 
@@ -85,13 +86,13 @@ QString errantOfMariaDb(const Server &before, const Server &after, const Server 
         [&](const auto &last) { return last.key().second != after.instance.serverId && !found.contains(last.key()); });
     if (own.isEmpty()) // most replicas write nothing themselves
         return {};
-    const auto known = MariaDbBinlogState::parse(master.instance.gtidBinlogState);
-    if (!known.ok())
+    if (!MariaDbBinlogState::parse(master.instance.gtidBinlogState).ok())
         return {};
+    const MariaDbBinlogState known = loggedOrApplied(master.instance);
     QStringList errant;
     for (auto it = own.cbegin(); it != own.cend(); ++it) {
         const auto [domain, server] = it.key();
-        if (it.value() > known->last().value(it.key(), 0))
+        if (it.value() > known.last().value(it.key(), 0))
             errant << QStringLiteral("%1-%2-%3").arg(domain).arg(server).arg(it.value());
     }
     return errant.join(u',');

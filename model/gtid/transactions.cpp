@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/transactions.h"
 
+#include "model/gtid/divergence.h"
+
 #include <QSet>
 #include <algorithm>
 
@@ -74,8 +76,8 @@ int ownDomains(const Instance &replica, const QList<ServerPtr> &siblings, const 
     unknown.removeIf([&replica](const auto &one) { return one.key().second != replica.serverId; });
     bool isAnyReported = false;
     const auto compareWith = [&](const Instance &other) {
-        const auto known = MariaDbBinlogState::parse(other.gtidBinlogState).valueOr({}).last();
-        isAnyReported = isAnyReported || !known.isEmpty();
+        const auto known = loggedOrApplied(other).last();
+        isAnyReported = isAnyReported || !other.gtidBinlogState.isEmpty();
         unknown.removeIf([&known](const auto &one) { return one.value() <= known.value(one.key(), 0); });
     };
     // This runs for each replica, so the others are read only while there is something to look for.

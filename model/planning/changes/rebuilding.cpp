@@ -100,6 +100,23 @@ Result<ServerPtr> masterToFollow(const Change &change)
             .arg(change.name()));
 }
 
+/// Whether the GTIDs prove that `server` cannot follow `master`: it has errant transactions, or the logs that it needs are purged.
+bool needsCopy(const Instance &server, const ServerPtr &master)
+{
+    const std::optional<Divergence> own =
+        server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
+    if (!own)
+        return false;
+    if (goneFrom(master->instance, server) > 0)
+        return true;
+    if (!server.version.isMariaDb())
+        return own->count > 0;
+    // Only the last transaction of a domain is proof: a master that was seeded from a dump does not name earlier writers.
+    const QStringList last = (server.gtidExecuted + u',' + server.gtidBinlogPos).split(u',', Qt::SkipEmptyParts);
+    const QStringList errant = own->gtids.split(u',');
+    return std::any_of(last.cbegin(), last.cend(), [&](const QString &gtid) { return errant.contains(gtid); });
+}
+
 /// Warns of the transactions that will be lost, and returns their GTIDs.
 Result<QString> nameLoss(const Change &change, const ServerPtr &master)
 {
@@ -176,6 +193,9 @@ Status rebuild(const Change &change)
     BATON_TRY(master, masterToFollow(change));
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(canReplicateFrom(*change.server, *master, change.policy));
+    if (change.order.by == kRejoinsByItself && !needsCopy(change.server->instance, master))
+        return cannotPlan(
+            QStringLiteral("nothing proves that %1 needs a rebuild, so Baton does not start one").arg(change.name()));
     BATON_TRY(lost, nameLoss(change, master));
     BATON_TRY(donor, chooseDonor(change, master));
     writeCopy(change, donor, lost);

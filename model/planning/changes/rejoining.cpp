@@ -41,6 +41,17 @@ Status checkMakesNoRing(const FleetSnapshot &fleet, const InstanceKey &former, c
     return Done{};
 }
 
+/// How many transactions that `former` lacks are not in the binary logs of `master`. MySQL would refuse the rejoin by itself.
+qint64 countUnlogged(const Instance &master, const Instance &former)
+{
+    // A MariaDB with an empty log accepts any position, and replication breaks at its first write.
+    if (master.gtidReplicaPos && master.gtidBinlogState.isEmpty()) {
+        const auto has = MariaDbGtidPosition::parse(former.gtidExecuted).valueOr({});
+        return qint64(has.countMissingFrom(MariaDbGtidPosition::parse(*master.gtidReplicaPos).valueOr({})));
+    }
+    return master.gtidLogStart ? goneFrom(master, former) : 0;
+}
+
 } // namespace
 
 Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
@@ -145,8 +156,7 @@ Status rejoin(const Change &change)
     BATON_CHECK(checkMakesNoRing(change.fleet, former.key(), master->key()));
     BATON_CHECK(canReplicateFrom(former, *master, change.policy));
     BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
-    // MySQL would refuse it by itself.
-    if (const qint64 gone = master->instance.gtidLogStart ? goneFrom(master->instance, former.instance) : 0; gone > 0)
+    if (const qint64 gone = countUnlogged(master->instance, former.instance); gone > 0)
         return cannotPlan(
             QStringLiteral("%2 has purged %3 transactions that %1 lacks. Name a server that has them (-d), or rebuild "
                            "it: rebuild -i %1")

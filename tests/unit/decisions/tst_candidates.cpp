@@ -265,6 +265,20 @@ class TstCandidates : public QObject
             },
             "b c a");
         row(
+            "what a MariaDB master got from a dump is not errant",
+            [](FleetBuilder &f) {
+                for (const QString &name : {a, b, c})
+                    f.find(name).mariaDb(QStringLiteral("0-1-100"), QStringLiteral("0-1-100")).with([](Server &s) {
+                        s.instance.gtidBinlogState = QStringLiteral("0-1-100");
+                    });
+                f.find(m).with([](Server &s) { s.instance.gtidReplicaPos = QStringLiteral("0-2-99"); });
+                f.find(a).with([](Server &s) {
+                    s.instance.serverId = 2;
+                    s.instance.gtidBinlogState = QStringLiteral("0-2-99,0-1-100");
+                });
+            },
+            "a b c");
+        row(
             "without GTID: furthest read",
             [](FleetBuilder &f) {
                 f.find(a).noGtid(1000, 1000);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rebuilding.h"
+#include "model/planning/changes/rejoining.h"
 #include "tests/unit/decisions/replacedmaster.h"
 
 using namespace baton;
@@ -45,8 +46,64 @@ class TstRebuilding : public QObject
     {
         return plan.ok() ? plan->stages.first().steps.first().other.host : plan.error().message;
     }
+    /// A MariaDB's gtid_slave_pos and gtid_binlog_state. The last entry of the two is its position.
+    static Untidy mariaDb(const QString &name, const QString &applied, const QString &logged,
+                          const QString &logStart = {})
+    {
+        return [=](FleetBuilder &servers) {
+            servers.find(name).mariaDb(logged.isEmpty() ? applied : logged.section(u',', -1)).with([&](Server &s) {
+                s.instance.gtidReplicaPos = applied;
+                s.instance.gtidBinlogState = logged;
+                s.instance.gtidLogStart = logStart;
+            });
+        };
+    }
 
 private Q_SLOTS:
+    void whatBatonMayDoByItself_data()
+    {
+        QTest::addColumn<Untidy>("former");
+        QTest::addColumn<Untidy>("now");
+        QTest::addColumn<bool>("rejoins");
+        QTest::addColumn<bool>("rebuilds");
+        const auto row = [](const char *name, const Untidy &former, const Untidy &now, bool rejoins, bool rebuilds) {
+            QTest::newRow(name) << former << now << rejoins << rebuilds;
+        };
+        const auto has = [](const QString &gtids) {
+            return with(m, [gtids](Server &s) { s.instance.gtidExecuted = gtids; });
+        };
+        row("errant transactions", none, none, false, true);
+        row("nothing of its own", has(upTo(100)), none, true, false);
+        row("no GTIDs", has({}), none, false, false);
+        row("purged logs", has(upTo(90)), with(a, [](Server &s) { s.instance.gtidPurged = upTo(95); }), true, true);
+        const Untidy seeded = mariaDb(a, u"0-1-28"_s, {});
+        const Untidy written = mariaDb(a, u"0-1-28"_s, u"0-7-30"_s);
+        row("both were seeded from a dump", mariaDb(m, u"0-1-28"_s, {}), seeded, true, false);
+        row("it wrote what was dumped", mariaDb(m, {}, u"0-1-28"_s), seeded, true, false);
+        row("the successor has written since", mariaDb(m, {}, u"0-1-28"_s), written, true, false);
+        row("it wrote after the dump", mariaDb(m, {}, u"0-1-29"_s), written, false, true);
+        row("it was seeded and wrote", mariaDb(m, u"0-1-28"_s, u"0-2-29"_s), seeded, false, true);
+        row("it was seeded from a later dump", mariaDb(m, u"0-1-29"_s, {}), seeded, false, true);
+        row("it was seeded from an earlier dump", mariaDb(m, u"0-1-20"_s, {}), seeded, false, false);
+        row("a dump does not name earlier writers", mariaDb(m, {}, u"0-5-9,0-1-28"_s), written, false, false);
+        row("the successor has no position", mariaDb(m, {}, u"0-1-28"_s), mariaDb(a, {}, {}), false, false);
+        row("purged logs on MariaDB", mariaDb(m, {}, u"0-1-20"_s), mariaDb(a, u"0-1-28"_s, u"0-1-28"_s, u"0-1-25"_s),
+            false, true);
+    }
+    void whatBatonMayDoByItself()
+    {
+        QFETCH(Untidy, former);
+        QFETCH(Untidy, now);
+        Policy policy;
+        policy.hasHooksToRebuild = true;
+        const auto isPlanned = [&](QStringView command, QStringView by) {
+            return planChange(fleet(former, now), {command.toString(), keyOf(m), {}, {}, by.toString()}, policy).ok();
+        };
+        QTEST(isPlanned(kRejoinCommand, kRejoinsByItself), "rejoins");
+        QTEST(isPlanned(kRebuildCommand, kRejoinsByItself), "rebuilds");
+        QVERIFY(isPlanned(kRebuildCommand, u"dba"));
+    }
+
     void itIsCopiedFromAReplicaOfItsSuccessorAndFollowsThatOne()
     {
         const Result<Plan> plan = planned(none);

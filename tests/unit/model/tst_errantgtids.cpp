@@ -147,6 +147,21 @@ private Q_SLOTS:
               "errant");
     }
 
+    /// A master that was seeded from a dump has not logged what the dump contained.
+    void whatAMariaDbMasterHasAppliedIsNotErrant()
+    {
+        const auto errant = [](const char *wrote, const char *logged) {
+            Server master = mariaDb(masterAt({}, 14), QString::fromLatin1(logged), 1);
+            master.instance.gtidReplicaPos = QStringLiteral("0-2-28");
+            const QString state = QString::fromLatin1(wrote);
+            return errantGtids(mariaDb(replicaAt({}, 10), state, 2), mariaDb(replicaAt({}, 15), state, 2), master);
+        };
+        QCOMPARE(errant("0-2-28", ""), QString());
+        QCOMPARE(errant("0-2-28,0-1-40", "0-1-40"), QString());
+        QCOMPARE(errant("0-2-29", ""), QStringLiteral("0-2-29"));
+        QCOMPARE(errant("0-2-29,0-1-40", "0-1-40"), QStringLiteral("0-2-29"));
+    }
+
     void whoIsNoReplicaHasNoneAndNeitherHasWhoseMasterIsUnknown()
     {
         const Server lone = masterAt(QStringLiteral("m:1,x:1"), 10);
