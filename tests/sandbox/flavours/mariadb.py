@@ -84,5 +84,7 @@ class MariaDb(Flavour):
         # The last sequence number of every domain and server that ever wrote into the binary log.
         theirs, ours = ([gtid.split("-") for gtid in (node.value("SELECT @@GLOBAL.gtid_binlog_state") or "").split(",")
                          if gtid] for node in (replica, master))
-        known = {(domain, server): int(number) for domain, server, number in ours}
+        # A master that was seeded from a dump has the dump's position only in gtid_slave_pos.
+        ours += [gtid.split("-") for gtid in (master.value("SELECT @@GLOBAL.gtid_slave_pos") or "").split(",") if gtid]
+        known = {(domain, server): int(number) for domain, server, number in sorted(ours, key=lambda gtid: int(gtid[2]))}
         return ",".join("-".join(gtid) for gtid in theirs if int(gtid[2]) > known.get((gtid[0], gtid[1]), 0))

@@ -80,6 +80,41 @@ class ByHand(Returning):
         self.wait(lambda: not self.baton.finding("n1"), 10, "it is no finding any more")
 
 
+class Seeded(Returning):
+    """The replicas were seeded from a dump, and have logged nothing."""
+
+    flavors = ("mariadb",)
+    semi_sync = False
+
+    def configured(self) -> dict:
+        self.rebuilt = self.sb.folder / "rebuilt"
+        return super().configured() | {"RejoinOldMaster": True, "RebuildOldMasterProcesses": [f"touch {self.rebuilt}"]}
+
+    def test_an_idle_master_rejoins_without_a_rebuild(self):
+        first, second = self.sb.master, self.sb.node("n2")
+        for node in self.sb.nodes[1:]:
+            self.sb.caught_up(node.name, "n1")
+            for statement in ("STOP SLAVE", "RESET MASTER", "START SLAVE"):
+                node.sql(statement)
+            self.wait(lambda node=node: servers.follows(node, first), 10, "it replicates again")
+        self.move("graceful-master-takeover-auto", "n1", "n2")
+        self.assert_master("n2")
+        self.holds_for(3, lambda: not self.baton.instance("n1")["GtidErrant"], "what was dumped counts as errant")
+        self.move("register-candidate", "n3", "", "/prefer")
+        self.sb.fault("n2", "kill9")
+        self.wait(lambda: self.successful("n2"), 20, "n2 is replaced")
+        successor = self.sb.node("n3")
+        self.assertTrue(servers.writeable(successor))
+        self.assertEqual(successor.sql("SELECT @@GLOBAL.gtid_binlog_state AS state")[0]["state"], "")
+        self.sb.fault("n2", "start")
+        self.assert_master("n3")
+        successor.sql("CREATE DATABASE written_later")
+        for node in (first, second):
+            self.wait(lambda node=node: node.sql("SHOW DATABASES LIKE 'written_later'"), 10, "it gets new writes")
+        self.holds_for(3, lambda: not self.baton.instance("n1")["GtidErrant"], "what was dumped counts as errant")
+        self.assertFalse(self.rebuilt.exists())
+
+
 class Diverging(Returning):
     """An application writes to the old master before Baton sees it again."""
 
