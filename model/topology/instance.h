@@ -204,7 +204,7 @@ struct Marks {
     std::optional<Downtime> downtime; ///< active only
     bool inMaintenance = false;
     PromotionRule promotionRule = PromotionRule::Neutral;
-    QMap<QString, QString> tags; ///< by name; only kFenceTag decides anything
+    QMap<QString, QString> tags; ///< by name; those that begin with `baton-` affect decisions
     QString virtualName;         ///< the host name that its replicas are given (hostname_unresolve); empty for none
     std::optional<FailoverPause> failoverPause{}; ///< active only
     bool operator==(const Marks &) const = default;
