@@ -1551,6 +1551,10 @@
             <translation>后端数据库不可用，无法写入切换记录。</translation>
         </message>
         <message>
+            <source>The backend is unavailable, so Baton does not make %1 read-only.</source>
+            <translation>后端数据库不可用，因此 Baton 不会将 %1 设为只读。</translation>
+        </message>
+        <message>
             <source>Automatic failover is disabled for all clusters (disable-global-recoveries).</source>
             <translation>所有集群的自动故障切换均已关闭（disable-global-recoveries）。</translation>
         </message>

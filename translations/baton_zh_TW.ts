@@ -1551,6 +1551,10 @@
             <translation>後端資料庫不可用，無法寫入切換紀錄。</translation>
         </message>
         <message>
+            <source>The backend is unavailable, so Baton does not make %1 read-only.</source>
+            <translation>後端資料庫不可用，因此 Baton 不會將 %1 設為唯讀。</translation>
+        </message>
+        <message>
             <source>Automatic failover is disabled for all clusters (disable-global-recoveries).</source>
             <translation>所有叢集的自動容錯移轉均已關閉（disable-global-recoveries）。</translation>
         </message>

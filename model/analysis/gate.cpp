@@ -67,7 +67,7 @@ GateVerdict noRecovery(const Question &q)
         return closed(Gate::NotActionable, say("may-be-meant", {key}),
                       say(q.finding.facts.countReplicas > 0 ? "close-master" : "close-it", {key}));
     if (q.finding.code == AnalysisCode::TwoWriteableMasters && q.blockers.testFlag(Blocker::NoBackend))
-        return closed(Gate::NotActionable, say("backend-away"), say("restore-backend"));
+        return closed(Gate::NotActionable, say("not-fenced", {key}), say("restore-backend"));
     if (q.finding.code == AnalysisCode::TwoWriteableMasters)
         return closed(Gate::NotActionable, say("make-read-only", {key}),
                       q.finding.facts.hasHandedOver ? say("switch-back", {key}) : say("office"));

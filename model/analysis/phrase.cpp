@@ -26,6 +26,7 @@ constexpr std::array kRows{
     Row{u"not-leader", u"this node is not the leader; the leader recovers"},
     Row{u"no-quorum", u"no raft quorum: %1"},
     Row{u"backend-away", u"the backend does not respond, so the recovery could not be recorded"},
+    Row{u"not-fenced", u"the backend does not respond, so Baton does not make %1 read-only"},
     Row{u"disabled", u"recoveries are disabled globally (disable-global-recoveries)"},
     Row{u"paused", u"%1 has paused automatic failover (%2)"},
     Row{u"paused-until", u"%1 has paused automatic failover until %3 UTC (%2)"},

@@ -43,6 +43,7 @@ QtObject {
         case "not-leader": return qsTr("This node is not the leader. Only the leader runs recoveries.")
         case "no-quorum": return qsTr("The raft nodes have no quorum: %1.")
         case "backend-away": return qsTr("The backend is unavailable, so the recovery could not be recorded.")
+        case "not-fenced": return qsTr("The backend is unavailable, so Baton does not make %1 read-only.")
         case "disabled": return qsTr("Automatic failover is disabled for all clusters (disable-global-recoveries).")
         case "not-named": return qsTr("%1 does not match the cluster %2 (alias %3).")
         case "nobody-asked": return qsTr("No replica has been probed yet to confirm that %1 is down.")
