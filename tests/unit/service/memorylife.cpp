@@ -74,6 +74,10 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
     const auto oneNode = [](const Life &life, const Seen &seen) {
         return onlyIf(!life.m_world.group && !life.m_peer && seen.hanging.isEmpty(), {QString()});
     };
+    const auto masterOfOneNode = [](const Life &life, const Seen &seen) {
+        return onlyIf(!life.m_world.group && !life.m_peer && seen.hanging.isEmpty() && !seen.followers().isEmpty(),
+                      {seen.master});
+    };
     const auto outages = [](const Life &life, const Seen &seen) {
         return onlyIf(!life.m_world.group && life.m_marked.isEmpty() && !seen.followers().isEmpty(),
                       {u"failing"_s, u"hanging"_s});
@@ -108,6 +112,7 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"disable", 2, &Life::disable, always, Alone},
         {"downtime", 1, &Life::downtime, unmarkedMaster, Alone},
         {"maintenance", 1, &Life::maintenance, unmarkedMaster, Alone},
+        {"repair", 3, &Life::repair, away, Alone},
         {"lift", 4, &Life::lift, blocked, Alone},
         {"rack", 3, &Life::rack, brakes, Alone},
         {"roll", 6, &Life::roll, hooks, Job},
@@ -118,6 +123,7 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"forget", 1, &Life::forget, follower, Alone},
         {"boot-read-only", 8, &Life::bootReadOnly, away},
         {"restore", 4, &Life::restore, oneNode, Alone},
+        {"fence-and-restore", 1, &Life::fenceAndRestore, masterOfOneNode, Alone},
         {"outage", 2, &Life::outage, outages, Alone},
         {"review", 3, &Life::review, always, Alone},
     };

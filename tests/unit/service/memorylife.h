@@ -70,6 +70,8 @@ private:
     QString disable(const QString &, const QString &);
     QString downtime(const QString &server, const QString &);
     QString maintenance(const QString &server, const QString &);
+    QString repair(const QString &server, const QString &);
+    QString fenceAndRestore(const QString &server, const QString &);
     QString lift(const QString &, const QString &);
     QString rack(const QString &server, const QString &);
     QString roll(const QString &hooks, const QString &);

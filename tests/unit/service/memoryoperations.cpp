@@ -72,6 +72,12 @@ QString MemoryLife::maintenance(const QString &server, const QString & /*other*/
     return mark(server, false);
 }
 
+/// A short downtime for a server that is down, which may replace `lost-in-recovery`.
+QString MemoryLife::repair(const QString &server, const QString & /*other*/)
+{
+    return errorIn(marking().beginDowntime(kOperator, {server, 3306}, kOperator, u"repair"_s, 10s));
+}
+
 bool MemoryLife::hasBlockers() const
 {
     return m_rules.isOn(Switch::Paused) || m_rules.isOn(Switch::Disabled)
@@ -226,11 +232,24 @@ QString MemoryLife::restore(const QString & /*server*/, const QString & /*other*
     m_rules.set(Switch::Braked, false);
     m_site.resolveAlerts();
     m_leftBehind = m_outside;
+    // Nor does it say that a master without replicas ought to use semi-sync.
+    m_hasSemiSync = m_hasSemiSync && m_world.servers.state(m_lastMaster).awaitsReplicas();
     for (const QString &host : std::as_const(m_leftBehind))
         m_world.servers.with(host, [](MemoryServer &one) { one.configured[u"read_only"_s] = u"ON"_s; });
     const MemoryRemains restored(empty, nullptr);
     m_service = startNode(&restored, u"node"_s);
     return {};
+}
+
+QString MemoryLife::fenceAndRestore(const QString &server, const QString & /*other*/)
+{
+    if (QString refusal = change(u"fence"_s, server); !refusal.isEmpty())
+        return refusal;
+    (void)restore({}, {});
+    VirtualTime::pass(10s);
+    if (!look().writers.isEmpty())
+        m_rules.violations << u"the cluster was fenced, and is writable after the restore"_s;
+    return change(u"unfence"_s, server);
 }
 
 /// The master dies while the backend refuses writes, or does not respond at all if `how` is `hanging`.
