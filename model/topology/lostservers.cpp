@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/topology/lostservers.h"
 
+#include "model/json/wire.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/serverstatus.h"
@@ -13,6 +14,18 @@ namespace baton {
 static constexpr Duration kYear = std::chrono::hours(24 * 365);
 /// Renewing once a day is enough, and every renewal is a write.
 static constexpr Duration kRenewBefore = kYear - std::chrono::hours(24);
+
+bool isStillLost(const Marks &marks)
+{
+    return isLostInRecovery(marks) || (!marks.tags.isEmpty() && marks.tags.contains(kLostTag.toString()));
+}
+
+std::optional<Wall> lostDowntimeToResume(const Marks &marks)
+{
+    if (marks.downtime || !isStillLost(marks))
+        return {};
+    return timeFromWire(marks.tags.value(kLostTag.toString()));
+}
 
 /// How many roots suggest each alias.
 static QHash<QString, int> rootsPerAlias(const FleetSnapshot &fleet)
@@ -29,7 +42,7 @@ static QHash<QString, int> rootsPerAlias(const FleetSnapshot &fleet)
 static bool followsWhoWrites(const FleetSnapshot &fleet, const Server &server, const ServerPtr &successor)
 {
     const ServerPtr master = fleet.find(server.instance.replication.master);
-    return server.instance.replicaRunning() && !(master && isLostInRecovery(master->marks))
+    return server.instance.replicaRunning() && !(master && isStillLost(master->marks))
         && (!successor || mastersAbove(fleet, server.key()).contains(successor->key()));
 }
 
@@ -47,7 +60,7 @@ QList<InstanceKey> foundAgain(const FleetSnapshot &fleet, const Policy &policy, 
     QList<InstanceKey> found;
     const QHash<QString, int> roots = rootsPerAlias(fleet);
     for (const ServerPtr &server : fleet.servers) {
-        if (!isLostInRecovery(server->marks)
+        if (!server->marks.downtime || !isStillLost(server->marks)
             || (wallNow - server->marks.downtime->begin < kLostAtLeast && !isProbedSinceLost(fleet, *server))
             || !freshnessOf(server->observation, policy, now, wallNow).valid)
             continue;

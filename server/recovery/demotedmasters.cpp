@@ -3,6 +3,7 @@
 #include "server/recovery/demotedmasters.h"
 
 #include "model/topology/fleetquestions.h"
+#include "model/topology/lostservers.h"
 #include "server/core/log.h"
 
 namespace baton {
@@ -59,13 +60,8 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
     // their marks, because its own memory may be long out of date.
     if (!isOurs)
         m_replaced.remove(key);
-    // A server has one downtime, so an operator's own replaces the mark. That does not make the server a master again.
-    if (isLostInRecovery(server.marks))
-        m_lost.insert(key);
-    else if (!server.marks.downtime || server.instance.isReplica())
-        m_lost.remove(key);
     const bool demoted = isOurs && !server.instance.group.isMember()
-        && (handedOver || m_replaced.contains(key) || m_lost.contains(key) || isFenced(server.marks));
+        && (handedOver || m_replaced.contains(key) || isStillLost(server.marks) || isFenced(server.marks));
     const auto harmless = m_harmless.constFind(key);
     if (!demoted) {
         // The mark of its recovery may be read later than the answer that showed it to be harmless, so that is remembered for a while.
@@ -87,7 +83,7 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
         return Wish::Nothing;
     if (answers && server.instance.readOnly) {
         // A guard of this process records by itself what it finds.
-        const bool isNews = harmless == m_harmless.cend() && !m_guards.contains(key) && isLostInRecovery(server.marks);
+        const bool isNews = harmless == m_harmless.cend() && !m_guards.contains(key) && isStillLost(server.marks);
         m_replaced.remove(key);
         m_harmless.insert(key, server.observation.lastSent);
         return isNews ? Wish::Record : Wish::Nothing;
@@ -110,7 +106,6 @@ void DemotedMasters::forgetOthersThan(const FleetSnapshot &fleet)
             if (!fleet.find(it.key()))
                 forgotten.append(it.key());
         }
-        m_lost.removeIf([&fleet](const InstanceKey &key) { return !fleet.find(key); });
         for (const InstanceKey &key : std::as_const(forgotten)) {
             m_closing.remove(key);
             m_replaced.remove(key);

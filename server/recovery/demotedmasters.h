@@ -76,11 +76,10 @@ private:
         QString why; ///< empty while there is none
         InstanceKey successor;
     };
-    mutable std::mutex m_mutex;              ///< guards what follows
-    QSet<InstanceKey> m_replaced;            ///< by this process, and not seen since
-    QSet<InstanceKey> m_lost;                ///< marked as lost in a recovery, and in some downtime ever since
-    QHash<InstanceKey, Hindrance> m_closing; ///< servers that are being made read-only
-    QHash<InstanceKey, Mono> m_harmless;     ///< when demoted masters were seen read-only
+    mutable std::mutex m_mutex;                                ///< guards what follows
+    QSet<InstanceKey> m_replaced;                              ///< by this process, and not seen since
+    QHash<InstanceKey, Hindrance> m_closing;                   ///< servers that are being made read-only
+    QHash<InstanceKey, Mono> m_harmless;                       ///< when demoted masters were seen read-only
     QHash<InstanceKey, std::shared_ptr<MasterGuard>> m_guards; ///< those that are over stay until the next one
     QHash<InstanceKey, Mono> m_complaints;                     ///< when it was last logged what is in the way
     bool m_stopped = false;

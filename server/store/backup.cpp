@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/backup.h"
 
+#include "model/topology/lostservers.h"
 #include "model/topology/restoredservers.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/schema/schema.h"
@@ -215,6 +216,7 @@ Result<QList<InstanceKey>> tagUnverifiedServers(Database &database, Wall now)
 {
     const QString fenced = u"database_instance_tags where tag_name = '%1'"_s.arg(kFenceTag);
     const QString lost = u"database_instance_downtime where reason = '%1'"_s.arg(kLostInRecovery);
+    const QString lostBefore = u"database_instance_tags where tag_name = '%1'"_s.arg(kLostTag);
     const auto readServers = [&database](const QString &rows) -> Result<QList<InstanceKey>> {
         QList<InstanceKey> keys;
         BATON_CHECK(database.read(u"select hostname, port from %1 order by hostname, port"_s.arg(rows), {},
@@ -228,17 +230,17 @@ Result<QList<InstanceKey>> tagUnverifiedServers(Database &database, Wall now)
         database.upsertSql(u"database_instance_tags"_s, {u"hostname"_s, u"port"_s, u"tag_name"_s},
                            {u"hostname"_s, u"port"_s, u"tag_name"_s, u"tag_value"_s, u"last_updated"_s});
     for (const QString &rows :
-         {u"topology_recovery where end_recovery is null"_s, fenced, lost}) { // the last one counts
+         {u"topology_recovery where end_recovery is null"_s, fenced, lostBefore, lost}) { // the last one counts
         BATON_TRY(keys, readServers(rows));
         for (const InstanceKey &key : std::as_const(keys)) {
-            const QString value = rows == fenced           ? kWasFenced.toString()
-                : rows == lost && newMasters.contains(key) ? keyToText(newMasters[key])
-                                                           : kWasLost.toString();
+            const QString value = rows == fenced                                   ? kWasFenced.toString()
+                : (rows == lost || rows == lostBefore) && newMasters.contains(key) ? keyToText(newMasters[key])
+                                                                                   : kWasLost.toString();
             BATON_CHECK(
                 database.write(putTag, {key.host, key.port, kUnverifiedTag.toString(), value, sqlTimeNotNull(now)}));
         }
     }
-    for (const QString &rows : {fenced, lost})
+    for (const QString &rows : {fenced, lostBefore, lost})
         BATON_CHECK(database.write(u"delete from "_s + rows));
     return readServers(u"database_instance_tags where tag_name = '%1'"_s.arg(kUnverifiedTag));
 }

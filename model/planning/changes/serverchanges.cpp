@@ -13,6 +13,7 @@
 #include "model/planning/topologywalk.h"
 #include "model/text/simpleduration.h"
 #include "model/topology/groups.h"
+#include "model/topology/lostservers.h"
 #include "model/topology/restoredservers.h"
 
 namespace baton {
@@ -450,7 +451,7 @@ void endDoubt(const Change &change)
 Status makeWriteable(const Change &change)
 {
     BATON_CHECK(notFenced(*change.server));
-    if (isLostInRecovery(change.server->marks))
+    if (isStillLost(change.server->marks))
         return cannotPlan(
             QStringLiteral("%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
                            "again all the same, end its downtime first: end-downtime -i %1")

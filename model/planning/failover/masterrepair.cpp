@@ -6,6 +6,7 @@
 #include "model/planning/plan/planwriter.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/groups.h"
+#include "model/topology/lostservers.h"
 
 #include <algorithm>
 #include <tuple>
@@ -38,7 +39,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
     BATON_CHECK(notFenced(master));
     BATON_CHECK(checkVerified(master));
     BATON_CHECK(checkOutsideGroup(master.instance));
-    if (isLostInRecovery(master.marks))
+    if (isStillLost(master.marks))
         return replaced(name);
     if (master.instance.isReplica())
         return cannotPlan(QStringLiteral("%1 replicates from %2, so it is not the master")

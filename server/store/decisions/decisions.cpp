@@ -103,6 +103,21 @@ Result<StandingDecisions> DecisionTable::readAll(Wall now)
     return d;
 }
 
+Result<Marks> DecisionTable::marksOf(const InstanceKey &key, Wall now)
+{
+    Marks marks;
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select owner, reason, begin_timestamp, end_timestamp from database_instance_downtime "
+                       "where hostname = ? and port = ? and downtime_active = 1 and end_timestamp > ?"),
+        {key.host, key.port, sqlTimeNotNull(now)}, [&](const Row &row) {
+            marks.downtime = Downtime{row.text(0), row.text(1), row.time(2), row.time(3)};
+        }));
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select tag_name, tag_value from database_instance_tags where hostname = ? and port = ?"),
+        {key.host, key.port}, [&](const Row &row) { marks.tags.insert(row.text(0), row.text(1)); }));
+    return marks;
+}
+
 Status DecisionTable::expire(Wall now, Duration candidateExpiry)
 {
     if (m_database.log())

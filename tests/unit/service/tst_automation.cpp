@@ -67,7 +67,30 @@ private Q_SLOTS:
             VirtualTime::pass(10s);
             shop.world.servers.start(u"a"_s);
             QCOMPARE(shop.pictureAfter(20s), u"a b* c<b"_s);
+            shop.restartBaton();
         }
+        VERIFY_OK(shop.marking().endDowntime(u"dba"_s, {u"a"_s, 3306}));
+        QCOMPARE(shop.pictureAfter(20s), u"a<b b* c<b"_s);
+        QCOMPARE(shop.service->watch.fleet()->find({u"a"_s, 3306})->marks, Marks());
+    }
+
+    void lostInRecoveryReturnsAfterAnOperatorsDowntimeUntilItIsEndedToo()
+    {
+        MemoryShop shop;
+        const InstanceKey a{u"a"_s, 3306};
+        const auto marksAfter = [&](Duration time) {
+            VirtualTime::pass(time);
+            return shop.service->watch.fleet()->find(a)->marks;
+        };
+        shop.world.servers.kill(a.host);
+        const Downtime lost = marksAfter(5s).downtime.value_or(Downtime());
+        VERIFY_OK(shop.marking().beginDowntime(u"dba"_s, a, u"anna"_s, u"repair"_s, 10s));
+        QCOMPARE(marksAfter(5s).downtime.value_or(Downtime()).reason, u"repair"_s);
+        const Downtime resumed = marksAfter(10s).downtime.value_or(Downtime());
+        QCOMPARE(resumed.reason, kLostInRecovery);
+        QCOMPARE(resumed.end, lost.end);
+        VERIFY_OK(shop.marking().endDowntime(u"dba"_s, a));
+        QCOMPARE(marksAfter(5s), Marks());
     }
 
     void aBackupFromBeforeAFailoverLeadsToNoSecondMaster()
