@@ -57,6 +57,16 @@ class Alone(Returning):
             self.assert_master("n1")
             writer.await_ack(0, 5, node="n1")
 
+    def test_an_operators_downtime_delays_the_rejoin_and_not_the_fencing(self):
+        successor = self.replaced()
+        self.command("begin-downtime", "-i", self.address("n1"), "-owner", "anna", "-reason", "repair", "-duration", "1h")
+        self.baton.restart()
+        self.sb.fault("n1", "start")
+        self.wait(lambda: not servers.writeable(self.sb.master), 20, "it is read-only")
+        self.holds_for(3, lambda: servers.source_of(self.sb.master) is None, "it was rejoined during the downtime")
+        self.command("end-downtime", "-i", self.address("n1"))
+        self.assert_follows(successor)
+
 
 class ByHand(Returning):
     def test_it_follows_its_successor_when_it_is_told_to(self):
