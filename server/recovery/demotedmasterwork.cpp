@@ -9,6 +9,7 @@
 #include "server/mysql/dialect.h"
 #include "server/mysql/logs/errantlogs.h"
 #include "server/recovery/recoverer.h"
+#include "server/recovery/recoveryrecord.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/disabledevents.h"
 #include "server/steps/endwriting.h"
@@ -178,8 +179,20 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
               .arg(ended.text + persisted, divergenceText(*link, ended.instance, own),
                    wasPair ? stopMixing(*link, ended.instance, own) : QString());
     audit(QStringLiteral("fence-demoted-master"), message);
-    if (recovery)
-        note(recovery->uid, message);
+    if (!recovery)
+        return;
+    // The record tells the operator which transactions were lost, so it waits for a backend that is down.
+    logRecovery(recovery->uid, message);
+    const Decision line =
+        decision::writeRecoveryStep(m_parts.nodeHost, {0, recovery->uid, m_parts.clock.wall(), message});
+    const Deadline deadline{m_parts.clock.now() + 10min};
+    Outcome outcome = m_parts.decisions.submit(line);
+    while (outcome.state == Outcome::State::Unknown && !m_stopping && !deadline.passed(m_parts.clock.now())) {
+        std::this_thread::sleep_for(1s);
+        outcome = m_parts.decisions.submit(line);
+    }
+    if (!outcome.applied())
+        logError(QStringLiteral("Cannot record \"%1\": %2").arg(message, outcome.message));
 }
 
 /// Whether the master of its cluster takes writes now. Also true when that one does not answer.

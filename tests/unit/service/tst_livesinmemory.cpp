@@ -56,6 +56,8 @@ private Q_SLOTS:
             << 146 << u"relocate b e; force d; switch e; relocate c b; hang b & 59 hang e"_s;
         QTest::newRow("a former master is promoted again")
             << 3 << u"kill a; baton; boot a; last c; rejoin a; baton; boot b; later; copy a; rejoin b; switch a"_s;
+        QTest::newRow("the backend fails when the old master returns")
+            << 35 << u"outage failing; boot a & backend 15"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
