@@ -116,6 +116,7 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"lift", 4, &Life::lift, blocked, Alone},
         {"rack", 3, &Life::rack, brakes, Alone},
         {"roll", 6, &Life::roll, hooks, Job},
+        {"switch-to-hook", 0, &Life::switchToHook, besideAnother},
         {"resume-job", 12, &Life::resumeJob, pausedJob, Job},
         {"stop-job", 1, &Life::stopJob, controls},
         {"schedule", 4, &Life::schedule, follower},
@@ -261,7 +262,9 @@ QString MemoryLife::draw()
     const bool isAlone = actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Alone;
     if (actOf(act.section(u' ', 0, 0))->kind == Act::Kind::Job && more > 3) {
         const int delay = m_random.bounded(20'000);
-        const QString second = m_random.bounded(2) > 0 ? drawn(true) : u"switch "_s + oneOf(m_world.hosts);
+        const QString second = more == 4 ? u"switch-to-hook"_s
+            : more == 5                  ? u"switch "_s + oneOf(m_world.hosts)
+                                         : drawn(true);
         const bool isFault = actOf(second.section(u' ', 0, 0))->kind == Act::Kind::Fault;
         return isFault && seen.followers().size() < 3 ? act : u"%1 & %2 %3"_s.arg(act).arg(delay).arg(second);
     }

@@ -75,6 +75,7 @@ private:
     QString lift(const QString &, const QString &);
     QString rack(const QString &server, const QString &);
     QString roll(const QString &hooks, const QString &);
+    QString switchToHook(const QString &, const QString &);
     QString resumeJob(const QString &, const QString &);
     QString stopJob(const QString &control, const QString &);
     QString schedule(const QString &server, const QString &);

@@ -168,6 +168,15 @@ int MemoryLife::endHook(const MemorySite::HookRun &run)
     return 1;
 }
 
+/// An operator switches over to the next server on which a hook works.
+QString MemoryLife::switchToHook(const QString & /*server*/, const QString & /*other*/)
+{
+    constexpr Duration kStep = 500ms;
+    for (Duration waited{}; waited < 10s && m_site.runningHooks.isEmpty(); waited += kStep)
+        VirtualTime::pass(kStep);
+    return m_site.runningHooks.isEmpty() ? QString() : switchTo(QString(m_site.runningHooks.first()), {});
+}
+
 QString MemoryLife::resumeJob(const QString & /*server*/, const QString & /*other*/)
 {
     m_rules.hasHookFailed = false;
@@ -228,14 +237,16 @@ QString MemoryLife::restore(const QString & /*server*/, const QString & /*other*
         m_rules.violations << u"the backup cannot be restored: "_s + restored.error().message;
     m_service->kill();
     m_service.reset();
-    // A backup has neither the brake nor the open alerts, and nobody fences or rejoins the servers that were left behind.
+    // A backup has neither the brake nor the open alerts, and nobody fences former masters or rejoins the servers that were left behind.
     m_rules.set(Switch::Braked, false);
     m_site.resolveAlerts();
     m_leftBehind = m_outside;
     // Nor does it say that a master without replicas ought to use semi-sync.
     m_hasSemiSync = m_hasSemiSync && m_world.servers.state(m_lastMaster).awaitsReplicas();
-    for (const QString &host : std::as_const(m_leftBehind))
-        m_world.servers.with(host, [](MemoryServer &one) { one.configured[u"read_only"_s] = u"ON"_s; });
+    for (const QString &host : m_world.hosts) {
+        if (host != m_lastMaster)
+            m_world.servers.with(host, [](MemoryServer &one) { one.configured[u"read_only"_s] = u"ON"_s; });
+    }
     const MemoryRemains restored(empty, nullptr);
     m_service = startNode(&restored, u"node"_s);
     return {};
