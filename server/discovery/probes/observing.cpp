@@ -108,10 +108,13 @@ void noteWitness(const Server &before, const AttemptTimes &times, Server &after)
 }
 
 /// Two marks, so that the older one is always some seconds old: replicas that lack what was written before it are not merely late.
-void noteWritten(const AttemptTimes &times, Server &after)
+void noteWritten(const Server &before, const AttemptTimes &times, Server &after)
 {
     constexpr Duration kMoments = 5s;
     Observation &seen = after.observation;
+    // A former master may have been rebuilt, and then no longer has what it had written.
+    if (after.instance.isReplica() && !before.instance.isReplica())
+        seen.written = {};
     if (seen.written.at != kNever && times.sent - seen.written.at < kMoments)
         return;
     seen.writtenBefore =
@@ -145,7 +148,7 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     noteWitness(before, times, after);
     noteLock(before, times, after);
     noteClosing(before, times, after);
-    noteWritten(times, after);
+    noteWritten(before, times, after);
     noteLag(after);
     seen.lastComplete = times.sent;
 }

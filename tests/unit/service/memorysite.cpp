@@ -77,7 +77,6 @@ HookExit MemorySite::runHook(const HookCommand &command)
 {
     const QStringList words = command.text.split(u' ');
     const HookRun run{words.first() == u"rebuild", words.at(1)};
-    // A rebuild takes so long that Baton no longer compares the server with what it had written before.
     const Duration time = run.isRebuild ? 12s : 4s;
     hookStarts(run);
     hookRuns << run;

@@ -58,6 +58,8 @@ private Q_SLOTS:
             << 3 << u"kill a; baton; boot a; last c; rejoin a; baton; boot b; later; copy a; rejoin b; switch a"_s;
         QTest::newRow("the backend fails when the old master returns")
             << 35 << u"outage failing; boot a & backend 15"_s;
+        QTest::newRow("a rebuilt server is promoted and dies at once")
+            << 507 << u"force b; hang b & backend 242; go-on b; last b; kill b & backend 217"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
@@ -123,7 +125,7 @@ private:
         Outcome outcome = run(seed, nodes, acts, given, false);
         if (outcome.wrong.isEmpty())
             return;
-        if (given.isEmpty())
+        if (given.isEmpty() && qEnvironmentVariable("BATON_LIFE_SHORTEN") != u"0")
             outcome = shortest(seed, nodes, outcome);
         QTest::qFail(qPrintable(outcome.wrong), __FILE__, __LINE__);
         // Not in that message, which Qt Test cuts off.
