@@ -250,8 +250,9 @@ class Seeding(WithoutServers):
         self.baton.kill9()
         self.baton.start()
         self.assert_refused("agent-seed/127.0.0.1/127.0.0.2", f"agent-abort-seed/{seed}")
-        self.store("UPDATE agent_seed SET start_timestamp = ?", LONG_AGO)
-        self.store("UPDATE agent_seed_state SET state_timestamp = ?", LONG_AGO)
+        # Within AuditPurgeDays, so that the states remain.
+        self.store("UPDATE agent_seed SET start_timestamp = datetime('now', ?)", "-1 day")
+        self.store("UPDATE agent_seed_state SET state_timestamp = datetime('now', ?)", "-1 day")
         self.assertIn("StaleSeedFailMinutes", self.error_of(seed))
         self.assert_cleaned_up(seed)
 

@@ -463,7 +463,12 @@ QString MemoryLife::goOn(const QString &server, const QString &)
 /// A transaction of an account that read_only does not keep from writing.
 QString MemoryLife::errant(const QString &server, const QString &)
 {
-    m_world.servers.with(server, [](MemoryServer &one) { one.commit(); });
+    m_world.servers.with(server, [this](MemoryServer &one) {
+        one.commit();
+        // MariaDB's positions cannot show a write on the candidate in the middle of its promotion.
+        if (one.isMariaDb() && !m_isAlone)
+            m_told = m_told.united(setOf(one.log.last()));
+    });
     return {};
 }
 
