@@ -23,6 +23,7 @@ def lived(binary: str, seed: int, nodes: int) -> list[str]:
     """What the process says of its lives, in Qt Test's words."""
     given = {"BATON_TEST_CLASS": "TstLivesInMemory", "BATON_LIFE_SEED": str(seed), "BATON_LIVES": str(LIVES), "BATON_ACTS": str(ACTS),
              "BATON_LIFE_NODES": str(nodes), "QT_QPA_PLATFORM": "offscreen", "TMPDIR": QUICK if os.path.isdir(QUICK) else tempfile.gettempdir()}
+    given["QTEST_FUNCTION_TIMEOUT"] = str(3600 * 1000)  # the search for the shortest list can exceed Qt Test's five minutes
     done = subprocess.run([binary, "allIsWellAfterEachAct"], env=os.environ | given, capture_output=True, text=True, check=False)
     if done.returncode < 0:
         return [f"FAIL!  : the process ended with signal {-done.returncode}, lives {seed} to {seed + LIVES - 1}: {done.stderr[-2000:]}"]
