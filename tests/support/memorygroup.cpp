@@ -23,10 +23,14 @@ static LogPosition positionOf(qsizetype index)
     return {1, 1, quint64(index)};
 }
 
-static QString lastRowOf(const QJsonValue &table)
+static QString rowOnlyIn(const QJsonValue &table, const QJsonValue &other)
 {
-    const QJsonArray rows = table[u"rows"].toArray();
-    return rows.isEmpty() ? u"no row"_s : rows.last().toVariant().toStringList().join(u' ');
+    const QJsonArray others = other[u"rows"].toArray();
+    for (const QJsonValue &row : table[u"rows"].toArray()) {
+        if (!others.contains(row))
+            return row.toVariant().toStringList().join(u' ');
+    }
+    return u"no row"_s;
 }
 
 MemoryRemains::MemoryRemains(const TempStore &original, FleetPtr known)
@@ -119,7 +123,8 @@ QStringList MemoryGroup::Leader::differences()
         for (const QString &table : own.keys()) {
             // Each node dates the leader's lease by its own clock; with raft no decision reads that time.
             if (table != u"active_node" && own[table] != other[table])
-                differing << u"%1: %2 against %3"_s.arg(table, lastRowOf(own[table]), lastRowOf(other[table]));
+                differing << u"%1: %2 against %3"_s.arg(table, rowOnlyIn(own[table], other[table]),
+                                                        rowOnlyIn(other[table], own[table]));
         }
     }
     return differing;

@@ -69,8 +69,16 @@ public:
     void replaceDisk();
 
 private:
-    struct Follower {
-        explicit Follower(const QString &left = {}) : store(left) {}
+    struct Follower final : ReplicatedLog {
+        explicit Follower(const QString &left = {}) : store(left) { store.db().replicateBy(*this); }
+        Outcome commit(const StoreCommand & /*command*/) override
+        {
+            return {Outcome::State::Unknown, QStringLiteral("this node does not lead"), {}, false};
+        }
+        Outcome commitWhileLeading(const StoreCommand &command) override { return commit(command); }
+        bool leads() const override { return false; }
+        Wall now() const override { return {}; }
+
         TempStore store;
         ReplicatedStore machine{store.db(), store.folder.path()};
     };
