@@ -84,10 +84,13 @@ JobStep startIfDue(Job job, const JobView &view)
     if (view.now > job.order.at + job.order.window)
         return {dropped(job)};
     const Result<JobPlan> plan = planJob(view.fleet, job.order, view.rules);
+    const ServerPtr named = view.fleet.find(job.order.destination);
     if (view.otherActive != 0) {
         job.status = u"job %1 is active in this cluster"_s.arg(view.otherActive);
     } else if (!plan.ok()) {
         job.status = plan.error().message;
+    } else if (named && named->marks.downtime && named->marks.downtime->begin > job.created) {
+        job.status = u"%1 has been put into downtime since the job was scheduled"_s.arg(named->key().toString());
     } else if (plan->lacksCandidate && !job.plan.lacksCandidate) {
         job.status = u"while a server restarts, no replica could take over from the master"_s;
     } else {
