@@ -162,9 +162,12 @@ GateVerdict FailureMonitor::gateOf(const Finding &finding, const Known &known, M
         return {Gate::Downtimed, toText(why), {}, Duration::zero(), why, {}};
     }
     const auto refusal = m_refused.constFind(scope);
-    if (verdict.open() && refusal != m_refused.cend() && now < refusal->until)
-        return refusal->verdict;
-    return verdict;
+    if (refusal == m_refused.cend())
+        return verdict;
+    // The next attempt first probes the servers, and is usually refused again. That is no running recovery yet.
+    const bool triesAgain =
+        verdict.gate == Gate::RecoveryInProgress && now >= refusal->until && now < refusal->until + 2s;
+    return triesAgain || (verdict.open() && now < refusal->until) ? refusal->verdict : verdict;
 }
 
 void FailureMonitor::act(const FindingView &view, const ClusterPtr &cluster, Known &known, Mono now)
