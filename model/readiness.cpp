@@ -5,6 +5,7 @@
 #include "model/analysis/analyzer.h"
 #include "model/isolation.h"
 #include "model/planning/failover/deadmaster.h"
+#include "model/planning/singlemaster.h"
 #include "model/readonlyrights.h"
 #include "model/replicawarnings.h"
 #include "model/topology/losslessness.h"
@@ -198,7 +199,8 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     readiness.whyMayLose = whyWritesMayBeLost(cluster, *master);
     readiness.mayLose = !readiness.whyMayLose.isEmpty();
     readiness.silentWait = readiness.mayLose ? policy.silentMasterWait : policy.silentLosslessMasterWait;
-    readiness.nobodyWrites = countFacts(cluster, *master, policy).nobodyWrites;
+    readiness.nobodyWrites =
+        countFacts(cluster, *master, policy).nobodyWrites && checkNotReplaced(cluster, *master).ok();
     readiness.blockers = obstaclesTo(deathOf(cluster, *master, policy, now), context, policy, now)
         + obstaclesBesideGates(cluster, *master, rehearsal, attempts);
     const Result<Plan> plan =

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/singlemaster.h"
 
+#include "model/gtid/divergence.h"
 #include "model/topology/lineage.h"
 #include "model/topology/restoredservers.h"
 
@@ -93,6 +94,17 @@ Status checkNotReplaced(const Cluster &cluster, const Server &master)
             return secondMaster(other.key);
     }
     return Done{};
+}
+
+InstanceKey formerReplicaWithMore(const FleetSnapshot &fleet, const Cluster &cluster, const InstanceKey &master)
+{
+    const ServerPtr own = cluster.find(master);
+    for (const OtherMaster &other : cluster.otherMasters) {
+        const ServerPtr server = own && mayReplace(other, *own) ? fleet.find(other.key) : nullptr;
+        if (server && divergenceFrom({own}, server->instance).value_or(Divergence()).count > 0)
+            return other.key;
+    }
+    return {};
 }
 
 Status checkVerified(const Server &master)

@@ -28,6 +28,9 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
 /// An error when somebody else has replaced `master` already. A server that was split off while `master` was writable is no replacement.
 Status checkNotReplaced(const Cluster &cluster, const Server &master);
 
+/// A server that left the cluster while `master` was down or read-only, and has transactions that it lacks; otherwise an invalid key.
+InstanceKey formerReplicaWithMore(const FleetSnapshot &fleet, const Cluster &cluster, const InstanceKey &master);
+
 /// An error when a restore has left it open whether `master` may be a master. For what Baton does by itself.
 Status checkVerified(const Server &master);
 

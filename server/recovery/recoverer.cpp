@@ -66,6 +66,8 @@ void lookElsewhere(const FleetPtr &fleet, const Cluster &cluster, const Instance
     terms.writersElsewhere = formerMastersWriting(*fleet, cluster);
     if (const ServerPtr successor = successorOf(*fleet, master))
         terms.replacedBy = successor->key();
+    else
+        terms.replacedBy = formerReplicaWithMore(*fleet, cluster, master);
 }
 
 /// Why a recovery begins, and what it is to do.
