@@ -90,7 +90,7 @@ Blockers blockersAt(const NodeCondition &node, const FleetSnapshot &fleet, const
     const ClusterPtr successor = clusterThatTookOver(fleet, *cluster, *server);
     return present.setFlag(Blocker::Pause, cluster->failoverPause() || (successor && successor->failoverPause()))
         .setFlag(Blocker::Brake, node.brake.holds(cluster->name, cluster->formerNames))
-        .setFlag(Blocker::Downtime, marks.downtime && !isLostInRecovery(marks))
+        .setFlag(Blocker::Downtime, hasOwnDowntime(marks))
         .setFlag(Blocker::LostInRecovery, isLostInRecovery(marks))
         .setFlag(Blocker::Maintenance, marks.inMaintenance);
 }

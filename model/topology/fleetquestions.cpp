@@ -167,7 +167,8 @@ QList<ServerPtr> downtimedServers(const FleetSnapshot &fleet, const QString &clu
 
 QList<ServerPtr> lostServers(const FleetSnapshot &fleet)
 {
-    return byClusterAndDepth(serversWhere(fleet, [](const Server &server) { return isLostInRecovery(server.marks); }));
+    return byClusterAndDepth(serversWhere(
+        fleet, [](const Server &server) { return isLostInRecovery(server.marks) && !hasOwnDowntime(server.marks); }));
 }
 
 QList<ServerPtr> oscReplicas(const Cluster &cluster, const Policy &policy)

@@ -212,9 +212,19 @@ struct Marks {
 
 /// The reason of the downtime that a recovery gives to the servers that it replaced or lost (upstream's word, also in its backend).
 constexpr QStringView kLostInRecovery = u"lost-in-recovery";
+/// A server has one downtime. While that is an operator's, this tag stands for `lost-in-recovery`; its value is the end of that one.
+constexpr QStringView kLostTag = u"baton-lost";
+/// How the reason of a rolling restart's downtime begins. `lost-in-recovery` replaces it.
+constexpr QStringView kRestartReason = u"rolling restart, job ";
+/// Whether it is in a downtime other than `lost-in-recovery`.
+inline bool hasOwnDowntime(const Marks &marks)
+{
+    return marks.downtime && marks.downtime->reason != kLostInRecovery;
+}
 inline bool isLostInRecovery(const Marks &marks)
 {
-    return marks.downtime && marks.downtime->reason == kLostInRecovery;
+    return (marks.downtime && !hasOwnDowntime(marks))
+        || (!marks.tags.isEmpty() && marks.tags.contains(kLostTag.toString()));
 }
 
 /// The tag of a server that an operator keeps from taking writes (the command `fence`); its value is the operator's name.

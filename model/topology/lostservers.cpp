@@ -15,14 +15,9 @@ static constexpr Duration kYear = std::chrono::hours(24 * 365);
 /// Renewing once a day is enough, and every renewal is a write.
 static constexpr Duration kRenewBefore = kYear - std::chrono::hours(24);
 
-bool isStillLost(const Marks &marks)
-{
-    return isLostInRecovery(marks) || (!marks.tags.isEmpty() && marks.tags.contains(kLostTag.toString()));
-}
-
 std::optional<Wall> lostDowntimeToResume(const Marks &marks)
 {
-    if (marks.downtime || !isStillLost(marks))
+    if (marks.downtime || !isLostInRecovery(marks))
         return {};
     return timeFromWire(marks.tags.value(kLostTag.toString()));
 }
@@ -42,7 +37,7 @@ static QHash<QString, int> rootsPerAlias(const FleetSnapshot &fleet)
 static bool followsWhoWrites(const FleetSnapshot &fleet, const Server &server, const ServerPtr &successor)
 {
     const ServerPtr master = fleet.find(server.instance.replication.master);
-    return server.instance.replicaRunning() && !(master && isStillLost(master->marks))
+    return server.instance.replicaRunning() && !(master && isLostInRecovery(master->marks))
         && (!successor || mastersAbove(fleet, server.key()).contains(successor->key()));
 }
 
@@ -60,7 +55,7 @@ QList<InstanceKey> foundAgain(const FleetSnapshot &fleet, const Policy &policy, 
     QList<InstanceKey> found;
     const QHash<QString, int> roots = rootsPerAlias(fleet);
     for (const ServerPtr &server : fleet.servers) {
-        if (!server->marks.downtime || !isStillLost(server->marks)
+        if (!server->marks.downtime || !isLostInRecovery(server->marks)
             || (wallNow - server->marks.downtime->begin < kLostAtLeast && !isProbedSinceLost(fleet, *server))
             || !freshnessOf(server->observation, policy, now, wallNow).valid)
             continue;
@@ -80,7 +75,8 @@ bool lostNeedRenewal(const FleetSnapshot &fleet, const Policy &policy, Wall wall
     if (policy.lostDowntime < kYear)
         return false;
     return std::any_of(fleet.servers.begin(), fleet.servers.end(), [&](const ServerPtr &server) {
-        return isLostInRecovery(server->marks) && server->marks.downtime->end < wallNow + kRenewBefore;
+        return server->marks.downtime && !hasOwnDowntime(server->marks)
+            && server->marks.downtime->end < wallNow + kRenewBefore;
     });
 }
 

@@ -10,10 +10,6 @@ namespace baton {
 /// Baton does not end the downtime that a recovery began before it is this old, unless newer probes show that the server replicates.
 constexpr Duration kLostAtLeast = 60s;
 
-/// A server has one downtime, so an operator's replaces `lost-in-recovery`. This tag then keeps the time at which that one was to end.
-constexpr QStringView kLostTag = u"baton-lost";
-/// Whether the server is in the downtime `lost-in-recovery`, or would be without an operator's.
-bool isStillLost(const Marks &marks);
 /// The end of `lost-in-recovery` for a server that has kLostTag and no downtime; otherwise nothing. It may have passed.
 std::optional<Wall> lostDowntimeToResume(const Marks &marks);
 

@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/topology/lostservers.h"
 #include "server/plans/planrunner.h"
 
 namespace baton {
@@ -70,7 +69,6 @@ StepOutcome PlanRunner::keepRecord(const Step &step)
         return store(decision::deleteTag(m_records.originator, now, step.target, step.text, std::nullopt),
                      QStringLiteral("no longer tagged: %1").arg(step.text));
     case StepKind::EndDowntime:
-        (void)submit(step, decision::deleteTag(m_records.originator, now, step.target, kLostTag.toString(), {}));
         return store(decision::endDowntime(m_records.originator, now, step.target), QStringLiteral("no downtime"));
     case StepKind::RenameCluster:
         return outcomeOfRenaming(

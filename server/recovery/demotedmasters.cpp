@@ -3,7 +3,6 @@
 #include "server/recovery/demotedmasters.h"
 
 #include "model/topology/fleetquestions.h"
-#include "model/topology/lostservers.h"
 #include "server/core/log.h"
 
 namespace baton {
@@ -61,7 +60,7 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
     if (!isOurs)
         m_replaced.remove(key);
     const bool demoted = isOurs && !server.instance.group.isMember()
-        && (handedOver || m_replaced.contains(key) || isStillLost(server.marks) || isFenced(server.marks));
+        && (handedOver || m_replaced.contains(key) || isLostInRecovery(server.marks) || isFenced(server.marks));
     const auto harmless = m_harmless.constFind(key);
     if (!demoted) {
         // The mark of its recovery may be read later than the answer that showed it to be harmless, so that is remembered for a while.
@@ -83,7 +82,7 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
         return Wish::Nothing;
     if (answers && server.instance.readOnly) {
         // A guard of this process records by itself what it finds.
-        const bool isNews = harmless == m_harmless.cend() && !m_guards.contains(key) && isStillLost(server.marks);
+        const bool isNews = harmless == m_harmless.cend() && !m_guards.contains(key) && isLostInRecovery(server.marks);
         m_replaced.remove(key);
         m_harmless.insert(key, server.observation.lastSent);
         return isNews ? Wish::Record : Wish::Nothing;

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/backup.h"
 
-#include "model/topology/lostservers.h"
 #include "model/topology/restoredservers.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/schema/schema.h"

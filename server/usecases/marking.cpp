@@ -2,11 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/marking.h"
 
-#include "model/topology/lostservers.h"
 #include "server/core/log.h"
 #include "server/publishing/destinations.h"
 #include "server/publishing/servernameindex.h"
-#include "server/store/decisions/decisions.h"
 #include "server/store/tables/accesstokentable.h"
 #include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/keyvaluetable.h"
@@ -102,9 +100,6 @@ Status Marking::beginDowntime(const QString &by, const InstanceKey &key, const Q
 {
     BATON_CHECK(checkKey(key));
     BATON_TRY(downtime, span(owner, reason, duration));
-    BATON_TRY(marks, DecisionTable(m_database).marksOf(key, downtime.begin));
-    if (isLostInRecovery(marks) && reason != kLostInRecovery)
-        BATON_CHECK(putTag(by, key, {kLostTag.toString(), toSqlText(marks.downtime->end), true}));
     BATON_CHECK(decide(decision::beginDowntime(by, downtime.begin, key, downtime), {key, {}, spanMessage(downtime)}));
     return Done{};
 }
@@ -112,12 +107,9 @@ Status Marking::beginDowntime(const QString &by, const InstanceKey &key, const Q
 Result<bool> Marking::endDowntime(const QString &by, const InstanceKey &key)
 {
     BATON_CHECK(checkKey(key));
-    BATON_TRY(marks, DecisionTable(m_database).marksOf(key, m_clock.wall()));
-    const bool endsOwnDowntime = marks.downtime && !isLostInRecovery(marks);
-    if (!endsOwnDowntime && marks.tags.contains(kLostTag.toString()))
-        BATON_CHECK(untag(by, key, {kLostTag.toString(), {}}));
-    BATON_TRY(result,
-              decide(decision::endDowntime(by, m_clock.wall(), key), {key, {}, QStringLiteral("by: %1").arg(by)}));
+    BATON_TRY(
+        result,
+        decide(decision::endPresentDowntime(by, m_clock.wall(), key), {key, {}, QStringLiteral("by: %1").arg(by)}));
     return result[u"ended"].toBool();
 }
 

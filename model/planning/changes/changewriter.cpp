@@ -160,7 +160,7 @@ void ChangeWriter::moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey
     }
     m_writer.stage(QStringLiteral("End its downtime"));
     for (const ServerPtr &server : servers) {
-        if (isLostInRecovery(server->marks))
+        if (isLostInRecovery(server->marks) && !hasOwnDowntime(server->marks))
             m_writer.step(StepKind::EndDowntime, server->key(), QStringLiteral("It can take over again."),
                           OnFailure::Continue);
     }

@@ -13,7 +13,6 @@
 #include "model/planning/topologywalk.h"
 #include "model/text/simpleduration.h"
 #include "model/topology/groups.h"
-#include "model/topology/lostservers.h"
 #include "model/topology/restoredservers.h"
 
 namespace baton {
@@ -451,7 +450,12 @@ void endDoubt(const Change &change)
 Status makeWriteable(const Change &change)
 {
     BATON_CHECK(notFenced(*change.server));
-    if (isStillLost(change.server->marks))
+    if (isLostInRecovery(change.server->marks) && hasOwnDowntime(change.server->marks))
+        return cannotPlan(
+            QStringLiteral("%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
+                           "again all the same, end its downtime, and then lost-in-recovery: end-downtime -i %1, twice")
+                .arg(change.name()));
+    if (isLostInRecovery(change.server->marks))
         return cannotPlan(
             QStringLiteral("%1 was replaced in a recovery, and two masters would accept writes. If it is to be used "
                            "again all the same, end its downtime first: end-downtime -i %1")
@@ -469,10 +473,13 @@ Status makeWriteable(const Change &change)
                 "master again, switch over to it: graceful-master-takeover-auto -i %2 -d %1; to use it apart, "
                 "reset its replication first: reset-replica -i %1")
                 .arg(change.name(), successor->key().toString()));
+    const Cluster cluster = clusterAround(change.fleet, change.server->key());
+    const Status isOnlyMaster = checkNotReplaced(cluster, *change.server);
     if (change.order.by == kBatonItself) {
-        const Cluster cluster = clusterAround(change.fleet, change.server->key());
-        BATON_CHECK(checkNotReplaced(cluster, *change.server));
+        BATON_CHECK(isOnlyMaster);
         change.writer.plan().peers = peersBelow(cluster, change.server->key());
+    } else if (!isOnlyMaster.ok()) {
+        change.writer.plan().warnings << isOnlyMaster.error().message;
     }
     if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())
         change.writer.plan().warnings << outside.error().message;

@@ -6,7 +6,6 @@
 #include "model/planning/plan/planwriter.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/groups.h"
-#include "model/topology/lostservers.h"
 
 #include <algorithm>
 #include <tuple>
@@ -39,7 +38,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
     BATON_CHECK(notFenced(master));
     BATON_CHECK(checkVerified(master));
     BATON_CHECK(checkOutsideGroup(master.instance));
-    if (isStillLost(master.marks))
+    if (isLostInRecovery(master.marks))
         return replaced(name);
     if (master.instance.isReplica())
         return cannotPlan(QStringLiteral("%1 replicates from %2, so it is not the master")
@@ -53,8 +52,9 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
                 .arg(terms.writersElsewhere.first(), name));
     if (terms.replacedBy.isValid())
         return cannotPlan(
-            QStringLiteral("%2 took over from %1; let it replicate from that one: rejoin -i %1; or, if %2 is gone "
-                           "for good and %1 is the master again: forget -i %2")
+            QStringLiteral(
+                "%2 took over from %1; let it replicate from that one: rejoin -i %1 -d %2; or, if %2 is gone "
+                "for good and %1 is the master again: forget -i %2")
                 .arg(name, terms.replacedBy.toString()));
     if (terms.isMeantSo)
         return cannotPlan(

@@ -14,8 +14,7 @@ ServerPtr masterMissedBy(const FleetSnapshot &fleet, const Server &replica)
     if (!replaced || replica.observation.contact != Contact::Answered)
         return nullptr;
     // Any other downtime was set by an operator, so the replica is left where it is.
-    const bool isFree = !replica.marks.downtime && isLostInRecovery(replaced->marks);
-    if (!isFree && !isLostInRecovery(replica.marks))
+    if (hasOwnDowntime(replica.marks) || (!isLostInRecovery(replaced->marks) && !isLostInRecovery(replica.marks)))
         return nullptr;
     ServerPtr successor = successorOf(fleet, replaced->key());
     const bool isCutOff = replaced->observation.contact != Contact::Answered && !replica.instance.replicaRunning();

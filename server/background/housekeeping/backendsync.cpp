@@ -256,24 +256,20 @@ Status BackendSync::followLost(bool leads)
     m_nextLost = now + 1s;
     const Wall wall = m_parts.clock.wall();
     const FleetPtr fleet = m_parts.watch.fleet();
-    const QString &self = m_parts.self.host;
-    const auto store = [this](const Decision &decision) -> Result<bool> {
-        const Outcome outcome = m_parts.decisionLog.submit(decision);
-        if (!outcome.applied())
-            return Error{ErrorCode::Storage, outcome.message};
-        return outcome.result[u"ended"].toBool();
-    };
     for (const ServerPtr &server : fleet->servers) {
         if (const std::optional<Wall> end = lostDowntimeToResume(server->marks)) {
             const Downtime lost{policy.lostDowntimeOwner, kLostInRecovery.toString(), wall, *end};
-            BATON_CHECK(store(*end > wall ? decision::beginDowntime(self, wall, server->key(), lost)
-                                          : decision::deleteTag(self, wall, server->key(), kLostTag.toString(), {})));
+            (void)m_parts.decisionLog.submit(
+                *end > wall ? decision::beginDowntime(m_parts.self.host, wall, server->key(), lost)
+                            : decision::endDowntime(m_parts.self.host, wall, server->key(), lost.reason));
         }
     }
     for (const InstanceKey &key : foundAgain(*fleet, policy, now, wall)) {
-        BATON_CHECK(store(decision::deleteTag(self, wall, key, kLostTag.toString(), {})));
-        BATON_TRY(hasEnded, store(decision::endDowntime(self, wall, key, kLostInRecovery.toString())));
-        if (!hasEnded)
+        const Outcome ended =
+            m_parts.decisionLog.submit(decision::endDowntime(m_parts.self.host, wall, key, kLostInRecovery.toString()));
+        if (!ended.applied())
+            return Error{ErrorCode::Storage, ended.message};
+        if (!ended.result[u"ended"].toBool())
             continue;
         const QString message = QStringLiteral("lost in a recovery, and healthy again: its downtime is ended");
         logInfo(QStringLiteral("%1 was %2.").arg(key.toString(), message));
@@ -281,7 +277,8 @@ Status BackendSync::followLost(bool leads)
         BATON_CHECK(m_parts.audit.add({0, wall, QStringLiteral("end-downtime"), key, server->clusterName, message}));
     }
     if (lostNeedRenewal(*fleet, policy, wall))
-        (void)m_parts.decisionLog.submit(decision::renewLostInRecovery(self, wall, wall + policy.lostDowntime));
+        (void)m_parts.decisionLog.submit(
+            decision::renewLostInRecovery(m_parts.self.host, wall, wall + policy.lostDowntime));
     return Done{};
 }
 

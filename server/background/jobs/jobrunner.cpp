@@ -162,7 +162,7 @@ ChangeEnd JobRunner::carryOut(const JobStep &step, QString &hookOutput)
 {
     const Job &job = step.job;
     const InstanceKey &server = step.order.server;
-    const QString reason = u"rolling restart, job %1"_s.arg(job.id);
+    const QString reason = kRestartReason.toString() + QString::number(job.id);
     ChangeOrder order = step.order;
     order.by = orderedByHolder(job.order.by, holderOfJob(job.id));
     switch (step.effect) {

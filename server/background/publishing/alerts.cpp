@@ -140,7 +140,7 @@ Alerts replicaAlerts(const QList<Notice> &lost, const FleetSnapshot &fleet, cons
     for (const Notice &notice : lost) {
         const QJsonObject &data = notice.data;
         const ServerPtr server = serverOfAlert(fleet, data);
-        if (!server || (server->marks.downtime && !isLostInRecovery(server->marks)))
+        if (!server || hasOwnDowntime(server->marks))
             continue;
         const QString name = data[u"server"].toString(), reason = data[u"reason"].toString();
         const QString key = alertKey(kReplicaAlert, name);

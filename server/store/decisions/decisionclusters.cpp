@@ -54,8 +54,10 @@ static Status moveOverride(Database &database, const Decision &decision, const Q
         BATON_TRY(
             lost,
             database.read(QStringLiteral("select 1 from database_instance_downtime where hostname = ? and port = ? and "
-                                         "reason = ? and downtime_active = 1 and end_timestamp > ?"),
-                          {master.host, master.port, kLostInRecovery.toString(), sqlTimeNotNull(decision.at)},
+                                         "reason = ? and downtime_active = 1 and end_timestamp > ? union select 1 from "
+                                         "database_instance_tags where hostname = ? and port = ? and tag_name = ?"),
+                          {master.host, master.port, kLostInRecovery.toString(), sqlTimeNotNull(decision.at),
+                           master.host, master.port, kLostTag.toString()},
                           [](const Row &) {}));
         if (lost == 0 && !renamed.contains(cluster))
             continue;

@@ -94,10 +94,12 @@ private:
 /// Helpers that make well-formed decisions with a fresh uuid.
 namespace decision {
 
-/// Replaces an existing downtime. A zero duration is not a downtime: Rejected.
+/// Replaces an existing downtime, but see kLostTag. A zero duration is not a downtime: Rejected.
 Decision beginDowntime(const QString &originator, Wall at, const InstanceKey &key, const Downtime &downtime);
 /// Applied also when there was none; `result.ended` says. With a `reason`, only a downtime that has this one is ended.
 Decision endDowntime(const QString &originator, Wall at, const InstanceKey &key, const QString &reason = {});
+/// Like endDowntime(), but `lost-in-recovery` follows if an operator's downtime has stood in its place.
+Decision endPresentDowntime(const QString &originator, Wall at, const InstanceKey &key);
 /// Rejected while another maintenance of the server is active.
 Decision beginMaintenance(const QString &originator, Wall at, const InstanceKey &key, const Downtime &maintenance);
 Decision endMaintenance(const QString &originator, Wall at, const InstanceKey &key);

@@ -60,6 +60,13 @@ Decision endDowntime(const QString &originator, Wall at, const InstanceKey &key,
     return make(DecisionKind::EndDowntime, originator, at, body);
 }
 
+Decision endPresentDowntime(const QString &originator, Wall at, const InstanceKey &key)
+{
+    Decision end = endDowntime(originator, at, key);
+    end.body.insert(QStringLiteral("keepsLost"), true);
+    return end;
+}
+
 Decision beginMaintenance(const QString &originator, Wall at, const InstanceKey &key, const Downtime &maintenance)
 {
     return make(DecisionKind::BeginMaintenance, originator, at, spanBody(key, maintenance));

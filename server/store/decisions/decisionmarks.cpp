@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 
+#include "model/topology/restoredservers.h"
 #include "server/store/decisions/decisionhandlers.h"
 
 #include "server/store/tables/instancecolumns.h"
@@ -37,12 +38,34 @@ QStringList serverColumns()
     return {QStringLiteral("hostname"), QStringLiteral("port")};
 }
 
+/// The reason and the end of the server's downtime at that time.
+Result<Marks> downtimeOf(Database &database, const InstanceKey &key, Wall at)
+{
+    Marks marks;
+    BATON_CHECK(database.read(
+        QStringLiteral("select reason, end_timestamp from database_instance_downtime where hostname = ? and "
+                       "port = ? and downtime_active = 1 and end_timestamp > ?"),
+        {key.host, key.port, sqlTimeNotNull(at)}, [&marks](const Row &row) {
+            marks.downtime = Downtime{{}, row.text(0), {}, row.time(1)};
+        }));
+    return marks;
+}
+
 } // namespace
 
 Result<Outcome> applyBeginDowntime(Database &database, const Decision &decision)
 {
     BATON_TRY(key, keyOf(decision));
     BATON_TRY(span, spanOf(decision));
+    BATON_TRY(present, downtimeOf(database, key, decision.at));
+    const auto tagAsLost = [&](Wall end) {
+        return applyPutTag(database, decision::putTag({}, decision.at, key, kLostTag.toString(), toSqlText(end)));
+    };
+    const bool marksAsLost = span.reason == kLostInRecovery;
+    if (marksAsLost && hasOwnDowntime(present) && !present.downtime->reason.startsWith(kRestartReason))
+        return tagAsLost(span.end);
+    if (!marksAsLost && isLostInRecovery(present))
+        BATON_CHECK(tagAsLost(present.downtime->end));
     const QString sql = database.upsertSql(
         QStringLiteral("database_instance_downtime"), serverColumns(),
         serverColumns()
@@ -57,6 +80,16 @@ Result<Outcome> applyBeginDowntime(Database &database, const Decision &decision)
 Result<Outcome> applyEndDowntime(Database &database, const Decision &decision)
 {
     BATON_TRY(key, keyOf(decision));
+    BATON_TRY(present, downtimeOf(database, key, decision.at));
+    const auto untag = [&](QStringView name) {
+        return applyDeleteTag(database, decision::deleteTag({}, decision.at, key, name.toString(), {}));
+    };
+    const bool isByHand = decision.body[u"keepsLost"].toBool();
+    if (!isByHand || !hasOwnDowntime(present))
+        BATON_CHECK(untag(kLostTag));
+    // A plan ends the downtime of a server that it has attached or promotes, which settles what a restore has left open.
+    if (!isByHand && !decision.body.contains(u"reason"))
+        BATON_CHECK(untag(kUnverifiedTag));
     QString sql = QStringLiteral("delete from database_instance_downtime where hostname = ? and port = ?");
     Binds binds = {key.host, key.port};
     if (decision.body.contains(u"reason")) {

@@ -103,21 +103,6 @@ Result<StandingDecisions> DecisionTable::readAll(Wall now)
     return d;
 }
 
-Result<Marks> DecisionTable::marksOf(const InstanceKey &key, Wall now)
-{
-    Marks marks;
-    BATON_CHECK(m_database.read(
-        QStringLiteral("select owner, reason, begin_timestamp, end_timestamp from database_instance_downtime "
-                       "where hostname = ? and port = ? and downtime_active = 1 and end_timestamp > ?"),
-        {key.host, key.port, sqlTimeNotNull(now)}, [&](const Row &row) {
-            marks.downtime = Downtime{row.text(0), row.text(1), row.time(2), row.time(3)};
-        }));
-    BATON_CHECK(m_database.read(
-        QStringLiteral("select tag_name, tag_value from database_instance_tags where hostname = ? and port = ?"),
-        {key.host, key.port}, [&](const Row &row) { marks.tags.insert(row.text(0), row.text(1)); }));
-    return marks;
-}
-
 Status DecisionTable::expire(Wall now, Duration candidateExpiry)
 {
     if (m_database.log())
@@ -142,10 +127,14 @@ Status DecisionTable::rename(const InstanceKey &was, const InstanceKey &now, boo
     constexpr std::array kTables{u"database_instance_downtime", u"database_instance_maintenance",
                                  u"candidate_database_instance", u"database_instance_tags", u"database_instance_pool"};
     return m_database.transaction([&]() -> Status {
-        if (wasTwo)
+        if (wasTwo) {
             BATON_CHECK(m_database.write(
                 QStringLiteral("delete from database_instance_downtime where hostname = ? and port = ? and reason = ?"),
                 {was.host, was.port, kLostInRecovery.toString()}));
+            BATON_CHECK(m_database.write(
+                QStringLiteral("delete from database_instance_tags where hostname = ? and port = ? and tag_name = ?"),
+                {was.host, was.port, kLostTag.toString()}));
+        }
         for (const auto *name : kTables) {
             const QString table = QString::fromUtf16(name);
             BATON_TRY(there,

@@ -31,8 +31,6 @@ public:
 
     /// Everything that holds at `now`, read in one transaction. A promotion rule holds as long as its row is there.
     Result<StandingDecisions> readAll(Wall now);
-    /// The downtime and the tags of one server.
-    Result<Marks> marksOf(const InstanceKey &key, Wall now);
     /// Removes what no longer holds at `now`: ended downtimes, overdue maintenance, promotion rules older than
     /// `candidateExpiry` (CandidateInstanceExpireMinutes). The active node's to do.
     Status expire(Wall now, Duration candidateExpiry);

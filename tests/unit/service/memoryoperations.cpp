@@ -99,7 +99,7 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
     (void)marking().enableGlobalRecoveries(kOperator);
     (void)marking().releaseFailoverBrake(kOperator, u"*"_s, *fleet);
     if (const ServerPtr marked = fleet->find({std::exchange(m_marked, {}), 3306})) {
-        if (!isLostInRecovery(marked->marks))
+        if (hasOwnDowntime(marked->marks))
             (void)marking().endDowntime(kOperator, marked->key());
         (void)marking().endMaintenance(kOperator, marked->key());
     }

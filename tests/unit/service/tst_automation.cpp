@@ -74,6 +74,36 @@ private Q_SLOTS:
         QCOMPARE(shop.service->watch.fleet()->find({u"a"_s, 3306})->marks, Marks());
     }
 
+    void aFailoverKeepsAnOperatorsDowntimeOnAReplicaThatItLoses()
+    {
+        MemoryShop shop;
+        const InstanceKey c{u"c"_s, 3306};
+        VERIFY_OK(shop.marking().beginDowntime(u"dba"_s, c, u"anna"_s, u"restore"_s, 2h));
+        shop.world.servers.kill(c.host);
+        VirtualTime::pass(10s);
+        shop.world.servers.kill(u"a"_s);
+        QCOMPARE(shop.pictureAfter(10s), u"b*"_s);
+        shop.world.servers.start(c.host);
+        QCOMPARE(shop.pictureAfter(30s), u"b* (c<a)"_s);
+        QCOMPARE(shop.service->watch.fleet()->find(c)->marks.downtime.value_or(Downtime()).reason, u"restore"_s);
+        VERIFY_OK(shop.marking().endDowntime(u"dba"_s, c));
+        QCOMPARE(shop.pictureAfter(30s), u"b* c<b"_s);
+    }
+
+    void aScheduledSwitchoverDoesNotPromoteAServerThatHasADowntimeByThen()
+    {
+        MemoryShop shop;
+        const InstanceKey c{u"c"_s, 3306};
+        const Wall at = std::chrono::floor<std::chrono::seconds>(shop.world.clock.wall()) + 10s;
+        VERIFY_OK(shop.jobs().submit(
+            {.kind = JobKind::Switchover, .cluster = u"shop"_s, .destination = c, .at = at, .window = 10s}, {}));
+        VirtualTime::pass(3s);
+        VERIFY_OK(shop.marking().beginDowntime(u"dba"_s, c, u"anna"_s, u"bad disk"_s, 1h));
+        QCOMPARE(shop.endOfJob(), u"dropped"_s);
+        QVERIFY(shop.jobs().find(1)->status.contains(u"c:3306 has been put into downtime"));
+        QCOMPARE(shop.world.servers.picture(), u"a* b<a c<a"_s);
+    }
+
     void lostInRecoveryReturnsAfterAnOperatorsDowntimeUntilItIsEndedToo()
     {
         MemoryShop shop;
@@ -96,7 +126,7 @@ private Q_SLOTS:
     void aBackupFromBeforeAFailoverLeadsToNoSecondMaster()
     {
         Settings settings = MemorySite::settings();
-        settings.recoverNonWriteableMaster = true;
+        settings.policy.recoverNonWriteableMaster = true;
         MemoryShop shop(settings);
         QBuffer file;
         file.open(QIODevice::ReadWrite);
@@ -116,6 +146,15 @@ private Q_SLOTS:
         const MemoryRemains restored(empty, nullptr);
         shop.service = std::make_unique<MemoryService>(shop.world, settings, &restored);
         QCOMPARE(shop.pictureAfter(30s), u"a b* c<a"_s);
+        const Result<Plan> forced = shop.service->changes.preview({u"set-writeable"_s, {u"a"_s, 3306}});
+        QVERIFY(forced.valueOr({}).warnings.join(u' ').contains(u"b:3306 is a writable master"));
+
+        shop.world.servers.write(u"b"_s);
+        QCOMPARE(shop.service->make(u"set-read-only"_s, u"b"_s), QString());
+        QCOMPARE(shop.pictureAfter(90s), u"a b c<a"_s);
+        const QString said = shop.service->described();
+        QVERIFY2(said.contains(u"rejoin -i a:3306 -d b:3306"), qPrintable(said));
+        QCOMPARE(shop.service->make(u"set-writeable"_s, u"b"_s), QString());
         shop.world.servers.kill(u"a"_s);
         QCOMPARE(shop.pictureAfter(30s), u"b* (c<a)"_s);
     }

@@ -60,6 +60,9 @@ private Q_SLOTS:
             << 35 << u"outage failing; boot a & backend 15"_s;
         QTest::newRow("a rebuilt server is promoted and dies at once")
             << 507 << u"force b; hang b & backend 242; go-on b; last b; kill b & backend 217"_s;
+        QTest::newRow("rejoined and promoted just after a restore")
+            << 85
+            << u"kill a & 70 hang a; restore; boot-read-only a; outage hanging; stop d; rejoin a; switch a; kill a"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
