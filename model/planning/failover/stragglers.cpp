@@ -13,12 +13,16 @@ ServerPtr masterMissedBy(const FleetSnapshot &fleet, const Server &replica)
     const ServerPtr replaced = masterOf(fleet, replica.key());
     if (!replaced || replica.observation.contact != Contact::Answered)
         return nullptr;
+    const bool isCutOff = replaced->observation.contact != Contact::Answered && !replica.instance.replicaRunning();
+    // An intermediate master that fails in the middle of a failover is not marked as lost, but its own master is.
+    const ServerPtr above = isCutOff ? masterOf(fleet, replaced->key()) : nullptr;
+    const bool isLeftBehind = isLostInRecovery(replica.marks) || isLostInRecovery(replaced->marks)
+        || (above && isLostInRecovery(above->marks));
     // Any other downtime was set by an operator, so the replica is left where it is.
-    if (hasOwnDowntime(replica.marks) || (!isLostInRecovery(replaced->marks) && !isLostInRecovery(replica.marks)))
+    if (!isLeftBehind || hasOwnDowntime(replica.marks))
         return nullptr;
     ServerPtr successor = successorOf(fleet, replaced->key());
-    const bool isCutOff = replaced->observation.contact != Contact::Answered && !replica.instance.replicaRunning();
-    if (const ServerPtr above = successor || !isCutOff ? nullptr : masterOf(fleet, replaced->key()))
+    if (!successor && above)
         successor = successorOf(fleet, above->key());
     return successor && successor->key() != replica.key() ? successor : nullptr;
 }

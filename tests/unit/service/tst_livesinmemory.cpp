@@ -54,6 +54,8 @@ private Q_SLOTS:
             << u"switch b; kill b; errant c; boot b; hang a; kill b & baton 153; later; go-on a; later; boot b & baton 137"_s;
         QTest::newRow("below an intermediate master that was lost with its master")
             << 146 << u"relocate b e; force d; switch e; relocate c b; hang b & 59 hang e"_s;
+        QTest::newRow("below an intermediate master that hangs during the failover")
+            << 568 << u"relocate c d; kill a & 20 hang d"_s;
         QTest::newRow("a former master is promoted again")
             << 3 << u"kill a; baton; boot a; last c; rejoin a; baton; boot b; later; copy a; rejoin b; switch a"_s;
         QTest::newRow("the backend fails when the old master returns")

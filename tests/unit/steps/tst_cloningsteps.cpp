@@ -191,7 +191,7 @@ private Q_SLOTS:
     void aCopyIsClosedAndComparedOnceItAnswers()
     {
         Copying stage;
-        stage.fleet.with(u"d"_s, [&stage](MemoryServer &d) { d.variables = d.configured; });
+        stage.fleet.with(u"d"_s, [](MemoryServer &d) { d.variables = d.configured; });
         const GtidSet all = stage.fleet.state(u"b"_s).executed;
         int silences = 1;
         stage.between = [&silences](const QString &host, const QString &, const auto &server) {
