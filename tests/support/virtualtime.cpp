@@ -388,7 +388,8 @@ int sched_yield() noexcept
     return 0;
 }
 
-long syscall(long number, ...) noexcept
+// Like the real one, it reads six arguments however many were passed.
+__attribute__((no_sanitize("address"))) long syscall(long number, ...) noexcept
 {
     va_list list;
     va_start(list, number);
