@@ -19,14 +19,15 @@ namespace {
 using namespace std::chrono_literals;
 
 constexpr int kMostAttempts = 5;
-constexpr int kPauseMs = 20; ///< on average; twice that after the second attempt, and so on
+constexpr int kPauseMs = 20; ///< on average, after the first attempt
 constexpr int kMostAlterations = 20;
 constexpr auto kBetweenAlterations = 2s;
 
-/// Of random length, because nodes that pause alike collide again.
+/// Of random length, because nodes that pause alike collide again. The pauses add up to over half a second, since a member of a
+/// multi-primary group rejects a write until it has applied the others' writes of that row.
 void pauseAfter(int attempt)
 {
-    const int mean = kPauseMs * attempt;
+    const int mean = kPauseMs * attempt * attempt;
     std::this_thread::sleep_for(std::chrono::milliseconds(mean / 2 + QRandomGenerator::global()->bounded(mean)));
 }
 
