@@ -380,6 +380,9 @@ int usleep(useconds_t microseconds)
     return nanosleep(&time, nullptr);
 }
 
+/// LeakSanitizer yields while it holds the allocator's locks, and looking up the real function then would allocate.
+[[maybe_unused]] static const int kFirstYield = realYield();
+
 int sched_yield() noexcept
 {
     if (self == nullptr)
