@@ -246,6 +246,9 @@ Result<QList<InstanceKey>> tagUnverifiedServers(Database &database, Wall now)
 
 Status endRunningPlans(Database &database)
 {
+    // A backup has no jobs, so nothing else would end their downtimes.
+    BATON_CHECK(database.write(u"delete from database_instance_downtime where reason like ?"_s,
+                               {kRestartReason.toString() + u'%'}));
     BATON_CHECK(database.write(u"update baton_plan set state = ?, closed_at = created_at where state = ?"_s,
                                {toString(PlanState::Failed), toString(PlanState::Open)}));
     BATON_CHECK(database.write(u"update topology_recovery set end_recovery = start_active_period, all_errors = ? "

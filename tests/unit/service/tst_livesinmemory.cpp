@@ -65,6 +65,7 @@ private Q_SLOTS:
         QTest::newRow("rejoined and promoted just after a restore")
             << 85
             << u"kill a & 70 hang a; restore; boot-read-only a; outage hanging; stop d; rejoin a; switch a; kill a"_s;
+        QTest::newRow("restored while a job is paused") << 85 << u"roll failing; restore; review"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
