@@ -166,6 +166,11 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
     // Its successor is asked anew: transactions that it has got from there by now are not its own.
     if (const ServerPtr successor = recovery ? asNow(recovery->successor) : nullptr)
         others.append(successor);
+    // It may have rejoined long ago, and replicate from a later master.
+    if (const ClusterPtr cluster = clusterOf(key); server && cluster && hasHandedOver(*cluster, *server)) {
+        if (const ServerPtr master = asNow(cluster->master()->key()))
+            others.append(master);
+    }
     const std::unique_ptr<Session> link = m_parts.connect(key, settings()->link);
     const std::optional<Divergence> own = divergenceFrom(others, ended.instance);
     ServerJob job(key, m_parts.connect(key, settings()->link));

@@ -74,6 +74,32 @@ private Q_SLOTS:
         QCOMPARE(shop.service->watch.fleet()->find({u"a"_s, 3306})->marks, Marks());
     }
 
+    void aFormerMasterThatRestartsIsComparedWithThePresentMaster()
+    {
+        MemoryShop shop;
+        for (const QString &host : {u"c"_s, u"a"_s}) {
+            shop.world.servers.kill(host);
+            VirtualTime::pass(10s);
+        }
+        for (const QString &host : {u"c"_s, u"a"_s}) {
+            shop.world.servers.start(host);
+            VirtualTime::pass(20s);
+        }
+        QCOMPARE(shop.pictureAfter(10s), u"a<b b* c<b"_s);
+        QCOMPARE(shop.service->make(u"graceful-master-takeover-auto"_s, u"b"_s, u"c"_s), QString());
+        shop.world.servers.kill(u"b"_s);
+        shop.world.servers.write(u"c"_s, 2);
+        VirtualTime::pass(5s);
+        shop.world.servers.with(u"a"_s, [](MemoryServer &a) { a.configured[u"read_only"_s] = u"OFF"_s; });
+        shop.world.servers.kill(u"a"_s);
+        VirtualTime::pass(5s);
+        shop.world.servers.start(u"a"_s);
+        QCOMPARE(shop.pictureAfter(10s), u"a<c c*"_s);
+        const QString said = shop.service->store.value(
+            u"select message from topology_recovery_steps where message like '%is back%' order by recovery_step_id desc limit 1"_s);
+        QVERIFY2(said.endsWith(u"it has no errant transactions"), qPrintable(said));
+    }
+
     void aFailoverKeepsAnOperatorsDowntimeOnAReplicaThatItLoses()
     {
         MemoryShop shop;
