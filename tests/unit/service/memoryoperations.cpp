@@ -98,10 +98,10 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
     }
     (void)marking().enableGlobalRecoveries(kOperator);
     (void)marking().releaseFailoverBrake(kOperator, u"*"_s, *fleet);
-    if (const ServerPtr marked = fleet->find({std::exchange(m_marked, {}), 3306})) {
-        if (hasOwnDowntime(marked->marks))
-            (void)marking().endDowntime(kOperator, marked->key());
-        (void)marking().endMaintenance(kOperator, marked->key());
+    if (const InstanceKey marked{std::exchange(m_marked, {}), 3306}; marked.isValid()) {
+        if (const ServerPtr known = fleet->find(marked); !known || hasOwnDowntime(known->marks))
+            (void)marking().endDowntime(kOperator, marked);
+        (void)marking().endMaintenance(kOperator, marked);
     }
     for (const Job &job : jobsIn(JobState::Paused))
         (void)m_service->real.jobBook.control(job.id, JobControl::Abort, kOperator);

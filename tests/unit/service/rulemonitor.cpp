@@ -28,6 +28,8 @@ void RuleMonitor::seeServer(const MemoryServer &server)
         m_masters.remove(host);
     if (isWritable && !hasRestarted && !m_writable.contains(host)) {
         ++m_counts.promotions[host];
+        if (host == markedServer) // a promotion ends the downtime
+            markedServer.clear();
         if (!m_masters.isEmpty())
             violations << u"Baton made %1 writable beside the master %2"_s.arg(host, *m_masters.cbegin());
         m_masters << host;
