@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/readiness.h"
 #include "server/store/backup.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/memoryshop.h"
@@ -172,6 +173,9 @@ private Q_SLOTS:
         const MemoryRemains restored(empty, nullptr);
         shop.service = std::make_unique<MemoryService>(shop.world, settings, &restored);
         QCOMPARE(shop.pictureAfter(30s), u"a b* c<a"_s);
+        const ClusterPtr stale = shop.service->watch.fleet()->clusterOf({u"a"_s, 3306});
+        const auto readiness = readinessOf(*stale, {}, settings.policy, shop.world.clock.now());
+        QVERIFY(readiness && !toText(*readiness).contains(u"No server is writable"));
         const Result<Plan> forced = shop.service->changes.preview({u"set-writeable"_s, {u"a"_s, 3306}});
         QVERIFY(forced.valueOr({}).warnings.join(u' ').contains(u"b:3306 is a writable master"));
 
