@@ -385,8 +385,9 @@ Status PlanRunner::begin(StepRecord &record)
     m_records.events.publish(event::RecoveryStep{record});
     if (recorded.ok() || !m_result.pastNoReturn)
         return recorded;
-    // Without this record the next leader would roll back a promotion that has happened.
-    if (record.stage == m_passedAt && isServerStep(record.step.kind) && record.step.onFailure == OnFailure::Abort) {
+    // Without this record the next leader would roll back a promotion that has happened, or start a second rebuild hook.
+    const bool changesServer = isServerStep(record.step.kind) || record.step.kind == StepKind::RunHooks;
+    if (record.stage == m_passedAt && changesServer && record.step.onFailure == OnFailure::Abort) {
         record.prior = {};
         return Error{
             ErrorCode::Refused,

@@ -77,6 +77,16 @@ private Q_SLOTS:
         live(quint32(seed), 1, given.size(), given);
     }
 
+    /// The other node takes over, and must not start a second hook.
+    void aRebuildHookStartsOnlyWithARecord()
+    {
+        const QStringList acts =
+            u"rack a; tear b; switch d & baton 3; boot a; maintenance c; boot b & backend 46; last a; "
+            "kill a & backend 78; baton; boot-read-only a & backend 69; boot-read-only c & 92 kill b; "
+            "switch c; boot b & 58 switch d; tear d & 15 force a; boot d & backend 172"_s.split(u"; "_s);
+        live(719, 2, acts.size(), acts);
+    }
+
 private:
     struct Outcome {
         QStringList acts{}; ///< up to the one after which something was wrong
