@@ -185,6 +185,7 @@ Status Notifier::load()
         }
     }
     m_told = told;
+    m_unrecorded.noteRecorded(told.alerts, {}); // the backend may fail before this node has recorded anything
     return Done{};
 }
 

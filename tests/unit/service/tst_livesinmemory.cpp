@@ -66,6 +66,10 @@ private Q_SLOTS:
             << 85
             << u"kill a & 70 hang a; restore; boot-read-only a; outage hanging; stop d; rejoin a; switch a; kill a"_s;
         QTest::newRow("restored while a job is paused") << 85 << u"roll failing; restore; review"_s;
+        QTest::newRow("the backend fails just after Baton has started")
+            << 229
+            << u"rack a; hang b; outage hanging; boot-read-only a; hang d; boot c; last c & baton 266; boot-read-only a; "
+               "stop a & baton 213; go-on d; go-on b; downtime c; lift; later; copy d; copy b; tear c & baton 213; outage failing"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
