@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/plans/planrunner.h"
 
+#include "model/planning/changes/rebuilding.h"
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
 #include "server/steps/matching.h"
@@ -386,7 +387,7 @@ Status PlanRunner::begin(StepRecord &record)
     if (recorded.ok() || !m_result.pastNoReturn)
         return recorded;
     // Without this record the next leader would roll back a promotion that has happened, or start a second rebuild hook.
-    const bool changesServer = isServerStep(record.step.kind) || record.step.kind == StepKind::RunHooks;
+    const bool changesServer = isServerStep(record.step.kind) || record.step.hooks == kRebuildHooks;
     if (record.stage == m_passedAt && changesServer && record.step.onFailure == OnFailure::Abort) {
         record.prior = {};
         return Error{
