@@ -97,8 +97,9 @@ namespace decision {
 /// Replaces an existing downtime, but see kLostTag. A zero duration is not a downtime: Rejected.
 Decision beginDowntime(const QString &originator, Wall at, const InstanceKey &key, const Downtime &downtime);
 /// Applied also when there was none; `result.ended` says. With a `reason`, only a downtime that has this one is ended.
+/// It removes kLostTag, and without a `reason` also kUnverifiedTag.
 Decision endDowntime(const QString &originator, Wall at, const InstanceKey &key, const QString &reason = {});
-/// Like endDowntime(), but `lost-in-recovery` follows if an operator's downtime has stood in its place.
+/// For `end-downtime`. It keeps kUnverifiedTag, and kLostTag if it ends an operator's downtime, so that `lost-in-recovery` returns.
 Decision endPresentDowntime(const QString &originator, Wall at, const InstanceKey &key);
 /// Rejected while another maintenance of the server is active.
 Decision beginMaintenance(const QString &originator, Wall at, const InstanceKey &key, const Downtime &maintenance);

@@ -23,7 +23,7 @@ constexpr int kPauseMs = 20; ///< on average, after the first attempt
 constexpr int kMostAlterations = 20;
 constexpr auto kBetweenAlterations = 2s;
 
-/// Of random length, because nodes that pause alike collide again. The pauses add up to over half a second, since a member of a
+/// Of random length, because nodes that pause alike collide again. The pauses add up to 0.6 s on average, since a member of a
 /// multi-primary group rejects a write until it has applied the others' writes of that row.
 void pauseAfter(int attempt)
 {

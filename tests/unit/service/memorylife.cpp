@@ -465,7 +465,7 @@ QString MemoryLife::errant(const QString &server, const QString &)
 {
     m_world.servers.with(server, [this](MemoryServer &one) {
         one.commit();
-        // MariaDB's positions cannot show a write on the candidate in the middle of its promotion.
+        // Beside another step or a job, the server may be in the middle of its promotion. MariaDB's positions cannot show the write then.
         if (one.isMariaDb() && !m_isAlone)
             m_told = m_told.united(setOf(one.log.last()));
     });
