@@ -67,6 +67,9 @@ QList<Notice> UnrecordedAlerts::update(const NodeState &node, const Problems &pr
     }
     if (lacksBackend && node.isLedByOther)
         m_recorded.reset();
+    // A node whose lease has only lapsed must still record what it has resolved: the record would hide the next alert of that server.
+    if (node.isLedByOther)
+        m_unrecorded.removeIf([](const auto &alert) { return alert.value().isEmpty(); });
     m_standsIn = lacksBackend && m_recorded.has_value();
     if (m_standsIn || !m_unrecorded.isEmpty())
         return notices << updateProblems(problems, now, wall);
@@ -90,8 +93,6 @@ QList<Notice> UnrecordedAlerts::updateProblems(const Problems &problems, Mono no
         if (after.value(key) != before.value(key))
             m_unrecorded.insert(key, after.value(key));
     }
-    if (!m_recorded)
-        m_unrecorded.removeIf([](const auto &alert) { return alert.value().isEmpty(); });
     return notices;
 }
 

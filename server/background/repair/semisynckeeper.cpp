@@ -52,8 +52,10 @@ void SemiSyncKeeper::tick(const Admit &admit)
                 m_attempts.isWell(server->key());
         }
         if (!master || !isInOffice(*master) || !master->instance.semiSync.available
-            || !clusterMatches(policy->recoverMasterFilters, cluster->name, cluster->alias, cluster->formerNames)
-            || !admit(AutoAction::SemiSyncRepair, master->key()))
+            || !clusterMatches(policy->recoverMasterFilters, cluster->name, cluster->alias, cluster->formerNames))
+            continue;
+        // A master with semi-sync is only noted, for its successors, so its downtime or maintenance does not matter.
+        if (!admit(AutoAction::SemiSyncRepair, master->instance.semiSync.masterEnabled ? InstanceKey() : master->key()))
             continue;
         m_attempts.begin(master->key(),
                          [this, master, before = cluster->formerNames] { return seeTo(*master, before); });

@@ -109,6 +109,23 @@ class TstNotifier : public QObject
     };
 
 private Q_SLOTS:
+    void anAlertThatWasResolvedFromMemoryIsRecordedAfterTheLeaseHasLapsed()
+    {
+        const QString key = u"alert.problem/b:3306"_s;
+        UnrecordedAlerts alerts;
+        alerts.noteRecorded({{key, alertData({}, true, u"DeadMaster on b:3306"_s, {})}}, {});
+        const auto update = [&alerts](const UnrecordedAlerts::NodeState &node, Duration time) {
+            (void)alerts.update(node, [](const Alerts &) { return Alerts(); }, at(time), {});
+        };
+        update({.noBackend = u"it hangs"_s}, 0s);
+        update({.noBackend = u"it hangs"_s}, AlertTracker::kProblemDelay);
+        alerts.noteFollowing();
+        update({}, 20s);
+        QCOMPARE(alerts.unrecorded(), (Alerts{{key, {}}}));
+        update({.isLedByOther = true}, 21s);
+        QCOMPARE(alerts.unrecorded(), Alerts());
+    }
+
     void aRecoveryIsToldInOrderAndThePastIsNot()
     {
         Site site;

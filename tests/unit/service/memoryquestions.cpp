@@ -210,10 +210,12 @@ bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
 {
     if (!seen.servers.at(host).executed.subtracted(seen.servers.at(seen.master).executed).isEmpty())
         return true;
-    for (size_t steps = 0; steps < seen.servers.size() && seen.servers.contains(host); ++steps) {
-        if (m_stopped.contains(host)
+    for (size_t steps = 0; steps <= seen.servers.size(); ++steps) {
+        if ((m_stopped.contains(host) && seen.servers.contains(host))
             || ((!m_policy.rejoinOldMaster || m_leftBehind.contains(host)) && m_outside.contains(host)))
             return true;
+        if (!seen.servers.contains(host))
+            break;
         host = seen.servers.at(host).link.source.host;
     }
     return false;

@@ -70,6 +70,10 @@ private Q_SLOTS:
             << 229
             << u"rack a; hang b; outage hanging; boot-read-only a; hang d; boot c; last c & baton 266; boot-read-only a; "
                "stop a & baton 213; go-on d; go-on b; downtime c; lift; later; copy d; copy b; tear c & baton 213; outage failing"_s;
+        QTest::newRow("the first master after a restore is in maintenance")
+            << 253
+            << u"kill a; forget c; stop c; tear b; boot a; maintenance d; restore; start c; last c; rejoin a; copy a; review; "
+               "kill c; boot b; copy b"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
