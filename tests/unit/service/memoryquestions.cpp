@@ -73,6 +73,10 @@ QString MemoryLife::rest()
             end = m_world.clock.now() + kLongest;
         }
     }
+    if (m_peer && m_peer->isKilled()) { // it lost the lead with its backend, before it was killed
+        const QString host = std::exchange(m_peer, nullptr)->self.host;
+        m_peer = startNode(nullptr, host);
+    }
     m_world.servers.interrupt(0, {});
     if (!m_rules.violations.isEmpty())
         return m_rules.violations.join(u'\n');
