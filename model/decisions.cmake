@@ -37,6 +37,7 @@ set(BATON_MODEL_DECISIONS
   planning/changes/changewriter.cpp
   planning/changes/clusterfence.cpp
   planning/compatibility.cpp
+  planning/completehistory.cpp
   planning/failover/deadintermediate.cpp
   planning/failover/deadmaster.cpp
   planning/changes/destinations.cpp

@@ -19,6 +19,7 @@ set(BATON_MODEL_VALUES
   topology/instance.cpp
   topology/instancekey.cpp
   gtid/mariadbgtid.cpp
+  gtid/missingtransactions.cpp
   text/nearestword.cpp
   text/printable.cpp
   topology/multisource.cpp

@@ -42,6 +42,7 @@ constexpr QStringView kUnreachableRule = u"unreachable";
 const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"no-candidate", To::AsyncWriters, Part::Neighbours, noCandidate, u"no replica can be promoted", u"no replica would take over from %1:"},
     {u"errant-transactions", To::Replicas, Part::Variables, errant, u"a replica has transactions that its master lacks"},
+    {u"missing-transactions", To::All, Part::Variables, missingTransactions, u"a server has lost transactions that it once wrote or sent"},
     {u"replication-account", To::Candidates, Part::Accounts, replicationAccount, u"a candidate lacks the replication user", u"could not log in to %1:"},
     {u"replication-stopped", To::All, Part::Variables, replicationStopped, u"a replication thread is not running, or a group member is not online"},
     {u"semi-sync-replicas", To::AsyncWriters, Part::Variables, semiSyncReplicas, u"too few replicas acknowledge, or none is spare"},

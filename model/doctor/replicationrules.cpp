@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/subject.h"
+#include "model/gtid/missingtransactions.h"
+#include "model/planning/completehistory.h"
 #include "model/planning/switchover/heldtraffic.h"
 #include "model/topology/fedmasters.h"
 
@@ -185,6 +187,23 @@ Verdict errant(const Subject &s)
             : QStringLiteral("Rebuild it, or if its data equals the master's, run: %1")
                   .arg(command(u"-c gtid-errant-inject-empty"_s, s.instance.key)),
         CheckSeverity::Critical};
+}
+
+Verdict missingTransactions(const Subject &s)
+{
+    if (!s.instance.readOnly)
+        return {};
+    if (const Status complete = s.isMaster ? checkHasSentTransactions(s.all.cluster, s.server)
+                                           : checkHasOwnTransactions(s.server, s.all.master);
+        !complete.ok())
+        return Advice{QStringLiteral("It has lost transactions that other servers have, and cannot get them again."),
+                      complete.error().message + u'.', CheckSeverity::Critical};
+    if (s.isMaster || !mayHaveDiscardedOwn(s.instance, s.all.master))
+        return {};
+    return Advice{
+        QStringLiteral(
+            "Its binlog lacks transactions with its own server_id that the master has, so it may lack their rows."),
+        QStringLiteral("Rebuild it, unless it was loaded from a dump after it had been the master.")};
 }
 
 Verdict heldTraffic(const Subject &s)

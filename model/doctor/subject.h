@@ -77,6 +77,7 @@ Verdict binlogRetention(const Subject &s);
 Verdict gtid(const Subject &s);
 Verdict commitOrder(const Subject &s);
 Verdict errant(const Subject &s);
+Verdict missingTransactions(const Subject &s);
 Verdict heldTraffic(const Subject &s);
 Verdict failoverBrake(const Subject &s);
 

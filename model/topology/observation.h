@@ -6,6 +6,7 @@
 #include "model/time.h"
 #include "model/writetrouble.h"
 
+#include <QMap>
 #include <QString>
 #include <QStringList>
 
@@ -39,6 +40,14 @@ struct Origin {
     Wall
         left; ///< when it was first seen without a source; empty once that cluster's master was seen writable afterwards
     bool operator==(const Origin &) const = default;
+};
+
+/// What a server's present GTIDs no longer show of its past. Stored.
+struct ServerPast {
+    /// MySQL: its earlier server_uuids, and the server_id that it had with each. The present UUID is listed if only the id has changed.
+    QMap<QString, quint32> serverIds;
+    bool wasWiped = false; ///< it had transactions, and has none now
+    bool operator==(const ServerPast &) const = default;
 };
 
 /// What this Baton itself knows about talking to one server, by its own boot clock. All times are of this process.
@@ -79,6 +88,7 @@ struct Observation {
     /// Set for a master that is read-only.
     Closing closing;
     Origin origin;
+    ServerPast past;
 
     /// When its errant transactions were last seen to change.
     Mono wroteOwn = kNever;

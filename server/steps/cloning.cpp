@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/cloning.h"
 
+#include "model/gtid/missingtransactions.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/completehistory.h"
 #include "server/config/accountresolver.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
@@ -243,6 +245,12 @@ StepOutcome awaitCopy(ServerJobs &jobs, const Step &step, const StepOptions &opt
         return failed(master.error());
     Server above;
     above.instance = *master;
+    Server rebuilt;
+    rebuilt.instance = *copy;
+    rebuilt.instance.readOnly = true;
+    rebuilt.observation.past.serverIds = serverIdsFromText(step.text);
+    if (const Status complete = checkHasOwnTransactions(rebuilt, *master); !complete.ok())
+        return failed(complete.error());
     return ended(checkHasNothingOfItsOwn(*copy, std::make_shared<const Server>(above)),
                  QStringLiteral("is read-only, and has nothing that %1 lacks").arg(step.other.toString()));
 }

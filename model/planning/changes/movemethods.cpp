@@ -5,6 +5,7 @@
 #include "model/gtid/mariadbgtid.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/channels.h"
+#include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/multisource.h"
@@ -270,6 +271,7 @@ Status mayMoveBelow(const FleetSnapshot &fleet, const Server &replica, const Ser
             QStringLiteral("%1 replicates from %2, directly or through others: that would be a replication loop")
                 .arg(nameOf(master), nameOf(replica)));
     BATON_CHECK(handsOn(master));
+    BATON_CHECK(checkHasOwnTransactions(replica, master.instance));
     for (const Replication &link : x.otherChannels) {
         const ServerPtr other = fleet.find(link.master);
         if (other && other->clusterName == master.clusterName)

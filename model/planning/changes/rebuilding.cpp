@@ -3,8 +3,10 @@
 #include "model/planning/changes/rebuilding.h"
 
 #include "model/gtid/divergence.h"
+#include "model/gtid/missingtransactions.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
@@ -100,9 +102,13 @@ Result<ServerPtr> masterToFollow(const Change &change)
             .arg(change.name()));
 }
 
-/// Whether the GTIDs prove that `server` cannot follow `master`: it has errant transactions, or the logs that it needs are purged.
-bool needsCopy(const Instance &server, const ServerPtr &master)
+/// Whether the GTIDs prove that a server cannot follow `master`: it has errant transactions, has lost some of its own, or the logs that it
+/// needs are purged.
+bool needsCopy(const Server &former, const ServerPtr &master)
 {
+    const Instance &server = former.instance;
+    if (!checkHasOwnTransactions(former, master->instance).ok())
+        return true;
     const std::optional<Divergence> own =
         server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
     if (!own)
@@ -125,6 +131,8 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
     const std::optional<Divergence> own =
         server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
     if (own && own->count == 0) {
+        if (!checkHasOwnTransactions(*change.server, master->instance).ok())
+            return QString();
         plan.warnings << QStringLiteral(
                              "%1 has nothing that %2 lacks, and can replicate from it as it is, unless the binary "
                              "logs that it needs are gone: rejoin -i %1")
@@ -193,7 +201,7 @@ Status rebuild(const Change &change)
     BATON_TRY(master, masterToFollow(change));
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(canReplicateFrom(*change.server, *master, change.policy));
-    if (change.order.by == kRejoinsByItself && !needsCopy(change.server->instance, master))
+    if (change.order.by == kRejoinsByItself && !needsCopy(*change.server, master))
         return cannotPlan(
             QStringLiteral("nothing proves that %1 needs a rebuild, so Baton does not start one").arg(change.name()));
     BATON_TRY(lost, nameLoss(change, master));
@@ -202,10 +210,10 @@ Status rebuild(const Change &change)
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Look at the copy"));
     constexpr Duration kReturn = 10min;
-    stages
-        .step(StepKind::AwaitCopy, change.server->key(), QStringLiteral("It may have nothing that its master lacks."),
-              OnFailure::Abort, kReturn)
-        .other = master->key();
+    Step &check = stages.step(StepKind::AwaitCopy, change.server->key(),
+                              QStringLiteral("It may have nothing that its master lacks."), OnFailure::Abort, kReturn);
+    check.other = master->key();
+    check.text = serverIdsToText(serverIdsOf(*change.server)); // the copy may get a new server_uuid
     // After the restart it may be a semi-sync master again, if its configuration says so.
     Server restarted = *change.server;
     restarted.instance.semiSync.masterEnabled = restarted.instance.semiSync.available;

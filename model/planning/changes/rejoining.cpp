@@ -4,6 +4,7 @@
 
 #include "model/gtid/divergence.h"
 #include "model/gtid/transactions.h"
+#include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/fedmasters.h"
@@ -52,6 +53,15 @@ qint64 countUnlogged(const Instance &master, const Instance &former)
     return master.gtidLogStart ? goneFrom(master, former) : 0;
 }
 
+/// Whether a former master without any transaction was replaced in that state, and `master` still has all binary logs.
+bool hasNeverWritten(const FleetSnapshot &fleet, const Server &former, const Instance &master)
+{
+    const Instance &own = former.instance;
+    return own.gtidExecuted.isEmpty() && own.gtidBinlogState.isEmpty() && !former.observation.past.wasWiped
+        && countingBetween(own, master) != GtidUse::None && goneFrom(master, own) == 0
+        && successorOf(fleet, former.key()) != nullptr;
+}
+
 } // namespace
 
 Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
@@ -61,6 +71,10 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
     // Without a GTID position it would begin with the oldest transaction that its master still has.
     const std::optional<Divergence> own =
         former.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, former);
+    if (former.gtidExecuted.isEmpty() && countingBetween(former, master->instance) != GtidUse::None)
+        return cannotPlan(
+            QStringLiteral("%1 has no transactions, and the binary logs of %2 may not hold all its data: rebuild -i %1")
+                .arg(name, above));
     if (!own)
         return cannotPlan(
             QStringLiteral(
@@ -155,7 +169,11 @@ Status rejoin(const Change &change)
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(checkMakesNoRing(change.fleet, former.key(), master->key()));
     BATON_CHECK(canReplicateFrom(former, *master, change.policy));
-    BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
+    Server fenced = former;
+    fenced.instance.readOnly = true; // the plan makes it so, and `master` does not get what it writes
+    BATON_CHECK(checkHasOwnTransactions(fenced, master->instance));
+    if (!hasNeverWritten(change.fleet, former, master->instance))
+        BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
     if (const qint64 gone = countUnlogged(master->instance, former.instance); gone > 0)
         return cannotPlan(
             QStringLiteral("%2 has purged %3 transactions that %1 lacks. Name a server that has them (-d), or rebuild "

@@ -7,6 +7,7 @@
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/completehistory.h"
 #include "model/planning/failover/donors.h"
 #include "model/planning/singlemaster.h"
 #include "model/planning/switchover/masterswitch.h"
@@ -480,6 +481,11 @@ Status makeWriteable(const Change &change)
         change.writer.plan().peers = peersBelow(cluster, change.server->key());
     } else if (!isOnlyMaster.ok()) {
         change.writer.plan().warnings << isOnlyMaster.error().message;
+    }
+    if (const Status complete = checkHasSentTransactions(cluster, *change.server); !complete.ok()) {
+        if (change.order.by == kBatonItself)
+            return complete;
+        change.writer.plan().warnings << complete.error().message;
     }
     if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())
         change.writer.plan().warnings << outside.error().message;

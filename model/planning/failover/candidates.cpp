@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/gtid/missingtransactions.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/donors.h"
@@ -18,13 +19,14 @@ namespace {
 struct Standing : Holding {
     explicit Standing(const Holding &holding) : Holding(holding) {}
     QString veto;
-    ServerPtr donor;      ///< the replica from which it can fetch what it lacks
-    qint64 lost = 0;      ///< transactions that it cannot fetch from any replica
-    int ahead = 0;        ///< how many replicas got further in the master's log, where only coordinates tell
-    int lower = 0;        ///< how many replicas run a lower major version
-    int stranded = 0;     ///< how many reachable siblings could not replicate from it
-    bool applied = false; ///< it has applied everything that it has received
-    bool stopped = false; ///< an operator had stopped its replication, maybe for work on that server
+    ServerPtr donor;         ///< the replica from which it can fetch what it lacks
+    qint64 lost = 0;         ///< transactions that it cannot fetch from any replica
+    int ahead = 0;           ///< how many replicas got further in the master's log, where only coordinates tell
+    int lower = 0;           ///< how many replicas run a lower major version
+    int stranded = 0;        ///< how many reachable siblings could not replicate from it
+    bool applied = false;    ///< it has applied everything that it has received
+    bool mayHaveGap = false; ///< see mayHaveDiscardedOwn()
+    bool stopped = false;    ///< an operator had stopped its replication, maybe for work on that server
 };
 
 int formatRank(const QString &format)
@@ -122,11 +124,19 @@ QString vetoOfPolicy(const Instance &replica, const Server *failed, const Policy
     return {};
 }
 
+QString vetoOfHistory(const Server &replica, const Server *failed)
+{
+    const Divergence missing =
+        failed && replica.instance.readOnly ? missingOwnTransactions(replica, failed->instance) : Divergence();
+    return missing.count == 0 ? QString()
+                              : QStringLiteral("it has lost transactions that it once wrote (%1)").arg(missing.gtids);
+}
+
 QString vetoOf(const Standing &standing, const Server *failed, const Policy &policy, const FailoverTerms &terms)
 {
     for (const QString &veto :
          {vetoOfLogs(standing), vetoOfTerms(*standing.server, terms), vetoOfMarks(*standing.server, policy),
-          vetoOfPolicy(standing.server->instance, failed, policy)}) {
+          vetoOfHistory(*standing.server, failed), vetoOfPolicy(standing.server->instance, failed, policy)}) {
         if (!veto.isEmpty())
             return veto;
     }
@@ -188,10 +198,10 @@ auto orderOf(const Standing &standing, const Server *failed, const Policy &polic
     const QString dataCenter = failed ? failed->instance.dataCenter : QString();
     // A server that is being restarted may go down at any moment, so only the loss of transactions weighs more.
     const bool isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty();
-    return std::tuple(!standing.veto.isEmpty(), standing.received.counting == GtidUse::None, standing.lost,
-                      standing.ahead, isRestarting, standing.missing > kSoonFetched ? standing.missing : 0,
-                      standing.stranded, standing.stopped || isSlow(standing, policy),
-                      backlogRank(instance.replication),
+    return std::tuple(!standing.veto.isEmpty(), standing.received.counting == GtidUse::None, standing.mayHaveGap,
+                      standing.lost, standing.ahead, isRestarting,
+                      standing.missing > kSoonFetched ? standing.missing : 0, standing.stranded,
+                      standing.stopped || isSlow(standing, policy), backlogRank(instance.replication),
                       server.marks.downtime.has_value() || server.marks.inMaintenance, server.marks.promotionRule,
                       standing.missing, !instance.logReplicaUpdates, standing.lower, formatRank(instance.binlogFormat),
                       instance.dataCenter != dataCenter, hasErrant(standing), !standing.applied, server.key());
@@ -229,6 +239,8 @@ QString reasonOf(const Standing &standing, const Server *failed)
         parts << QStringLiteral("%1 errant transactions of its own").arg(standing.received.errant);
     else if (hasErrant(standing))
         parts << QStringLiteral("errant transactions of its own: %1").arg(standing.server->instance.gtidErrant);
+    if (standing.mayHaveGap)
+        parts << QStringLiteral("may have discarded transactions that it once wrote");
     if (standing.stopped)
         parts << QStringLiteral("somebody had stopped its replication");
     if (!standing.applied)
@@ -249,6 +261,8 @@ QList<Candidate> rankCandidates(const Cluster &cluster, const InstanceKey &faile
         standing.applied = hasAppliedAll(holding.server->instance);
         const ServerPtr before = terms.before ? terms.before->find(holding.server->key()) : holding.server;
         standing.stopped = before && threadsLeftRunning(*before) != Threads::Both;
+        standing.mayHaveGap = master && holding.server->instance.readOnly
+            && mayHaveDiscardedOwn(holding.server->instance, master->instance);
         standing.veto = vetoOf(standing, master.get(), policy, terms);
         standings << standing;
     }

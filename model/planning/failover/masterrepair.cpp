@@ -3,6 +3,7 @@
 #include "model/planning/failover/masterrepair.h"
 
 #include "model/planning/changes/clusterfence.h"
+#include "model/planning/completehistory.h"
 #include "model/planning/plan/planwriter.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/groups.h"
@@ -67,7 +68,8 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
                                "make %1 read-only first: set-read-only -i %1")
                     .arg(other->key().toString(), name));
     }
-    return checkNotReplaced(cluster, master);
+    BATON_CHECK(checkNotReplaced(cluster, master));
+    return checkHasSentTransactions(cluster, master);
 }
 
 /// A replica that could acknowledge, and whether it does.

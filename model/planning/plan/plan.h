@@ -34,7 +34,8 @@ enum class StepKind {
     PointTo,          ///< replicate from `other`, by GTID or as Step::by tells, and start `starts`; undo: point back
     /// Replace all data of the target, which must be read-only, by a copy of `other` (MySQL's clone plugin). The target restarts.
     Clone,
-    AwaitCopy, ///< wait until the target answers, keep it read-only, and check that it has nothing that `other` lacks
+    /// Wait until the target answers, keep it read-only, and compare its transactions with those of `other`. `text`: serverIdsToText().
+    AwaitCopy,
     /// Let a server without a master replicate from `other`; see Step::by for the account. Undo: without a master again.
     Attach,
     StartReplication,

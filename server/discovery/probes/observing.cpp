@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/probes/observing.h"
 
+#include "model/gtid/missingtransactions.h"
 #include "server/mysql/servererror.h"
 
 namespace baton {
@@ -150,6 +151,7 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     noteClosing(before, times, after);
     noteWritten(before, times, after);
     noteLag(after);
+    seen.past = pastAfter(before, after.instance);
     seen.lastComplete = times.sent;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/store/tables/instanceextras.h"
 
+#include "model/gtid/missingtransactions.h"
 #include "server/store/sql/sqltext.h"
 #include "server/store/tables/keyvaluetable.h"
 
@@ -24,7 +25,7 @@ auto extrasOf(const Server &server)
     const Instance &instance = server.instance;
     return std::tuple(server.observation.origin, instance.group.offlineFrom, instance.group.isGalera,
                       instance.group.hasOwnGtids, instance.offlineMode,
-                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync);
+                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, server.observation.past);
 }
 
 /// Empty when all have their defaults.
@@ -32,11 +33,12 @@ QString extrasText(const Server &server)
 {
     if (extrasOf(server) == extrasOf({}))
         return {};
-    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync] = extrasOf(server);
+    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past] = extrasOf(server);
     const QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
                            {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
                            {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
-                           {u"afterSync"_s, afterSync}};
+                           {u"afterSync"_s, afterSync},       {u"serverIds"_s, serverIdsToText(past.serverIds)},
+                           {u"wiped"_s, past.wasWiped}};
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
 
@@ -84,6 +86,7 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         server.instance.group.hasOwnGtids = json[u"ownGtids"].toBool();
         server.instance.offlineMode = json[u"offlineMode"].toBool();
         server.instance.semiSync.waitsAfterSync = json[u"afterSync"].toBool();
+        server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool()};
     }
     return Done{};
 }

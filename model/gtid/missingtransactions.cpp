@@ -1,0 +1,164 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/gtid/missingtransactions.h"
+
+#include "model/gtid/gtidset.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+GtidSet parsedSet(const QString &text)
+{
+    return GtidSet::parse(text).valueOr({});
+}
+
+GtidSet executedOrReceived(const Instance &server)
+{
+    return parsedSet(server.gtidExecuted).united(parsedSet(server.replication.retrievedGtid));
+}
+
+/// The last transaction of each domain and server_id that a MariaDB has logged, applied or received.
+MariaDbBinlogState knownToMariaDb(const Instance &server)
+{
+    return loggedOrApplied(server)
+        .merged(MariaDbBinlogState::parse(server.gtidExecuted).valueOr({}))
+        .merged(MariaDbBinlogState::parse(server.replication.retrievedGtid).valueOr({}));
+}
+
+/// What `other` has beyond the position of `server`, in each domain up to the last transaction of a wanted server_id.
+Divergence beyondPosition(const Instance &server, const MariaDbBinlogState &other,
+                          const std::function<bool(quint32 serverId)> &isWanted)
+{
+    const MariaDbBinlogState own = knownToMariaDb(server);
+    QHash<quint32, quint64> position;
+    for (const auto &[writer, sequence] : own.last().asKeyValueRange())
+        position[writer.first] = std::max(position.value(writer.first), sequence);
+    QMap<quint32, MariaDbGtidPosition::Last> newest;
+    for (const auto &[writer, sequence] : other.last().asKeyValueRange()) {
+        const auto [domain, serverId] = writer;
+        if (isWanted(serverId) && sequence > std::max(position.value(domain), newest.value(domain).sequence))
+            newest.insert(domain, {serverId, sequence});
+    }
+    qint64 count = 0;
+    for (const auto &[domain, last] : newest.asKeyValueRange())
+        count += qint64(last.sequence - position.value(domain));
+    return {count, count == 0 ? QString() : u"up to "_s + MariaDbGtidPosition(newest).toString()};
+}
+
+Divergence missingSentByMySql(const Instance &master, const Instance &replica)
+{
+    const GtidSet has = parsedSet(master.gtidExecuted);
+    const GtidSet theirs = executedOrReceived(replica).withoutUuid(replica.serverUuid);
+    const GtidSet received = parsedSet(replica.replication.retrievedGtid);
+    const GtidSet lacks = theirs.subtracted(has);
+    // The rest came from other masters, or from a server that the replica was copied from.
+    const bool hasOneMaster = !replica.isMultiSource();
+    const bool isWiped = hasOneMaster && !has.intersects(theirs);
+    GtidSet missing;
+    for (const GtidSet::Origin &origin : lacks.origins()) {
+        const bool isOfMaster = origin.uuid == master.serverUuid || origin.uuid == replica.replication.masterUuid;
+        if (isWiped || isOfMaster || received.newest(origin) > 0 || (hasOneMaster && has.newest(origin) > 0))
+            missing = missing.united(lacks.onlyUuid(origin.uuid));
+    }
+    return {missing.count(), missing.toString()};
+}
+
+Divergence missingSentByMariaDb(const Instance &master, const Instance &replica)
+{
+    return beyondPosition(master, knownToMariaDb(replica), [&](quint32 serverId) {
+        return replica.isMultiSource() ? serverId == master.serverId : serverId != replica.serverId;
+    });
+}
+
+} // namespace
+
+ServerPast pastAfter(const Server &before, const Instance &now)
+{
+    const Instance &was = before.instance;
+    ServerPast past = before.observation.past;
+    past.wasWiped = now.gtidExecuted.isEmpty() && (past.wasWiped || !was.gtidExecuted.isEmpty());
+    if (was.serverUuid.isEmpty())
+        return past;
+    const bool isSame = was.serverUuid == now.serverUuid && was.serverId == now.serverId;
+    if (!isSame && !past.serverIds.contains(was.serverUuid))
+        past.serverIds.insert(was.serverUuid, was.serverId);
+    // It has written under its new server_id.
+    if (isSame && !past.serverIds.isEmpty() && !now.isReplica() && !now.readOnly
+        && was.gtidExecuted != now.gtidExecuted)
+        past.serverIds.remove(now.serverUuid);
+    // A UUID that never wrote does not matter, and a server may get a new one every day.
+    if (!isSame && was.serverUuid != now.serverUuid && was.isReplica() && !was.gtidExecuted.contains(was.serverUuid))
+        past.serverIds.remove(was.serverUuid);
+    return past;
+}
+
+QMap<QString, quint32> serverIdsOf(const Server &server)
+{
+    QMap<QString, quint32> serverIds = server.observation.past.serverIds;
+    if (const Instance &now = server.instance; !now.serverUuid.isEmpty() && !serverIds.contains(now.serverUuid))
+        serverIds.insert(now.serverUuid, now.serverId);
+    return serverIds;
+}
+
+QString serverIdsToText(const QMap<QString, quint32> &serverIds)
+{
+    QStringList parts;
+    for (const auto &[uuid, serverId] : serverIds.asKeyValueRange())
+        parts << u"%1=%2"_s.arg(uuid).arg(serverId);
+    return parts.join(u',');
+}
+
+QMap<QString, quint32> serverIdsFromText(const QString &text)
+{
+    QMap<QString, quint32> serverIds;
+    for (const QString &part : text.split(u',', Qt::SkipEmptyParts))
+        serverIds.insert(part.section(u'=', 0, 0), part.section(u'=', 1).toUInt());
+    return serverIds;
+}
+
+Divergence missingOwnTransactions(const Server &server, const Instance &source)
+{
+    const Instance &own = server.instance;
+    if (own.version.isMariaDb() != source.version.isMariaDb() || own.belongsToGroup())
+        return {};
+    if (own.version.isMariaDb())
+        return beyondPosition(own, knownToMariaDb(source),
+                              [&own](quint32 serverId) { return serverId == own.serverId; });
+    const QMap<QString, quint32> serverIds = serverIdsOf(server);
+    GtidSet written;
+    for (const auto &[uuid, serverId] : serverIds.asKeyValueRange()) {
+        if (serverId == own.serverId && source.gtidExecuted.contains(uuid))
+            written = written.united(parsedSet(source.gtidExecuted).onlyUuid(uuid));
+    }
+    const GtidSet missing = written.isEmpty() ? written : written.subtracted(parsedSet(own.gtidExecuted));
+    return {missing.count(), missing.toString()};
+}
+
+bool mayHaveDiscardedOwn(const Instance &server, const Instance &source)
+{
+    if (server.gtidBinlogState.isEmpty() || source.gtidBinlogState.isEmpty())
+        return false;
+    const MariaDbBinlogState own = MariaDbBinlogState::parse(server.gtidBinlogState).valueOr({});
+    const MariaDbBinlogState theirs = MariaDbBinlogState::parse(source.gtidBinlogState).valueOr({});
+    return std::any_of(own.last().keyValueBegin(), own.last().keyValueEnd(), [&](const auto &one) {
+        return one.first.second == server.serverId && one.second < theirs.last().value(one.first);
+    });
+}
+
+Divergence missingSentTransactions(const Instance &master, const Instance &replica)
+{
+    const bool isMariaDb = master.version.isMariaDb();
+    if (isMariaDb && replica.version.isMariaDb())
+        return missingSentByMariaDb(master, replica);
+    if (!isMariaDb && master.supportsMySqlGtid() && replica.supportsMySqlGtid())
+        return missingSentByMySql(master, replica);
+    const Coordinates &read = replica.replication.read;
+    const bool isSameLog = read.file.section(u'.', 0, -2) == master.binlog.file.section(u'.', 0, -2);
+    return !read.isEmpty() && isSameLog && master.binlog < read ? Divergence{1, u"up to "_s + read.toString()}
+                                                                : Divergence{};
+}
+
+} // namespace baton
