@@ -17,7 +17,8 @@ QString troubleOfReader(const Cluster &cluster, const Server &server, qint64 mos
     if (!master)
         return {};
     const bool awaitsFailover = !master->observation.valid() && master == cluster.master();
-    if (link.sqlThread != ThreadState::Running || (link.ioThread != ThreadState::Running && !awaitsFailover))
+    if (server.instance.isStalled() || link.sqlThread != ThreadState::Running
+        || (link.ioThread != ThreadState::Running && !awaitsFailover))
         return u"not-replicating"_s;
     return server.instance.lagSeconds.value_or(0) - link.sqlDelay > mostLag ? u"lagging"_s : QString();
 }

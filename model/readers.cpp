@@ -46,7 +46,7 @@ static ServerPtr fallbackReader(const Cluster &cluster, const ServerPtr &master,
     if (replicas.isEmpty() || (rules.fallsBackToMaster && acceptsClients(*master)))
         return acceptsClients(*master) ? master : nullptr;
     const auto rank = [&](const ServerPtr &one) {
-        return std::tuple(!one->instance.replicaRunning(), !hasFreshData(cluster, *one, rules),
+        return std::tuple(!one->instance.isReplicating(), !hasFreshData(cluster, *one, rules),
                           !before.contains(one->key()), one->instance.lagSeconds.value_or(0));
     };
     return *std::min_element(replicas.cbegin(), replicas.cend(),

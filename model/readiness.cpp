@@ -23,7 +23,7 @@ constexpr Duration kHangNoticed = 5s;
 bool isUpToDate(const Server &replica, const Policy &policy)
 {
     const Instance &instance = replica.instance;
-    return replica.observation.valid() && instance.replicaRunning() && instance.replication.sqlDelay == 0
+    return replica.observation.valid() && instance.isReplicating() && instance.replication.sqlDelay == 0
         && instance.lagSeconds.value_or(0) <= policy.reasonableLagSeconds;
 }
 
@@ -43,8 +43,8 @@ Cluster withoutMaster(const Cluster &cluster, const ServerPtr &master, const Pol
         Replication &link = changed.instance.replication;
         if (server == master || (link.master == master->key() && refusesLogins(*server, rehearsal))) {
             changed.observation.contact = Contact::Unreachable;
-        } else if (link.master == master->key() && server->observation.valid()
-                   && link.ioThread == ThreadState::Running) {
+        } else if (link.master == master->key() && server->observation.valid() && link.ioThread == ThreadState::Running
+                   && !server->instance.isStalled()) {
             link.retrievedGtid = master->instance.gtidExecuted;
             link.read = master->instance.binlog;
             if (isUpToDate(*server, policy)) {
@@ -77,7 +77,7 @@ bool hasWitness(const Cluster &cluster, const InstanceKey &master)
 {
     const QList<ServerPtr> replicas = cluster.replicasOf(master);
     return std::any_of(replicas.cbegin(), replicas.cend(), [](const ServerPtr &one) {
-        return one->observation.valid() && !one->marks.downtime
+        return one->observation.valid() && !one->marks.downtime && !one->instance.isStalled()
             && one->instance.replication.ioThread != ThreadState::Stopped;
     });
 }

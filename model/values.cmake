@@ -46,6 +46,7 @@ set(BATON_MODEL_VALUES
   recovery.cpp
   topology/serverstatus.cpp
   topology/serverversion.cpp
+  topology/stalledreplicas.cpp
   text/simpleduration.cpp
   topology/tag.cpp
   text/textwidth.cpp

@@ -31,7 +31,7 @@ bool isMaster(const Cluster &cluster, const Server &server)
 bool isReplicating(const Instance &instance)
 {
     return instance.replication.ioThread == ThreadState::Running
-        && instance.replication.sqlThread == ThreadState::Running;
+        && instance.replication.sqlThread == ThreadState::Running && !instance.isStalled();
 }
 
 bool isFailingToConnect(const Instance &instance)

@@ -29,9 +29,10 @@ bool isNeededForSemiSync(const Server &replica, const Server &master, int acknow
 }
 
 /// Binlog servers have other statements for a restart, and on a replica with several masters it would affect all of its receivers.
+/// A stalled receiver may not stop.
 bool cannotBeRestarted(const Server &replica, const Loss &loss)
 {
-    return replica.instance.isBinlogServer() || replica.instance.isMultiSource()
+    return replica.instance.isBinlogServer() || replica.instance.isMultiSource() || replica.instance.isStalled()
         || loss.now < replica.observation.noTestUntil;
 }
 

@@ -209,6 +209,9 @@ Word freshWord(Word word, const Loss &loss)
     const Replication &link = linkOf(replica);
     const Observation &seen = replica.observation;
     const bool running = link.ioThread == ThreadState::Running;
+    if (running && replica.instance.isStalled())
+        return silent(std::move(word), Silence::Mute,
+                      receiverText(replica) + QStringLiteral(", but no transactions were arriving before the loss"));
     if (isOpenTest(replica, loss))
         return wordOfTest(std::move(word), loss);
     if (!running && hasFailedToConnect(replica, loss) && isFreshError(replica, loss)) {

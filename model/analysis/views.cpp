@@ -10,6 +10,8 @@ QString replicationText(const Server &replica)
 {
     const Replication &link = replica.instance.replication;
     const QString receiver = receiverText(replica);
+    if (replica.instance.isStalled())
+        return receiver + QStringLiteral(", but no transactions arrive");
     if (link.ioThread == ThreadState::Running && link.sqlThread == ThreadState::Running)
         return QStringLiteral("replicates");
     if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno == 0)
@@ -27,7 +29,7 @@ Witness viewOf(const Server &replica, Mono now)
     witness.said = seen.valid() ? replicationText(replica) : QStringLiteral("does not respond: %1").arg(seen.errorText);
     if (seen.valid() && replica.instance.semiSync.replicaStatus)
         witness.said += QStringLiteral(", acknowledges");
-    const bool replicates = seen.valid() && replica.instance.replicaRunning();
+    const bool replicates = seen.valid() && replica.instance.isReplicating();
     if (!seen.valid())
         witness.testimony = Testimony::Unreachable;
     else

@@ -45,6 +45,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"missing-transactions", To::All, Part::Variables, missingTransactions, u"a server has lost transactions that it once wrote or sent"},
     {u"replication-account", To::Candidates, Part::Accounts, replicationAccount, u"a candidate lacks the replication user", u"could not log in to %1:"},
     {u"replication-stopped", To::All, Part::Variables, replicationStopped, u"a replication thread is not running, or a group member is not online"},
+    {u"replication-stalled", To::Replicas, Part::Variables, replicationStalled, u"the threads run, but no transactions arrive"},
     {u"semi-sync-replicas", To::AsyncWriters, Part::Variables, semiSyncReplicas, u"too few replicas acknowledge, or none is spare"},
     {u"semi-sync", To::AsyncWriters, Part::Variables, semiSync, u"semi-sync is off or has fallen back", u"(no semi-sync)"},
     {u"semi-sync-wait-point", To::AsyncWriters, Part::Variables, semiSyncWaitPoint, u"not AFTER_SYNC, or wait_no_slave=OFF", u"%1: semi-sync needs wait_point"},

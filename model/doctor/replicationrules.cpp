@@ -5,6 +5,7 @@
 #include "model/planning/completehistory.h"
 #include "model/planning/switchover/heldtraffic.h"
 #include "model/topology/fedmasters.h"
+#include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
 
@@ -71,6 +72,18 @@ Verdict replicationStopped(const Subject &s)
         QStringLiteral("Its IO thread or SQL thread is not running, so it falls behind and can be lost in a failover."),
         QStringLiteral("Fix any error in its replica status, then run: %1")
             .arg(s.config.statements.startReplication + u';')};
+}
+
+Verdict replicationStalled(const Subject &s)
+{
+    // The command probes once, and has no earlier state that would say this.
+    Instance replica = s.instance;
+    if (masterWithSameServerId(replica, [&s](const InstanceKey &key) { return s.all.cluster.find(key); }))
+        replica.replication.stall = Stall::SameServerId;
+    if (!replica.isStalled())
+        return {};
+    return Advice{QStringLiteral("It does not get what the master writes, although it may report no error and no lag."),
+                  describeStall(replica), CheckSeverity::Critical};
 }
 
 Verdict writableReplica(const Subject &s)

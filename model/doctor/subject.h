@@ -69,6 +69,7 @@ Verdict readOnlyRestart(const Subject &s);
 Verdict noCandidate(const Subject &s);
 Verdict binlogReaders(const Subject &s);
 Verdict replicationStopped(const Subject &s);
+Verdict replicationStalled(const Subject &s);
 Verdict writableReplica(const Subject &s);
 Verdict heartbeat(const Subject &s);
 Verdict netTimeout(const Subject &s);

@@ -114,7 +114,7 @@ Status checkReplicaIsHealthy(const Server &replica, const JobRules &rules)
     const Instance &instance = replica.instance;
     const QString name = replica.key().toString();
     BATON_CHECK(checkIsAvailable(replica));
-    if (!instance.isReplica() || !instance.replicaRunning())
+    if (!instance.isReplica() || !instance.isReplicating())
         return cannotPlan(u"replication does not run on %1"_s.arg(name));
     if (!instance.gtidErrant.isEmpty())
         return cannotPlan(u"%1 has errant transactions"_s.arg(name));

@@ -105,7 +105,7 @@ QString lagText(const Instance &instance, const Freshness &freshness)
         return QStringLiteral("detached");
     if (!freshness.trusted())
         return QStringLiteral("unknown");
-    if (instance.isReplica() && (!instance.replicaRunning() || !instance.replication.secondsBehindMaster))
+    if (instance.isReplica() && (!instance.isReplicating() || !instance.replication.secondsBehindMaster))
         return QStringLiteral("null");
     return QString::number(instance.lagSeconds.value_or(0)) + u's';
 }
@@ -116,7 +116,7 @@ QString statusText(const Instance &instance, const Policy &policy, const Freshne
         return QStringLiteral("invalid");
     if (!freshness.recentlyChecked)
         return QStringLiteral("unchecked");
-    if (instance.isReplica() && !instance.replicaRunning())
+    if (instance.isReplica() && !instance.isReplicating())
         return QStringLiteral("nonreplicating");
     return hasReasonableMaintenanceLag(instance, policy) ? QStringLiteral("ok") : QStringLiteral("lag");
 }

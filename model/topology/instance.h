@@ -20,6 +20,17 @@ enum class ThreadState { None = -1, Stopped = 0, Running = 1, Other = 2 };
 /// How a replica finds its place in its master's binary log: by MySQL's or MariaDB's GTIDs, or by coordinates (None).
 enum class GtidUse { None, MySql, MariaDb };
 
+/// Why a replica does not get what its source writes, although its IO thread runs; see stalledreplicas.h. The numbers are stored.
+enum class Stall {
+    None = 0,
+    DiskFull = 1,
+    RelayLogLimit = 2,
+    OtherServer = 3,  ///< it is connected to another server than the one that has its source's name
+    SameServerId = 4, ///< as the master above its source
+    Discarding = 5,   ///< it reads the binary log, and keeps none of its transactions
+    Unknown = 6,
+};
+
 /// One replica link as SHOW REPLICA/SLAVE STATUS shows it.
 struct Replication {
     QString channel;    ///< its name (channel, or connection on MariaDB); empty for the default one
@@ -52,7 +63,9 @@ struct Replication {
     QString filters;             ///< the filters in the server's words (`Replicate_Do_DB=shop`); not stored
     bool hasCredentials = false; ///< Master_User is set
     bool usesTls = false;
-    QString user; ///< Master_User
+    QString user;                      ///< Master_User
+    Stall ioThreadWaits = Stall::None; ///< DiskFull or RelayLogLimit, if the state of the IO thread says so; not stored
+    Stall stall = Stall::None;
     bool operator==(const Replication &) const = default;
 };
 
@@ -147,6 +160,8 @@ struct Instance {
     Replication replication; ///< the link that places it in its tree
     /// The other links of a replica with several masters (multi-source), by name. They do not count for its place in a tree; not stored.
     QList<Replication> otherChannels;
+    /// The replication filters that a master would apply as a replica. Only queried when one of its replicas has filters; not stored.
+    std::optional<QString> configuredFilters;
     SemiSync semiSync;
     Group group;
     QList<InstanceKey> replicas;      ///< connected replicas as this server names them
@@ -170,6 +185,9 @@ struct Instance {
     bool isMultiSource() const { return !otherChannels.isEmpty(); }
     bool isBinlogServer() const { return version.flavor() == Flavor::MaxScale; }
     bool replicaRunning() const;
+    bool isStalled() const { return replication.stall != Stall::None; }
+    /// Both threads run, and transactions arrive as far as Baton can tell.
+    bool isReplicating() const { return replicaRunning() && !isStalled(); }
     bool threadsExist() const;
     bool sqlThreadUpToDate() const { return replication.read == replication.executed; }
     bool supportsMySqlGtid() const { return !gtidMode.isEmpty() && gtidMode != u"OFF"; }

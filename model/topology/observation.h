@@ -76,6 +76,7 @@ struct Observation {
     /// A time after which its receiver certainly received something new: when the probe before the one that showed new events was sent.
     /// (Events that are first seen after the master was lost may have arrived before that.)
     Mono receivedLast = kNever;
+    Mono readUnchangedSince = kNever;  ///< its IO thread has run, and stood at the same position, since this probe
     Mono ioStoppedSeen = kNever;       ///< when the receiver was first seen stopped; kNever while it is not
     Mono receiverTested = kNever;      ///< when Baton restarted its receiver to test the master
     bool testedWhileConnected = false; ///< it claimed to run before that; otherwise it only retried sooner

@@ -35,6 +35,13 @@ bool hasReasonableMaintenanceLag(const Instance &instance, const Policy &policy)
     return lag <= policy.reasonableMaintenanceLagSeconds;
 }
 
+static bool hasStoppedChannel(const Instance &instance)
+{
+    return std::ranges::any_of(instance.otherChannels, [](const Replication &link) {
+        return link.ioThread != ThreadState::Running || link.sqlThread != ThreadState::Running;
+    });
+}
+
 QStringList problemsOf(const Instance &instance, const Policy &policy, const Freshness &freshness)
 {
     QStringList problems;
@@ -43,7 +50,7 @@ QStringList problemsOf(const Instance &instance, const Policy &policy, const Fre
         problems << QStringLiteral("last_check_invalid");
     else if (!freshness.recentlyChecked)
         problems << QStringLiteral("not_recently_checked");
-    else if (instance.threadsExist() && !instance.replicaRunning())
+    else if ((instance.threadsExist() && !instance.isReplicating()) || hasStoppedChannel(instance))
         problems << QStringLiteral("not_replicating");
     else if (lag && std::abs(*lag - instance.replication.sqlDelay) > policy.reasonableLagSeconds)
         problems << QStringLiteral("replication_lag");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/knownservers.h"
 
+#include "model/topology/stalledreplicas.h"
 #include "server/core/log.h"
 
 namespace baton {
@@ -23,6 +24,9 @@ static void tellTroubles(const ServerPtr &before, const Server &server)
         if (!before || !before->instance.refused.contains(question))
             logWarning(QStringLiteral("%1 refuses a query: %2").arg(server.key().toString(), question));
     }
+    if (server.instance.isStalled() && before
+        && before->instance.replication.stall != server.instance.replication.stall)
+        logWarning(describeStall(server.instance));
     tellRefusal(before, server.observation);
 }
 

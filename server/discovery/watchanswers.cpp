@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/errantgtids.h"
 #include "model/policy.h"
+#include "model/topology/stalledreplicas.h"
 #include "server/core/log.h"
 #include "server/discovery/electedprimary.h"
 #include "server/discovery/leftoverlink.h"
@@ -165,6 +166,9 @@ QList<InstanceKey> Watch::refine(const Server &before, Server &after)
     applyMetadata(m_options.metadata, m_queryResults.value(key), master, before.clusterName,
                   m_servers.marks().aliasOverride.value(before.clusterName), after);
     findErrant(before, m_servers.find(before.instance.replication.master), master, after);
+    if (!after.observation.partial && !after.instance.isStalled())
+        after.instance.replication.stall =
+            newStall(before, after, [this](const InstanceKey &one) { return m_servers.find(one); });
     QList<InstanceKey> next = neighbours(after.instance, m_options.filters);
     next.removeIf([&named](const InstanceKey &one) { return named.unsettled.contains(one); });
     return next;

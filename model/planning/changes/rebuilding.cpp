@@ -60,7 +60,7 @@ Status mayGive(const Change &change, const Server &donor)
 bool isAtLeisure(const Server &replica, const Policy &policy)
 {
     const Instance &instance = replica.instance;
-    return instance.replicaRunning() && instance.replication.sqlDelay == 0 && !replica.marks.inMaintenance
+    return instance.isReplicating() && instance.replication.sqlDelay == 0 && !replica.marks.inMaintenance
         && !replica.marks.downtime && instance.lagSeconds.value_or(0) <= policy.reasonableLagSeconds;
 }
 

@@ -6,6 +6,7 @@
 #include "model/planning/failover/donors.h"
 #include "model/topology/groups.h"
 #include "model/topology/multisource.h"
+#include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
 #include <bit>
@@ -70,6 +71,8 @@ QString vetoOfLogs(const Standing &standing)
         return QStringLiteral("it does not respond");
     if (const WriteTrouble &trouble = replica.observation.writeTrouble; trouble.hindrance == WriteHindrance::Storage)
         return QStringLiteral("it could not write either: %1").arg(trouble.text);
+    if (cannotCatchUp(instance))
+        return describeStall(instance).section(QStringLiteral(". "), 0, 0);
     if (const Status outside = checkOutsideGroup(instance); !outside.ok())
         return outside.error().message;
     if (instance.offlineMode)
@@ -172,7 +175,7 @@ bool isSlow(const Standing &standing, const Policy &policy)
     const Instance &instance = standing.server->instance;
     const bool stands = instance.replication.sqlThread == ThreadState::Stopped;
     const qint64 lag = instance.lagSeconds.value_or(standing.server->observation.knownLagSeconds);
-    return instance.replication.sqlDelay > 0 || lag > policy.reasonableLagSeconds
+    return instance.isStalled() || instance.replication.sqlDelay > 0 || lag > policy.reasonableLagSeconds
         || (!standing.applied && (stands || countUnapplied(instance) > kSoonFetched));
 }
 

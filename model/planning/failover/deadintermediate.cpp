@@ -58,7 +58,7 @@ QList<ServerPtr> newMasters(const FleetSnapshot &fleet, const Cluster &cluster, 
         const bool isAbove = server == above;
         const bool isBusy = server->marks.downtime || server->marks.inMaintenance;
         const bool isBehind = !isAbove && !isMember
-            && (!instance.replicaRunning() || instance.replication.sqlDelay > 0
+            && (!instance.isReplicating() || instance.replication.sqlDelay > 0
                 || instance.lagSeconds.value_or(0) > policy.reasonableLagSeconds);
         return std::tuple(isBusy || isBehind, instance.dataCenter != failed.instance.dataCenter, isAbove,
                           instance.physicalEnvironment != failed.instance.physicalEnvironment,

@@ -27,6 +27,12 @@ Duration fenceBudget(const FailoverCase &c)
     return c.failed->observation.isSilent() && whyWritesMayBeLost(c.cluster, *c.failed).isEmpty() ? 50ms : 300ms;
 }
 
+/// An IO thread that waits for disk space does not stop in time, and receives nothing meanwhile.
+Duration stopBudgetOf(const Instance &replica)
+{
+    return replica.replication.stall == Stall::DiskFull ? Duration(300ms) : kStopBudget;
+}
+
 QString reasonsOf(const QList<Candidate> &candidates)
 {
     QStringList reasons;
@@ -62,7 +68,8 @@ Result<Candidate> chooseSuccessor(const FailoverCase &c)
 bool hasGotEverything(const FailoverCase &c)
 {
     const ServerPtr before = c.terms.before ? c.terms.before->find(c.successor->key()) : c.successor;
-    return writeTroubleOf(*c.failed) && before && before->instance.replication.ioThread == ThreadState::Running;
+    return writeTroubleOf(*c.failed) && before && before->instance.replication.ioThread == ThreadState::Running
+        && !before->instance.isStalled();
 }
 
 /// Refuses to lose transactions that the master had long before it died, unless an operator accepts that: its disk may still hold them.
@@ -172,7 +179,7 @@ void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
         if (isReachable(*replica)) {
             writer.step(StepKind::StopReceiver, replica->key(),
                         QStringLiteral("What it has received must not change any more."), OnFailure::LoseTarget,
-                        kStopBudget);
+                        stopBudgetOf(replica->instance));
         }
     }
     // A master that lives but cannot write is made read-only right before the promotion, whatever its writes wait for.

@@ -3,6 +3,7 @@
 #include "model/planning/failover/donors.h"
 
 #include "model/planning/failover/deadmaster.h"
+#include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
 
@@ -29,7 +30,8 @@ bool handsOn(const Holding &donor)
     const Replication &link = instance.replication;
     const bool applies = link.sqlThread == ThreadState::Running || link.lastSqlErrno == 0;
     return donor.server->observation.valid() && donor.received.readable && donor.received.errant == 0
-        && !instance.isMultiSource() && !leavesOutData(instance) && (applies || hasAppliedAll(instance));
+        && !instance.isMultiSource() && !leavesOutData(instance) && !cannotCatchUp(instance)
+        && (applies || hasAppliedAll(instance));
 }
 
 /// Whether a delayed replica would have to apply its relay log early.

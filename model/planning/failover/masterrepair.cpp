@@ -84,7 +84,7 @@ QList<Acknowledger> acknowledgersBelow(const Cluster &cluster, const InstanceKey
     QList<Acknowledger> found;
     for (const ServerPtr &replica : cluster.replicasOf(master)) {
         const SemiSync &semiSync = replica->instance.semiSync;
-        if (answersNow(*replica).ok() && replica->instance.replicaRunning() && semiSync.available)
+        if (answersNow(*replica).ok() && replica->instance.isReplicating() && semiSync.available)
             found << Acknowledger{replica, semiSync.replicaEnabled && semiSync.replicaStatus};
     }
     const auto order = [](const Acknowledger &one) {

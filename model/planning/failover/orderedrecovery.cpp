@@ -18,7 +18,8 @@ QStringList connectedTo(const FleetSnapshot &fleet, const InstanceKey &master)
 {
     QStringList names;
     for (const ServerPtr &replica : fleet.replicasOf(master)) {
-        if (answersNow(*replica).ok() && replica->instance.replication.ioThread == ThreadState::Running)
+        if (answersNow(*replica).ok() && replica->instance.replication.ioThread == ThreadState::Running
+            && !replica->instance.isStalled())
             names << replica->key().toString();
     }
     return names;

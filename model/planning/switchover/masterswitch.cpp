@@ -8,6 +8,7 @@
 #include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
+#include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
 
@@ -44,6 +45,8 @@ QString obstacleOf(const Candidate &candidate, const Policy &policy, bool forced
         return QStringLiteral("it is in maintenance");
     if (link.ioThread != ThreadState::Running || link.sqlThread != ThreadState::Running)
         return QStringLiteral("its replication does not run");
+    if (instance.isStalled())
+        return describeStall(instance).chopped(1);
     if (link.sqlDelay > 0)
         return QStringLiteral("it is delayed by %1 s on purpose").arg(link.sqlDelay);
     if (forced)

@@ -3,6 +3,7 @@
 #include "server/discovery/probes/observing.h"
 
 #include "model/gtid/missingtransactions.h"
+#include "model/topology/stalledreplicas.h"
 #include "server/mysql/servererror.h"
 
 namespace baton {
@@ -98,6 +99,10 @@ void noteWitness(const Server &before, const AttemptTimes &times, Server &after)
     if (compared && receivedSomething(was, now))
         seen.receivedLast = before.observation.lastComplete;
 
+    if (now.ioThread != ThreadState::Running)
+        seen.readUnchangedSince = kNever;
+    else if (seen.readUnchangedSince == kNever || was.read != now.read || was.masterGiven != now.masterGiven)
+        seen.readUnchangedSince = times.done;
     if (now.ioThread != ThreadState::Stopped)
         seen.ioStoppedSeen = kNever;
     else if (seen.ioStoppedSeen == kNever)
@@ -151,6 +156,7 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     noteClosing(before, times, after);
     noteWritten(before, times, after);
     noteLag(after);
+    after.instance.replication.stall = remainingStall(before.instance, after.instance);
     seen.past = pastAfter(before, after.instance);
     seen.lastComplete = times.sent;
 }

@@ -56,7 +56,7 @@ bool isUrgentNews(const Server &before, const Server &after)
     };
     const auto link = [](const Server &server) {
         const Replication &r = server.instance.replication;
-        return std::tie(r.master, r.ioThread, r.sqlThread, r.lastIoErrno, r.lastSqlErrno);
+        return std::tie(r.master, r.ioThread, r.sqlThread, r.lastIoErrno, r.lastSqlErrno, r.stall);
     };
     const auto self = [](const Server &server) {
         const SemiSync &semi = server.instance.semiSync;

@@ -15,6 +15,13 @@ ThreadState threadState(const QString &text)
     return text == u"No" ? ThreadState::Stopped : ThreadState::Other;
 }
 
+Stall waitOf(const QString &ioState)
+{
+    if (ioState.contains(u"for disk space"))
+        return Stall::DiskFull;
+    return ioState.contains(u"relay log space") ? Stall::RelayLogLimit : Stall::None;
+}
+
 /// The name that a server uses for a column, of the two there are.
 ColumnName either(const ResultSet &set, const ColumnName &newer, const ColumnName &older)
 {
@@ -104,6 +111,7 @@ void readLink(const ResultSet &set, qsizetype row, const QString &localNow, Repl
     update(link.masterUuid, u"Source_UUID", u"Master_UUID");
     link.ioThread = state(u"Replica_IO_Running", u"Slave_IO_Running");
     link.sqlThread = state(u"Replica_SQL_Running", u"Slave_SQL_Running");
+    link.ioThreadWaits = waitOf(set.text(either(set, u"Replica_IO_State", u"Slave_IO_State"), row));
     update(link.read.file, u"Source_Log_File", u"Master_Log_File");
     link.read.position = number(u"Read_Source_Log_Pos", u"Read_Master_Log_Pos");
     update(link.executed.file, u"Relay_Source_Log_File", u"Relay_Master_Log_File");

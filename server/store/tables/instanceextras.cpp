@@ -25,7 +25,8 @@ auto extrasOf(const Server &server)
     const Instance &instance = server.instance;
     return std::tuple(server.observation.origin, instance.group.offlineFrom, instance.group.isGalera,
                       instance.group.hasOwnGtids, instance.offlineMode,
-                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, server.observation.past);
+                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, server.observation.past,
+                      instance.replication.stall);
 }
 
 /// Empty when all have their defaults.
@@ -33,12 +34,12 @@ QString extrasText(const Server &server)
 {
     if (extrasOf(server) == extrasOf({}))
         return {};
-    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past] = extrasOf(server);
+    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall] = extrasOf(server);
     const QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
                            {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
                            {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
                            {u"afterSync"_s, afterSync},       {u"serverIds"_s, serverIdsToText(past.serverIds)},
-                           {u"wiped"_s, past.wasWiped}};
+                           {u"wiped"_s, past.wasWiped},       {u"stall"_s, int(stall)}};
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
 
@@ -86,6 +87,7 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         server.instance.group.hasOwnGtids = json[u"ownGtids"].toBool();
         server.instance.offlineMode = json[u"offlineMode"].toBool();
         server.instance.semiSync.waitsAfterSync = json[u"afterSync"].toBool();
+        server.instance.replication.stall = Stall(json[u"stall"].toInt());
         server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool()};
     }
     return Done{};

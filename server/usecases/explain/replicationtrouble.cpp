@@ -3,6 +3,8 @@
 #include "server/usecases/explain/replicationtrouble.h"
 
 #include "model/analysis/receivererror.h"
+#include "model/topology/stalledreplicas.h"
+#include "server/mysql/dialect.h"
 
 namespace baton {
 
@@ -67,17 +69,32 @@ QString troubleOn(const QString &name, const Replication &link)
                                                                     : applier + u' ' + receiver;
 }
 
+/// Baton's commands act on the main channel only, so the remedy for another one is SQL.
+QString troubleOnOtherChannel(const Instance &server, const Replication &link)
+{
+    const bool hasSqlError = link.sqlThread == ThreadState::Stopped && !link.lastSqlError.isEmpty();
+    const QString error =
+        hasSqlError ? errorOf(link.lastSqlErrno, link.lastSqlError) : errorOf(link.lastIoErrno, link.lastIoError);
+    const QString subject = u"Channel '%1' of %2 does not replicate from %3"_s.arg(link.channel, server.key.toString(),
+                                                                                   link.master.toString());
+    if (link.ioThread != ThreadState::Stopped && link.sqlThread != ThreadState::Stopped)
+        return error.isEmpty() ? QString() : u"%1: %2. It tries again by itself."_s.arg(subject, error);
+    const QString start = ReplicationWords(server.version, link.channel, true).startReplication();
+    return error.isEmpty() ? u"%1: it is stopped. Run there: %2;"_s.arg(subject, start)
+                           : u"%1: %2. Fix that, and run there: %3;"_s.arg(subject, error, start);
+}
+
 } // namespace
 
 QString replicationTrouble(const Server &server)
 {
     if (!server.observation.valid() || !server.instance.isReplica())
         return {};
-    QStringList troubles;
-    for (const Replication &link : QList<Replication>{server.instance.replication} + server.instance.otherChannels) {
-        if (const QString trouble = troubleOn(server.key().toString(), link); !trouble.isEmpty())
-            troubles << trouble;
-    }
+    const Instance &instance = server.instance;
+    QStringList troubles{describeStall(instance), troubleOn(server.key().toString(), instance.replication)};
+    for (const Replication &link : instance.otherChannels)
+        troubles << troubleOnOtherChannel(instance, link);
+    troubles.removeAll(QString());
     return troubles.join(u' ');
 }
 
