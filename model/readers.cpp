@@ -3,14 +3,28 @@
 #include "model/readers.h"
 
 #include "model/notices.h"
+#include "model/topology/replicationfilters.h"
 
 #include <algorithm>
 
 namespace baton {
 
-static bool isExcludedFromReads(const Server &server, const ReaderRules &rules)
+/// Whether its filters, or those of a source above it, leave out data that the master has.
+static bool lacksFilteredData(const Cluster &cluster, const Server &server)
 {
-    return server.marks.downtime || server.marks.tags.contains(kDrainedTag.toString())
+    const Server *next = &server;
+    for (int depth = 0; next != nullptr && depth < server.depth; ++depth) {
+        if (hasOtherFiltersThanMaster(cluster, *next))
+            return !server.marks.tags.contains(kFilteredReaderTag.toString());
+        next = cluster.find(next->instance.replication.master).get();
+    }
+    return false;
+}
+
+static bool isExcludedFromReads(const Cluster &cluster, const Server &server, const ReaderRules &rules)
+{
+    return lacksFilteredData(cluster, server) || server.marks.downtime
+        || server.marks.tags.contains(kDrainedTag.toString())
         || server.instance.replication.sqlDelay > rules.mostLagSeconds || server.instance.isBinlogServer();
 }
 
@@ -41,7 +55,7 @@ static ServerPtr fallbackReader(const Cluster &cluster, const ServerPtr &master,
 {
     QList<ServerPtr> replicas = cluster.servers;
     replicas.removeIf([&](const ServerPtr &one) {
-        return one->key() == master->key() || !acceptsClients(*one) || isExcludedFromReads(*one, rules);
+        return one->key() == master->key() || !acceptsClients(*one) || isExcludedFromReads(cluster, *one, rules);
     });
     if (replicas.isEmpty() || (rules.fallsBackToMaster && acceptsClients(*master)))
         return acceptsClients(*master) ? master : nullptr;
@@ -56,7 +70,7 @@ static ServerPtr fallbackReader(const Cluster &cluster, const ServerPtr &master,
 ReaderChoice::Condition ReaderChoice::conditionOf(const Cluster &cluster, const Server &server, bool isFirst,
                                                   const ReaderRules &rules, Mono now) const
 {
-    if (isExcludedFromReads(server, rules))
+    if (isExcludedFromReads(cluster, server, rules))
         return {true, false, now};
     const bool isHealthy = acceptsClients(server) && hasFreshData(cluster, server, rules);
     const auto last = m_conditions.constFind(server.key());

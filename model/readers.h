@@ -29,7 +29,7 @@ public:
 
 private:
     struct Condition {
-        bool isExcluded = false; ///< by downtime, the tag or a delay
+        bool isExcluded = false; ///< by downtime, the tag, filters or a delay
         bool isHealthy = false;
         Mono since = kNever;
     };

@@ -106,6 +106,7 @@ private:
         Mono due = kNever;
         Mono lossNoticed = kNever;
         Mono askedWhole = kNever; ///< when it was last asked for more than its links
+        Mono askedFilters = kNever;
         WatchedConnection connection;
         LagQueryPlace lagPlace;
         /// When a worker began the attempt under way, 0 before: written by the worker. Only then does its deadline count.
@@ -219,6 +220,7 @@ private:
     void dispatch(const InstanceKey &key, Entry &entry, Mono now);
     ProbeOrder begin(const InstanceKey &key, Entry &entry, Mono now);
     bool mayAskWithOthers(const InstanceKey &key, const Entry &entry) const;
+    bool areFiltersDue(const InstanceKey &key, const Entry &entry) const;
     bool waitsInSlowLane(const InstanceKey &key, const Entry &entry) const;
     /// What goes along with a server's next probe to tell its lag; empty: nothing.
     QString lagQueryFor(const InstanceKey &key, const Entry &entry) const;

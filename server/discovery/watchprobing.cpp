@@ -34,9 +34,20 @@ bool Watch::mayAskWithOthers(const InstanceKey &key, const Entry &entry) const
 {
     const Urgency urgency = m_servers.urgencyOf(key);
     const bool lacksSpare = urgency.hasReplicas && entry.channel->spare.isWanted(m_clock.now());
-    return !lacksSpare && !entry.hurried && entry.waiting.isEmpty() && !entry.relink && !m_options.questions.maxScale
-        && entry.channel->link && entry.channel->link->isOpen() && entry.channel->unanswered == 0
-        && urgency.troubleSince == kNever && !urgency.failing;
+    return !lacksSpare && !areFiltersDue(key, entry) && !entry.hurried && entry.waiting.isEmpty() && !entry.relink
+        && !m_options.questions.maxScale && entry.channel->link && entry.channel->link->isOpen()
+        && entry.channel->unanswered == 0 && urgency.troubleSince == kNever && !urgency.failing;
+}
+
+/// Once a minute for a master, if one of its replicas has replication filters.
+bool Watch::areFiltersDue(const InstanceKey &key, const Entry &entry) const
+{
+    if (entry.askedFilters != kNever && m_clock.now() - entry.askedFilters < 1min)
+        return false;
+    return std::ranges::any_of(m_servers.replicasOf(key), [this](const InstanceKey &one) {
+        const ServerPtr replica = m_servers.find(one);
+        return replica && replica->instance.replication.hasFilters;
+    });
 }
 
 /// True for a server that did not answer last time, unless a failover may depend on it or a caller waits for its answer. In a large
@@ -76,6 +87,9 @@ ProbeOrder Watch::begin(const InstanceKey &key, Entry &entry, Mono now)
     order.before = known;
     order.lossNoticed = entry.lossNoticed;
     order.hasReplicas = urgency.hasReplicas;
+    order.readsFilters = urgency.troubleSince == kNever && areFiltersDue(key, entry);
+    if (order.readsFilters)
+        entry.askedFilters = now;
     order.begun = entry.begun;
     order.lag = lagQueryFor(key, entry);
     order.isNeeded = entry.isNeeded;

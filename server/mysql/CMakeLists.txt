@@ -8,6 +8,7 @@ baton_add_library(baton_mysql
     dialectrows.cpp
     logs/errantlogs.cpp
     grants.cpp
+    probe/filterreader.cpp
     probe/galerareader.cpp
     probe/groupreader.cpp
     heldrights.cpp

@@ -6,6 +6,7 @@
 #include "model/gtid/transactions.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/multisource.h"
+#include "server/mysql/probe/filterreader.h"
 
 #include <future>
 
@@ -137,6 +138,28 @@ static void findErrant(const FleetSnapshot &before, Mono began, const QSet<Insta
     }
 }
 
+/// For the masters of replicas with filters.
+static void addConfiguredFilters(ServerJobs &jobs, const QSet<InstanceKey> &keys, FleetSnapshot &fleet)
+{
+    QSet<InstanceKey> masters;
+    for (const InstanceKey &key : keys) {
+        if (const Replication &link = fleet.find(key)->instance.replication;
+            link.hasFilters && keys.contains(link.master))
+            masters.insert(link.master);
+    }
+    for (const InstanceKey &key : std::as_const(masters)) {
+        Server master = *fleet.find(key);
+        if (!master.observation.valid())
+            continue;
+        using Filters = std::optional<QString>;
+        const auto read = [version = master.instance.version](ServerJob &job) -> Result<Filters> {
+            return readConfiguredFilters(job.link, version);
+        };
+        master.instance.configuredFilters = jobs.with<Filters>(key, kLookBudget, read).valueOr(std::nullopt);
+        fleet.servers.insert(key, std::make_shared<const Server>(std::move(master)));
+    }
+}
+
 void lookAt(ServerJobs &jobs, QList<InstanceKey> keys, FleetSnapshot &fleet, QSet<InstanceKey> &asked)
 {
     const FleetSnapshot before = fleet;
@@ -162,6 +185,7 @@ void lookAt(ServerJobs &jobs, QList<InstanceKey> keys, FleetSnapshot &fleet, QSe
         }
     }
     findErrant(before, began, asked, fleet);
+    addConfiguredFilters(jobs, asked, fleet);
     placeAttachedLately(fleet, asked);
 }
 

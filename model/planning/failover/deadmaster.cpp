@@ -15,6 +15,7 @@
 #include "model/topology/fedmasters.h"
 #include "model/topology/groups.h"
 #include "model/topology/losslessness.h"
+#include "model/topology/replicationfilters.h"
 #include "model/topology/restoredservers.h"
 
 namespace baton {
@@ -396,6 +397,10 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     plan.knownLoss = std::max(c.lost, c.more.transactions);
     if (!isOnlyFed(c))
         plan.unknownLoss = whyLossIsUnknown(*c.failed, c.cluster, c.terms.before ? *c.terms.before : c.cluster);
+    if (hasOtherFiltersThanMaster(c.cluster, *c.successor))
+        plan.unknownLoss = QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
+                               .arg(c.successor->key().toString(), c.successor->instance.replication.filters);
+
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole)
         writeLookAgain(writer, c);

@@ -8,6 +8,7 @@
 #include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
+#include "model/topology/replicationfilters.h"
 #include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
@@ -357,6 +358,19 @@ void accountForCandidates(Plan &plan, const QList<Candidate> &ranked)
     }
 }
 
+/// For a successor that has left out data of the master, which only a forced command accepts.
+Status acceptFilters(Plan &plan, const Handover &h)
+{
+    const QString lacks = QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
+                              .arg(h.successor->key().toString(), h.successor->instance.replication.filters);
+    if (!h.forced)
+        return cannotPlan(QStringLiteral("%1. To promote it all the same: force-master-takeover -i %2 -d %3")
+                              .arg(lacks, h.master->key().toString(), h.successor->key().toString()));
+    plan.warnings << lacks;
+    plan.unknownLoss = lacks;
+    return Done{};
+}
+
 void describeSwitch(Plan &plan, const Handover &h)
 {
     if (h.forced && !h.successor->instance.gtidErrant.isEmpty() && !h.successor->instance.version.isMariaDb())
@@ -437,6 +451,8 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     plan.outage = expectedOutage(h);
     plan.unknownLoss = QString(); // the candidate catches up with a read-only master
     plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key());
+    if (hasOtherFiltersThanMaster(clusterAround(fleet, master->key()), *successor))
+        BATON_CHECK(acceptFilters(plan, h));
     if (plan.order.command == order.command)
         writer.chooseDestination(successor->key());
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/probes/probing.h"
 
+#include "server/mysql/probe/filterreader.h"
 #include "server/mysql/servererror.h"
 
 #include <cerrno>
@@ -125,6 +126,8 @@ ProbeDone askOne(ProbeOrder order, const Clock &clock, const DiagnosisTold &told
         done.lag = awaitLag(order, *channel.link, clock);
     if (isBroken(done.result) && channel.spare.answers())
         done.result = living(order.key, QStringLiteral("refuses new connections: ") + done.result.error->message);
+    if (done.result.complete && order.readsFilters)
+        done.result.instance.configuredFilters = readConfiguredFilters(*channel.session, done.result.instance.version);
     if (done.result.answered && order.hasReplicas) {
         setBegun(order, Mono{});
         channel.spare.keepOpen(clock.now());

@@ -41,6 +41,7 @@ struct ProbeOrder {
     ServerPtr before;          ///< what is known of it; never null
     Mono lossNoticed = kNever; ///< see AttemptTimes
     bool hasReplicas = false;
+    bool readsFilters = false; ///< see Instance::configuredFilters
     /// Written by the worker: since when the server's deadline runs; 0 while it is the worker that causes the delay.
     std::shared_ptr<std::atomic<Duration::rep>> begun;
     QString lag;            ///< the lag query that goes along; empty: none
