@@ -60,6 +60,7 @@ set(BATON_MODEL_DECISIONS
   planning/changes/rebuilding.cpp
   planning/changes/rejoining.cpp
   planning/failover/replacement.cpp
+  planning/failover/restartingreplicas.cpp
   planning/changes/serverchanges.cpp
   planning/failover/stragglers.cpp
   planning/failover/strayreplicas.cpp

@@ -1571,6 +1571,10 @@
             <translation>主库已宕机 %1；FailureConfirmationMilliseconds 要求 %2。</translation>
         </message>
         <message>
+            <source>%1 is being restarted, and may be the only replica with the last acknowledged commits. Baton waits %2 more for it.</source>
+            <translation>%1 正在重启，且可能是唯一拥有最后已确认提交的从库。Baton 将再等待 %2。</translation>
+        </message>
+        <message>
             <source>A raft node is unreachable and may be in the same network partition as %1. FenceMasterOnIsolation gives it %2 to make that master read-only.</source>
             <translation>有 raft 节点不可达，可能与 %1 处于同一网络分区。FenceMasterOnIsolation 给该节点 %2 将此主库设为只读。</translation>
         </message>

@@ -1571,6 +1571,10 @@
             <translation>主節點已當機 %1；FailureConfirmationMilliseconds 要求 %2。</translation>
         </message>
         <message>
+            <source>%1 is being restarted, and may be the only replica with the last acknowledged commits. Baton waits %2 more for it.</source>
+            <translation>%1 正在重新啟動，且可能是唯一擁有最後已確認提交的副本。Baton 將再等待 %2。</translation>
+        </message>
+        <message>
             <source>A raft node is unreachable and may be in the same network partition as %1. FenceMasterOnIsolation gives it %2 to make that master read-only.</source>
             <translation>有 raft 節點無法連線，可能與 %1 處於同一網路分區。FenceMasterOnIsolation 給該節點 %2 將此主節點設為唯讀。</translation>
         </message>

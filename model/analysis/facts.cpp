@@ -5,6 +5,7 @@
 #include "model/analysis/analyzer.h"
 #include "model/analysis/receivererror.h"
 #include "model/gtid/transactions.h"
+#include "model/planning/failover/restartingreplicas.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/fleetquestions.h"
 #include "model/topology/lineage.h"
@@ -313,6 +314,8 @@ Facts countFacts(const Cluster &cluster, const Server &server, const ClusterFact
     facts.isLossless = facts.isSilent && whyWritesMayBeLost(cluster, server).isEmpty();
     facts.applierIsBehind = isApplierBehind(server.instance, policy);
     const QList<ServerPtr> replicas = known.replicasOf.value(server.key());
+    if (!server.observation.valid())
+        facts.awaitedReplica = awaitedReplica(server, replicas);
     facts.wasRestarted = isClosedByRestart(server, !replicas.isEmpty());
     for (const ServerPtr &replica : replicas) {
         countReplica(*replica, policy, facts);

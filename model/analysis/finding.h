@@ -99,12 +99,13 @@ struct Facts {
     QString writtenSince;
     /// It is a read-only master, and every other server of its cluster is read-only too, as of its last answer.
     bool nobodyWrites = false;
-    bool isFollowed = false;   ///< a replica replicates from it, or tries to
-    bool wasRestarted = false; ///< it took writes until it was restarted, and has been read-only since
-    InstanceKey otherWriter;   ///< a master above it, or its co-master, that takes writes; invalid for none
-    QString successorCluster;  ///< for a former master that stands alone: the cluster its successor leads; else empty
-    QString aliasHolder;       ///< for a master: another cluster that has the alias which it suggests; else empty
-    InstanceKey otherMaster;   ///< for a writable master: another one in what was the same cluster
+    bool isFollowed = false;    ///< a replica replicates from it, or tries to
+    bool wasRestarted = false;  ///< it took writes until it was restarted, and has been read-only since
+    InstanceKey otherWriter;    ///< a master above it, or its co-master, that takes writes; invalid for none
+    QString successorCluster;   ///< for a former master that stands alone: the cluster its successor leads; else empty
+    QString aliasHolder;        ///< for a master: another cluster that has the alias which it suggests; else empty
+    InstanceKey otherMaster;    ///< for a writable master: another one in what was the same cluster
+    InstanceKey awaitedReplica; ///< for an unreachable master: see awaitedReplica()
     bool hasReplacedSource = false; ///< its source is reachable, and was replaced in a recovery
     bool isSilent = false;          ///< see Observation::isSilent()
     bool isLossless = false;        ///< for a silent server: see whyWritesMayBeLost()

@@ -5,6 +5,7 @@
 #include "model/admission.h"
 #include "model/analysis/analyzer.h"
 #include "model/isolation.h"
+#include "model/planning/failover/restartingreplicas.h"
 
 #include <algorithm>
 #include <array>
@@ -206,6 +207,11 @@ GateVerdict evidenceGate(const Question &q)
         return closed(Gate::Confirming, say("may-be-stalled", {q.finding.key().toString(), toHumanText(left), setting}),
                       {}, left);
     }
+    if (const Duration left = evidence.lostAt + kRestartingReplicaWait - q.now;
+        q.finding.facts.awaitedReplica.isValid() && left > Duration::zero())
+        return closed(Gate::Confirming,
+                      say("replica-restarts", {q.finding.facts.awaitedReplica.toString(), toHumanText(left)}), {},
+                      left);
     const Mono ready = evidence.standingSince + q.policy.failureConfirmation;
     if (q.now >= ready)
         return fenceGate(q);

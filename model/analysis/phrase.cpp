@@ -35,6 +35,8 @@ constexpr std::array kRows{
     Row{u"nobody-asked", u"no replica has been asked yet whether %1 is down"},
     Row{u"not-standing", u"the master has been found dead for %1; FailureConfirmationMilliseconds asks for %2"},
     Row{u"may-be-stalled", u"%1 may only be stalled; Baton waits %2 more (%3)"},
+    Row{u"replica-restarts",
+        u"%1 is being restarted, and may be the only replica with the last acknowledged commits; Baton waits %2 more for it"},
     Row{u"group-decides", u"%1 belongs to a group, which chooses its writable servers itself"},
     Row{u"site-closes",
         u"a raft node does not respond, and may be cut off together with %1; FenceMasterOnIsolation gives it %2 to make that read-only"},

@@ -48,6 +48,7 @@ QtObject {
         case "not-named": return qsTr("%1 does not match the cluster %2 (alias %3).")
         case "nobody-asked": return qsTr("No replica has been probed yet to confirm that %1 is down.")
         case "not-standing": return qsTr("The master has been down for %1; FailureConfirmationMilliseconds requires %2.")
+        case "replica-restarts": return qsTr("%1 is being restarted, and may be the only replica with the last acknowledged commits. Baton waits %2 more for it.")
         case "site-closes": return qsTr("A raft node is unreachable and may be in the same network partition as %1. FenceMasterOnIsolation gives it %2 to make that master read-only.")
         case "no-witness-left": return qsTr("No replica can confirm that %1 is down: they are in downtime, stopped or unreachable.")
         case "settling": return qsTr("The problem has lasted %1; Baton intervenes after %2.")

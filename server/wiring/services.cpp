@@ -202,7 +202,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
           })
     , stragglers(clock, [this] { return watch.fleet(); },
                  {[this](const QString &command, const InstanceKey &replica, const InstanceKey &master) {
-                      return changes.carryOut({command, replica, master, {}, kRejoinsByItself.toString()}).status;
+                      const QStringView by = stragglers.isOn() ? kRejoinsByItself : kBatonItself;
+                      return changes.carryOut({command, replica, master, {}, by.toString()}).status;
                   },
                   [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); }})
     , refusedReceivers(

@@ -6,6 +6,7 @@
 #include "model/planning/channels.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/donors.h"
+#include "model/planning/failover/restartingreplicas.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/fleetquestions.h"
 
@@ -163,6 +164,11 @@ void ChangeWriter::moveAtOnce(const QList<ServerPtr> &servers, const InstanceKey
         if (isLostInRecovery(server->marks) && !hasOwnDowntime(server->marks))
             m_writer.step(StepKind::EndDowntime, server->key(), QStringLiteral("It can take over again."),
                           OnFailure::Continue);
+        if (hasMissedFailover(*server))
+            m_writer
+                .step(StepKind::DeleteTag, server->key(), QStringLiteral("It can take over again."),
+                      OnFailure::Continue)
+                .text = kMissedFailoverTag.toString();
     }
 }
 

@@ -7,6 +7,7 @@
 #include "model/planning/channels.h"
 #include "model/planning/failover/logservers.h"
 #include "model/planning/failover/replicafates.h"
+#include "model/planning/failover/restartingreplicas.h"
 #include "model/planning/failover/strayreplicas.h"
 #include "model/planning/mixedlinks.h"
 #include "model/planning/plan/plantexts.h"
@@ -364,6 +365,11 @@ void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
                 .step(StepKind::BeginDowntime, key, QStringLiteral("It could not replicate from the new master."),
                       OnFailure::Continue)
                 .text = reason;
+        if (lost && isDownForRestart(*lost))
+            writer
+                .step(StepKind::PutTag, key, QStringLiteral("Baton moves it below the new master when it is back."),
+                      OnFailure::Continue)
+                .text = kMissedFailoverTag.toString() + u'=' + c.failed->key().toString();
         if (c.policy.detachLostReplicas && lost && isReachable(*lost)) {
             writer.step(StepKind::DetachMasterHost, key,
                         QStringLiteral("It must not continue from the old master should that return "

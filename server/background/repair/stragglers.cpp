@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/stragglers.h"
 
+#include "model/planning/claims.h"
+#include "model/planning/failover/restartingreplicas.h"
 #include "model/planning/failover/stragglers.h"
 
 namespace baton {
@@ -19,10 +21,10 @@ Stragglers::Stragglers(const Clock &clock, std::function<FleetPtr()> fleet, Call
 
 void Stragglers::tick(const Admit &admit)
 {
-    if (!m_on)
-        return;
     const FleetPtr fleet = m_fleet();
     for (const ServerPtr &server : fleet->servers) {
+        if ((!m_on && !hasMissedFailover(*server)) || !claimHolder(*server, ClaimKind::Restart).isEmpty())
+            continue;
         const ServerPtr master = masterMissedBy(*fleet, *server);
         if (!master) {
             if (server->instance.replicaRunning())

@@ -9,6 +9,7 @@
 namespace baton {
 
 /// RejoinOldMaster: lets replicas that were away while their master was replaced follow its successor, too.
+/// Without that setting, only those that Baton itself had taken down.
 class Stragglers
 {
 public:
@@ -25,6 +26,7 @@ public:
     void tick(const Admit &admit);
     /// From the next tick on. Any thread.
     void switchOn(bool on) { m_on = on; }
+    bool isOn() const { return m_on; }
     /// Waits for what is under way.
     void stop() { m_attempts.stop(); }
 

@@ -46,6 +46,21 @@ private Q_SLOTS:
         QVERIFY(shop.published().master == kB && !shop.published().isHeld);
     }
 
+    void aReplicaThatWasBeingRestartedFollowsTheNewMaster()
+    {
+        Settings settings = MemorySite::settings();
+        settings.policy.rejoinOldMaster = false;
+        MemoryShop shop(settings);
+        shop.site.hookStarts = [&shop](const MemorySite::HookRun &run) {
+            shop.world.servers.kill(run.host);
+            shop.world.servers.kill(u"a"_s);
+            VirtualTime::pass(10s);
+        };
+        VERIFY_OK(shop.roll());
+        QCOMPARE(shop.service->becomes(u"b<c c*"_s), u"b<c c*"_s);
+        QVERIFY(shop.service->until([&shop] { return shop.service->watch.fleet()->find(kB)->marks.tags.isEmpty(); }));
+    }
+
     /// The new process knows of no proxy until it has probed and published the master.
     void aSwitchoverThatIsDueAtStartupHoldsTheTraffic()
     {

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/topology/fleet.h"
+
+// A master that dies while a rolling restart has taken one of its replicas down.
+
+namespace baton {
+
+/// How long a failover waits for awaitedReplica(), from the master's failure.
+constexpr Duration kRestartingReplicaWait = 1min;
+
+/// The tag of a replica that missed a failover because Baton had taken it down. Baton moves it below the new master when it is back.
+/// The value is the replaced master.
+constexpr QStringView kMissedFailoverTag = u"baton-missed-failover";
+
+/// Whether it is down while a job restarts it.
+bool isDownForRestart(const Server &replica);
+
+/// Such a replica, if it may be the only one that has received commits which the master acknowledged with semi-sync. Otherwise invalid.
+InstanceKey awaitedReplica(const Server &master, const QList<ServerPtr> &replicas);
+
+/// Whether it has that tag, and still replicates from the master that it names.
+bool hasMissedFailover(const Server &replica);
+
+} // namespace baton
