@@ -6,6 +6,7 @@
 #include "model/planning/changes/serverchanges.h"
 #include "model/planning/plan/planwords.h"
 #include "server/steps/attaching.h"
+#include "server/steps/backuplock.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/cloning.h"
 #include "server/steps/disabledevents.h"
@@ -162,7 +163,9 @@ StepOutcome resumeThreads(ServerJob &job, const QJsonObject &prior)
 /// Points the replica at its former master again. That one may be dead, so this does not wait for the connection.
 StepOutcome pointBack(ServerJob &job, const InstanceKey &master, Threads starts)
 {
-    return ended(runAll(job, changeOfMaster(job, {master}) + wordsFor(job.instance).start(starts)),
+    if (const Status changed = changeMaster(job, {master}); !changed.ok())
+        return failed(changed.error());
+    return ended(runAll(job, wordsFor(job.instance).start(starts)),
                  QStringLiteral("below %1 again").arg(master.toString()));
 }
 
@@ -256,6 +259,20 @@ StepOutcome stopReceiverOf(ServerJob &job, const Task &task)
                                                                        : stopped;
 }
 
+StepOutcome stopDespiteBackup(ServerJob &job, const Task &task)
+{
+    StepOutcome refused = stopReplication(job, task.clock, task.deadline);
+    if (task.step.text != kEndsBackup || !isRefusedForBackup(refused.status))
+        return refused;
+    const Result<QString> backup = endBackup(job);
+    if (!backup.ok())
+        return failed(
+            backup.error().within(QStringLiteral("a backup holds LOCK INSTANCE FOR BACKUP, and cannot be ended")));
+    StepOutcome stopped = stopReplication(job, task.clock, task.deadline);
+    stopped.text += *backup;
+    return stopped;
+}
+
 StepOutcome pointToOther(ServerJob &job, const Task &task)
 {
     const Step &step = task.step;
@@ -325,9 +342,7 @@ constexpr std::array kServerSteps{
             stays},
     StepRow{StepKind::ReleaseCommits, [](ServerJob &job, const Task &) { return releaseCommits(job); }, stays},
     StepRow{StepKind::StopReplication,
-            [](ServerJob &job, const Task &t) {
-                return released(job, [&] { return stopReplication(job, t.clock, t.deadline); });
-            },
+            [](ServerJob &job, const Task &t) { return released(job, [&] { return stopDespiteBackup(job, t); }); },
             takeBackThreads},
     StepRow{StepKind::ResetReplication,
             [](ServerJob &job, const Task &) { return released(job, [&] { return resetReplication(job); }); }, stays},

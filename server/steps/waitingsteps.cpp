@@ -5,6 +5,7 @@
 #include "model/analysis/receivererror.h"
 #include "model/gtid/transactions.h"
 #include "server/mysql/servererror.h"
+#include "server/steps/backuplock.h"
 #include "server/steps/unfinishedtransaction.h"
 
 #include <thread>
@@ -146,11 +147,20 @@ QStringList changeOfMaster(ServerJob &job, const NewMaster &to)
                                : words.pointAt(to.master, to.place)};
 }
 
+Status changeMaster(ServerJob &job, const NewMaster &to)
+{
+    const Status changed = runAll(job, changeOfMaster(job, to));
+    if (!isRefusedForBackup(changed) || !job.instance.usesGtid() || !to.place.isEmpty() || !to.delay.isEmpty())
+        return changed;
+    const ReplicationWords words = changeWordsFor(job);
+    return runAll(job, {words.stopReceiver(), words.changeMaster(to.master)});
+}
+
 StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline)
 {
     const Replication &link = job.instance.replication;
     const bool moves = link.master != to.master || (to.isVirtual && runningThreads(link) == Threads::None);
-    if (const Status moved = moves ? runAll(job, changeOfMaster(job, to)) : Status(Done{}); !moved.ok())
+    if (const Status moved = moves ? changeMaster(job, to) : Status(Done{}); !moved.ok())
         return failed(moved.error());
     const QString name = to.master.toString();
     if (const Status started = runAll(job, wordsFor(job.instance).start(to.starts)); !started.ok()) {

@@ -45,6 +45,8 @@ struct NewMaster {
 };
 /// The statements that give the link another master, and start nothing. An applier that holds an unfinished transaction goes on meanwhile.
 QStringList changeOfMaster(ServerJob &job, const NewMaster &to);
+/// Runs them. During a backup the SQL thread of a MySQL replica cannot stop, so by GTID only its IO thread is stopped.
+Status changeMaster(ServerJob &job, const NewMaster &to);
 /// Makes the server replicate from there. If the receiver is started, waits until it is connected or reports an error.
 StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline);
 

@@ -85,6 +85,9 @@ inline const QString kUntilItApplies = QStringLiteral("until-it-applies");
 /// Step::text of a Fetch from a newer major version. If it fails, the target is ruled out, never the donor.
 inline const QString kFromNewerVersion = QStringLiteral("from-newer-version");
 
+/// Step::text of a StopReplication that ends a backup which holds LOCK INSTANCE FOR BACKUP there.
+inline const QString kEndsBackup = QStringLiteral("ends-backup");
+
 /// Which replication threads are started.
 enum class Threads { Both, Receiver, Applier, None };
 
