@@ -44,6 +44,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"errant-transactions", To::Replicas, Part::Variables, errant, u"a replica has transactions that its master lacks"},
     {u"missing-transactions", To::All, Part::Variables, missingTransactions, u"a server has lost transactions that it once wrote or sent"},
     {u"replication-account", To::Candidates, Part::Accounts, replicationAccount, u"a candidate lacks the replication user", u"could not log in to %1:"},
+    {u"stored-account", To::Replicas, Part::Variables, storedAccount, u"the replication account was given with START REPLICA"},
     {u"replication-stopped", To::All, Part::Variables, replicationStopped, u"a replication thread is not running, or a group member is not online"},
     {u"replication-stalled", To::Replicas, Part::Variables, replicationStalled, u"the threads run, but no transactions arrive"},
     {u"semi-sync-replicas", To::AsyncWriters, Part::Variables, semiSyncReplicas, u"too few replicas acknowledge, or none is spare"},

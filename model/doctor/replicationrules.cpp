@@ -86,6 +86,19 @@ Verdict replicationStalled(const Subject &s)
                   describeStall(replica), CheckSeverity::Critical};
 }
 
+Verdict storedAccount(const Subject &s)
+{
+    // MySQL 8 keeps the account in mysql.slave_master_info, unless it came with START REPLICA.
+    if (!s.isMySql8() || !s.instance.replicaRunning() || s.instance.replicationCredentialsAvailable
+        || !s.instance.refused.isEmpty() || s.config.value(u"master_info_repository"_s) == u"FILE"
+        || !s.all.policy.credentialsQuery.isEmpty())
+        return {};
+    return Advice{
+        QStringLiteral(
+            "Its replication account is not stored, so it cannot log in again once Baton has stopped its IO thread."),
+        QStringLiteral("Set ReplicationCredentialsQuery, or store the account with CHANGE REPLICATION SOURCE.")};
+}
+
 Verdict writableReplica(const Subject &s)
 {
     if (s.instance.readOnly || isFedMaster(s.all.cluster, s.server))

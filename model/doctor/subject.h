@@ -70,6 +70,7 @@ Verdict noCandidate(const Subject &s);
 Verdict binlogReaders(const Subject &s);
 Verdict replicationStopped(const Subject &s);
 Verdict replicationStalled(const Subject &s);
+Verdict storedAccount(const Subject &s);
 Verdict writableReplica(const Subject &s);
 Verdict heartbeat(const Subject &s);
 Verdict netTimeout(const Subject &s);

@@ -204,12 +204,23 @@ QString ReplicationWords::attach(const InstanceKey &master, const Coordinates &p
         options << QString::fromLatin1(m_dialect.change.byCoordinates) << option("LOG_FILE", sqlQuoted(place.file))
                 << option("LOG_POS", QString::number(place.position));
     options << option("DELAY", QStringLiteral("0"));
+    return change(options + optionsOf(settings));
+}
+
+QString ReplicationWords::changeSettings(const LinkSettings &settings) const
+{
+    return change(optionsOf(settings));
+}
+
+QStringList ReplicationWords::optionsOf(const LinkSettings &settings) const
+{
+    QStringList options;
     for (const LinkSetting &setting : settings) {
         if (!setting.ofMySql || m_dialect.family != Flavor::MariaDB)
             options << QString(setting.option).replace("%1"_L1, QLatin1StringView(m_dialect.change.side)) + u'='
                     + setting.value;
     }
-    return change(options);
+    return options;
 }
 
 QString ReplicationWords::startUntil(const Coordinates &place) const

@@ -185,6 +185,8 @@ public:
     QString setDelay(qint64 seconds) const;
     /// The receiver asks its master for the public key, and encrypts the password with it. MySQL 8.0 and later.
     QString fetchKey() const;
+    /// Changes only these options of the link.
+    QString changeSettings(const LinkSettings &settings) const;
     /// Shows the events in this link's relay log from that place on.
     QString relayLogEvents(const Coordinates &from, int most) const;
     /// Skips one transaction, or another event group, when the applier starts next.
@@ -204,6 +206,7 @@ public:
 private:
     QString named(const QString &statement) const;
     QString change(const QStringList &options) const;
+    QStringList optionsOf(const LinkSettings &settings) const;
     /// `MASTER_HOST` or `SOURCE_HOST` for `HOST`.
     QString option(const char *name, const QString &value) const;
     QString gtidClause(const QString &usingGtid) const;

@@ -17,6 +17,7 @@
 #include "server/steps/matching.h"
 #include "server/steps/moving.h"
 #include "server/steps/onlinedonor.h"
+#include "server/steps/replicationaccount.h"
 #include "server/steps/roles.h"
 #include "server/steps/sourcelist.h"
 #include "server/steps/tending.h"
@@ -33,6 +34,7 @@ namespace {
 constexpr Duration kUndoBudget = 10s;
 
 const QString kOtherLinks = QStringLiteral("otherLinks");
+const QString kWasConnected = QStringLiteral("connected");
 
 /// The running threads of the links that whileStanding() stops, by channel.
 QJsonObject runningLinks(const Instance &instance)
@@ -65,6 +67,8 @@ QJsonObject priorOf(const Instance &instance, Extent read)
     prior.insert(QStringLiteral("readOnly"), instance.readOnly);
     prior.insert(QStringLiteral("superReadOnly"), instance.superReadOnly);
     prior.insert(QStringLiteral("gtids"), instance.gtidExecuted);
+    if (instance.replication.ioThread == ThreadState::Running)
+        prior.insert(kWasConnected, true);
     if (read == Extent::Links)
         return prior;
     prior.insert(QStringLiteral("semiSyncMaster"), instance.semiSync.masterEnabled);
@@ -447,6 +451,12 @@ StepOutcome takeBack(ServerJob &job, const Undoing &undoing)
     if (const Status looked = job.look(row.reads); !looked.ok())
         return failed(looked.error());
     const StepOutcome undone = row.undo(job, undoing);
+    // An account that was given with START REPLICA, or whose password has changed, worked only until the IO thread stopped.
+    const bool startsIoThread =
+        (row.undo == takeBackThreads || row.undo == takeBackMove) && undoing.prior.value(kWasConnected).toBool();
+    if (const Status works = undone.status.ok() && startsIoThread ? checkLogsIn(job, undoing.clock) : Status(Done{});
+        !works.ok())
+        return failed(works.error());
     return undone.status.ok() ? ended(restoreSourceList(job, undoing.prior), undone.text) : undone;
 }
 
@@ -581,6 +591,15 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
             return failed(ready.error());
     }
     StepOutcome outcome = runTask(jobs, task);
+    if (isDeniedByMaster(step, outcome)) {
+        outcome = retryWithConfiguredAccount(jobs, step, options.policy.credentialsQuery, outcome);
+        if (outcome.status.ok() && step.kind == StepKind::Fetch) {
+            task.options.record = [](const QJsonObject &) {
+                return Status(Done{});
+            }; // a rollback needs the first state
+            outcome = runTask(jobs, task);
+        }
+    }
     outcome.text += address->unusable;
     if (step.kind == StepKind::Attach)
         outcome.text += task.entrance.unread + describeOwn(jobs, step.target, step.other);

@@ -114,7 +114,8 @@ Status awaitConnected(ServerJob &job, const Clock &clock, Deadline deadline)
             if (!link.read.file.isEmpty() || clock.now() - runsSince >= kAnswer)
                 return Done{};
         }
-        if ((link.ioThread == ThreadState::Stopped && link.lastIoErrno != 0) || lacksKeyOfMaster(link))
+        if ((link.ioThread == ThreadState::Stopped && link.lastIoErrno != 0) || lacksKeyOfMaster(link)
+            || link.lastIoErrno == kAccessDenied)
             return Error{ErrorCode::Refused,
                          QStringLiteral("%1 cannot replicate from %2: %3 (%4)")
                              .arg(job.instance.key.toString(), link.master.toString(), link.lastIoError)
@@ -132,7 +133,27 @@ Status awaitConnected(ServerJob &job, const Clock &clock, Deadline deadline)
 
 } // namespace
 
-QStringList changeOfMaster(ServerJob &job, const NewMaster &to)
+Status checkLogsIn(ServerJob &job, const Clock &clock)
+{
+    const Deadline patience{clock.now() + 1s};
+    const Replication &link = job.instance.replication;
+    BATON_CHECK(job.look(Extent::Links));
+    while (link.ioThread == ThreadState::Other && link.lastIoErrno == 0 && !patience.passed(clock.now())) {
+        std::this_thread::sleep_for(5ms);
+        BATON_CHECK(job.look(Extent::Links));
+    }
+    const bool hasGivenUp =
+        link.ioThread == ThreadState::Stopped && link.lastIoErrno != 0 && !isConnectError(link.lastIoErrno);
+    if (link.lastIoErrno != kAccessDenied && !hasGivenUp)
+        return Done{};
+    return Error{ErrorCode::Conflict,
+                 QStringLiteral("%1 no longer replicates from %2: %3 (%4). Give it the replication account with CHANGE "
+                                "MASTER, then: start-replica -i %1")
+                     .arg(job.instance.key.toString(), link.master.toString(), link.lastIoError.simplified(),
+                          QString::number(link.lastIoErrno))};
+}
+
+static QStringList changeOfMaster(ServerJob &job, const NewMaster &to)
 {
     const ReplicationWords words = changeWordsFor(job);
     const Replication &link = job.instance.replication;

@@ -43,10 +43,11 @@ struct NewMaster {
     Coordinates place{};    ///< where it goes on in the master's log; empty: by GTID
     bool isVirtual = false; ///< its former master may have had the same name
 };
-/// The statements that give the link another master, and start nothing. An applier that holds an unfinished transaction goes on meanwhile.
-QStringList changeOfMaster(ServerJob &job, const NewMaster &to);
-/// Runs them. During a backup the SQL thread of a MySQL replica cannot stop, so by GTID only its IO thread is stopped.
+/// Gives the link another master, and starts nothing. An SQL thread that holds an unfinished transaction goes on meanwhile, and so does one
+/// that a backup keeps from stopping.
 Status changeMaster(ServerJob &job, const NewMaster &to);
+/// After a rollback has started an IO thread: an error if it cannot log in any more. A master that is down is no error.
+Status checkLogsIn(ServerJob &job, const Clock &clock);
 /// Makes the server replicate from there. If the receiver is started, waits until it is connected or reports an error.
 StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline);
 

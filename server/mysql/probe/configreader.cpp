@@ -16,7 +16,7 @@ namespace {
 QString checkedVariables()
 {
     const QString older =
-        u"sync_binlog innodb_flush_log_at_trx_commit relay_log_recovery read_only super_read_only rpl_semi_sync_master_enabled "
+        u"sync_binlog innodb_flush_log_at_trx_commit relay_log_recovery master_info_repository read_only super_read_only rpl_semi_sync_master_enabled "
         "rpl_semi_sync_slave_enabled rpl_semi_sync_master_timeout rpl_semi_sync_master_wait_point rpl_semi_sync_master_wait_no_slave "
         "slave_net_timeout slave_parallel_workers slave_parallel_type slave_preserve_commit_order binlog_expire_logs_seconds "
         "binlog_expire_logs_auto_purge expire_logs_days sql_mode time_zone system_time_zone character_set_server collation_server "

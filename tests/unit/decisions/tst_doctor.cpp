@@ -36,6 +36,7 @@ struct Patient {
             semiSync.replicaEnabled = semiSync.replicaStatus = host != 'm';
             semiSync.masterTimeoutMs = 3'600'000;
             is(host).replication.user = u"repl"_s;
+            is(host).replicationCredentialsAvailable = true;
             config(host).users = {u"app"_s, u"repl"_s};
             config(host).heartbeatSeconds = 30;
             set(host,
@@ -107,6 +108,9 @@ const QList<Defect> kDefects{
     {"unknown info m; unknown info m", [](Patient &p) { p.config('m').failures[ConfigPart::Accounts] = {u"denied"_s}; }},
     {"no-candidate critical m", [](Patient &p) { p.policy.promotionIgnoreHosts << QRegularExpression(u"."_s); }},
     {"errant-transactions critical b", [](Patient &p) { p.is('b').gtidErrant = u"0-3-7"_s; }},
+    {"missing-transactions critical a", [](Patient &p) { p.is('m').gtidExecuted = p.is('a').serverUuid + u":1-5"_s; }},
+    {"replication-stalled critical a", [](Patient &p) { p.is('a').replication.stall = Stall::DiskFull; }},
+    {"stored-account warning a", [](Patient &p) { p.is('a').replicationCredentialsAvailable = false; }},
     {"replication-account critical a", [](Patient &p) { p.config('a').users = {u"app"_s}; }},
     {"accounts warning a", [](Patient &p) { p.config('a').users = {u"repl"_s}; }},
     {"accounts warning a", [](Patient &p) { p.config('m').accounts = {u"app@%"_s}; p.config('a').accounts = {u"app@x"_s}; }},
