@@ -106,6 +106,11 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
         const bool hasTrouble = trial && !trial->isGood();
         if (trial && trial->refusal.isEmpty())
             readReplicaSettings(*session, replica->instance, *trial);
+        // An account that is locked or has expired is so on all servers, and the others may not be due for ten minutes.
+        if (trial && !trial->refusal.isEmpty() && !refusing().contains(key)) {
+            for (const ServerPtr &other : cluster->servers)
+                m_attempts.isWell(other->key());
+        }
         note(key, trial);
         if (hasTrouble)
             return {kTroubleAgain, textOf(key, *trial)};
