@@ -27,8 +27,14 @@ QList<ServerPtr> Cluster::replicasOf(const InstanceKey &key) const
 
 std::optional<FailoverPause> Cluster::failoverPause() const
 {
+    // A pause is stored under a master's name. That server may have become a replica of another cluster since.
+    const auto wasMasterHere = [this](const Server &server) {
+        const QString key = server.key().toString();
+        return !server.instance.isReplica() || !server.instance.readOnly || server.isCoMaster || key == name
+            || formerNames.contains(key) || master()->observation.origin.clusterName == key;
+    };
     for (const ServerPtr &server : servers) {
-        if (server->marks.failoverPause)
+        if (server->marks.failoverPause && wasMasterHere(*server))
             return server->marks.failoverPause;
     }
     return outerPause;

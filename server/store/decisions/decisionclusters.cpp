@@ -79,6 +79,7 @@ Result<Outcome> applyForget(Database &database, const Decision &decision)
 {
     BATON_TRY(key, keyOf(decision));
     BATON_CHECK(InstanceTable(database).forget(key));
+    BATON_CHECK(PauseTable(database).endPause(key.toString(), decision.at));
     return applied();
 }
 
@@ -92,6 +93,7 @@ Result<Outcome> applyForgetCluster(Database &database, const Decision &decision)
     BATON_TRY(rows, isNamed ? Result<int>(int(servers.size())) : InstanceTable(database).forgetCluster(name));
     if (rows == 0)
         return rejected(QStringLiteral("%1 is not a known cluster").arg(name));
+    BATON_CHECK(PauseTable(database).endPause(name, decision.at));
     return applied({{QStringLiteral("forgotten"), rows}});
 }
 

@@ -69,6 +69,13 @@ Status PauseTable::movePause(const QString &from, const QString &to)
     return KeyValueTable(m_database).put({pauseRow(source, std::nullopt), pauseRow(target, kept)}, kept.begin);
 }
 
+Status PauseTable::endPause(const QString &master, Wall now)
+{
+    BATON_TRY(all, pauses(Wall{}));
+    const InstanceKey key = serverNamedBy(master);
+    return all.contains(key) ? KeyValueTable(m_database).put({pauseRow(key, std::nullopt)}, now) : Status(Done{});
+}
+
 Result<FailoverBrake> PauseTable::brake()
 {
     BATON_TRY(rows, KeyValueTable(m_database).valuesUnder(kBrakeUnder.toString()));

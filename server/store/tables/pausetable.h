@@ -21,6 +21,8 @@ public:
     static KeyValue pauseRow(const InstanceKey &master, const std::optional<FailoverPause> &pause);
     /// Inside the transaction of a decision that gives a cluster or a server another name. Of two pauses the longer one stays.
     Status movePause(const QString &from, const QString &to);
+    /// For a master that is forgotten: another server may get its name.
+    Status endPause(const QString &master, Wall now);
 
     Result<FailoverBrake> brake();
     static KeyValue engageRow(Wall now, qint64 failedMasters);

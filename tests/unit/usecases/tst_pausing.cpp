@@ -3,6 +3,7 @@
 #include "model/readiness.h"
 #include "server/store/backup.h"
 #include "server/store/decisions/decisions.h"
+#include "server/store/tables/instancetable.h"
 #include "server/usecases/marking.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
@@ -85,10 +86,21 @@ private Q_SLOTS:
         QCOMPARE(restored.paused(), QList<InstanceKey>{key("fd00::2")});
     }
 
-    void readinessNamesItWhicheverMemberHasIt()
+    void forgettingTheMasterEndsIt()
+    {
+        Site site;
+        VERIFY_OK(InstanceTable(site.store.db()).addStubs({keyOf(u"db1"_s)}));
+        QVERIFY(site.pause());
+        VERIFY_OK(site.marking.forget(u"anna"_s, keyOf(u"db1"_s)));
+        QCOMPARE(site.paused(), QList<InstanceKey>());
+    }
+
+    void readinessNamesItWhicheverFormerMasterHasIt()
     {
         FleetBuilder servers = Site::servers(u"db1"_s, u"db2"_s);
         servers.find(u"db2"_s).server().marks.failoverPause = {u"anna"_s, u"move"_s, {}, test::at(qint64(0))};
+        QVERIFY2(!servers.cluster().failoverPause(), "db2 was the master of another cluster");
+        servers.find(u"db1"_s).server().observation.origin.clusterName = u"db2:3306"_s;
         Policy policy;
         policy.recoverMasterFilters = {u"*"_s};
         const Readiness readiness = readinessOf(servers.cluster(), {}, policy, test::at(1s)).value_or(Readiness());
