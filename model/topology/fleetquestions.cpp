@@ -100,6 +100,30 @@ QList<InstanceKey> serversLike(const FleetSnapshot &fleet, const InstanceKey &ke
     return found;
 }
 
+Result<InstanceKey> completedKey(const FleetSnapshot &fleet, const InstanceKey &key)
+{
+    if (fleet.find(key) || isIpAddress(key.host))
+        return key;
+    const QString labels = key.host + u'.';
+    QList<InstanceKey> found;
+    for (const ServerPtr &server : fleet.servers) {
+        const InstanceKey &known = server->key();
+        const bool hasLabels = known.host.startsWith(labels, Qt::CaseInsensitive) && !isIpAddress(known.host);
+        if (known.port == key.port && (hasLabels || server->instance.alias == key.host))
+            found << known;
+    }
+    if (found.size() < 2)
+        return found.value(0, key);
+    constexpr qsizetype kMostNamed = 10;
+    std::sort(found.begin(), found.end());
+    QStringList names;
+    for (const InstanceKey &one : found.mid(0, kMostNamed))
+        names << one.toString();
+    return Error{ErrorCode::InvalidArgument,
+                 QStringLiteral("%1 may mean %2 servers; give the whole name: %3")
+                     .arg(key.toString(), QString::number(found.size()), names.join(QStringLiteral(", ")))};
+}
+
 static QStringList namesIn(const FleetSnapshot &fleet)
 {
     QStringList names;

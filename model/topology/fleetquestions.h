@@ -18,6 +18,9 @@ QList<ServerPtr> allServers(const FleetSnapshot &fleet);
 
 /// Known servers at the key's port whose host name contains the key's, in order; none for an IP address, which is never a part of a name.
 QList<InstanceKey> serversLike(const FleetSnapshot &fleet, const InstanceKey &key);
+/// The known server that a key names: by one of its addresses, by the leading labels of its name (`db-1` for `db-1.shop.prod`), or by its
+/// InstanceAlias. The key itself if there is none; an error with the candidates if there are several.
+Result<InstanceKey> completedKey(const FleetSnapshot &fleet, const InstanceKey &key);
 /// `; did you mean HOST:PORT?` with the known server whose name is most like the key's; empty when all are too different.
 QString didYouMean(const FleetSnapshot &fleet, const InstanceKey &key);
 /// The same for a cluster's name or alias.

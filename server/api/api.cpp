@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/api/api.h"
 
+#include "model/topology/fleetquestions.h"
 #include "model/topology/instancekey.h"
 #include "server/api/auth/sites.h"
 #include "server/api/leaderproxy.h"
@@ -30,7 +31,7 @@ Result<InstanceKey> ApiRequest::key(std::string_view hostName, std::string_view 
     InstanceKey key{host.trimmed(), number};
     if (!key.isValid())
         return Error{ErrorCode::InvalidArgument, QStringLiteral("Invalid host name: %1.").arg(host)};
-    return key;
+    return fleet ? completedKey(*fleet, key) : Result<InstanceKey>(key);
 }
 
 std::optional<HttpReply> Api::refusal(const HttpRequest &request, const Operation &operation,
@@ -128,7 +129,10 @@ void Api::serve(const Asked &asked, const Responder &responder) const
         reply.fields = {{"Upgrade", "websocket"}, {"Connection", "upgrade"}};
         return responder.answer(std::move(reply));
     }
-    handler->second(ApiRequest{asked.http, asked.match, asked.caller}, responder);
+    const OperationId id = asked.match.operation->id;
+    const bool looksUp = id == OperationId::Discover || id == OperationId::AsyncDiscover || id == OperationId::Resolve;
+    handler->second(ApiRequest{asked.http, asked.match, asked.caller, m_fleet && !looksUp ? m_fleet() : nullptr},
+                    responder);
 }
 
 std::optional<HttpReply> Api::judgeUpgrade(const HttpRequest &request)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/topology/fleet.h"
 #include "model/topology/instancekey.h"
 #include "server/api/auth/accessguard.h"
 #include "server/api/edge/http.h"
@@ -21,6 +22,7 @@ struct ApiRequest {
     const HttpRequest &http;
     const Router::Match &match;
     const Caller &caller;
+    FleetPtr fleet{}; ///< for completedKey(); null where a name is meant as it stands
 
     QString value(std::string_view name) const { return match.value(name); }
     bool has(std::string_view name) const { return match.has(name); }
@@ -55,6 +57,7 @@ public:
     void setRules(const ApiRules &rules) { m_rules = rules; }
     /// From now on operations that belong to the leader go through `proxy`.
     void routeBy(LeaderProxy &proxy) { m_proxy = &proxy; }
+    void completeNamesFrom(std::function<FleetPtr()> fleet) { m_fleet = std::move(fleet); }
     void bind(OperationId id, ApiHandler handler) { m_handlers.insert_or_assign(id, std::move(handler)); }
     bool binds(OperationId id) const { return m_handlers.contains(id); }
 
@@ -77,6 +80,7 @@ private:
     ApiRules m_rules;
     AccessGuard &m_guard;
     LeaderProxy *m_proxy = nullptr;
+    std::function<FleetPtr()> m_fleet;
     std::unordered_map<OperationId, ApiHandler> m_handlers;
 };
 

@@ -35,6 +35,7 @@ struct HttpService::Parts {
         bindAll({clusters, instances, analysing, discovering, recovering, changing, recoveries, ports.fleet, ports.node,
                  fragments, fleetText, [this]() -> const WireContext & { return present(); }, ports.marking, work,
                  slowWork, ports, options, Router::normalisedPrefix(options.urlPrefix)});
+        api.completeNamesFrom([this] { return ports.fleet.fleet(); });
         feed.onEvent([this](const Event &event) { return follow(event); });
         if (ports.raft)
             api.routeBy(proxy.emplace(*ports.raft, ports.node, ports.clock));

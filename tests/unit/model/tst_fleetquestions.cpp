@@ -161,6 +161,24 @@ private Q_SLOTS:
         QCOMPARE(names(ghostReplicas(b.cluster())), u"h b d a"_s);
     }
 
+    void completesAShortName()
+    {
+        FleetBuilder b;
+        b.master(u"db-1.shop.prod"_s);
+        b.replica(u"db-2.shop.prod"_s).server().instance.alias = u"second"_s;
+        b.replica(u"db-2.blog.prod"_s);
+        const auto completed = [fleet = snapshotOf(b.cluster())](const QString &name) {
+            const Result<InstanceKey> key = completedKey(fleet, keyOf(name));
+            return key.ok() ? key->toString() : key.error().message;
+        };
+        QCOMPARE(completed(u"db-1"_s), u"db-1.shop.prod:3306"_s);
+        QCOMPARE(completed(u"db-2.shop"_s), u"db-2.shop.prod:3306"_s);
+        QCOMPARE(completed(u"second"_s), u"db-2.shop.prod:3306"_s);
+        QCOMPARE(completed(u"db"_s), u"db:3306"_s);
+        QCOMPARE(completed(u"db-1:3307"_s), u"db-1:3307"_s);
+        QVERIFY(completed(u"db-2"_s).endsWith(u"db-2.blog.prod:3306, db-2.shop.prod:3306"));
+    }
+
     void tellsTheGreatestLag()
     {
         QVERIFY(!greatestLag({}));
