@@ -331,7 +331,15 @@ RecoveryEnd Recoverer::recoverAsForecast(const FindingView &view, Forecast &know
 
     const std::shared_ptr<ServerJobs> jobs = serverJobs();
     Failover failover{recovery, finding, *known.plan, known.policy, known.hooks};
-    failover.planAgain = [&](const Lessons &lessons) { return planAgain(*jobs, finding, known, admitted, lessons); };
+    const bool isConfirmed = order && !order->confirmed.isEmpty() && known.planner.replacesMaster;
+    if (isConfirmed)
+        known.terms.successor = known.plan->successor;
+    failover.planAgain = [&](const Lessons &lessons) -> Result<Plan> {
+        BATON_TRY(again, planAgain(*jobs, finding, known, admitted, lessons));
+        if (isConfirmed)
+            BATON_CHECK(checkAsConfirmed(*known.plan, again));
+        return again;
+    };
     failover.isClosedBefore = finding.code == AnalysisCode::UnwritableMaster;
     failover.stillStands = [&]() -> Status {
         BATON_CHECK(stillStands(finding, admitted));

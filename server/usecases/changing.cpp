@@ -412,7 +412,7 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
         Result<Plan> again = planNow(jobs, plan->order, settings->policy);
         if (again.ok() && again->hash() == plan->hash() && again->stays == plan->stays
             && m_parts.serverClaims.check(*again).ok()) {
-            ChangeEnd end = run(jobs, claim, uid, *again, settings->policy);
+            ChangeEnd end = run(jobs, claim, uid, *again, settings->policy, !confirmed.isEmpty());
             (void)m_parts.requests.end(request);
             return end;
         }
@@ -434,19 +434,21 @@ void TopologyChanges::stop()
 }
 
 ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString &uid, const Plan &plan,
-                               const Policy &policy)
+                               const Policy &policy, bool isConfirmed)
 {
     m_parts.events.publish(event::ChangeBegun{uid, plan});
     logInfo(QStringLiteral("%1 asks for \"%2\": %3").arg(plan.order.by, plan.order.toString(), plan.summary));
     TakeoverEnd ended;
     if (plan.successor.isValid()) {
-        ended = replaceMaster(m_parts, jobs, uid, plan, policy, m_stopping);
+        ended = replaceMaster(m_parts, jobs, uid, plan, policy, m_stopping, isConfirmed);
     } else {
         ChangeHooks hooks(m_parts, plan, jobs, policy, m_stopping);
         ended.execution = execute(m_parts, jobs, uid, plan, policy, hooks);
     }
     const Execution &execution = ended.execution;
     ChangeEnd end{Done{}, plan, false, {}, execution.errors, ended.recovery, execution.outage};
+    if (execution.plan.successor != plan.successor) // a failover has chosen again
+        end.plan = execution.plan;
     for (const Move &move : plan.moves) {
         if (execution.successful && !execution.left.contains(move.server) && !end.moved.contains(move.server))
             end.moved << move.server;
@@ -472,7 +474,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
         close(uid, ended);
     record(end);
     m_parts.lookAgain(changedBy(plan));
-    m_parts.events.publish(event::ChangeEnded{uid, plan, end.status.ok(), execution.undone, execution.errors});
+    m_parts.events.publish(event::ChangeEnded{uid, end.plan, end.status.ok(), execution.undone, execution.errors});
     if (!execution.handedOver)
         return end;
     jobs.endSessions(); // one may hold a lock that the other process waits for

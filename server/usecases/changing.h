@@ -38,7 +38,8 @@ private:
     std::optional<ChangeEnd> earlierEnd(const ChangeRequest &request);
     Result<ChangeEnd> awaitEnd(const QString &uid);
     ChangeEnd planAndRun(const ChangeOrder &order, const QString &confirmed, const ChangeRequest &request);
-    ChangeEnd run(ServerJobs &jobs, PlanClaim &claim, const QString &uid, const Plan &plan, const Policy &policy);
+    ChangeEnd run(ServerJobs &jobs, PlanClaim &claim, const QString &uid, const Plan &plan, const Policy &policy,
+                  bool isConfirmed);
     void close(const QString &uid, const TakeoverEnd &end);
     void record(const ChangeEnd &end);
 

@@ -62,7 +62,8 @@ void tellIfFailed(const ChangeParts &parts, const TakeoverRecord &record, const 
 
 /// Replaces a master that is dead, or is taken for dead.
 Execution failOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRecord &record, const Plan &plan,
-                   const Policy &policy, const HookRunner &hooks, const std::function<bool()> &isEnding)
+                   const Policy &policy, const HookRunner &hooks, const std::function<bool()> &isEnding,
+                   bool isConfirmed)
 {
     const auto seen = [&] { return withReplicasSeen(parts, jobs, plan.oldMaster); };
     // Which replicas were stopped on purpose can be seen only before the plan stops them.
@@ -73,8 +74,12 @@ Execution failOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRec
         FailoverTerms terms;
         terms.lessons = lessons;
         terms.before = &before;
+        if (isConfirmed)
+            terms.successor = plan.successor;
         BATON_TRY(again,
                   planOrderedRecovery(seen(), plan.order, plan.oldMaster, policy, PlanPhase::AfterCheckpoint, terms));
+        if (isConfirmed)
+            BATON_CHECK(checkAsConfirmed(plan, again));
         return withoutIdleHooks(std::move(again), hooks);
     };
     failover.stillStands = [&] { return stillDead(jobs, plan.oldMaster); };
@@ -128,7 +133,7 @@ Execution execute(const ChangeParts &parts, ServerJobs &jobs, const QString &uid
 }
 
 TakeoverEnd replaceMaster(const ChangeParts &parts, ServerJobs &jobs, const QString &uid, const Plan &plan,
-                          const Policy &policy, const std::atomic<bool> &stopping)
+                          const Policy &policy, const std::atomic<bool> &stopping, bool isConfirmed)
 {
     TakeoverEnd end;
     end.execution.plan = plan;
@@ -140,7 +145,7 @@ TakeoverEnd replaceMaster(const ChangeParts &parts, ServerJobs &jobs, const QStr
     const HookRunner &hooks = hooksFor(parts, plan.order);
     const auto isEnding = [&stopping] { return stopping.load(); };
     end.execution = plan.isSwitch() ? handOver(parts, jobs, record, plan, policy, hooks, isEnding)
-                                    : failOver(parts, jobs, record, plan, policy, hooks, isEnding);
+                                    : failOver(parts, jobs, record, plan, policy, hooks, isEnding, isConfirmed);
     if (end.execution.handedOver)
         return end;
     end.record = marksBeforeEnd(end.execution, policy, parts.nodeHost, parts.clock.wall())

@@ -23,8 +23,8 @@ Execution execute(const ChangeParts &parts, ServerJobs &jobs, const QString &uid
 
 /// Carries out a plan that replaces a master on a person's request, whether the master lives or not, with its record and hooks.
 /// Does nothing while another recovery is under way. When `stopping` is set before its point of no return, everything is taken back.
-/// Blocks; any thread.
+/// `isConfirmed`: a failover promotes the plan's successor, or no server. Blocks; any thread.
 TakeoverEnd replaceMaster(const ChangeParts &parts, ServerJobs &jobs, const QString &uid, const Plan &plan,
-                          const Policy &policy, const std::atomic<bool> &stopping);
+                          const Policy &policy, const std::atomic<bool> &stopping, bool isConfirmed);
 
 } // namespace baton

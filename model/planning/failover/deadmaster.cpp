@@ -435,6 +435,14 @@ ServerPtr coMasterOf(const Cluster &cluster, const Server &server)
     return above && above->instance.replication.master == server.key() ? above : nullptr;
 }
 
+Status checkAsConfirmed(const Plan &confirmed, const Plan &revision)
+{
+    if (revision.knownLoss <= confirmed.knownLoss)
+        return Done{};
+    return cannotPlan(QStringLiteral("promoting %1 would now lose %2 transactions, more than the confirmed plan said")
+                          .arg(confirmed.successor.toString(), QString::number(revision.knownLoss)));
+}
+
 Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, const Policy &policy, PlanPhase phase,
                             const FailoverTerms &ordered)
 {

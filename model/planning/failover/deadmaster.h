@@ -65,6 +65,10 @@ enum class PlanPhase {
     AfterCheckpoint, ///< receivers are stopped and all servers were probed: drain, promote, re-attach
 };
 
+/// For a failover that an operator has confirmed by its hash, when it is planned again for the same successor: an error if it would
+/// now lose more.
+Status checkAsConfirmed(const Plan &confirmed, const Plan &revision);
+
 /// The plan for a master that is dead, or an error that says why no server can take over. Vetoes are decided before any server is
 /// changed. Every replica of the failed master appears in Plan::replicas. A replica that would lack transactions which the master had
 /// written some seconds before it last answered is not promoted, unless the terms accept that loss.

@@ -52,7 +52,8 @@ Status looksDead(const FleetSnapshot &fleet, const Server &server)
 Result<Plan> planOrderedRecovery(const FleetSnapshot &fleet, const ChangeOrder &order, const InstanceKey &failed,
                                  const Policy &policy, PlanPhase phase, FailoverTerms terms)
 {
-    terms.successor = fleet.keyOf(order.destination);
+    if (!terms.successor.isValid())
+        terms.successor = fleet.keyOf(order.destination);
     terms.acceptsLoss = true;
     const Cluster cluster = treeLedBy(failed, withGuests(fleet, clusterAround(fleet, failed)));
     const ServerPtr server = cluster.find(failed);

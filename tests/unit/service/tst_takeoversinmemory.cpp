@@ -55,6 +55,27 @@ private Q_SLOTS:
         QCOMPARE(town.servers.picture(), u"(b<c) c*"_s);
     }
 
+    /// Somebody stops the SQL thread of the planned candidate just after the failover has begun.
+    void theConfirmedCandidateIsPromotedAndTheResultNamesTheRealOne()
+    {
+        for (const bool confirms : {true, false}) {
+            Town town;
+            town.servers.write(u"a"_s, 3);
+            town.lookAround();
+            town.servers.kill(u"a"_s);
+            const ChangeOrder order{u"force-master-failover"_s, {u"a"_s, 3306}};
+            const Plan plan = town.changes.preview(order).valueOr({});
+            QCOMPARE(plan.successor.host, u"b"_s);
+            town.events.onEvent = [&town](const Event &event) {
+                if (std::holds_alternative<event::ChangeBegun>(event))
+                    town.servers.with(u"b"_s, [](MemoryServer &b) { b.stopReplication(false, true); });
+            };
+            const ChangeEnd end = town.changes.carryOut(order, confirms ? plan.hash() : QString());
+            QCOMPARE(town.servers.picture(), confirms ? u"b* c<b"_s : u"(b<c) c*"_s);
+            QCOMPARE(end.plan.successor.host, confirms ? u"b"_s : u"c"_s);
+        }
+    }
+
     /// It may have transactions that no replica has.
     void aMasterThatAnswersAgainIsNotReplaced()
     {
