@@ -17,8 +17,11 @@ enum class ClientTrouble {
     Connector, ///< the client library's own errors
 };
 
-/// Baton's own client error number: the server's name no longer resolves, and its last address accepts no connection.
+// Baton's own client error numbers, for a server whose name no longer leads to it.
+/// Its last address refuses connections, or another server responds there.
 constexpr int kHostGone = 2999;
+/// Its last address does not respond.
+constexpr int kHostSilent = 2998;
 
 /// Classifies an error of the client library by its number and its message, which ends in the errno: `… (24)`,
 /// `… (24 "Too many open files")`. EHOSTUNREACH counts as None: a server whose machine is switched off causes it, too.

@@ -42,15 +42,18 @@ bool isOpenTest(const Server &replica, const Loss &loss)
         && seen.testAnswered < seen.receiverTested;
 }
 
+constexpr int kUnknownHost = 2005;
+
 /// Whether the IO thread's error shows that the master accepts no connections. An unknown host name counts only if Baton finds both the
-/// name and the last address gone, and if it was not Baton's test that closed a connection which may have worked.
+/// name and the last address gone, and if it was not Baton's test that closed a connection which may have worked. It confirms no timeout
+/// at that address, unless all replicas lost the master when Baton did.
 bool hasFailedToConnect(const Server &replica, const Loss &loss)
 {
-    constexpr int kUnknownHost = 2005;
     if (linkOf(replica).lastIoErrno != kUnknownHost)
         return foundNobody(linkOf(replica));
     const bool wasDisconnected = isOpenTest(replica, loss) && replica.observation.testedWhileConnected;
-    return loss.master.observation.errorNumber == kHostGone && !wasDisconnected;
+    const int own = loss.master.observation.errorNumber;
+    return (own == kHostGone || (own == kHostSilent && loss.isNameGoneForAll)) && !wasDisconnected;
 }
 
 /// Whether the receiver must have tried again since the master was lost, and still is not connected. It tries once per connect_retry, and
@@ -287,13 +290,19 @@ Loss lossOf(const Cluster &cluster, const Server &master, const EvidencePolicy &
               now,
               std::max(master.observation.failingSince, voidBefore),
               master.observation.lastAnswered};
+    int unresolved = 0;
+    bool isHeard = false;
     for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
         const Observation &seen = replica->observation;
+        unresolved += int(seen.valid() && linkOf(*replica).lastIoErrno == kUnknownHost);
+        isHeard = isHeard || seen.receivedLast >= loss.since
+            || (seen.valid() && linkOf(*replica).ioThread == ThreadState::Running);
         loss.heard = std::max(loss.heard, seen.testAnswered);
         // Progress counts only while the receiver runs: on MariaDB positions may change just because it reconnects.
         if (linkOf(*replica).ioThread == ThreadState::Running && !isOpenTest(*replica, loss))
             loss.heard = std::max(loss.heard, seen.receivedLast);
     }
+    loss.isNameGoneForAll = unresolved >= 2 && !isHeard;
     return loss;
 }
 

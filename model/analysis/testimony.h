@@ -14,6 +14,8 @@ struct Loss {
     Mono now = kNever;
     Mono since = kNever; ///< since when it counts as lost: its first failed probe, or voidBefore if that is later
     Mono heard = kNever; ///< when this Baton or a replica last certainly heard it
+    /// Two or more replicas cannot resolve its name, and no replica has heard it since Baton lost it.
+    bool isNameGoneForAll = false;
 };
 
 /// A replica's testimony, and how it counts beside that of the others.

@@ -4,6 +4,43 @@
 
 namespace baton {
 
+static bool haveOtherUuids(const ServerIdentity &one, const ServerIdentity &other)
+{
+    return !one.uuid.isEmpty() && !other.uuid.isEmpty() && one.uuid != other.uuid;
+}
+
+ServerIdentity ServerIdentity::of(const Instance &instance)
+{
+    return {instance.reportedHost, instance.reportHost, instance.dataDirectory,
+            instance.serverUuid,   instance.listenPort, instance.serverId};
+}
+
+bool ServerIdentity::isSameAs(const ServerIdentity &other) const
+{
+    return hostname == other.hostname && reportHost == other.reportHost && dataDirectory == other.dataDirectory
+        && port == other.port && serverId == other.serverId && !haveOtherUuids(*this, other);
+}
+
+bool ServerIdentity::isCalled(const QString &host) const
+{
+    const auto begins = [](const QString &name, const QString &labels) {
+        return QString(name + u'.').startsWith(labels + u'.', Qt::CaseInsensitive);
+    };
+    if (isIpAddress(host) || !isKnown())
+        return false;
+    // Pods of two namespaces can have the same host name, so a report_host with that host name and a domain decides.
+    if (reportHost.contains(u'.') && begins(reportHost, hostname))
+        return begins(host, reportHost) || begins(reportHost, host);
+    return host.compare(reportHost, Qt::CaseInsensitive) == 0 || begins(host, hostname) || begins(hostname, host);
+}
+
+bool leadsToAnotherServer(const QString &host, const ServerIdentity &expected, const ServerIdentity &found,
+                          bool isKnownElsewhere)
+{
+    return found.isKnown() && expected.isCalled(host) && !found.isCalled(host)
+        && (isKnownElsewhere || found.serverId != expected.serverId || haveOtherUuids(expected, found));
+}
+
 size_t identityOf(const Instance &instance)
 {
     if (instance.reportedHost.isEmpty() || instance.listenPort == 0 || instance.dataDirectory.isEmpty())

@@ -131,8 +131,8 @@ struct Instance {
     QString reportedHost;  ///< @@hostname
     QString reportHost;    ///< @@report_host
     int reportPort = 0;    ///< @@report_port
-    int listenPort = 0;    ///< @@port, whatever port it was reached by; not stored
-    QString dataDirectory; ///< @@datadir; not stored
+    int listenPort = 0;    ///< @@port, whatever port it was reached by; stored with Observation::address
+    QString dataDirectory; ///< @@datadir; likewise
     ServerVersion version;
     QString versionComment;
     bool readOnly = false;

@@ -59,10 +59,11 @@ struct Observation {
     Mono failingSince = kNever; ///< first failure since lastAnswered; kNever while it answers
     /// Hanging: since when Baton has tried to open a new connection without success; kNever before that and after an answer.
     Mono triedAnew = kNever;
-    bool waits = false;    ///< Alive: it answers over new connections, but a query of the probe waits for a lock
-    bool partial = false;  ///< the newest answer broke off after its essential part
-    bool timedOut = false; ///< the newest failure came after a wait, unlike a refused connection
-    int errorNumber = 0;   ///< client or server error of the newest failure
+    bool waits = false;           ///< Alive: it answers over new connections, but a query of the probe waits for a lock
+    bool partial = false;         ///< the newest answer broke off after its essential part
+    bool timedOut = false;        ///< the newest failure came after a wait, unlike a refused connection
+    bool wasDisconnected = false; ///< the present failure began when the server closed Baton's connection
+    int errorNumber = 0;          ///< client or server error of the newest failure
     /// The newest failure in words for a person, with the remedy: `discover`, `explain` and instance details show it.
     QString errorText;
     /// Further troubles of a server that answers, such as a configured query that fails or is slow, or a useless host name.
@@ -90,6 +91,7 @@ struct Observation {
     Closing closing;
     Origin origin;
     ServerPast past;
+    QString address; ///< the IP address at which it last responded, if it is known by a name. Stored
 
     /// When its errant transactions were last seen to change.
     Mono wroteOwn = kNever;

@@ -137,6 +137,13 @@ std::optional<ServerCredentials> AccountResolver::lastAccepted(const InstanceKey
     return found == m_accepted.cend() ? std::nullopt : std::optional(*found);
 }
 
+void AccountResolver::tryAccountOf(const InstanceKey &server, const InstanceKey &other)
+{
+    const std::lock_guard lock(m_mutex);
+    if (m_accepted.contains(server) && !m_accepted.contains(other))
+        m_accepted.insert(other, m_accepted.value(server));
+}
+
 void AccountResolver::Command::takeResult()
 {
     if (run.valid() && run.wait_for(0s) == std::future_status::ready)
@@ -210,6 +217,8 @@ QStringList AccountResolver::logIn(const InstanceKey &server, const QList<Server
     for (const bool refresh : {false, true}) {
         errors.clear();
         QList<ServerCredentials> candidates = own.isEmpty() ? QList{fallback} : credentialsOf(own, refresh, errors);
+        if (previous && own.isEmpty() && fallback.user.isEmpty())
+            candidates.clear(); // that would be the operating system's user, without a password
         if (previous)
             candidates << *previous;
         if (candidates.isEmpty()) // the refusal still shows that the server is up

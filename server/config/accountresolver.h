@@ -48,6 +48,8 @@ public:
     /// password files and commands.
     QStringList logIn(const InstanceKey &server, const QList<ServerAccount> &accounts,
                       const ServerCredentials &fallback, const Attempt &attempt);
+    /// The next login to `other`, which may be another address of `server`, also tries the account that `server` has accepted.
+    void tryAccountOf(const InstanceKey &server, const InstanceKey &other);
     std::optional<ServerCredentials> lastAccepted(const InstanceKey &server) const;
 
 private:

@@ -73,6 +73,17 @@ ServerPtr FleetState::twinOf(const Server &server) const
     return nullptr;
 }
 
+ServerPtr FleetState::unreachableEntryOf(const Server &server) const
+{
+    for (auto [it, end] = m_identities.equal_range(identityOf(server.instance)); it != end; ++it) {
+        const ServerPtr other = m_servers.value(*it);
+        if (other && !other->observation.valid() && it->port == server.key().port && isIpAddress(server.key().host)
+            && ServerIdentity::of(server.instance).isCalled(it->host))
+            return other;
+    }
+    return nullptr;
+}
+
 void FleetState::remove(const InstanceKey &key)
 {
     if (const ServerPtr known = m_servers.value(key))

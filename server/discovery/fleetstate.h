@@ -33,6 +33,8 @@ public:
     void setAddresses(QHash<InstanceKey, InstanceKey> addresses) { m_addresses = std::move(addresses); }
     /// Another entry for the same running server, by the answers of both; null when there is none.
     ServerPtr twinOf(const Server &server) const;
+    /// For a server that was found at an IP address: its entry under its own name, if it does not respond there. Otherwise null.
+    ServerPtr unreachableEntryOf(const Server &server) const;
     /// The newest version of a server, committed or not; null when unknown.
     ServerPtr find(const InstanceKey &key) const { return m_servers.value(key); }
     bool contains(const InstanceKey &key) const { return m_servers.contains(key); }

@@ -30,9 +30,11 @@ static void tellTroubles(const ServerPtr &before, const Server &server)
     tellRefusal(before, server.observation);
 }
 
-KnownServers::KnownServers(const Clock &clock, std::function<void(const InstanceKey &)> becameMaster)
+KnownServers::KnownServers(const Clock &clock, std::function<void(const InstanceKey &)> becameMaster,
+                           std::shared_ptr<AddressBook> addresses)
     : m_clock(clock)
     , m_becameMaster(std::move(becameMaster))
+    , m_addresses(std::move(addresses))
     , m_published(std::make_shared<const FleetSnapshot>())
 {
 }
@@ -53,6 +55,10 @@ void KnownServers::record(Server server, bool urgent)
     const bool news = urgent || (before && isUrgentNews(*before, server)) || urgencyOf(key).troubleSince != kNever;
     m_publishing.changed(news, m_clock.now());
     tellTroubles(before, server);
+    if (const ServerIdentity identity = ServerIdentity::of(server.instance); !before
+        || before->observation.address != server.observation.address
+        || ServerIdentity::of(before->instance) != identity)
+        m_addresses->note(key, server.observation.address, identity);
     place(key, before ? before->instance.replication.master : InstanceKey{}, server.instance.replication.master);
     if (server.observation.failingSince == kNever)
         m_failing.remove(key);
@@ -87,6 +93,7 @@ void KnownServers::remove(const InstanceKey &key)
     if (const ServerPtr server = m_state.find(key))
         detach(key, server->instance.replication.master);
     m_state.remove(key);
+    m_addresses->remove(key);
     m_failing.remove(key);
 }
 

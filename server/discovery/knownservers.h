@@ -5,6 +5,7 @@
 #include "server/core/clock.h"
 #include "server/discovery/fleetstate.h"
 #include "server/discovery/probes/pace.h"
+#include "server/mysql/connection/addressbook.h"
 
 #include <functional>
 
@@ -15,8 +16,11 @@ namespace baton {
 class KnownServers
 {
 public:
-    /// `becameMaster` is called during record(), when a server gets its first replica.
-    KnownServers(const Clock &clock, std::function<void(const InstanceKey &)> becameMaster);
+    /// `becameMaster` is called during record(), when a server gets its first replica. `addresses` follows every record().
+    KnownServers(const Clock &clock, std::function<void(const InstanceKey &)> becameMaster,
+                 std::shared_ptr<AddressBook> addresses = std::make_shared<AddressBook>());
+
+    const std::shared_ptr<AddressBook> &addressBook() const { return m_addresses; }
 
     /// Null when unknown.
     ServerPtr find(const InstanceKey &key) const { return m_state.find(key); }
@@ -58,6 +62,7 @@ private:
 
     const Clock &m_clock;
     const std::function<void(const InstanceKey &)> m_becameMaster;
+    const std::shared_ptr<AddressBook> m_addresses;
     FleetState m_state;
     FleetMarks m_marks;
     FleetPtr m_published;

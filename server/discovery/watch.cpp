@@ -17,13 +17,14 @@ constexpr Duration kSuspendedAfter = 2s;
 } // namespace
 
 Watch::Watch(const Clock &clock, WatchOptions options, HostnameResolver &names, Metrics &metrics,
-             const ProbeNetwork::Make &network)
+             const ProbeNetwork::Make &network, std::shared_ptr<AddressBook> addresses)
     : m_clock(clock)
     , m_options(std::move(options))
     , m_lagQuery(m_options.metadata.queries.lag)
     , m_metrics(metrics)
     , m_fleet(std::make_shared<const FleetSnapshot>())
-    , m_servers(clock, [this](const InstanceKey &key) { askAsMaster(key); })
+    , m_servers(
+          clock, [this](const InstanceKey &key) { askAsMaster(key); }, std::move(addresses))
     , m_names(
           names, m_servers, [this](const InstanceKey &key) { m_mail.post(ProbeRequest{{key}}); },
           m_options.everyAddressIsAServer)
@@ -278,7 +279,9 @@ Watch::Entry &Watch::ensure(const InstanceKey &key, Mono due)
 
 void Watch::giveChannel(const InstanceKey &key, Entry &entry)
 {
-    entry.channel = std::make_shared<ProbeChannel>(*m_network, key, m_options.link, m_options.questions);
+    LinkOptions link = m_options.link;
+    link.addressBook = m_servers.addressBook();
+    entry.channel = std::make_shared<ProbeChannel>(*m_network, key, link, m_options.questions);
     entry.cancel = entry.channel->session->canceller();
 }
 

@@ -48,7 +48,8 @@ class Watch final : public FleetWatch
 public:
     /// `names` and `metrics` outlive it.
     Watch(const Clock &clock, WatchOptions options, HostnameResolver &names, Metrics &metrics,
-          const ProbeNetwork::Make &network = socketNetwork);
+          const ProbeNetwork::Make &network = socketNetwork,
+          std::shared_ptr<AddressBook> addresses = std::make_shared<AddressBook>());
     ~Watch() override;
     Watch(const Watch &) = delete;
     Watch &operator=(const Watch &) = delete;

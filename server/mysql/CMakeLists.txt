@@ -12,6 +12,7 @@ baton_add_library(baton_mysql
     probe/galerareader.cpp
     probe/groupreader.cpp
     heldrights.cpp
+    connection/addressbook.cpp
     connection/lastaddress.cpp connection/link.cpp
     linksettings.cpp
     logs/logcoverage.cpp

@@ -31,6 +31,7 @@ bool isConnectionError(int number)
     case 2026:
     case 2027:
     case 2055:
+    case kHostSilent:
     case kHostGone:
     case 5013:
     case 5014: return true;

@@ -8,6 +8,7 @@
 
 #include <QDeadlineTimer>
 #include <QHostInfo>
+#include <future>
 
 namespace baton {
 
@@ -152,6 +153,7 @@ private:
     struct Lookup {
         QList<QHostAddress> addresses;
         QDeadlineTimer holds{};
+        std::shared_future<QList<QHostAddress>> running{};
     };
 
     /// HAProxy takes no names here. IPv4 comes first; the entry's own addresses may be minutes old, and only stand in for a name server.
@@ -161,8 +163,14 @@ private:
         if (isIpAddress(host))
             return QList{QHostAddress(host)};
         Lookup &last = m_lookups[host];
-        if (last.holds.hasExpired()) {
-            if (const QList<QHostAddress> found = QHostInfo::fromName(host).addresses(); !found.isEmpty())
+        // A name server that hangs must not hold up a failover, so it is waited for only while no address is known.
+        const bool isNew = last.holds.hasExpired() && !last.running.valid();
+        if (isNew)
+            last.running = std::async(std::launch::async, [host] { return QHostInfo::fromName(host).addresses(); });
+        const bool hasAddress = !last.addresses.isEmpty() || !entry.ipv4.isEmpty() || !entry.ipv6.isEmpty();
+        if (last.running.valid()
+            && (!hasAddress || last.running.wait_for(isNew ? 100ms : 0ms) == std::future_status::ready)) {
+            if (const QList<QHostAddress> found = std::exchange(last.running, {}).get(); !found.isEmpty())
                 last.addresses = found;
             last.holds = QDeadlineTimer(10s);
         }

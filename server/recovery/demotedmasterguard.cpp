@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/demotedmasterguard.h"
 
+#include "model/clienttrouble.h"
 #include "server/mysql/servererror.h"
 
 namespace baton {
@@ -19,7 +20,10 @@ Duration pauseAfter(const Error &error)
     // Writes that queued behind the failed attempt go through now: the next one must follow at once.
     if (error.native == kLockWaitTimeout)
         return Duration::zero();
-    return isConnectionError(error.native) ? kAfterLoss : kAfterRefusal;
+    // The port is open in these cases, but may be another server's for good.
+    constexpr int kUnknownHost = 2005;
+    const bool isElsewhere = error.native == kHostGone || error.native == kUnknownHost;
+    return isConnectionError(error.native) && !isElsewhere ? kAfterLoss : kAfterRefusal;
 }
 
 } // namespace

@@ -91,6 +91,7 @@ std::unique_ptr<MasterGuard> Recoverer::guard(const ServerPtr &demoted, MasterGu
 {
     LinkOptions options = settings()->link;
     options.patient = true;
+    options.fenced = ServerIdentity::of(demoted->instance);
     options.readTimeoutSeconds = kEndWritingSeconds;
     const auto endWriting = [this](const Server &server, Session &link, const InTheWay &inTheWay) {
         return close(server, link, inTheWay);

@@ -67,6 +67,17 @@ void configureMetrics(const Settings &settings, Metrics &metrics)
                             size_t(std::max<qint64>(1, settings.discoveryQueueMaxStatisticsSize)));
 }
 
+/// Lets every connection but the probes' go to the address at which the probes have last reached its server.
+Environment withAddressBook(Environment environment, const std::shared_ptr<AddressBook> &book)
+{
+    environment.connect = [connect = environment.connect, book](const InstanceKey &key, LinkOptions options) {
+        options.addressBook = book;
+        options.prefersLastAddress = true;
+        return connect(key, options);
+    };
+    return environment;
+}
+
 /// Adds what only a running service can look up.
 HttpOptions serviceOptions(HttpOptions options, const Database &database, Marking &marking)
 {
@@ -89,7 +100,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , ownsBackend(claims.ownsBackend && !group)
     , isShadow(configured.policy.noop)
     , settings(configured)
-    , environment(std::move(outside))
+    , environment(withAddressBook(std::move(outside), addressBook))
     , database(backend)
     , plans(database, PlanOwner{self.host, self.token})
     , raft(group ? std::make_unique<RaftLeadership>(std::move(*group), database, clock, environment.clock, self,
@@ -103,13 +114,15 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , hostnameResolver(
           clock, settings.of(hostnameResolver, nameOptions),
           [this](const InstanceKey &one, const InstanceKey &other) {
+              if (const auto accounts = questionLink.get()->accountResolver)
+                  accounts->tryAccountOf(one, other);
               return isOneServer(one, other, [this](const InstanceKey &key) { return connect(key); });
           },
           environment.lookUpName, environment.lookUpAddresses)
     , store(database, milliseconds(settings.now().instanceFlushIntervalMilliseconds))
     , hooks(settings.of(hooks, hookSettings), environment.runHook)
     , watch(clock, settings.of(watch, watchOptions, tlsRequirements, discovers), hostnameResolver, metrics,
-            environment.probeNetwork)
+            environment.probeNetwork, addressBook)
     , recoverer({clock, watch, serverWork, settings.of(recoverer, operationLink, tlsRequirements),
                  settings.of(recoverer, &Settings::policy), hooks, plans, planClaims, recoveries, audit, decisionLog,
                  events, self.host, self.token, environment.connect,

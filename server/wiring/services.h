@@ -78,6 +78,7 @@ struct Services final : public ConfigurationReload {
     const bool isShadow;
     const Admit admit = [this](AutoAction action, const InstanceKey &key) { return admits(action, key); };
     LiveSettings settings;
+    const std::shared_ptr<AddressBook> addressBook = std::make_shared<AddressBook>();
     const Environment environment;
     SharedClock clock{environment.clock};
     Database &database;

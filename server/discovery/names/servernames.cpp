@@ -83,6 +83,8 @@ ServerNames::Identity ServerNames::identify(const Server &answer)
     identity.key = answer.key();
     if (!m_everyAddressIsAServer)
         joinTwin(answer, identity);
+    if (!m_everyAddressIsAServer && identity.key == answer.key())
+        joinMoved(answer, identity);
     if (identity.key == answer.key())
         takeOwnName(answer, identity);
     return identity;
@@ -122,6 +124,22 @@ void ServerNames::joinKnown(const Server &answer, Identity &identity)
         identity.key = led;
     else
         m_resolver.mislead(key);
+}
+
+/// For a known server that has a new address, to which its name does not lead yet.
+void ServerNames::joinMoved(const Server &answer, Identity &identity)
+{
+    const ServerPtr known = m_servers.state().unreachableEntryOf(answer);
+    if (!known)
+        return;
+    Server moved = answer;
+    moved.instance.key = identity.key = known->key();
+    moved.observation.past = known->observation.past;
+    moved.observation.address = answer.key().host;
+    m_servers.record(std::move(moved));
+    m_servers.addressBook()->noteStaleName(known->key());
+    unite(answer.key(), known->key(), identity);
+    m_askAgain(known->key()); // an attempt at the old address may still fail
 }
 
 /// Makes a server known by the name that it calls itself, if that leads to it.

@@ -47,6 +47,7 @@ public:
 private:
     void joinTwin(const Server &answer, Identity &identity);
     void joinKnown(const Server &answer, Identity &identity);
+    void joinMoved(const Server &answer, Identity &identity);
     void takeOwnName(const Server &answer, Identity &identity);
     bool isBetter(const InstanceKey &key, const InstanceKey &than, const Instance &answer) const;
     void unite(const InstanceKey &address, const InstanceKey &key, Identity &identity);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/probes/observing.h"
 
+#include "model/clienttrouble.h"
 #include "model/gtid/missingtransactions.h"
 #include "model/topology/stalledreplicas.h"
 #include "server/mysql/servererror.h"
@@ -179,10 +180,16 @@ void noteFailure(const Error &error, bool waits, const AttemptTimes &times, Obse
         seen.triedAnew = kNever;
         return;
     }
-    if (seen.failingSince != kNever)
+    if (seen.failingSince == kNever) {
+        seen.wasDisconnected = times.lossNoticed > seen.lastAnswered && times.lossNoticed < times.sent;
+        seen.failingSince = seen.wasDisconnected ? times.lossNoticed : times.sent;
+    }
+    if (error.native != kHostSilent)
         return;
-    const bool brokeBefore = times.lossNoticed > seen.lastAnswered && times.lossNoticed < times.sent;
-    seen.failingSince = brokeBefore ? times.lossNoticed : times.sent;
+    // A container that has ended closes its connections, and takes its name and address along. Without that sign, it is only silence.
+    constexpr Duration kGoneAfter = 700ms;
+    seen.timedOut = !seen.wasDisconnected || times.done - seen.failingSince < kGoneAfter;
+    seen.errorNumber = seen.timedOut ? kHostSilent : kHostGone;
 }
 
 } // namespace
@@ -217,8 +224,10 @@ Server afterMissedDeadline(const Server &before, Mono sent, Mono now)
     seen.errorNumber = 0;
     seen.errorText =
         QStringLiteral("%1 has not responded for %2").arg(before.key().toString(), toHumanText(now - sent));
-    if (seen.failingSince == kNever)
+    if (seen.failingSince == kNever) {
         seen.failingSince = now;
+        seen.wasDisconnected = false;
+    }
     return after;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QString>
 #include <sys/socket.h>
 
 namespace baton {
@@ -10,15 +11,21 @@ namespace baton {
 class LastAddress
 {
 public:
+    enum class Reply { Unknown, Accepts, Refuses, Silent };
+
     void remember(int connectedSocket);
-    /// Whether there is one, and it refuses a connection or has ignored three in a row. Sends no data, and blocks for a moment.
-    bool isGone();
+    /// For an address that another connection, or an earlier process, has found.
+    void remember(const QString &address, int port);
+    /// Empty when there is none.
+    const QString &text() const { return m_text; }
+    /// What becomes of a connection there. Sends no data, and blocks for a moment.
+    Reply tryConnect() const;
 
 private:
     sockaddr_storage m_address{};
     socklen_t m_size = 0;
     int m_roundTripMs = 0;
-    int m_timeouts = 0;
+    QString m_text;
 };
 
 } // namespace baton

@@ -31,6 +31,17 @@ constexpr auto kUntilNewRights = 1min;
 constexpr auto kUsualSession = "SET SESSION autocommit = 1, sql_mode = REPLACE(@@SESSION.sql_mode,"
                                " 'NO_BACKSLASH_ESCAPES', ',')";
 
+/// MariaDB, which has no server_uuid, ignores comments for MySQL 5.7 and later.
+constexpr auto kIdentityQuery =
+    "; SELECT @@global.hostname AS hostname, @@global.report_host AS report_host, @@global.datadir AS data_directory,"
+    " @@global.port AS port, @@global.server_id AS server_id /*!50700 , @@global.server_uuid AS uuid */";
+
+ServerIdentity identityIn(const ResultSet &row)
+{
+    return {row.text(u"hostname"), row.text(u"report_host"), row.text(u"data_directory"),
+            row.text(u"uuid"),     int(row.number(u"port")), quint32(row.number(u"server_id"))};
+}
+
 /// Whether other credentials may be accepted: the password is wrong, missing or expired, or the account is locked.
 bool refusesAccount(int error)
 {
@@ -114,8 +125,11 @@ Link::~Link()
 
 bool Link::isReachable(Duration patience)
 {
-    if (!m_port)
-        m_port = std::make_unique<PortProbe>(m_key);
+    // Probes follow the name, and note a new address as soon as the server responds there.
+    const QString address = m_options.addressBook ? m_options.addressBook->find(m_key).address : QString();
+    const QString host = address.isEmpty() ? m_key.host : address;
+    if (std::exchange(m_portHost, host) != host || !m_port)
+        m_port = std::make_unique<PortProbe>(InstanceKey{host, m_key.port});
     return m_port->tryConnect(patience);
 }
 
@@ -165,7 +179,7 @@ Status Link::connect(const ServerTls *tls)
 std::optional<ServerFault> Link::logIn(const ServerCredentials &credentials, const ServerTls *tls)
 {
     ServerLogin login;
-    login.host = m_key.host;
+    login.host = m_host;
     login.port = m_key.port;
     login.user = credentials.user;
     login.password = credentials.password;
@@ -226,16 +240,92 @@ Status Link::open()
 {
     if (isOpen())
         return Done{};
+    const AddressBook::Entry known = m_options.addressBook ? m_options.addressBook->find(m_key) : AddressBook::Entry();
+    m_lastAddress.remember(known.address, m_key.port);
+    if (mayUseAddress(known) && (m_options.prefersLastAddress || !known.nameIsStale.hasExpired())) {
+        const QDeadlineTimer atOnce(1s);
+        Status there = openAt(known.address, known);
+        // The name would only double the wait for a host that is down, and the failed logins of an account that is denied.
+        if (there.ok() || atOnce.hasExpired() || isProofOfLife(there.error().native))
+            return there;
+    }
+    Status byName = openAt(m_key.host, known);
+    if (byName.ok() || (byName.error().native != CR_UNKNOWN_HOST && byName.error().native != kHostGone))
+        return byName;
+    return openAtLastAddress(byName.error(), known);
+}
+
+/// Not if the server's certificate must have its name.
+bool Link::mayUseAddress(const AddressBook::Entry &known) const
+{
+    if (known.address.isEmpty() || !known.identity.isKnown())
+        return false;
+    const bool isRequired = m_options.tlsRequirements ? m_options.tlsRequirements->isRequired(m_key) : m_needsTls;
+    const bool usesTls =
+        m_options.tlsUse == TlsUse::Always || (m_options.tlsUse == TlsUse::WhereRequired && isRequired);
+    return !usesTls || !m_options.tls.verify;
+}
+
+Status Link::openAtLastAddress(const Error &byName, const AddressBook::Entry &known)
+{
+    const QString name = byName.native == kHostGone
+        ? byName.message
+        : QStringLiteral("%1: its name no longer resolves").arg(m_key.toString());
+    const QString last = QStringLiteral("%1, and its last IP address, %2,").arg(name, m_lastAddress.text());
+    switch (m_lastAddress.tryConnect()) {
+    case LastAddress::Reply::Unknown: return byName;
+    case LastAddress::Reply::Refuses:
+        return Error{ErrorCode::Unreachable, last + QStringLiteral(" accepts no connection"), kHostGone};
+    case LastAddress::Reply::Silent:
+        return Error{ErrorCode::Unreachable, last + QStringLiteral(" does not respond"), kHostSilent};
+    case LastAddress::Reply::Accepts: break;
+    }
+    if (!mayUseAddress(known))
+        return byName;
+    Status there = openAt(known.address, known);
+    // A refusal there may come from any server, and so proves nothing.
+    return there.ok() || there.error().native == kHostGone ? there : Status(byName);
+}
+
+bool Link::isAnotherServer(const AddressBook::Entry &known, const ServerIdentity &found) const
+{
+    const AddressBook &book = *m_options.addressBook;
+    if (m_options.fenced.isKnown() && !m_options.fenced.isSameAs(found) && book.isKnownElsewhere(m_key, found))
+        return true;
+    return !known.identity.isSameAs(found)
+        && (m_host != m_key.host
+            || leadsToAnotherServer(m_key.host, known.identity, found, book.isKnownElsewhere(m_key, found)));
+}
+
+Status Link::openAt(const QString &host, const AddressBook::Entry &known)
+{
+    m_host = host;
     BATON_CHECK(connectAsNeeded());
     m_opened = std::chrono::steady_clock::now();
     m_lacksRights = false;
-    m_lastAddress.remember(socket());
+    const bool checks = known.identity.isKnown() && (!isIpAddress(m_key.host) || m_options.fenced.isKnown());
+    const QString statements = QString::fromLatin1(kUsualSession) + QLatin1StringView(checks ? kIdentityQuery : "");
+    ResultSet last;
     // A binlog server may refuse this, which does no harm: it has no transactions.
-    const auto fault = breakable([this] { return m_server.ask(QString::fromLatin1(kUsualSession), {}); });
-    if (!fault || !isConnectionError(fault->number))
-        return Done{};
-    close();
-    return failure(*fault, QStringLiteral("connecting"));
+    const auto fault =
+        breakable([&] { return m_server.ask(statements, [&last](ServerRows &rows) { last = readSet(rows); }); });
+    if (fault && (isConnectionError(fault->number) || host != m_key.host)) {
+        close();
+        return failure(*fault, QStringLiteral("connecting"));
+    }
+    if (checks && !fault && isAnotherServer(known, identityIn(last))) {
+        close();
+        const ServerIdentity found = identityIn(last);
+        return Error{
+            ErrorCode::Unreachable,
+            QStringLiteral("%1: another server responds at %2 (host name %3, server_id %4)")
+                .arg(m_key.toString(),
+                     host == m_key.host ? QStringLiteral("that name") : QStringLiteral("its last IP address, ") + host,
+                     found.hostname, QString::number(found.serverId)),
+            kHostGone};
+    }
+    m_lastAddress.remember(socket());
+    return Done{};
 }
 
 void Link::close()
@@ -371,11 +461,6 @@ Error Link::connectFailure(const ServerFault &fault, const ServerTls *tls)
     const auto &[number, said] = fault;
     if (number == kNoServerDriver)
         return {ErrorCode::LocalFault, said, number};
-    if (number == CR_UNKNOWN_HOST && m_lastAddress.isGone())
-        return {ErrorCode::Unreachable,
-                QStringLiteral("%1: its name no longer resolves, and its last IP address accepts no connection")
-                    .arg(m_key.toString()),
-                kHostGone};
     if (const ClientTrouble own = localFaultOf(number, said, m_key); own != ClientTrouble::None)
         return localFaultError(own, number, said);
     // A server that refuses our certificate may just hang up.

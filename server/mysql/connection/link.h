@@ -8,6 +8,7 @@
 #include "server/core/serverconnection.h"
 #include "server/core/tlsexplainer.h"
 #include "server/core/tlsrequirements.h"
+#include "server/mysql/connection/addressbook.h"
 #include "server/mysql/connection/lastaddress.h"
 #include "server/mysql/probe/probesession.h"
 
@@ -41,6 +42,11 @@ struct LinkOptions {
     TlsUse tlsUse = TlsUse::Never;
     ServerTls tls;
     std::shared_ptr<TlsRequirements> tlsRequirements; ///< for WhereRequired: shared by all links; may be null
+    std::shared_ptr<const AddressBook>
+        addressBook{}; ///< null: whatever responds under the server's name is that server
+    /// The last address is tried before the name, so that an operation reaches the server that was probed, and needs no name server.
+    bool prefersLastAddress = false;
+    ServerIdentity fenced{}; ///< of an old master that is to be made read-only; any other known server is left alone
     friend bool operator==(const LinkOptions &, const LinkOptions &) = default;
 };
 
@@ -88,6 +94,8 @@ public:
     bool isOpen() const { return m_server.isOpen(); }
     quint64 interrupted() const override { return m_interrupted; }
     bool answersWithin(const QString &question, std::chrono::milliseconds patience) override;
+    /// The IP address at which the server was last reached.
+    const QString &address() const { return m_lastAddress.text(); }
     /// The socket while open, -1 otherwise.
     int socket() const { return m_server.socket(); }
     std::optional<std::chrono::steady_clock::time_point> opened() const override
@@ -116,6 +124,12 @@ public:
     }
 
 private:
+    /// Logs in at the server's name, or at its last address, and checks that it is that server.
+    Status openAt(const QString &host, const AddressBook::Entry &known);
+    /// After `byName` has shown that the name no longer leads to the server.
+    Status openAtLastAddress(const Error &byName, const AddressBook::Entry &known);
+    bool mayUseAddress(const AddressBook::Entry &known) const;
+    bool isAnotherServer(const AddressBook::Entry &known, const ServerIdentity &found) const;
     Status connect(const ServerTls *tls);
     std::optional<ServerFault> logIn(const ServerCredentials &credentials, const ServerTls *tls);
     Status connectAsNeeded();
@@ -136,12 +150,14 @@ private:
     const InstanceKey m_key;
     const LinkOptions m_options;
     ServerConnection m_server;
+    QString m_host;      ///< of the newest attempt to connect: the name, or the last address
     QString m_ahead;     ///< sent, and its answer not yet read
     QString m_along;     ///< to be sent with the next question
     qsizetype m_own = 0; ///< how many statements that question has itself
     bool m_awaitsAlong = false;
     quint64 m_interrupted = 0;
     std::unique_ptr<PortProbe> m_port; ///< null until isReachable() is asked
+    QString m_portHost;
     std::shared_ptr<LinkBreaker> m_breaker = std::make_shared<LinkBreaker>();
     TlsExplainer m_explainer;
     LastAddress m_lastAddress;

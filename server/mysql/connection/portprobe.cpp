@@ -12,7 +12,7 @@ namespace baton {
 void PortProbe::lookUp()
 {
     const auto now = std::chrono::steady_clock::now();
-    if (m_lookedUp.time_since_epoch().count() != 0 && now - m_lookedUp < 1min)
+    if (m_lookedUp.time_since_epoch().count() != 0 && now - m_lookedUp < 1s)
         return;
     m_lookedUp = now;
     addrinfo wanted{};

@@ -21,7 +21,7 @@ public:
 
     /// Begins one more attempt to connect, and tells whether this or one of the last few before it succeeds within
     /// `pause`. A new attempt notices the end of an outage at once, where an older one would learn of it seconds
-    /// later. One attempt is kept for a second, in case the server is far away. The name is looked up once a minute.
+    /// later. One attempt is kept for a second, in case the server is far away. The name is looked up once a second.
     bool tryConnect(Duration pause);
 
 private:

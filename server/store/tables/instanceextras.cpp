@@ -3,6 +3,7 @@
 #include "server/store/tables/instanceextras.h"
 
 #include "model/gtid/missingtransactions.h"
+#include "model/topology/identity.h"
 #include "server/store/sql/sqltext.h"
 #include "server/store/tables/keyvaluetable.h"
 
@@ -26,7 +27,8 @@ auto extrasOf(const Server &server)
     return std::tuple(server.observation.origin, instance.group.offlineFrom, instance.group.isGalera,
                       instance.group.hasOwnGtids, instance.offlineMode,
                       instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, server.observation.past,
-                      instance.replication.stall);
+                      instance.replication.stall, server.observation.address,
+                      server.observation.address.isEmpty() ? ServerIdentity() : ServerIdentity::of(instance));
 }
 
 /// Empty when all have their defaults.
@@ -34,12 +36,20 @@ QString extrasText(const Server &server)
 {
     if (extrasOf(server) == extrasOf({}))
         return {};
-    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall] = extrasOf(server);
-    const QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
-                           {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
-                           {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
-                           {u"afterSync"_s, afterSync},       {u"serverIds"_s, serverIdsToText(past.serverIds)},
-                           {u"wiped"_s, past.wasWiped},       {u"stall"_s, int(stall)}};
+    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall, address, identity] =
+        extrasOf(server);
+    QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
+                     {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
+                     {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
+                     {u"afterSync"_s, afterSync},       {u"serverIds"_s, serverIdsToText(past.serverIds)},
+                     {u"wiped"_s, past.wasWiped},       {u"stall"_s, int(stall)}};
+    if (!address.isEmpty())
+        json.insert(u"lastSeen",
+                    QJsonObject{{u"address"_s, address},
+                                {u"hostname"_s, identity.hostname},
+                                {u"reportHost"_s, identity.reportHost},
+                                {u"port"_s, identity.port},
+                                {u"dataDirectory"_s, identity.dataDirectory}});
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
 
@@ -88,6 +98,13 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         server.instance.offlineMode = json[u"offlineMode"].toBool();
         server.instance.semiSync.waitsAfterSync = json[u"afterSync"].toBool();
         server.instance.replication.stall = Stall(json[u"stall"].toInt());
+        if (const QJsonObject last = json[u"lastSeen"].toObject(); !last.isEmpty()) {
+            server.observation.address = last[u"address"].toString();
+            server.instance.reportedHost = last[u"hostname"].toString();
+            server.instance.reportHost = last[u"reportHost"].toString();
+            server.instance.listenPort = last[u"port"].toInt();
+            server.instance.dataDirectory = last[u"dataDirectory"].toString();
+        }
         server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool()};
     }
     return Done{};

@@ -107,6 +107,21 @@ private Q_SLOTS:
         QCOMPARE(story.trace().last(), QStringLiteral("[7.000] unproven"));
     }
 
+    void anUnknownHostConfirmsNoTimeoutUnlessAllReplicasLostTheMasterWithBaton()
+    {
+        const auto verdict = [](int replicas, bool isHeard) {
+            Story story(replicas);
+            story.at(5000).fails(m).allShow(ThreadState::Running).at(5500);
+            if (isHeard)
+                story.allReceive();
+            story.at(6000).allShow(kConnecting, 2005).server(m).observation.errorNumber = kHostSilent;
+            return story.look().last().verdict;
+        };
+        QCOMPARE(verdict(1, false), EvidenceVerdict::Unproven);
+        QCOMPARE(verdict(2, true), EvidenceVerdict::Unproven);
+        QCOMPARE(verdict(2, false), EvidenceVerdict::MasterDead);
+    }
+
     void witnessesThatCannotBeAsked()
     {
         Story story(2);

@@ -25,6 +25,22 @@ class TstIdentity : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aNameCanLeadToAnotherServer()
+    {
+        const QString name = QStringLiteral("db-0.shop");
+        const auto pod = [](const char *hostname, const char *reportHost, quint32 serverId) {
+            return ServerIdentity{
+                QString::fromLatin1(hostname), QString::fromLatin1(reportHost), {}, {}, 3306, serverId};
+        };
+        const ServerIdentity own = pod("db-0", "db-0.shop", 100);
+        QVERIFY(leadsToAnotherServer(name, own, pod("db-1", "db-1.shop", 101), false));
+        QVERIFY(leadsToAnotherServer(name, own, pod("db-0", "db-0.blog", 100), true));
+        QVERIFY2(!leadsToAnotherServer(name, own, pod("db-0", "db-0.shop", 200), false), "it was rebuilt");
+        QVERIFY2(!leadsToAnotherServer(name, own, pod("new", "", 100), false), "it was renamed");
+        QVERIFY2(!leadsToAnotherServer(QStringLiteral("writer"), own, pod("db-1", "", 101), true), "a virtual name");
+        QVERIFY(!leadsToAnotherServer(QStringLiteral("10.0.0.1"), pod("a", "10.0.0.1", 1), pod("b", "", 2), true));
+    }
+
     void whatTellsServersApart_data()
     {
         QTest::addColumn<Change>("change");
