@@ -123,6 +123,7 @@ private:
     Policy &m_policy = m_settings.policy;
     QString m_alias = QStringLiteral("shop");
     QString m_lastMaster = QStringLiteral("a");
+    bool m_mustLiftAgain = false;              ///< the operator's last requests met a node without a quorum
     QString m_marked;                          ///< in the operator's downtime or maintenance
     QString m_nextHook = QStringLiteral("ok"); ///< see roll()
     int m_steps = 0;

@@ -80,7 +80,7 @@ QString MemoryLife::repair(const QString &server, const QString & /*other*/)
 
 bool MemoryLife::hasBlockers() const
 {
-    return m_rules.isOn(Switch::Paused) || m_rules.isOn(Switch::Disabled)
+    return m_mustLiftAgain || m_rules.isOn(Switch::Paused) || m_rules.isOn(Switch::Disabled)
         || m_service->real.backendSync.node().brake.isEngaged() || !m_marked.isEmpty()
         || !jobsIn(JobState::Paused).isEmpty();
 }
@@ -96,7 +96,7 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
         if (cluster->failoverPause())
             (void)marking().resumeFailover(kOperator, *cluster);
     }
-    (void)marking().enableGlobalRecoveries(kOperator);
+    m_mustLiftAgain = !marking().enableGlobalRecoveries(kOperator).ok();
     (void)marking().releaseFailoverBrake(kOperator, u"*"_s, *fleet);
     if (const InstanceKey marked{std::exchange(m_marked, {}), 3306}; marked.isValid()) {
         if (const ServerPtr known = fleet->find(marked); !known || hasOwnDowntime(known->marks))
