@@ -3,12 +3,12 @@
 #include "server/config/accountresolver.h"
 
 #include "server/config/reading/textfile.h"
+#include "server/core/childprocess.h"
+#include "server/core/log.h"
 
-#include <QProcess>
 #include <algorithm>
-#include <csignal>
 #include <fnmatch.h>
-#include <unistd.h>
+#include <thread>
 
 namespace baton {
 
@@ -71,24 +71,54 @@ Result<QStringList> passwordsIn(const QByteArray &bytes)
 }
 
 /// The command and its output may hold secrets, so no error quotes them.
-Result<QStringList> runPasswordCommand(const QString &command, std::chrono::milliseconds timeout)
+Result<QStringList> runPasswordCommand(const ServerAccount &account, std::chrono::milliseconds timeout)
 {
-    QProcess process;
-    process.setStandardInputFile(QProcess::nullDevice());
-    process.setStandardErrorFile(QProcess::nullDevice());
-    process.setChildProcessModifier([] { ::setpgid(0, 0); });
-    process.start(u"/bin/sh"_s, {u"-c"_s, command});
-    if (!process.waitForStarted())
-        return Error{ErrorCode::Internal, u"cannot start /bin/sh: "_s + process.errorString()};
-    const auto group = pid_t(process.processId());
-    if (!process.waitForFinished(int(timeout.count())) && process.state() != QProcess::NotRunning) {
-        ::kill(-group, SIGKILL);
-        process.waitForFinished();
+    // Every user of the machine can read the arguments of a process, but not its environment.
+    ChildProcess shell{u"/bin/sh"_s,
+                       {u"-c"_s, u"eval \"unset PASSWORD_COMMAND; $PASSWORD_COMMAND\""_s},
+                       timeout,
+                       account.hiddenVariables,
+                       {{u"PASSWORD_COMMAND"_s, account.passwordCommand}}};
+    shell.output = ChildProcess::Output::StandardOnly;
+    shell.outputLimit = qsizetype(64) * 1024;
+    BATON_TRY(exit, runChildProcess(shell));
+    if (exit.printedTooMuch)
+        return Error{ErrorCode::InvalidArgument, u"it printed more than the limit of 64 KiB"_s};
+    if (!exit.code)
         return Error{ErrorCode::Timeout, u"it did not end within %1"_s.arg(toHumanText(timeout))};
-    }
-    if (process.exitStatus() != QProcess::NormalExit || process.exitCode() != 0)
-        return Error{ErrorCode::Refused, u"exit code %1; run it as Baton's user to see why"_s.arg(process.exitCode())};
-    return passwordsIn(process.readAllStandardOutput());
+    if (*exit.code != 0)
+        return Error{ErrorCode::Refused, u"exit code %1; run it as Baton's user to see why"_s.arg(*exit.code)};
+    return passwordsIn(exit.output);
+}
+
+/// Nothing can interrupt a read from a mount that hangs, so its thread is detached and does not delay Baton's exit.
+std::shared_future<Result<QStringList>> startReading(const QString &path)
+{
+    std::packaged_task<Result<QStringList>()> task([path]() -> Result<QStringList> {
+        BATON_TRY(bytes, readSmallFile(path));
+        return passwordsIn(bytes);
+    });
+    std::shared_future<Result<QStringList>> result = task.get_future();
+    std::thread(std::move(task)).detach();
+    return result;
+}
+
+constexpr std::chrono::seconds kFileTimeout{2};
+
+QString fileHangs()
+{
+    return u"cannot be read within %1; see whether its mount hangs"_s.arg(toHumanText(kFileTimeout));
+}
+
+bool hasSource(const ServerAccount &account)
+{
+    return !account.passwordFile.isEmpty() || !account.passwordCommand.isEmpty();
+}
+
+QString sourceName(const ServerAccount &account)
+{
+    return account.passwordFile.isEmpty() ? u"passwordCommand of user %1"_s.arg(account.user)
+                                          : u"passwordFile %1"_s.arg(account.passwordFile);
 }
 
 } // namespace
@@ -113,8 +143,10 @@ QList<ServerAccount> accountsOf(const InstanceKey &server, const QList<ServerAcc
 
 Result<QStringList> readPasswordFile(const QString &path)
 {
-    BATON_TRY(bytes, readSmallFile(path));
-    return passwordsIn(bytes);
+    const auto reading = startReading(path);
+    if (reading.wait_for(kFileTimeout) != std::future_status::ready)
+        return Error{ErrorCode::Timeout, fileHangs()};
+    return reading.get();
 }
 
 void AccountResolver::useFleet(std::function<FleetPtr()> fleet)
@@ -144,39 +176,75 @@ void AccountResolver::tryAccountOf(const InstanceKey &server, const InstanceKey 
         m_accepted.insert(other, m_accepted.value(server));
 }
 
-void AccountResolver::Command::takeResult()
+void AccountResolver::Source::takeResult()
 {
-    if (run.valid() && run.wait_for(0s) == std::future_status::ready)
-        output = std::exchange(run, {}).get();
+    if (!run.valid() || run.wait_for(0s) != std::future_status::ready)
+        return;
+    const Result<QStringList> passwords = std::exchange(run, {}).get();
+    last = {passwords.valueOr(last.passwords), passwords ? QString() : passwords.error().message, Steady::now()};
 }
 
-/// The command has a thread of its own, because a probe that waited for a slow one would miss its deadline. Only the first result is
-/// always waited for.
-AccountResolver::CommandOutput AccountResolver::outputOf(const QString &command, bool refresh)
+/// A source has a thread of its own, because a probe that waited for a slow one would miss its deadline. Needs the mutex.
+AccountResolver::Source &AccountResolver::startIfDue(const ServerAccount &account, bool refresh)
 {
-    using Steady = std::chrono::steady_clock;
+    Source &source = m_sources[{account.passwordFile, account.passwordCommand}];
+    source.takeResult();
+    const bool isFile = !account.passwordFile.isEmpty();
+    const auto pause = refresh || !source.last.error.isEmpty() ? m_limits.interval : m_limits.lifetime;
+    if (source.run.valid() || (!isFile && source.last.ended && Steady::now() - *source.last.ended < pause))
+        return source;
+    source.started = Steady::now();
+    source.run = isFile ? startReading(account.passwordFile)
+                        : std::async(std::launch::async, runPasswordCommand, account, m_limits.timeout).share();
+    return source;
+}
+
+AccountResolver::Reading AccountResolver::read(const ServerAccount &account, bool refresh)
+{
     std::unique_lock lock(m_mutex);
-    Command &known = m_commands[command];
-    known.takeResult();
-    const bool isFirst = !known.output.ended;
-    if (!known.run.valid()
-        && (isFirst || Steady::now() - *known.output.ended >= (refresh ? m_limits.interval : m_limits.lifetime))) {
-        known.run = std::async(std::launch::async, [command, timeout = m_limits.timeout, old = known.output.passwords] {
-            const Result<QStringList> passwords = runPasswordCommand(command, timeout);
-            return CommandOutput{passwords.valueOr(old), passwords ? QString() : passwords.error().message,
-                                 Steady::now()};
-        });
-    }
-    if (const auto run = known.run; run.valid() && (isFirst || refresh)) {
+    Source &source = startIfDue(account, refresh);
+    const bool isFile = !account.passwordFile.isEmpty();
+    const bool isFirst = !source.last.ended;
+    if (const auto run = source.run; run.valid() && (isFile || isFirst || refresh)) {
+        const bool waitsToTheEnd = isFirst && !m_isChecked;
+        const auto until = source.started + (waitsToTheEnd ? kFileTimeout : m_limits.patience);
         lock.unlock();
-        if (isFirst)
+        if (waitsToTheEnd && !isFile)
             run.wait();
         else
-            run.wait_for(m_limits.patience);
+            run.wait_until(until);
         lock.lock();
-        known.takeResult();
+        source.takeResult();
     }
-    return known.output;
+    Reading reading = source.last;
+    if (isFile && source.run.valid() && Steady::now() - source.started >= kFileTimeout)
+        reading.error = fileHangs();
+    return reading;
+}
+
+void AccountResolver::check(const QList<ServerAccount> &accounts)
+{
+    QList<ServerAccount> withSource = accounts;
+    withSource.removeIf([](const ServerAccount &account) { return !hasSource(account); });
+    std::unique_lock lock(m_mutex);
+    for (const ServerAccount &account : std::as_const(withSource))
+        (void)startIfDue(account, false);
+    for (const ServerAccount &account : std::as_const(withSource)) {
+        lock.unlock();
+        const Reading reading = read(account, false);
+        lock.lock();
+        QString &logged = m_sources[{account.passwordFile, account.passwordCommand}].logged;
+        if (std::exchange(logged, reading.error) == reading.error)
+            continue;
+        if (reading.error.isEmpty())
+            logInfo(u"%1 works again"_s.arg(sourceName(account)));
+        else
+            logWarning(u"%1: %2. %3"_s.arg(
+                sourceName(account), reading.error,
+                reading.passwords.isEmpty() ? u"Baton does not log in with this account, and cannot watch its servers"_s
+                                            : u"Baton uses the last password, but will not have it after a restart"_s));
+    }
+    m_isChecked = true;
 }
 
 QList<ServerCredentials> AccountResolver::credentialsOf(const QList<ServerAccount> &accounts, bool refresh,
@@ -184,19 +252,11 @@ QList<ServerCredentials> AccountResolver::credentialsOf(const QList<ServerAccoun
 {
     QList<ServerCredentials> all;
     for (const ServerAccount &account : accounts) {
-        QStringList passwords{account.password};
-        if (!account.passwordFile.isEmpty()) {
-            const Result<QStringList> read = readPasswordFile(account.passwordFile);
-            passwords = read.valueOr({});
-            if (!read)
-                errors << u"passwordFile %1: %2"_s.arg(account.passwordFile, read.error().message);
-        } else if (!account.passwordCommand.isEmpty()) {
-            const CommandOutput output = outputOf(account.passwordCommand, refresh);
-            passwords = output.passwords;
-            if (!output.error.isEmpty())
-                errors << u"passwordCommand of user %1: %2"_s.arg(account.user, output.error);
-        }
-        for (const QString &password : std::as_const(passwords))
+        const Reading reading = hasSource(account) ? read(account, refresh) : Reading{{account.password}, {}, {}};
+        if (!reading.error.isEmpty() || reading.passwords.isEmpty())
+            errors << u"%1: %2"_s.arg(sourceName(account),
+                                      reading.error.isEmpty() ? u"it has not given a password yet"_s : reading.error);
+        for (const QString &password : reading.passwords)
             all << ServerCredentials{account.user, password};
     }
     return all;
@@ -221,8 +281,6 @@ QStringList AccountResolver::logIn(const InstanceKey &server, const QList<Server
             candidates.clear(); // that would be the operating system's user, without a password
         if (previous)
             candidates << *previous;
-        if (candidates.isEmpty()) // the refusal still shows that the server is up
-            candidates << ServerCredentials{own.first().user, {}};
         for (const ServerCredentials &candidate : std::as_const(candidates)) {
             if (tried.contains(candidate))
                 continue;

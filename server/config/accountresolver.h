@@ -23,7 +23,7 @@ struct ServerCredentials {
 QList<ServerAccount> accountsOf(const InstanceKey &server, const QList<ServerAccount> &accounts,
                                 const FleetSnapshot &fleet);
 
-/// One password per line. The error does not name the file.
+/// One password per line. The error does not name the file. Gives up after 2 s, because a mount may hang.
 Result<QStringList> readPasswordFile(const QString &path);
 
 /// Finds the credentials that a server accepts. It lasts through reloads, and remembers what each server accepted last. Any thread.
@@ -44,8 +44,11 @@ public:
 
     /// Where the clusters of servers are looked up.
     void useFleet(std::function<FleetPtr()> fleet);
-    /// Calls `attempt` until a login is not denied, and at least once. `fallback` is for a server without an entry. Returns the errors of
-    /// password files and commands.
+    /// Reads the files and runs the commands that are due, and logs those that have begun to fail or work again. The first call waits
+    /// for all of them, so that no later login has to.
+    void check(const QList<ServerAccount> &accounts);
+    /// Calls `attempt` until a login is not denied. `fallback` is for a server without an entry. Returns the errors of password files and
+    /// commands. If they have given no password, `attempt` is not called: a denied login may count towards locking the account.
     QStringList logIn(const InstanceKey &server, const QList<ServerAccount> &accounts,
                       const ServerCredentials &fallback, const Attempt &attempt);
     /// The next login to `other`, which may be another address of `server`, also tries the account that `server` has accepted.
@@ -53,24 +56,32 @@ public:
     std::optional<ServerCredentials> lastAccepted(const InstanceKey &server) const;
 
 private:
-    struct CommandOutput {
+    using Steady = std::chrono::steady_clock;
+    struct Reading {
         QStringList passwords; ///< of the last successful run
         QString error;         ///< of the last run
-        std::optional<std::chrono::steady_clock::time_point> ended;
+        std::optional<Steady::time_point> ended;
     };
-    struct Command {
-        CommandOutput output;
-        std::shared_future<CommandOutput> run; ///< valid until its result is taken
+    /// A password file or command.
+    struct Source {
+        Reading last;
+        std::shared_future<Result<QStringList>> run; ///< valid until its result is taken
+        Steady::time_point started;
+        QString logged; ///< the error that check() has logged last
+
         void takeResult();
     };
+
     FleetPtr fleet() const;
-    CommandOutput outputOf(const QString &command, bool refresh);
+    Source &startIfDue(const ServerAccount &account, bool refresh);
+    Reading read(const ServerAccount &account, bool refresh);
     QList<ServerCredentials> credentialsOf(const QList<ServerAccount> &accounts, bool refresh, QStringList &errors);
 
     const CommandLimits m_limits{};
     mutable std::mutex m_mutex;
     std::function<FleetPtr()> m_fleet;
-    std::map<QString, Command> m_commands;
+    std::map<std::pair<QString, QString>, Source> m_sources; ///< by file and command
+    bool m_isChecked = false;
     QHash<InstanceKey, ServerCredentials> m_accepted;
 };
 

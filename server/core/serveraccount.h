@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QString>
+#include <QStringList>
 
 namespace baton {
 
@@ -13,6 +13,7 @@ struct ServerAccount {
     QString user, password;
     QString cluster{}; ///< an alias
     QString passwordFile{}, passwordCommand{};
+    QStringList hiddenVariables{}; ///< HookHiddenVariables, for the command
     friend bool operator==(const ServerAccount &, const ServerAccount &) = default;
 };
 

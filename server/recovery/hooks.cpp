@@ -6,14 +6,10 @@
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/failover/deadmaster.h"
 #include "server/config/settings.h"
-#include "server/core/tlsfiles.h"
+#include "server/core/childprocess.h"
 
 #include <QElapsedTimer>
-#include <QProcess>
 #include <QTemporaryFile>
-#include <csignal>
-#include <fcntl.h>
-#include <unistd.h>
 
 namespace baton {
 
@@ -130,61 +126,6 @@ QString harmless(const QString &value)
 /// How much is kept of the end of a command's output, where its error usually is.
 constexpr qsizetype kKeptOutput = 4000;
 
-/// Reads the output as it comes, and keeps only its end. Kills the process when the command's limit has passed or it must stop.
-HookExit awaitExit(QProcess &process, const HookCommand &command)
-{
-    constexpr qint64 kLook = 500;
-    QElapsedTimer timer;
-    timer.start();
-    QByteArray output;
-    bool isKilled = false;
-    for (qint64 looked = 0; process.state() != QProcess::NotRunning && !isKilled;) {
-        process.waitForReadyRead(int(std::clamp<qint64>(command.limit.count() - timer.elapsed(), 0, kLook)));
-        output = (output + process.readAll()).right(kKeptOutput);
-        const qint64 now = timer.elapsed();
-        if (process.state() == QProcess::NotRunning || (now < looked + kLook && now < command.limit.count()))
-            continue;
-        looked = now;
-        isKilled = now >= command.limit.count() || command.mustStop();
-    }
-    if (isKilled) {
-        ::kill(-pid_t(process.processId()), SIGKILL);
-        process.kill();
-        process.waitForFinished();
-    }
-    // After a crash, exitCode() is the number of the signal.
-    return {isKilled ? std::nullopt : std::optional(process.exitCode()),
-            QString::fromUtf8((output + process.readAll()).right(kKeptOutput))};
-}
-
-void prepareHook(QProcess &process, const QHash<QString, QString> &variables, const QStringList &hidden)
-{
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    for (const QString &pattern : hidden) {
-        for (const QString &name :
-             environment.keys().filter(QRegularExpression::fromWildcard(pattern, Qt::CaseSensitive)))
-            environment.remove(name);
-    }
-    environment.remove(QLatin1String(kKeyPassphraseVariable)); // a secret of the listener's
-    for (auto it = variables.cbegin(); it != variables.cend(); ++it)
-        environment.insert(it.key(), it.value());
-    process.setProcessEnvironment(environment);
-    process.setProcessChannelMode(QProcess::MergedChannels);
-    // A group of its own, so that what the hook has started can be ended with it.
-    process.setChildProcessModifier([] { ::setpgid(0, 0); });
-}
-
-/// `script`: the hook's file, which is removed when it has run, and its arguments.
-Status startInBackground(QProcess &process, const QString &shell, const QStringList &script)
-{
-    process.setProgram(shell);
-    process.setArguments(QStringList{QStringLiteral("-c"), QStringLiteral("\"$0\" \"$@\"; rm -f \"$1\""), shell}
-                         + script);
-    if (process.startDetached())
-        return Done{};
-    return Error{ErrorCode::Internal, QStringLiteral("cannot start %1").arg(shell), 0};
-}
-
 Result<HookExit> runInChildProcess(const HookSettings &settings, const HookCommand &command)
 {
     QString text = command.text.trimmed();
@@ -196,20 +137,21 @@ Result<HookExit> runInChildProcess(const HookSettings &settings, const HookComma
     if (!file.open() || file.write(text.toUtf8()) < 0 || !file.flush())
         return Error{ErrorCode::Internal,
                      QStringLiteral("cannot write the hook's file %1: %2").arg(file.fileName(), file.errorString()), 0};
-    QProcess process;
-    prepareHook(process, command.environment, settings.hiddenVariables);
-    const QStringList script = QStringList{file.fileName()} + command.arguments;
-    if (background) {
-        BATON_CHECK(startInBackground(process, settings.shell, script));
+    ChildProcess child{settings.shell,      QStringList{file.fileName()} + command.arguments,
+                       command.limit,       settings.hiddenVariables,
+                       command.environment, command.mustStop};
+    child.outputLimit = kKeptOutput;
+    if (background) { // the file is removed when it has run
+        child.arguments =
+            QStringList{QStringLiteral("-c"), QStringLiteral("\"$0\" \"$@\"; rm -f \"$1\""), settings.shell}
+            + child.arguments;
+        BATON_CHECK(startDetachedProcess(child));
         return HookExit{0};
     }
-    process.start(settings.shell, script);
-    if (!process.waitForStarted())
-        return Error{
-            ErrorCode::Internal,
-            QStringLiteral("cannot start %1: %2 (ProcessesShellCommand)").arg(settings.shell, process.errorString()),
-            0};
-    return awaitExit(process, command);
+    const Result<ChildExit> exit = runChildProcess(child);
+    if (!exit.ok())
+        return Error{exit.error().code, exit.error().message + QStringLiteral(" (ProcessesShellCommand)")};
+    return HookExit{exit->code, QString::fromUtf8(exit->output)};
 }
 
 /// What the hooks of a list would be told in a failover of a cluster that does not exist.

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/wiring/services.h"
 
+#include "server/config/accountresolver.h"
+
 namespace baton {
 
 using namespace Qt::StringLiterals;
@@ -29,7 +31,12 @@ QList<BackgroundTask> Services::backgroundTasks()
         if (hasReaders)
             publisher.setReaders(readerKeeper.tick(decides, *watch.fleet(), publisher.publishing().entries));
     };
+    const auto checkPasswords = [this](bool) {
+        if (const auto link = questionLink.get(); link->accountResolver)
+            link->accountResolver->check(link->accounts);
+    };
     return {
+        {u"passwords"_s, Nothing, checkPasswords},
         {u"alerts"_s, Nothing, [this](bool) { notifier.tickFromMemory(nodeState()); }},
         {u"fleet log"_s, Nothing, noteFleet},
         {u"write checks"_s, Nothing, admitted(writeWatch)},

@@ -309,8 +309,10 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     settings.follow([this](const Settings &now) {
         database.setAuditOutputs(auditOutputs(now));
         configureMetrics(now, metrics);
-        if (now.accountResolver)
+        if (now.accountResolver) {
             now.accountResolver->useFleet([this] { return watch.fleet(); });
+            now.accountResolver->check(now.serverAccounts);
+        }
         rejoiner.switchOn(now.policy.rejoinOldMaster);
         stragglers.switchOn(now.policy.rejoinOldMaster);
     });

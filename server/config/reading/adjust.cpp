@@ -341,6 +341,8 @@ void adjust(Draft &draft, const QProcessEnvironment &environment)
                     s.mySqlOrchestratorPassword, environment);
     takeCredentials(draft, "MySQLTopology", s.mySqlTopologyCredentialsConfigFile, s.mySqlTopologyUser,
                     s.mySqlTopologyPassword, environment);
+    for (ServerAccount &account : s.serverAccounts)
+        account.hiddenVariables = s.hookHiddenVariables;
     compareNames(draft);
     mergeNames(draft);
     checkPromotion(draft);

@@ -159,8 +159,10 @@ Status Link::connect(const ServerTls *tls)
     }
     const ServerCredentials general{m_options.user, m_options.password};
     std::optional<ServerFault> fault;
+    bool wasTried = false;
     const auto attempt = [&](const ServerCredentials &credentials) {
         using Login = AccountResolver::Login;
+        wasTried = true;
         fault = logIn(credentials, tls);
         return !fault ? Login::Accepted : refusesAccount(fault->number) ? Login::Denied : Login::Failed;
     };
@@ -169,6 +171,9 @@ Status Link::connect(const ServerTls *tls)
         errors = m_options.accountResolver->logIn(m_key, m_options.accounts, general, attempt);
     else
         attempt(general);
+    if (!wasTried)
+        return Error{ErrorCode::LocalFault,
+                     QStringLiteral("Baton has no password to log in with: ") + errors.join(QStringLiteral("; "))};
     if (!fault)
         return Done{};
     Error error = connectFailure(*fault, tls);

@@ -6,6 +6,8 @@
 #include "tests/support/testmain.h"
 #include "tests/unit/config/configfiles.h"
 
+#include <sys/stat.h>
+
 using namespace baton;
 using namespace baton::test;
 using namespace Qt::StringLiterals;
@@ -128,21 +130,44 @@ private Q_SLOTS:
         QTRY_COMPARE(attempts(resolver, team, u"old"_s).first(), u"new"_s);
     }
 
-    void withoutAPasswordTheServerIsStillTried()
+    void withoutAPasswordThereIsNoLogin()
     {
         const QList<std::pair<ServerAccount, QString>> cases{
             {account(u"/nonexistent"_s), u"passwordFile /nonexistent: cannot be read"_s},
             {account({}, u"echo hidden; echo hidden >&2; exit 3"_s), u"passwordCommand of user team: exit code 3"_s},
-            {account({}, u"seq 3 # hidden"_s), u"expected one or two lines with a password each, found 3"_s}};
+            {account({}, u"seq 3 # hidden"_s), u"expected one or two lines with a password each, found 3"_s},
+            {account({}, u"yes hidden"_s), u"it printed more than the limit of 64 KiB"_s}};
         for (const auto &[team, error] : cases) {
             AccountResolver resolver;
             const QStringList result = attempts(resolver, team, u"valid"_s);
-            QVERIFY2(result.size() == 2 && result.first().isEmpty() && result.last().contains(error)
-                         && !result.last().contains(u"hidden"),
+            QVERIFY2(result.size() == 1 && result.last().contains(error) && !result.last().contains(u"hidden"),
                      qPrintable(result.join(u'|')));
         }
         AccountResolver impatient({1ms, 1h});
         QVERIFY(attempts(impatient, account({}, u"sleep 600"_s), u"valid"_s).last().contains(u"did not end within"));
+    }
+
+    void aFileThatHangsBlocksNothing()
+    {
+        const Files files;
+        const QString pipe = files.folder.filePath(u"pipe"_s);
+        QCOMPARE(::mkfifo(qPrintable(pipe), 0600), 0);
+        AccountResolver resolver;
+        QVERIFY(attempts(resolver, account(pipe), u"valid"_s).first().contains(u"see whether its mount hangs"));
+        files.write("pipe", "valid\n");
+        QVERIFY(QFile::remove(pipe));
+        QTRY_COMPARE(attempts(resolver, account(pipe), u"valid"_s).first(), u"valid"_s);
+    }
+
+    void aCommandIsNoArgumentAndLacksHiddenVariables()
+    {
+        qputenv("TEST_HIDDEN_TOKEN", "seen");
+        const Settings settings =
+            Files().good(R"({"HookHiddenVariables": ["TEST_HIDDEN_*"], "mysqlTopologyCredentials": [
+            {"user": "a", "passwordCommand": "echo x$TEST_HIDDEN_TOKEN; grep -ac TEST_HIDDEN /proc/$$/cmdline; true"}]})");
+        AccountResolver resolver;
+        QCOMPARE(attempts(resolver, settings.serverAccounts.first(), u"none"_s), (QStringList{u"x"_s, u"0"_s}));
+        qunsetenv("TEST_HIDDEN_TOKEN");
     }
 
     void aServerThatIsDownIsTriedOnce()
