@@ -152,7 +152,7 @@ const QList<SettingRow> &recoverySettingRows()
         {u"SnapshotTopologiesPurgeDays", &Settings::snapshotTopologiesPurgeDays,
          u"Retention of topology snapshots; 0 keeps them for ever", SettingUse::Live, 0},
         {u"HookHiddenVariables", &Settings::hookHiddenVariables,
-         u"Environment variables hidden from hooks; * is a wildcard"},
+         u"Environment variables hidden from hooks and password commands; * is a wildcard"},
         {u"EtcdAddress", &Settings::etcdAddress, u"etcd members, comma separated; empty off", SettingUse::AtStart},
         {u"EtcdUser", &Settings::etcdUser, u"User at etcd; empty without authentication", SettingUse::AtStart},
         {u"EtcdPassword", &Settings::etcdPassword, u"Its password, or ${VARIABLE}", SettingUse::AtStart, kAnyNumber,

@@ -224,15 +224,17 @@ FileCheck checkFiles(const QStringList &files, const QProcessEnvironment &enviro
     const Settings *const settings = &draft.settings;
     const ListenerCheck certificates =
         draft.isIncomplete ? ListenerCheck() : checkCertificates(*settings, true, QDateTime::currentDateTimeUtc());
-    const QStringList problems =
-        draft.problems + (draft.isIncomplete ? QStringList() : furtherProblems(draft, supports, certificates));
+    const QStringList problems = draft.problems + draft.mistakes
+        + (draft.isIncomplete ? QStringList() : furtherProblems(draft, supports, certificates));
     for (const QString &problem : problems)
         check.text += QStringLiteral("error: %1\n").arg(problem);
     check.good = problems.isEmpty();
     if (!draft.problems.isEmpty())
         return check;
-    for (const QString &warning : settings->warnings + certificates.warnings)
-        check.text += QStringLiteral("warning: %1\n").arg(warning);
+    for (const QString &warning : settings->warnings + certificates.warnings) {
+        if (!draft.mistakes.contains(warning))
+            check.text += QStringLiteral("warning: %1\n").arg(warning);
+    }
     Draft untouched;
     adjust(untouched, environment);
     for (const SettingRow &row : settingRows()) {

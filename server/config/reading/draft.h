@@ -22,6 +22,7 @@ struct Draft {
     QHash<QString, Origin> origin; ///< by canonical key
     QString lastFile;
     QStringList problems;      ///< sentences; not empty: nothing may start
+    QStringList mistakes;      ///< sentences; see mistake()
     bool isIncomplete = false; ///< a file could not be read: what is missing proves nothing
     QSet<QString> wrong;       ///< keys that have a problem
     QSet<QString> without;     ///< those whose values were left out; what follows from that is not reported
@@ -33,6 +34,12 @@ struct Draft {
     /// A value that cannot be: a problem where it would be used, and a warning where it is not.
     void wrongValue(const QString &key, const QString &text);
     void warn(const QString &key, const QString &text) { settings.warnings.append(sentence(key, text)); }
+    /// A value that cannot do what was meant, but with which released versions start: an error of `config --check`, else a warning.
+    void mistake(const QString &key, const QString &text)
+    {
+        warn(key, text);
+        mistakes << settings.warnings.last();
+    }
     /// All problems, one per line; success when there is none.
     Status verdict() const;
 };

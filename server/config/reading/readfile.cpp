@@ -201,13 +201,15 @@ bool setServerAccount(Draft &draft, const QString &key, const JsonNode &node)
         {QStringLiteral("passwordcommand"), &ServerAccount::passwordCommand}};
     ServerAccount account;
     QStringList unknown;
-    bool isPlain = true, lacksValue = false;
+    bool isPlain = true, lacksValue = false, hasBarePassword = false;
     for (const auto &[name, value] : node.members) {
         const QString part = name.toLower();
         if (part == u"port") {
             account.port = value.text.toInt();
         } else if (const auto member = texts.value(part, nullptr)) {
             account.*member = value.kind == JsonNode::Kind::String ? value.text : QString();
+            hasBarePassword |=
+                part == u"password" && value.kind != JsonNode::Kind::String && value.kind != JsonNode::Kind::Null;
             isPlain = isPlain && (part == u"user" || part == u"password");
             lacksValue = lacksValue || (part != u"password" && (account.*member).isEmpty());
         } else {
@@ -221,6 +223,12 @@ bool setServerAccount(Draft &draft, const QString &key, const JsonNode &node)
     if (QStringList{account.password, account.passwordFile, account.passwordCommand}.count(QString()) < 2)
         draft.problem(key,
                       QStringLiteral("an entry takes one of \"password\", \"passwordFile\" and \"passwordCommand\""));
+    if (hasBarePassword)
+        draft.mistake(key,
+                      QStringLiteral("the \"password\" of an entry is no string, and is ignored; put it in quotes"));
+    if (account.host.count(u':') == 1 || account.host.contains(u"]:"))
+        draft.mistake(
+            key, QStringLiteral("the \"host\" of an entry has a port, and matches no server; use \"port\" for that"));
     for (const QString &name : std::as_const(unknown))
         draft.warn(key,
                    QStringLiteral("%1 is ignored; an entry has host, port, cluster, user, and password, "

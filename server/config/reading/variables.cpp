@@ -55,6 +55,51 @@ void clearLines(JsonNode &node)
         clearLines(member.second);
 }
 
+/// Files for `docker --env-file` and the like keep quotes that a shell would have removed.
+QString withoutQuotes(const QString &text)
+{
+    const QString inner = text.trimmed();
+    const bool isQuoted =
+        inner.size() > 1 && (inner.front() == u'"' || inner.front() == u'\'') && inner.back() == inner.front();
+    return isQuoted ? inner.mid(1).chopped(1).trimmed() : inner;
+}
+
+bool holdsCommands(const SettingRow &row)
+{
+    return row.name().endsWith(u"Processes");
+}
+
+bool isJsonArray(const QString &text)
+{
+    return withoutQuotes(text).startsWith(u'[');
+}
+
+/// A list that is not written as JSON: one value in each line, or one command.
+QStringList plainValues(const SettingRow &row, const QString &text)
+{
+    if (holdsCommands(row))
+        return {QString(text).remove(u'\r')};
+    QStringList values;
+    const QStringList lines = text.split(QRegularExpression(u"[\r\n]"_s));
+    const bool isQuotedAsOne = text.count(u'"') + text.count(u'\'') == 2;
+    for (const QString &line : isQuotedAsOne ? withoutQuotes(text).split(QRegularExpression(u"[\r\n]"_s)) : lines)
+        values << withoutQuotes(line);
+    values.removeAll(QString());
+    return values;
+}
+
+/// What is probably wrong with a value that can be read all the same; empty if nothing is.
+QString mistakeIn(const SettingRow &row, const QString &text)
+{
+    if (std::holds_alternative<QString Settings::*>(row.member) && text.endsWith(u'\r'))
+        return u"the value ends with a carriage return; save the file that sets it with Unix line endings"_s;
+    if (!std::holds_alternative<QStringList Settings::*>(row.member) || holdsCommands(row) || isJsonArray(text))
+        return {};
+    const bool hasSeveral = !plainValues(row, text).filter(QRegularExpression(uR"([\s"'])"_s)).isEmpty();
+    return hasSeveral ? uR"(text with spaces or quotes is taken as one value; write a JSON array, such as ["a", "b"])"_s
+                      : QString();
+}
+
 /// The text as the key's type if it has that form, else as a string, which setKey() then reports. `row` is null for kAccountsKey.
 Result<JsonNode> variableNode(const SettingRow *row, const QString &text)
 {
@@ -79,16 +124,19 @@ Result<JsonNode> variableNode(const SettingRow *row, const QString &text)
         return node;
     }
     const bool isList = row && std::holds_alternative<QStringList Settings::*>(row->member);
-    if (isList && !word.startsWith(u'[') && !word.contains(u',')) {
+    if (isList && !isJsonArray(text) && !word.contains(u',')) {
         JsonNode list;
         list.kind = Kind::Array;
-        list.items = {node};
+        for (const QString &value : plainValues(*row, text)) {
+            node.text = value;
+            list.items << node;
+        }
         list.line = 0;
         return list;
     }
     // The reader's message would quote the text, which may be a secret. It also ignores what follows the first value,
     // so the brackets make sure that nothing follows.
-    const Result<JsonNode> wrapped = readJson('[' + text.toUtf8() + "\n]");
+    const Result<JsonNode> wrapped = readJson('[' + withoutQuotes(text).toUtf8() + "\n]");
     if (!wrapped || wrapped->items.size() != 1)
         return Error{ErrorCode::InvalidArgument,
                      isList ? uR"(expected a JSON array, such as ["a", "b"], or one value without a comma)"_s
@@ -107,6 +155,8 @@ Status applyVariable(Draft &draft, const QString &key, const QString &value, boo
     }
     BATON_TRY(node, variableNode(findSetting(key), text));
     setKey(draft, key, node);
+    if (const SettingRow *row = findSetting(key); row && !mistakeIn(*row, text).isEmpty())
+        draft.mistake(key, mistakeIn(*row, text));
     return Done{};
 }
 

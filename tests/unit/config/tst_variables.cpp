@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/config/keys/settingsrows.h"
+#include "server/config/keys/settingstext.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/config/configfiles.h"
 
@@ -16,6 +17,8 @@ class TstVariables : public QObject
 private Q_SLOTS:
     void everyKeyIsReachable();
     void eachTypeIsRead();
+    void aListMayHaveLinesAndQuotes();
+    void uselessValuesFailTheCheck();
     void aVariableOverridesTheFile();
     void aListOfAccountsOverridesTheLongKeys();
     void aPasswordIsTakenVerbatim();
@@ -63,6 +66,36 @@ void TstVariables::eachTypeIsRead()
     QCOMPARE(settings.clusterNameToAlias.value(u"db"_s), u"shop"_s);
     QCOMPARE(settings.webhooks.size(), 1);
     QCOMPARE(settings.serverAccounts.value(0).password, u"b"_s);
+}
+
+void TstVariables::aListMayHaveLinesAndQuotes()
+{
+    for (const QString &text : {u"db2\ndb3"_s, u"db2\r\ndb3\r"_s, u"\"db2\"\n 'db3' \n\n"_s, u"\"db2\ndb3\""_s,
+                                u"'[\"db2\", \"db3\"]'\r"_s}) {
+        Files files;
+        files.environment.insert(u"BATON_PROMOTION_IGNORE_HOSTNAME_FILTERS"_s, text);
+        files.environment.insert(u"BATON_PRE_FAILOVER_PROCESSES"_s, u"\"a\" \"b\"\nc\r"_s);
+        const Settings settings = files.good("{}");
+        QCOMPARE(settings.promotionIgnoreHostnameFilters, (QStringList{u"db2"_s, u"db3"_s}));
+        QCOMPARE(settings.preFailoverProcesses, QStringList{u"\"a\" \"b\"\nc"_s});
+        QCOMPARE(settings.warnings.filter(u"one value"_s), QStringList());
+    }
+}
+
+void TstVariables::uselessValuesFailTheCheck()
+{
+    const auto isRefused = [](const Files &files, const QByteArray &content, const QString &words) {
+        const FileCheck check = checkFiles({files.write("checked.json", content)}, files.environment);
+        return !check.good && check.text.count(words) == 1 && files.good(content).warnings.filter(words).size() == 1;
+    };
+    Files files;
+    QVERIFY(isRefused(files, R"({"mysqlTopologyCredentials": [{"host": "db1:3306", "user": "a"}]})", u"has a port"_s));
+    QVERIFY(isRefused(files, R"({"mysqlTopologyCredentials": [{"host": "db1", "user": "a", "password": 123456}]})",
+                      u"put it in quotes"_s));
+    files.environment.insert(u"BATON_RECOVER_MASTER_CLUSTER_FILTERS"_s, u"shop blog"_s);
+    QVERIFY(isRefused(files, "{}", u"taken as one value"_s));
+    files.environment.insert(u"BATON_MYSQL_TOPOLOGY_PASSWORD"_s, u"secret\r"_s);
+    QVERIFY(isRefused(files, "{}", u"carriage return"_s));
 }
 
 void TstVariables::aVariableOverridesTheFile()
