@@ -5,6 +5,7 @@
 #include "server/agents/agentclient.h"
 #include "server/agents/agentjson.h"
 #include "server/agents/seeding.h"
+#include "server/agents/seedrules.h"
 #include "server/api/handlers/handlers.h"
 #include "server/core/log.h"
 #include "server/store/tables/audittable.h"
@@ -144,6 +145,7 @@ AgentReply commandAgent(AgentContext &context, const AgentRequest &request)
         call.value = queryValue(request, call.parameter);
         if (call.value.isEmpty())
             return Error{ErrorCode::InvalidArgument, u"Name the logical volume: ?lv=PATH"_s};
+        BATON_CHECK(checkVolumePath(call.value));
     }
     // The others would take the snapshot away from a seed, or start MySQL on half a copy.
     if (action != u"mysql-stop" && action != u"create-snapshot")

@@ -15,6 +15,7 @@ namespace {
 
 /// The state that tells whoever aborts the seed that the mount on the source is the seed's own.
 constexpr QStringView kMountState = u"Mounting the snapshot on the source";
+constexpr QStringView kReceiveState = u"Starting the receiver";
 
 /// With the time, because each raft node numbers its seeds by itself.
 QString holderOfSeed(const Seed &seed)
@@ -93,7 +94,7 @@ private:
         BATON_TRY(size, mountSnapshot());
         BATON_CHECK(emptyTarget(target, size));
         m_hasTransfer = true;
-        BATON_CHECK(step(u"Starting the receiver"_s, m_seed.target, {{u"receive-mysql-seed-data"_s, m_id}}));
+        BATON_CHECK(step(kReceiveState.toString(), m_seed.target, {{u"receive-mysql-seed-data"_s, m_id}}));
         m_context.pause(m_context.options().waitBeforeSend);
         BATON_CHECK(step(u"Starting the sender"_s, m_seed.source, {{u"send-mysql-seed-data"_s, m_seed.target, m_id}}));
         BATON_CHECK(awaitCopy(size));
@@ -181,8 +182,9 @@ private:
         qint64 copied = 0;
         Mono grewAt = m_context.clock.now();
         for (Duration pause = 250ms;; pause = std::min(2 * pause, kLongestPause)) {
-            if (const qint64 now = m_client.number(m_seed.target, u"mysql-du"_s).valueOr(0); now > copied) {
-                copied = now;
+            const Result<qint64> now = m_client.number(m_seed.target, u"mysql-du"_s);
+            if (now.valueOr(0) > copied) {
+                copied = *now;
                 grewAt = m_context.clock.now();
             }
             // A short outage of the backend must not end a copy that takes hours.
@@ -191,7 +193,7 @@ private:
                 return noted.error();
             BATON_TRY(done,
                       isCopied({transferResult(m_seed.target), transferResult(m_seed.source),
-                                m_context.clock.now() - grewAt}));
+                                m_context.clock.now() - grewAt, now.ok() ? QString() : now.error().message}));
             if (done)
                 return Done{};
             m_context.pause(pause);
@@ -236,13 +238,19 @@ Status checkIsNotSeeded(const AgentContext &context, const RegisteredAgent &agen
 Status abortSeed(AgentContext &context, const Seed &seed, const QString &reason)
 {
     SeedTable table(context.database, context.clock);
-    BATON_TRY(endsHere, table.end(seed.id, reason));
+    const QList<SeedState> states = table.states(seed.id).valueOr({});
+    // An agent kills only the shell of its transfer command, and does not report what that has started.
+    const bool hasTransfer =
+        std::ranges::any_of(states, [](const SeedState &state) { return state.action == kReceiveState; });
+    const QString outcome = hasTransfer ? reason
+            + u" The transfer may still run on both hosts, and keep the snapshot mounted: end it before the next seed."_s
+                                        : reason;
+    BATON_TRY(endsHere, table.end(seed.id, outcome));
     if (!endsHere)
         return Done{};
-    logWarning(u"Seed %1 of %2 failed: %3"_s.arg(QString::number(seed.id), seed.target, reason));
+    logWarning(u"Seed %1 of %2 failed: %3"_s.arg(QString::number(seed.id), seed.target, outcome));
     if (context.isRaftFollower()) // the leader may be running another seed on these hosts
         return Done{};
-    const QList<SeedState> states = table.states(seed.id).valueOr({});
     cleanUpSeed(context, seed,
                 std::ranges::any_of(states, [](const SeedState &state) { return state.action == kMountState; }));
     releaseTarget(context, seed);

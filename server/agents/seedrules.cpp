@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/agents/seedrules.h"
 
+#include <QRegularExpression>
+
 namespace baton {
 
 using namespace Qt::StringLiterals;
@@ -36,13 +38,24 @@ Result<QString> chooseSeedVolume(const QString &source, const QJsonValue &volume
     const QString path = volumes[0][u"Path"].toString();
     if (path.isEmpty())
         return seedRefused(u"%1 has no snapshot. Create one: /api/agent-create-snapshot/%1"_s.arg(source));
+    BATON_CHECK(checkVolumePath(path));
     return path;
+}
+
+Status checkVolumePath(const QString &path)
+{
+    static const QRegularExpression form(uR"(\A[\w/][\w/.+-]{0,254}\z)"_s);
+    if (form.match(path).hasMatch())
+        return Done{};
+    return Error{ErrorCode::InvalidArgument,
+                 u"Invalid logical volume: %1. It may have only letters, digits and _ / . + -"_s.arg(path)};
 }
 
 Result<qint64> seedSize(const QString &source, const QJsonValue &mount)
 {
     const qint64 size = mount[u"MySQLDiskUsage"].toInteger();
-    if (!mount[u"IsMounted"].toBool() || size <= 0)
+    // Without MySQL data, the agent reports the size of its own working directory.
+    if (!mount[u"IsMounted"].toBool() || mount[u"MySQLDataPath"].toString().isEmpty() || size <= 0)
         return seedRefused(
             u"The snapshot on %1 did not mount, or holds no MySQL data. See the agent's log."_s.arg(source));
     return size;
@@ -63,6 +76,9 @@ Result<bool> isCopied(const CopyReport &report)
         return seedRefused(u"The source failed to send the data. See its agent's log."_s);
     if (report.received == false)
         return seedRefused(u"The target failed to receive the data. See its agent's log."_s);
+    if (!report.received && report.sinceGrowth > kLongestStall && !report.sizeError.isEmpty())
+        return seedRefused(u"The target's agent cannot tell how much it has received (mysql-du): "_s
+                           + report.sizeError);
     if (!report.received && report.sinceGrowth > kLongestStall)
         return seedRefused(u"The copy has made no progress for 5 minutes. See the logs of both agents."_s);
     return report.received.has_value();

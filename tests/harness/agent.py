@@ -10,7 +10,7 @@ import ssl
 import threading
 import urllib.parse
 
-VOLUME = "/dev/vg/snap 1&x=+%2F"
+VOLUME = "/dev/vg/snap+1"
 SNAPSHOT_BYTES = 5_000_000_000
 
 
@@ -83,7 +83,7 @@ class StandInAgent:
         if name == "custom-commands":
             return 200, f"ran {path[1]}".encode()
         if name == "mountlv":
-            self.values["mount"] = {"IsMounted": True, "LVPath": query["lv"], "MySQLDiskUsage": SNAPSHOT_BYTES}
+            self.values["mount"] = {"IsMounted": True, "LVPath": query["lv"], "MySQLDataPath": "/mnt/snapshot", "MySQLDiskUsage": SNAPSHOT_BYTES}
         elif name == "umount":
             self.values["mount"] = {"IsMounted": False}
         elif name in ("mysql-start", "mysql-stop"):

@@ -129,6 +129,7 @@ class Registering(WithoutServers):
         self.assertEqual(self.baton.get(f"agent-custom-command/{host}/a%3Fb%23c%2541"), "ran a?b#c%41")
         self.assert_refused(f"agent-custom-command/{host}/..%2Fmysql-stop", "Invalid command name")
         self.assert_refused(f"agent-removelv/{host}", "?lv=PATH")
+        self.assert_refused(f"agent-removelv/{host}?lv=a%3Bb", "Invalid logical volume")
         self.assert_refused("agent/db9", "No agent is registered for db9")
         printed = subprocess.run([self.baton.binary, f"--config={self.baton.config}", "-c", "custom-command", "-hostname", host,
                                   "-pattern", "backup"], capture_output=True, text=True, timeout=LIMIT, check=True)
@@ -228,7 +229,7 @@ class Seeding(WithoutServers):
         self.assertIs(self.baton.get(f"agent-abort-seed/{seed}"), True)
         self.target.values["seed-command-completed"] = True
         self.baton.wait_for(lambda: f"Seed {seed} has ended" in self.baton.log_text(), LIMIT, "its thread notices the abort")
-        self.assertEqual(self.error_of(seed), "Aborted on request.")
+        self.assertIn("Aborted on request. The transfer may still run on both hosts", self.error_of(seed))
         self.assert_cleaned_up(seed)
         self.assertEqual(self.error_of(self.seed()), "")
 

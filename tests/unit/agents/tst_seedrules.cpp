@@ -51,13 +51,27 @@ private Q_SLOTS:
     void theSnapshotMustBeMountedAndFit()
     {
         const auto size = [](bool isMounted, qint64 bytes) {
-            return seedSize(u"db"_s, QJsonObject{{u"IsMounted"_s, isMounted}, {u"MySQLDiskUsage"_s, bytes}});
+            return seedSize(u"db"_s,
+                            QJsonObject{{u"IsMounted"_s, isMounted},
+                                        {u"MySQLDataPath"_s, u"/mnt/data"_s},
+                                        {u"MySQLDiskUsage"_s, bytes}});
         };
+        QVERIFY(isRefused(
+            seedSize(u"db"_s,
+                     QJsonObject{{u"IsMounted"_s, true}, {u"MySQLDataPath"_s, u""_s}, {u"MySQLDiskUsage"_s, 4096}}),
+            u"holds no MySQL data"));
         QCOMPARE(size(true, 1LL << 42).valueOr(0), 1LL << 42);
         QVERIFY(!size(false, 100).ok());
         QVERIFY(!size(true, 0).ok());
         QVERIFY(checkSeedSpace(u"db"_s, 100, 100).ok());
         QVERIFY(isRefused(checkSeedSpace(u"db"_s, 100, 99), u"room for 99 bytes"));
+    }
+
+    void aVolumeHasNothingThatAShellWouldRun()
+    {
+        QVERIFY(checkVolumePath(u"/dev/mapper/vg_1-mysql+snap.2"_s).ok());
+        for (const QString &path : {u"/dev/a b"_s, u"a;b"_s, u"$(a)"_s, u"-f"_s, u"/dev/*"_s, u"a\n"_s})
+            QVERIFY2(!checkVolumePath(path).ok(), qPrintable(path));
     }
 
     void aCopyEndsWithItsReceiverOrStalls()
@@ -66,6 +80,7 @@ private Q_SLOTS:
         QVERIFY(!isCopied({{}, true, 0s}).valueOr(true));
         QVERIFY(isCopied({true, {}, 6min}).valueOr(false));
         QVERIFY(isRefused(isCopied({{}, true, 6min}), u"no progress"));
+        QVERIFY(isRefused(isCopied({{}, true, 6min, u"du failed"_s}), u"(mysql-du): du failed"));
         QVERIFY(isRefused(isCopied({false, true, 0s}), u"failed to receive"));
         QVERIFY(isRefused(isCopied({true, false, 0s}), u"failed to send"));
     }
