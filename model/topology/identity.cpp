@@ -65,6 +65,24 @@ bool areDifferentServers(const Instance &one, const Instance &other)
     return identityOf(one) != 0 && identityOf(other) != 0 && identityOf(one) != identityOf(other);
 }
 
+QList<InstanceKey> withoutWrongGuesses(QList<InstanceKey> replicas,
+                                       const std::function<bool(const InstanceKey &)> &isKnown)
+{
+    if (std::ranges::all_of(replicas, isKnown))
+        return replicas;
+    QSet<QString> hosts;
+    QSet<int> ports;
+    for (const InstanceKey &replica : std::as_const(replicas)) {
+        if (isKnown(replica)) {
+            hosts << replica.host;
+            ports << replica.port;
+        }
+    }
+    replicas.removeIf(
+        [&](const InstanceKey &one) { return hosts.contains(one.host) && ports.contains(one.port) && !isKnown(one); });
+    return replicas;
+}
+
 bool isLoopback(const QString &host)
 {
     return host == u"localhost" || host == u"::1" || host.startsWith(u"127.");

@@ -4,6 +4,8 @@
 
 #include "model/topology/instance.h"
 
+#include <functional>
+
 namespace baton {
 
 /// What a server says of itself. No single part identifies it: copies share server_id and server_uuid, and containers their host name.
@@ -36,6 +38,11 @@ bool isSameServer(const Instance &one, Mono oneAt, const Instance &other, Mono o
 
 /// Whether two answers certainly came from different servers.
 bool areDifferentServers(const Instance &one, const Instance &other);
+
+/// A source shows the hosts and the ports of replicas without report_host apart, so its list has every combination of them. Returns the
+/// list without the combinations at which no server is known, if their host and their port each belong to a known replica.
+QList<InstanceKey> withoutWrongGuesses(QList<InstanceKey> replicas,
+                                       const std::function<bool(const InstanceKey &)> &isKnown);
 
 /// `localhost`, `::1` and 127.0.0.0/8: names that mean a different machine on every host.
 bool isLoopback(const QString &host);

@@ -178,7 +178,11 @@ private:
         qsizetype missing = is.binlogReaders - connectedTo(is.key);
         if (is.binlogReaders > 0 && missing <= 0)
             return;
-        for (const InstanceKey &replica : is.replicas) {
+        const auto responds = [this](const InstanceKey &address) {
+            const auto found = m_found.constFind(keyOf(address));
+            return found != m_found.cend() && found->server.observation.valid();
+        };
+        for (const InstanceKey &replica : withoutWrongGuesses(is.replicas, responds)) {
             // The connection of a replica that was stopped or moved lingers on its source.
             const auto known = m_found.constFind(keyOf(replica));
             const bool lingers = known != m_found.cend()

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/errantgtids.h"
 #include "model/policy.h"
+#include "model/topology/identity.h"
 #include "model/topology/stalledreplicas.h"
 #include "server/core/log.h"
 #include "server/discovery/electedprimary.h"
@@ -174,6 +175,8 @@ QList<InstanceKey> Watch::refine(const Server &before, Server &after)
             newStall(before, after, [this](const InstanceKey &one) { return m_servers.find(one); });
     QList<InstanceKey> next = neighbours(after.instance, m_options.filters);
     next.removeIf([&named](const InstanceKey &one) { return named.unsettled.contains(one); });
+    after.instance.replicas = withoutWrongGuesses(after.instance.replicas,
+                                                  [this](const InstanceKey &one) { return m_servers.contains(one); });
     return next;
 }
 

@@ -25,6 +25,18 @@ class TstIdentity : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void noReplicaIsInventedFromAHostAndAnotherOnesPort()
+    {
+        const QString db1 = QStringLiteral("db1"), db3 = QStringLiteral("db3");
+        const QList<InstanceKey> listed{{db1, 3311}, {db1, 3313}, {db3, 3311}, {db3, 3313}};
+        const auto left = [&listed](const QList<InstanceKey> &known) {
+            return withoutWrongGuesses(listed, [&known](const InstanceKey &key) { return known.contains(key); });
+        };
+        QCOMPARE(left({listed[0], listed[3]}), (QList{listed[0], listed[3]}));
+        QCOMPARE(left({listed[0]}), listed);
+        QCOMPARE(left(listed), listed);
+    }
+
     void aNameCanLeadToAnotherServer()
     {
         const QString name = QStringLiteral("db-0.shop");
