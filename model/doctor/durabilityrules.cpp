@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/subject.h"
+#include "model/gtid/savedtransactions.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/topology/losslessness.h"
 
 #include <algorithm>
@@ -268,6 +270,28 @@ Verdict readOnlyRestart(const Subject &s)
             s.setAtStart(name, u"ON"_s)};
     // A master that starts read-only has always been made writable at run time.
     return variable.isSetAtRunTime && variable.value != u"OFF" ? setAtRunTime(s, name) : Verdict();
+}
+
+Verdict binlogProgram(const Subject &s)
+{
+    const Policy &policy = s.all.policy;
+    const bool isMariaDb = s.instance.version.isMariaDb();
+    const bool canRebuild = policy.hasHooksToRebuild || canClone(s.instance, s.instance).ok();
+    if (!s.isMaster || !canRebuild || !(isMariaDb ? policy.lacksMariaDbBinlog : policy.lacksMySqlBinlog))
+        return {};
+    return Advice{QStringLiteral("A rebuild cannot save the transactions that only an old master has."),
+                  QStringLiteral("Install %1 in the PATH of every Baton node.").arg(binlogProgramName(isMariaDb)),
+                  policy.hasHooksToRebuild && policy.rejoinOldMaster ? CheckSeverity::Warning : CheckSeverity::Info};
+}
+
+Verdict unsavedRebuild(const Subject &s)
+{
+    const Policy &policy = s.all.policy;
+    if (!s.isMaster || !policy.hasHooksToRebuild || !policy.rejoinOldMaster || policy.requireSavedTransactions)
+        return {};
+    return Advice{
+        QStringLiteral("An automatic rebuild deletes an old master's own transactions even if it cannot save them."),
+        QStringLiteral("Set RequireSavedTransactions to true.")};
 }
 
 } // namespace baton::doctor

@@ -64,6 +64,8 @@ Verdict semiSyncTimeout(const Subject &s);
 Verdict semiSyncStall(const Subject &s);
 Verdict semiSyncRestart(const Subject &s);
 Verdict readOnlyRestart(const Subject &s);
+Verdict binlogProgram(const Subject &s);
+Verdict unsavedRebuild(const Subject &s);
 
 // replicationrules.cpp
 Verdict noCandidate(const Subject &s);

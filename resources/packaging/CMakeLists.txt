@@ -106,7 +106,7 @@ set(CPACK_DEBIAN_SERVER_PACKAGE_NAME baton)
 set(CPACK_DEBIAN_SERVER_PACKAGE_SECTION database)
 # Libraries are found by dpkg-shlibdeps; drivers that Qt loads by name are not.
 set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS "adduser, libqt6sql6-mysql, libqt6sql6-sqlite")
-set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS "ca-certificates, logrotate")
+set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS "ca-certificates, logrotate, mariadb-client | mysql-server-core")
 set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS baton-console)
 set(CPACK_COMPONENT_SERVER_DESCRIPTION "keeps MySQL and MariaDB replication topologies alive
 Baton discovers replication topologies, notices that a master has died,

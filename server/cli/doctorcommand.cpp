@@ -10,6 +10,7 @@
 #include "server/discovery/survey.h"
 #include "server/mysql/remedies.h"
 #include "server/mysql/servererror.h"
+#include "server/steps/binlogprogram.h"
 
 #include <QProcessEnvironment>
 #include <QTextStream>
@@ -54,7 +55,8 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
     bool reachedAny = false;
     for (const ClusterPtr &cluster : survey.clusters) {
         checkup.clusters.append(
-            {cluster, checkCluster(*cluster, survey.configs, settings.policy, checkup.silenced, fleet)});
+            {cluster,
+             checkCluster(*cluster, survey.configs, withBinlogPrograms(settings.policy), checkup.silenced, fleet)});
         reachedAny |=
             std::ranges::any_of(cluster->servers, [](const ServerPtr &one) { return one->observation.valid(); });
     }

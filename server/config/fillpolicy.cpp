@@ -65,6 +65,8 @@ void fillSwitches(const Settings &s, Policy &p)
     p.fenceOnIsolation = s.fenceMasterOnIsolation && s.raftEnabled;
     p.recoverUnwritableAfter = std::chrono::seconds(s.recoverUnwritableMasterAfterSeconds);
     p.hasHooksToRebuild = !s.rebuildOldMasterProcesses.isEmpty();
+    p.savedTransactionsDirectory = s.savedTransactionsDirectory;
+    p.requireSavedTransactions = s.requireSavedTransactions;
     p.hasHooksToFetch = !s.fetchFromOldMasterProcesses.isEmpty();
     p.fetchTimeout = std::chrono::seconds(s.fetchFromOldMasterSeconds);
     p.mostLostTransactions = s.maxLostTransactions;

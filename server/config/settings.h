@@ -213,6 +213,8 @@ struct Settings {
     qint64 fetchFromOldMasterSeconds = 10;
     bool recoverNonWriteableMaster = false;
     bool rejoinOldMaster = false;
+    QString savedTransactionsDirectory;
+    bool requireSavedTransactions = false;
     bool fenceMasterOnIsolation = false;
     bool moveEventsToNewMaster = false;
     qint64 maxLostTransactions = -1;

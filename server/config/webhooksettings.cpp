@@ -30,9 +30,9 @@ QStringList eventTypesOf(WebhookFormat format)
                       u"alert.quorum"_s,  u"alert.brake"_s,    u"alert.backend"_s};
     if (!isPager(format))
         types +=
-            {u"failure.detected"_s, u"recovery.begun"_s, u"recovery.ended"_s, u"switch.begun"_s,     u"switch.ended"_s,
-             u"downtime.begun"_s,   u"downtime.ended"_s, u"replica.lost"_s,   u"replica.returned"_s, u"quorum.lost"_s,
-             u"quorum.regained"_s,  u"job.paused"_s,     u"job.ended"_s};
+            {u"failure.detected"_s, u"recovery.begun"_s, u"recovery.ended"_s, u"switch.begun"_s,      u"switch.ended"_s,
+             u"downtime.begun"_s,   u"downtime.ended"_s, u"replica.lost"_s,   u"replica.returned"_s,  u"quorum.lost"_s,
+             u"quorum.regained"_s,  u"job.paused"_s,     u"job.ended"_s,      u"transactions.saved"_s};
     return types;
 }
 
@@ -43,8 +43,8 @@ QStringList defaultEventsOf(WebhookFormat format)
     if (isPager(format))
         return {u"alert.*"_s};
     // alert.recovery would repeat the text of recovery.ended.
-    return {u"recovery.ended"_s, u"switch.ended"_s, u"alert.problem"_s, u"alert.replica"_s,
-            u"alert.quorum"_s,   u"alert.brake"_s,  u"alert.backend"_s, u"job.*"_s};
+    return {u"recovery.ended"_s, u"switch.ended"_s,  u"alert.problem"_s, u"alert.replica"_s,     u"alert.quorum"_s,
+            u"alert.brake"_s,    u"alert.backend"_s, u"job.*"_s,         u"transactions.saved"_s};
 }
 
 bool matchesWildcards(const QStringList &patterns, const QString &text)

@@ -110,6 +110,8 @@ QString eventText(const QString &type, const QJsonObject &data)
         return switchoverEndText(data);
     if (type.startsWith(u"job."))
         return jobEventText(data);
+    if (type == u"transactions.saved")
+        return data[u"summary"].toString();
     if (type == u"replica.lost")
         return lostReplicaText(data);
     const QString reason = excerptOf(data[u"reason"].toString());

@@ -179,14 +179,13 @@ StepOutcome takeBackReadiness(ServerJob &job, const QJsonObject &prior)
                  QStringLiteral("read-only as before"));
 }
 
-/// The account with which Baton logs in to the donor. A new connection finds the password that is valid now.
-static ServerCredentials donorCredentials(const ServerJobs::Line &donor)
+ServerCredentials credentialsFor(const ServerJobs::Line &server)
 {
-    ServerCredentials general{donor.options.user, donor.options.password};
-    if (!donor.options.accountResolver)
+    ServerCredentials general{server.options.user, server.options.password};
+    if (!server.options.accountResolver)
         return general;
-    (void)donor.connect()->ask(QStringLiteral("SELECT 1")); // CLONE reports a donor that is down
-    return donor.options.accountResolver->lastAccepted(donor.key).value_or(general);
+    (void)server.connect()->ask(QStringLiteral("SELECT 1")); // the caller's own login reports a server that is down
+    return server.options.accountResolver->lastAccepted(server.key).value_or(general);
 }
 
 StepOutcome cloneFrom(ServerJobs &jobs, const Step &step, const StepOptions &options, Deadline deadline)
@@ -195,7 +194,7 @@ StepOutcome cloneFrom(ServerJobs &jobs, const Step &step, const StepOptions &opt
     ServerJobs::Line patient = jobs.lineTo(step.target);
     patient.options.readTimeoutSeconds = int(std::chrono::duration_cast<std::chrono::seconds>(step.budget).count());
     const std::unique_ptr<Session> link = patient.connect();
-    const ServerCredentials donor = donorCredentials(jobs.lineTo(step.other));
+    const ServerCredentials donor = credentialsFor(jobs.lineTo(step.other));
     const QString statement = QStringLiteral("CLONE INSTANCE FROM %1@%2:%3 IDENTIFIED BY %4")
                                   .arg(sqlQuoted(donor.user), sqlQuoted(step.other.host),
                                        QString::number(step.other.port), sqlQuoted(donor.password));

@@ -2,9 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "server/config/accountresolver.h"
 #include "server/steps/serversteps.h"
 
 namespace baton {
+
+/// The account with which Baton logs in to a server, for a program that logs in by itself. Finds the password that is valid now.
+ServerCredentials credentialsFor(const ServerJobs::Line &server);
 
 /// Installs the clone plugin on the donor if it is missing.
 Status readyAsDonor(ServerJobs &jobs, const InstanceKey &donor);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/notices.h"
 #include "server/plans/planclaims.h"
 #include "server/plans/serverclaims.h"
 #include "server/recovery/hooks.h"
@@ -37,6 +38,7 @@ struct ChangeParts {
     ServerJobs::Connect connect = ServerJobs::connectLink;      ///< to the servers
     std::function<void(const InstanceKey &)> awaitWithdrawal{}; ///< see Failover
     TrafficControl *traffic = nullptr;                          ///< null in a process that does not publish masters
+    std::function<void(const Notice &)> tell{};                 ///< to the webhooks; null in a process without them
 };
 
 } // namespace baton

@@ -14,6 +14,7 @@
 #include "server/steps/attaching.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/freshlook.h"
+#include "server/usecases/changedelegate.h"
 
 #include <QUuid>
 
@@ -142,70 +143,6 @@ bool addUnknownSuccessor(FleetSnapshot &fleet, const ServerPtr &stored, PlanLog 
     return true;
 }
 
-/// The hooks of a change that replaces no master: those after take-master, and those that copy a server anew.
-class ChangeHooks final : public PlanDelegate
-{
-public:
-    ChangeHooks(const ChangeParts &parts, const Plan &plan, ServerJobs &jobs, const Policy &policy,
-                const std::atomic<bool> &stopping)
-        : m_parts(parts)
-        , m_plan(plan)
-        , m_jobs(jobs)
-        , m_policy(policy)
-        , m_stopping(stopping)
-    {
-    }
-    Status runHooks(const Step &step) override
-    {
-        const auto tell = [this](const QString &message) { note(message); };
-        const Move &last = m_plan.moves.last();
-        if (step.hooks == kRebuildHooks)
-            return rebuild(step, last.to, tell);
-        m_parts.hooks.runAfterTakeMaster(last.to, last.server, tell);
-        return Done{};
-    }
-    bool isEnding() const override { return m_stopping; }
-
-private:
-    /// Baton turns super_read_only on at a replaced master; hooks may load data by SQL. A server that is down needs nothing.
-    void letHooksWrite(const InstanceKey &server)
-    {
-        constexpr Duration kBudget = 3s;
-        if (!m_policy.useSuperReadOnly)
-            (void)m_jobs.with<Done>(server, kBudget, [](ServerJob &job) -> Result<Done> {
-                BATON_CHECK(job.look());
-                return job.instance.superReadOnly ? job.link.execute(QStringLiteral("SET GLOBAL super_read_only = 0"))
-                                                  : Status(Done{});
-            });
-    }
-    Status rebuild(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell)
-    {
-        letHooksWrite(step.target);
-        HookFacts facts;
-        facts.finding.facts.key = step.target;
-        facts.finding.facts.isMaster = true;
-        facts.finding.facts.clusterName = m_plan.clusterName;
-        facts.finding.facts.clusterAlias = m_plan.clusterAlias;
-        facts.recovery.successor = successor;
-        facts.command = m_plan.order.command;
-        facts.nodeHost = m_parts.nodeHost;
-        facts.donor = step.other;
-        facts.ownTransactions = step.text;
-        const HookPatience patience{std::chrono::duration_cast<std::chrono::seconds>(step.budget), [this] {
-                                        return isEnding() ? QStringLiteral("Baton is being stopped") : QString();
-                                    }};
-        const Status done = m_parts.hooks.run(step.hooks, facts, true, tell, patience);
-        // A hook that failed may have changed the server before.
-        return done.ok() ? done : Status(Error{ErrorCode::Conflict, done.error().message, done.error().native});
-    }
-
-    const ChangeParts &m_parts;
-    const Plan &m_plan;
-    ServerJobs &m_jobs;
-    const Policy &m_policy;
-    const std::atomic<bool> &m_stopping;
-};
-
 } // namespace
 
 TopologyChanges::TopologyChanges(ChangeParts parts, const LinkOptions &link, const Policy &policy)
@@ -282,7 +219,7 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     const QStringList accounts = missingAccounts(jobs, plan, *fleet, settings->policy);
     if (!accounts.isEmpty() && order.command == kRejoinCommand)
         return cannotPlan(accounts.first());
-    plan.warnings << accounts;
+    plan.warnings << accounts << savingForecast(m_parts, jobs, plan, settings->policy);
     if (plan.isSwitch())
         plan.warnings << warningsOfMaster(jobs, plan.oldMaster, isForced(order));
     if (holdsTraffic(plan))
@@ -439,16 +376,20 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     m_parts.events.publish(event::ChangeBegun{uid, plan});
     logInfo(QStringLiteral("%1 asks for \"%2\": %3").arg(plan.order.by, plan.order.toString(), plan.summary));
     TakeoverEnd ended;
+    QString saving;
     if (plan.successor.isValid()) {
         ended = replaceMaster(m_parts, jobs, uid, plan, policy, m_stopping, isConfirmed);
     } else {
-        ChangeHooks hooks(m_parts, plan, jobs, policy, m_stopping);
-        ended.execution = execute(m_parts, jobs, uid, plan, policy, hooks);
+        ChangeDelegate delegate(m_parts, plan, jobs, policy, m_stopping);
+        ended.execution = execute(m_parts, jobs, uid, plan, policy, delegate);
+        saving = delegate.savingResult();
     }
     const Execution &execution = ended.execution;
     ChangeEnd end{Done{}, plan, false, {}, execution.errors, ended.recovery, execution.outage};
     if (execution.plan.successor != plan.successor) // a failover has chosen again
         end.plan = execution.plan;
+    if (!saving.isEmpty()) // the API and the audit show the summary
+        end.plan.summary += u' ' + saving;
     for (const Move &move : plan.moves) {
         if (execution.successful && !execution.left.contains(move.server) && !end.moved.contains(move.server))
             end.moved << move.server;

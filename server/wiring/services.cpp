@@ -197,7 +197,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                [this](const InstanceKey &key) { recoverer.noteAsMaster(key); },
                environment.connect,
                [this](const InstanceKey &master) { publisher.awaitWithdrawal(master); },
-               &publisher},
+               &publisher,
+               [this](const Notice &notice) { notifier.tell(notice); }},
               settings.of(changes, operationLink, tlsRequirements), settings.of(changes, &Settings::policy))
     , rejoiner(
           clock, [this] { return watch.fleet(); },

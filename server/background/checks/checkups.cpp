@@ -4,6 +4,7 @@
 
 #include "model/topology/fedmasters.h"
 #include "server/mysql/probe/configreader.h"
+#include "server/steps/binlogprogram.h"
 
 namespace baton {
 
@@ -78,7 +79,8 @@ QList<Check> Checkups::of(const Cluster &cluster)
         if (const auto reading = m_readings.constFind(server->key()); reading != m_readings.cend())
             configs.insert(server->key(), reading->config);
     }
-    QList<Check> checks = checkCluster(cluster, configs, *m_policy.get(), *m_silenced.get(), m_fleetSize);
+    QList<Check> checks =
+        checkCluster(cluster, configs, withBinlogPrograms(*m_policy.get()), *m_silenced.get(), m_fleetSize);
     // Just after a master has failed, its failover needs the backend.
     if (master->observation.valid() || master->observation.failingSince < m_clock.now() - 5s)
         note(cluster.name, checks);

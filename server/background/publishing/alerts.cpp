@@ -73,7 +73,8 @@ ServerPtr serverOfAlert(const FleetSnapshot &fleet, const QJsonObject &data)
 /// Another text alone is no reason to send an alert again: it may hold a time or a lag.
 bool isSameAlert(const QJsonObject &a, const QJsonObject &b)
 {
-    return a[u"title"] == b[u"title"] && a[u"uid"] == b[u"uid"] && a[u"severity"] == b[u"severity"];
+    return a[u"title"] == b[u"title"] && a[u"uid"] == b[u"uid"] && a[u"severity"] == b[u"severity"]
+        && a[u"saved"] == b[u"saved"];
 }
 
 /// Receivers identify an alert by cluster and severity too. So the cluster keeps its name, and a new severity resolves the alert first.
@@ -164,6 +165,12 @@ Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open)
     for (const Notice &notice : notices) {
         const QJsonObject &data = notice.data;
         const QString server = data[u"server"].toString();
+        if (const auto alert = alerts.find(alertKey(kRecoveryAlert, server));
+            notice.type == u"transactions.saved" && alert != alerts.end()) {
+            alert->insert(u"saved", data[u"summary"]);
+            alert->insert(u"summary",
+                          u"%1 was replaced, and is being rebuilt. %2"_s.arg(server, data[u"summary"].toString()));
+        }
         if (notice.type != u"recovery.ended" || !data[u"successful"].toBool()
             || data[u"successor"].toString(server) == server)
             continue;

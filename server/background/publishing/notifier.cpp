@@ -106,6 +106,13 @@ QMap<QString, int> Notifier::pending() const
     return counts;
 }
 
+void Notifier::tell(const Notice &notice)
+{
+    const std::lock_guard lock(m_mutex);
+    if (!m_senders.empty())
+        m_untold << notice;
+}
+
 void Notifier::tick(bool leads)
 {
     if (m_senders.empty())
@@ -215,6 +222,10 @@ Status Notifier::look()
     BATON_TRY(notices, recordNotices(m_parts.database, wall, after.records));
     const Alerts sent = m_unrecorded.unrecorded();
     notices = adoptAlerts(sent, wall, after.alerts) + notices + jobNotices(after.jobNotice);
+    std::unique_lock lock(m_mutex);
+    const qsizetype untold = m_untold.size();
+    notices << m_untold;
+    lock.unlock();
     const FleetPtr fleet = m_parts.fleet();
     notices << m_servers.look(*fleet, m_mostLag, m_parts.clock.now(), wall, after.servers);
     BATON_TRY(alerts, currentAlerts(*fleet, notices, after));
@@ -241,6 +252,9 @@ Status Notifier::look()
         }
         m_told = after;
     }
+    lock.lock();
+    m_untold.remove(0, untold);
+    lock.unlock();
     m_unrecorded.noteRecorded(after.alerts, sent);
     for (const auto &sender : m_senders) {
         for (const QJsonObject &event : std::as_const(events))

@@ -38,6 +38,8 @@ public:
     void tickFromMemory(const UnrecordedAlerts::NodeState &node);
     /// Any thread.
     void reconfigure(const Options &options) { m_mostLag = options.mostLag; }
+    /// An event that no record shows. It is sent with the next tick() of the leader. Any thread.
+    void tell(const Notice &notice);
     /// By the name of the webhook: how many events wait. Any thread.
     QMap<QString, int> pending() const;
 
@@ -66,6 +68,8 @@ private:
     std::optional<Told> m_told; ///< nothing until it was read, and again when this node may have missed a write
     std::atomic<bool> m_hasLackedBackend = false; ///< since the last tick(); another node may have led meanwhile
     ServerNotices m_servers;
+    std::mutex m_mutex;
+    QList<Notice> m_untold; ///< see tell(); guarded by m_mutex
     QString m_trouble;
     AlertTracker m_alerts;
     Mono m_nextReminder = kNever; ///< used by tickFromMemory() alone

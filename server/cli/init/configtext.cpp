@@ -146,6 +146,12 @@ Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &c
     setAlias(config, cluster);
     config.setListed(u"RecoverMasterClusterFilters"_s, {u"alias="_s + cluster.alias}, cluster.autoFailover,
                      u"Clusters with automatic failover: alias=NAME, or * for all."_s);
+    if (const QString key = u"RequireSavedTransactions"_s; !config.find(key)) {
+        JsonNode on = nodeOf(Kind::Bool);
+        on.boolean = true;
+        config.set(key, on,
+                   u"An automatic rebuild waits for you if it cannot save the old master's own transactions."_s);
+    }
     return ConfigChange{jsonText(config.root, {}) + u'\n', config.changes, QJsonDocument::fromJson(before).isNull()};
 }
 

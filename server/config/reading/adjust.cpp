@@ -12,6 +12,7 @@
 #include "server/config/webhooksettings.h"
 #include "server/core/listenaddress.h"
 
+#include <QDir>
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QUrl>
@@ -356,6 +357,11 @@ void adjust(Draft &draft, const QProcessEnvironment &environment)
     adjustPseudoGtid(draft);
     if (s.reasonableLockedSemiSyncMasterSeconds == 0)
         s.reasonableLockedSemiSyncMasterSeconds = s.reasonableReplicationLagSeconds;
+    if (s.savedTransactionsDirectory.isEmpty()) {
+        const bool hasFile = s.usesSqlite() && QDir::isAbsolutePath(s.sqlite3DataFile);
+        s.savedTransactionsDirectory = QFileInfo(hasFile ? s.sqlite3DataFile : defaultSqliteFile(environment)).path()
+            + QStringLiteral("/saved-transactions");
+    }
 }
 
 #undef KEY

@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 
 static bool namesAFile(const QString &key)
 {
-    return key.endsWith(u"File") || key == u"ListenSocket" || key == u"RaftDataDir";
+    return key.endsWith(u"File") || key == u"ListenSocket" || key == u"RaftDataDir"
+        || key == u"SavedTransactionsDirectory";
 }
 
 /// Whether adjust() has replaced `${NAME}` by the environment's value.

@@ -10,7 +10,7 @@ baton_add_test(unit/model
     tst_errantgtids.cpp
     tst_fleet.cpp
     tst_fleetquestions.cpp
-    tst_grouptext.cpp tst_identity.cpp
+    tst_grouptext.cpp tst_identity.cpp tst_savedtransactions.cpp
     tst_gtidproperties.cpp
     tst_gtidset.cpp
     tst_instance.cpp

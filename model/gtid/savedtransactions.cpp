@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/gtid/savedtransactions.h"
+
+#include "model/gtid/divergence.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+QString binlogProgramName(bool forMariaDb)
+{
+    return forMariaDb ? u"mariadb-binlog (10.9+)"_s : u"mysqlbinlog (MySQL)"_s;
+}
+
+QList<OwnSequence> ownSequences(const Instance &server, const Instance &master)
+{
+    const MariaDbBinlogState own = MariaDbBinlogState::parse(server.gtidBinlogState).valueOr({});
+    const MariaDbBinlogState theirs = loggedOrApplied(master);
+    QList<OwnSequence> sequences;
+    for (const auto &[writer, last] : own.last().asKeyValueRange()) {
+        if (const quint64 shared = theirs.last().value(writer); last > shared)
+            sequences << OwnSequence{writer.first, writer.second, shared, last};
+    }
+    std::ranges::sort(sequences, {}, &OwnSequence::last);
+    return sequences;
+}
+
+QByteArray ReplayText::take(const QByteArray &line)
+{
+    constexpr QByteArrayView kMySqlGtid = "SET @@SESSION.GTID_NEXT= '";
+    constexpr QByteArrayView kMariaDbOrigin = "/*!100001 SET @@session.";
+    constexpr QByteArrayView kSequence = "/*!100001 SET @@session.gtid_seq_no=";
+    const auto valueAfter = [&line](QByteArrayView prefix, char end) {
+        return QString::fromLatin1(line.mid(prefix.size(), line.indexOf(end, prefix.size()) - prefix.size()));
+    };
+    if (line.startsWith(kMySqlGtid)) {
+        if (const auto gtid = GtidSet::parse(valueAfter(kMySqlGtid, '\'')); gtid.ok()) {
+            ++m_count;
+            m_gtids = m_gtids.united(*gtid);
+        }
+    } else if (line.startsWith(kSequence)) {
+        const quint64 sequence = valueAfter(kSequence, '*').toULongLong();
+        m_firstSequence = m_count++ == 0 ? sequence : std::min(m_firstSequence, sequence);
+        m_lastSequence = std::max(m_lastSequence, sequence);
+    } else if (!line.startsWith(kMariaDbOrigin)) {
+        return line;
+    }
+    return "# " + line;
+}
+
+} // namespace baton

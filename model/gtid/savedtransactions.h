@@ -1,0 +1,44 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/gtid/gtidset.h"
+#include "model/topology/fleet.h"
+
+namespace baton {
+
+/// The program that can read single transactions from this family of servers, for messages.
+QString binlogProgramName(bool forMariaDb);
+
+/// What one MariaDB server has written in one domain, and another server lacks.
+struct OwnSequence {
+    quint32 domain = 0;
+    quint32 serverId = 0;
+    quint64 after = 0; ///< the last sequence number that both have; 0: none
+    quint64 last = 0;
+    friend bool operator==(const OwnSequence &, const OwnSequence &) = default;
+};
+
+/// Oldest first.
+QList<OwnSequence> ownSequences(const Instance &server, const Instance &master);
+
+/// Follows the output of mysqlbinlog or mariadb-binlog line by line. It notes the GTIDs, and turns the statements that set them into
+/// comments: a replay must count as new transactions of the new master, because the rebuilt server discards those with its own server_id.
+class ReplayText
+{
+public:
+    QByteArray take(const QByteArray &line);
+
+    qint64 count() const { return m_count; }
+    const GtidSet &gtids() const { return m_gtids; }          ///< MySQL
+    quint64 firstSequence() const { return m_firstSequence; } ///< MariaDB: the lowest
+    quint64 lastSequence() const { return m_lastSequence; }   ///< MariaDB: the highest
+
+private:
+    qint64 m_count = 0;
+    GtidSet m_gtids;
+    quint64 m_firstSequence = 0;
+    quint64 m_lastSequence = 0;
+};
+
+} // namespace baton

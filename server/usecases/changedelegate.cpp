@@ -1,0 +1,109 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/usecases/changedelegate.h"
+
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/changes/rejoining.h"
+#include "server/core/log.h"
+#include "server/steps/savingtransactions.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+static bool savesTransactions(const Plan &plan, const Policy &policy)
+{
+    return plan.order.command == kRebuildCommand && !plan.moves.isEmpty()
+        && !policy.savedTransactionsDirectory.isEmpty();
+}
+
+QStringList savingForecast(const ChangeParts &parts, ServerJobs &jobs, const Plan &plan, const Policy &policy)
+{
+    if (!savesTransactions(plan, policy))
+        return {};
+    const Move &move = plan.moves.last();
+    const Result<bool> hasAny = checkSaving(jobs, move.server, move.to, policy);
+    if (!hasAny.ok())
+        return {u"the transactions that only %1 has CANNOT be saved: %2"_s.arg(move.server.toString(),
+                                                                               hasAny.error().message)};
+    if (!*hasAny)
+        return {};
+    return {u"the transactions that only %1 has will first be saved in %2 on %3"_s.arg(
+        move.server.toString(), policy.savedTransactionsDirectory, parts.nodeHost)};
+}
+
+Status ChangeDelegate::stillStands()
+{
+    if (!savesTransactions(m_plan, m_policy))
+        return Done{};
+    const Move &move = m_plan.moves.last();
+    const QString server = move.server.toString();
+    const Result<SavedTransactions> saved =
+        saveTransactions(m_jobs, move.server, move.to, m_policy, [this] { return isEnding(); });
+    if (isEnding())
+        return Error{ErrorCode::Conflict, u"Baton is being stopped"_s};
+    if (saved.ok() && saved->file.isEmpty())
+        return Done{};
+    if (!saved.ok() && m_policy.requireSavedTransactions && m_plan.order.by == kRejoinsByItself)
+        return Error{
+            ErrorCode::Conflict,
+            u"the transactions that only %1 has cannot be saved: %2. RequireSavedTransactions is on; to rebuild "
+            "it all the same: rebuild -i %1"_s.arg(server, saved.error().message)};
+    m_savingResult = saved.ok()
+        ? u"The transactions that only %1 had, %2 in all, are saved in %3 on %4."_s.arg(
+            server, QString::number(saved->count), saved->file, m_parts.nodeHost)
+        : u"The transactions that only %1 had were NOT saved: %2."_s.arg(server, saved.error().message);
+    logWarning(m_savingResult);
+    note(m_savingResult);
+    if (m_parts.tell)
+        m_parts.tell({u"transactions.saved"_s,
+                      m_parts.clock.wall(),
+                      {{u"cluster"_s, m_plan.clusterAlias.isEmpty() ? m_plan.clusterName : m_plan.clusterAlias},
+                       {u"server"_s, server},
+                       {u"file"_s, saved.ok() ? QJsonValue(saved->file) : QJsonValue()},
+                       {u"summary"_s, m_savingResult}}});
+    return Done{};
+}
+
+Status ChangeDelegate::runHooks(const Step &step)
+{
+    const auto tell = [this](const QString &message) { note(message); };
+    const Move &last = m_plan.moves.last();
+    if (step.hooks == kRebuildHooks)
+        return rebuild(step, last.to, tell);
+    m_parts.hooks.runAfterTakeMaster(last.to, last.server, tell);
+    return Done{};
+}
+
+/// Baton turns super_read_only on at a replaced master; hooks may load data by SQL. A server that is down needs nothing.
+void ChangeDelegate::letHooksWrite(const InstanceKey &server)
+{
+    constexpr Duration kBudget = 3s;
+    if (!m_policy.useSuperReadOnly)
+        (void)m_jobs.with<Done>(server, kBudget, [](ServerJob &job) -> Result<Done> {
+            BATON_CHECK(job.look());
+            return job.instance.superReadOnly ? job.link.execute(u"SET GLOBAL super_read_only = 0"_s) : Status(Done{});
+        });
+}
+
+Status ChangeDelegate::rebuild(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell)
+{
+    letHooksWrite(step.target);
+    HookFacts facts;
+    facts.finding.facts.key = step.target;
+    facts.finding.facts.isMaster = true;
+    facts.finding.facts.clusterName = m_plan.clusterName;
+    facts.finding.facts.clusterAlias = m_plan.clusterAlias;
+    facts.recovery.successor = successor;
+    facts.command = m_plan.order.command;
+    facts.nodeHost = m_parts.nodeHost;
+    facts.donor = step.other;
+    facts.ownTransactions = step.text;
+    const HookPatience patience{std::chrono::duration_cast<std::chrono::seconds>(step.budget),
+                                [this] { return isEnding() ? u"Baton is being stopped"_s : QString(); }};
+    const Status done = m_parts.hooks.run(step.hooks, facts, true, tell, patience);
+    // A hook that failed may have changed the server before.
+    return done.ok() ? done : Status(Error{ErrorCode::Conflict, done.error().message, done.error().native});
+}
+
+} // namespace baton

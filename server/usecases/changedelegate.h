@@ -1,0 +1,46 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/plans/planrunner.h"
+#include "server/usecases/changeparts.h"
+
+namespace baton {
+
+/// For the preview of a rebuild: whether the transactions that it deletes will be saved. Empty for other plans, and if there are none.
+QStringList savingForecast(const ChangeParts &parts, ServerJobs &jobs, const Plan &plan, const Policy &policy);
+
+/// What a change that replaces no master needs while it runs: the hooks after take-master, and for a rebuild its hooks and the saving of
+/// the transactions that it deletes.
+class ChangeDelegate final : public PlanDelegate
+{
+public:
+    ChangeDelegate(const ChangeParts &parts, const Plan &plan, ServerJobs &jobs, const Policy &policy,
+                   const std::atomic<bool> &stopping)
+        : m_parts(parts)
+        , m_plan(plan)
+        , m_jobs(jobs)
+        , m_policy(policy)
+        , m_stopping(stopping)
+    {
+    }
+    Status stillStands() override;
+    Status runHooks(const Step &step) override;
+    bool isEnding() const override { return m_stopping; }
+
+    /// A sentence for the result: where the transactions were saved, or why they were not. Empty if there were none.
+    const QString &savingResult() const { return m_savingResult; }
+
+private:
+    void letHooksWrite(const InstanceKey &server);
+    Status rebuild(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell);
+
+    const ChangeParts &m_parts;
+    const Plan &m_plan;
+    ServerJobs &m_jobs;
+    const Policy &m_policy;
+    const std::atomic<bool> &m_stopping;
+    QString m_savingResult;
+};
+
+} // namespace baton
