@@ -19,7 +19,7 @@ set(BATON_MODEL_VALUES
   topology/instance.cpp
   topology/instancekey.cpp
   gtid/mariadbgtid.cpp
-  gtid/missingtransactions.cpp
+  gtid/missingtransactions.cpp gtid/savedtransactions.cpp
   text/nearestword.cpp
   text/printable.cpp
   topology/multisource.cpp

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr Duration kAskBudget = 30s;
+constexpr Duration kSavingQueryBudget = 30s;
 constexpr std::chrono::milliseconds kSaveLimit = 1h;
 constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
 
@@ -37,7 +37,7 @@ Error cannotSave(const QString &why)
 
 Result<Instance> lookAtServer(ServerJobs &jobs, const InstanceKey &key)
 {
-    return jobs.with<Instance>(key, kAskBudget, [](ServerJob &job) -> Result<Instance> {
+    return jobs.with<Instance>(key, kSavingQueryBudget, [](ServerJob &job) -> Result<Instance> {
         BATON_CHECK(job.look(Extent::Whole));
         return job.instance;
     });
@@ -85,7 +85,7 @@ Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKe
         return loss;
     if (isMariaDb && loss.sequences.isEmpty())
         return cannotSave(u"they are not in its binlogs"_s);
-    BATON_TRY(firstLog, jobs.with<QString>(key, kAskBudget, [isMariaDb, loss](ServerJob &job) {
+    BATON_TRY(firstLog, jobs.with<QString>(key, kSavingQueryBudget, [isMariaDb, loss](ServerJob &job) {
         return isMariaDb ? firstMariaDbLog(job.link, loss.sequences) : firstMySqlLog(job.link, loss.own.gtids);
     }));
     BATON_TRY(program, findBinlogProgram(isMariaDb));

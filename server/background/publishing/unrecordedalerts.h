@@ -52,7 +52,8 @@ private:
 
     mutable std::mutex m_mutex; ///< guards what follows
     NodeAlert m_backend, m_quorum;
-    std::optional<Alerts> m_recorded; ///< nothing unless this node was the leader when it last read its backend
+    /// Nothing once this node is known to follow another. It may lead and lose its backend before it has read the record.
+    std::optional<Alerts> m_recorded{std::in_place};
     Alerts m_unrecorded;
     AlertTracker m_tracker;
     bool m_standsIn = false;

@@ -117,9 +117,9 @@ private Q_SLOTS:
             story.at(6000).allShow(kConnecting, 2005).server(m).observation.errorNumber = kHostSilent;
             return story.look().last().verdict;
         };
-        QCOMPARE(verdict(1, false), EvidenceVerdict::Unproven);
-        QCOMPARE(verdict(2, true), EvidenceVerdict::Unproven);
-        QCOMPARE(verdict(2, false), EvidenceVerdict::MasterDead);
+        QCOMPARE(toString(verdict(1, false)), toString(EvidenceVerdict::Unproven));
+        QCOMPARE(toString(verdict(2, true)), toString(EvidenceVerdict::Unproven));
+        QCOMPARE(toString(verdict(2, false)), toString(EvidenceVerdict::MasterDead));
     }
 
     void witnessesThatCannotBeAsked()

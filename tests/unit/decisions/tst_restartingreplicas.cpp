@@ -49,7 +49,9 @@ private Q_SLOTS:
         finding.evidence.verdict = EvidenceVerdict::MasterDead;
         finding.evidence.lostAt = finding.evidence.standingSince = at(3s);
         QVERIFY(admit(finding, {}, policy, at(4s)).why.startsWith(u"a:3306 is being restarted"));
-        QVERIFY(admit(finding, {.forced = true}, policy, at(4s)).open());
+        GateContext byHand;
+        byHand.forced = true;
+        QVERIFY(admit(finding, byHand, policy, at(4s)).open());
         QVERIFY(admit(finding, {}, policy, at(3s) + kRestartingReplicaWait).open());
     }
 

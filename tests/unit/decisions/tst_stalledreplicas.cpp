@@ -120,7 +120,7 @@ private Q_SLOTS:
         fillDisk(story.server(u"r1"_s));
         story.at(5000).fails(m).shows(u"r1"_s, ThreadState::Running).shows(u"r2"_s, ThreadState::Running);
         story.at(5100).shows(u"r1"_s, ThreadState::Running).shows(u"r2"_s, ThreadState::Other, 2003).look();
-        QCOMPARE(story.last().verdict, EvidenceVerdict::MasterDead);
+        QCOMPARE(toString(story.last().verdict), toString(EvidenceVerdict::MasterDead));
         const Cluster cluster = story.cluster();
         QVERIFY(looksDead(test::snapshotOf(cluster), *cluster.master()).ok());
     }

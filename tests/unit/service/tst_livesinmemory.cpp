@@ -74,6 +74,8 @@ private Q_SLOTS:
             << 253
             << u"kill a; forget c; stop c; tear b; boot a; maintenance d; restore; start c; last c; rejoin a; copy a; review; "
                "kill c; boot b; copy b"_s;
+        QTest::newRow("the backend hangs in Baton's first second")
+            << 448 << u"relocate b a & 77 hang d; relocate c a & baton 103; outage hanging"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
