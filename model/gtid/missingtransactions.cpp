@@ -127,6 +127,8 @@ Divergence missingOwnTransactions(const Server &server, const Instance &source)
     if (own.version.isMariaDb())
         return beyondPosition(own, knownToMariaDb(source),
                               [&own](quint32 serverId) { return serverId == own.serverId; });
+    if (!own.supportsMySqlGtid() || !GtidSet::parse(own.gtidExecuted).ok())
+        return {};
     const QMap<QString, quint32> serverIds = serverIdsOf(server);
     GtidSet written;
     for (const auto &[uuid, serverId] : serverIds.asKeyValueRange()) {

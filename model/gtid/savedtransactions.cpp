@@ -29,8 +29,8 @@ QList<OwnSequence> ownSequences(const Instance &server, const Instance &master)
 QByteArray ReplayText::take(const QByteArray &line)
 {
     constexpr QByteArrayView kMySqlGtid = "SET @@SESSION.GTID_NEXT= '";
-    constexpr QByteArrayView kMariaDbOrigin = "/*!100001 SET @@session.";
-    constexpr QByteArrayView kSequence = "/*!100001 SET @@session.gtid_seq_no=";
+    const QByteArray mariaDbOrigin = (line.startsWith("/*M") ? "/*M"_ba : "/*"_ba) + "!100001 SET @@session.";
+    const QByteArray mariaDbSequence = mariaDbOrigin + "gtid_seq_no=";
     const auto valueAfter = [&line](QByteArrayView prefix, char end) {
         return QString::fromLatin1(line.mid(prefix.size(), line.indexOf(end, prefix.size()) - prefix.size()));
     };
@@ -39,11 +39,11 @@ QByteArray ReplayText::take(const QByteArray &line)
             ++m_count;
             m_gtids = m_gtids.united(*gtid);
         }
-    } else if (line.startsWith(kSequence)) {
-        const quint64 sequence = valueAfter(kSequence, '*').toULongLong();
+    } else if (line.startsWith(mariaDbSequence)) {
+        const quint64 sequence = valueAfter(mariaDbSequence, '*').toULongLong();
         m_firstSequence = m_count++ == 0 ? sequence : std::min(m_firstSequence, sequence);
         m_lastSequence = std::max(m_lastSequence, sequence);
-    } else if (!line.startsWith(kMariaDbOrigin)) {
+    } else if (!line.startsWith(mariaDbOrigin)) {
         return line;
     }
     return "# " + line;

@@ -270,8 +270,8 @@ StepOutcome stopDespiteBackup(ServerJob &job, const Task &task)
         return refused;
     const Result<QString> backup = endBackup(job);
     if (!backup.ok())
-        return failed(
-            backup.error().within(QStringLiteral("a backup holds LOCK INSTANCE FOR BACKUP, and cannot be ended")));
+        return failed(backup.error().within(
+            QStringLiteral("a backup holds LOCK INSTANCE FOR BACKUP; end it yourself, or grant Baton SYSTEM_USER")));
     StepOutcome stopped = stopReplication(job, task.clock, task.deadline);
     stopped.text += *backup;
     return stopped;

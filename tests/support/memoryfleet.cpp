@@ -342,7 +342,7 @@ bool MemoryFleet::receive(MemoryServer &replica)
         link.receiverError = kLacksKey;
         return false;
     }
-    const std::optional<QStringList> wanted = wantedOf(*source, replica);
+    std::optional<QStringList> wanted = wantedOf(*source, replica);
     if (!wanted) {
         replica.stopReplication(true, false);
         link.receiverError = memoryWords(replica).purged;
@@ -352,6 +352,7 @@ bool MemoryFleet::receive(MemoryServer &replica)
     link.receiver = Thread::Running;
     link.receiverError = 0;
     link.lacksRest = false;
+    wanted->removeIf([&replica](const QString &gtid) { return gtid.startsWith(replica.uuid); }); // by its server_id
     if (wanted->isEmpty())
         return false;
     if (link.relayLog.isEmpty())

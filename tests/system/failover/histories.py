@@ -60,7 +60,7 @@ class OlderCopy(Incomplete):
         successor = self.replaced()
         self.start_from_copy()
         with self.assertRaises(ApiError) as refusal:
-            self.move("rejoin", "n1")
+            self.move("rejoin", "n1", successor.name)
         self.assertIn("server_id", str(refusal.exception))
         self.assertIsNone(servers.source_of(self.sb.master))
         self.restart("n1", "--server-id=4711")
@@ -116,6 +116,9 @@ class Backup(Incomplete):
     flavors = MYSQL8
 
     def test_a_backup_lock_holds_up_neither_the_candidate_nor_a_replica(self):
+        self.sb.master.sql(f"GRANT SYSTEM_USER ON *.* TO '{ACCOUNT}'@'%'")  # the backups run as root
+        for node in self.sb.nodes[1:]:
+            self.sb.caught_up(node.name, "n1")
         with servers.root_session(self.sb.node("n2")) as one, servers.root_session(self.sb.node("n3")) as other:
             one("LOCK INSTANCE FOR BACKUP")
             other("LOCK INSTANCE FOR BACKUP")
@@ -131,7 +134,7 @@ class LockedAccount(Incomplete):
     def test_the_cluster_is_not_ready(self):
         self.wait_printed("would take over from", "readiness")
         self.sb.master.sql(f"ALTER USER '{ACCOUNT}'@'%' ACCOUNT LOCK")
-        self.wait(lambda: self.said(None, "readiness").returncode != 0, process.HANG_LIMIT, "readiness fails")
+        self.wait(lambda: self.said(None, "readiness").returncode != 0, 60 + process.HANG_LIMIT, "the next trial login fails")
         self.sb.master.sql(f"ALTER USER '{ACCOUNT}'@'%' ACCOUNT UNLOCK")
 
 
@@ -164,4 +167,4 @@ class FullDisk(Incomplete):
         with self.sb.writer(rate=100) as writer, smalldisk.filled(disk):
             self.wait(lambda: "disk" in str(self.baton.explain("n2")), process.HANG_LIMIT, "explain names the full disk")
             ack = writer.await_ack(self.sb.fault("n1", "kill9"), 30, other_than="n1")
-        self.assertEqual(ack.node, "n3")
+        self.assertEqual(ack.node, self.address("n3"))

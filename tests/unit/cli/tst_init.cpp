@@ -139,7 +139,8 @@ private Q_SLOTS:
         for (const QString &kept :
              {u"[1.50, null]"_s, u"\"discoveryseeds\": [\"old\", \"a:3306\"]"_s, u"secret"_s, u"[\"alias=old\"]"_s})
             QVERIFY2(change.text.contains(kept), qPrintable(change.text));
-        QCOMPARE(change.changes.size(), 3);
+        QCOMPARE(change.changes.size(), 4);
+        QCOMPARE(change.changes.last(), u"\"RequireSavedTransactions\": true"_s);
         QVERIFY(change.dropsComments);
     }
 

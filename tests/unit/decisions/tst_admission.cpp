@@ -75,8 +75,11 @@ private Q_SLOTS:
         fleet.replica(u"r"_s).server().marks.inMaintenance = true;
         QCOMPARE(presentAt(fleet, u"m"_s), Blocker::Downtime);
         QCOMPARE(presentAt(fleet, u"r"_s), Blocker::Maintenance);
+        // A server that was the master of another cluster does not bring that cluster's pause along.
         fleet.find(u"r"_s).server().marks.failoverPause = FailoverPause{u"anna"_s, u"move"_s, {}, {}};
-        QCOMPARE(presentAt(fleet, u"m"_s), Blocker::Downtime | Blocker::Pause);
+        QCOMPARE(presentAt(fleet, u"m"_s), Blocker::Downtime);
+        fleet.find(u"m"_s).server().marks.failoverPause = FailoverPause{u"anna"_s, u"move"_s, {}, {}};
+        QCOMPARE(presentAt(fleet, u"r"_s), Blocker::Maintenance | Blocker::Pause);
         QCOMPARE(presentAt(fleet, u"unknown"_s, {.globallyDisabled = true}), Blocker::GlobalSwitch);
     }
 

@@ -74,8 +74,15 @@ private Q_SLOTS:
         };
         row("errant transactions", none, none, false, true);
         row("nothing of its own", has(upTo(100)), none, true, false);
-        row("no GTIDs", has({}), none, false, false);
-        row("purged logs", has(upTo(90)), with(a, [](Server &s) { s.instance.gtidPurged = upTo(95); }), true, true);
+        row("no GTIDs",
+            with(m,
+                 [](Server &s) {
+                     s.instance.gtidMode = u"OFF"_s;
+                     s.instance.gtidExecuted.clear();
+                 }),
+            none, false, false);
+        row("it was wiped", has({}), none, false, true);
+        row("purged logs", has(upTo(90)), with(a, [](Server &s) { s.instance.gtidPurged = upTo(95); }), false, true);
         const Untidy seeded = mariaDb(a, u"0-1-28"_s, {});
         const Untidy written = mariaDb(a, u"0-1-28"_s, u"0-7-30"_s);
         row("both were seeded from a dump", mariaDb(m, u"0-1-28"_s, {}), seeded, true, false);
@@ -84,7 +91,7 @@ private Q_SLOTS:
         row("it wrote after the dump", mariaDb(m, {}, u"0-1-29"_s), written, false, true);
         row("it was seeded and wrote", mariaDb(m, u"0-1-28"_s, u"0-2-29"_s), seeded, false, true);
         row("it was seeded from a later dump", mariaDb(m, u"0-1-29"_s, {}), seeded, false, true);
-        row("it was seeded from an earlier dump", mariaDb(m, u"0-1-20"_s, {}), seeded, false, false);
+        row("it was seeded from an earlier dump", mariaDb(m, u"0-1-20"_s, {}), seeded, false, true);
         row("a dump does not name earlier writers", mariaDb(m, {}, u"0-5-9,0-1-28"_s), written, false, false);
         row("the successor has no position", mariaDb(m, {}, u"0-1-28"_s), mariaDb(a, {}, {}), false, false);
         row("purged logs on MariaDB", mariaDb(m, {}, u"0-1-20"_s), mariaDb(a, u"0-1-28"_s, u"0-1-28"_s, u"0-1-25"_s),

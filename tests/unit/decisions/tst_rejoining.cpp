@@ -91,6 +91,7 @@ private Q_SLOTS:
             const auto below = [&](FleetBuilder &former) {
                 former.replica(c).gtids(has, has).with([](Server &s) {
                     s.marks.downtime = Downtime{{}, kLostInRecovery.toString(), {}, {}};
+                    s.instance.serverUuid = u"00000009-0000-0000-0000-000000000000"_s;
                 });
             };
             return planChange(fleet(below), {command.toString(), keyOf(c), {}}, Policy());

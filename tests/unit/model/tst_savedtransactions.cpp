@@ -28,7 +28,7 @@ private Q_SLOTS:
         const QByteArray uuid = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
         for (const QByteArray &line : QList<QByteArray>{"SET @@SESSION.GTID_NEXT= '" + uuid + ":9'/*!*/;\n",
                                                         "/*!100001 SET @@session.server_id=1*//*!*/;\n",
-                                                        "/*!100001 SET @@session.gtid_seq_no=14*//*!*/;\n",
+                                                        "/*M!100001 SET @@session.gtid_seq_no=14*//*!*/;\n",
                                                         "/*!100001 SET @@session.gtid_seq_no=13*//*!*/;\n"})
             QCOMPARE(text.take(line), "# " + line);
         QCOMPARE(text.take("SET TIMESTAMP=1/*!*/;\n"), "SET TIMESTAMP=1/*!*/;\n"_ba);

@@ -82,6 +82,14 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         return onlyIf(!life.m_world.group && life.m_marked.isEmpty() && !seen.followers().isEmpty(),
                       {u"failing"_s, u"hanging"_s});
     };
+    const auto replacedAndAway = [](const Life &life, const Seen &seen) {
+        QStringList found = onlyIf(!seen.master.isEmpty(), seen.away);
+        found.removeIf([&life](const QString &host) {
+            const ServerPtr known = life.m_service->watch.fleet()->find({host, 3306});
+            return !known || known->instance.isReplica();
+        });
+        return found;
+    };
     using enum Act::Kind;
     static const QList<Act> all{
         {"switch", 12, &Life::switchTo, follower},
@@ -126,6 +134,8 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"restore", 4, &Life::restore, oneNode, Alone},
         {"fence-and-restore", 1, &Life::fenceAndRestore, masterOfOneNode, Alone},
         {"outage", 2, &Life::outage, outages, Alone},
+        {"boot-older", 6, &Life::bootOlder, replacedAndAway, Alone},
+        {"stall", 2, &Life::stall, nextToMaster, Alone},
         {"review", 3, &Life::review, always, Alone},
     };
     return all;

@@ -82,6 +82,8 @@ private:
     QString rename(const QString &, const QString &);
     QString forget(const QString &server, const QString &);
     QString bootReadOnly(const QString &server, const QString &);
+    QString bootOlder(const QString &server, const QString &other);
+    QString stall(const QString &server, const QString &other);
     QString restore(const QString &, const QString &);
     QString outage(const QString &how, const QString &);
     QString review(const QString &, const QString &);

@@ -218,6 +218,36 @@ QString MemoryLife::forget(const QString &server, const QString & /*other*/)
 }
 
 /// It starts with read_only in its configuration.
+/// An old master returns from a copy that lacks its last transactions.
+QString MemoryLife::bootOlder(const QString &server, const QString & /*other*/)
+{
+    m_world.servers.with(server, [](MemoryServer &one) {
+        const auto isOwn = [&one](const QString &gtid) { return gtid.startsWith(one.uuid); };
+        for (int count = 0; count < 3 && !one.link.exists() && one.log.size() > 1 && isOwn(one.log.last()); ++count)
+            one.executed = one.executed.subtracted(setOf(one.log.takeLast()));
+    });
+    return bootReadOnly(server, {});
+}
+
+/// The replica's threads run, and it receives nothing while its master writes.
+QString MemoryLife::stall(const QString &server, const QString & /*other*/)
+{
+    const auto cutOff = [&](bool is) { m_world.servers.with(server, [is](MemoryServer &one) { one.isCutOff = is; }); };
+    const bool isQuiet = jobsIn(JobState::Scheduled).isEmpty();
+    cutOff(true);
+    const qint64 before = m_acknowledged.count();
+    constexpr int kSeconds = 30;
+    for (int second = 0; second < kSeconds; ++second) {
+        write();
+        VirtualTime::pass(1s);
+    }
+    const ServerPtr known = m_service->watch.fleet()->find({server, 3306});
+    if (isQuiet && m_acknowledged.count() == before + kSeconds && !(known && known->instance.isStalled()))
+        m_rules.violations << u"%1 has received nothing for 30 s, and Baton does not report it"_s.arg(server);
+    cutOff(false);
+    return {};
+}
+
 QString MemoryLife::bootReadOnly(const QString &server, const QString & /*other*/)
 {
     m_world.servers.with(server, [](MemoryServer &one) { one.configured[u"read_only"_s] = u"ON"_s; });

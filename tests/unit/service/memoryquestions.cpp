@@ -214,6 +214,10 @@ bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
 {
     if (!seen.servers.at(host).executed.subtracted(seen.servers.at(seen.master).executed).isEmpty())
         return true;
+    // It would discard transactions of its own that it has lost.
+    const MemoryServer &server = seen.servers.at(host);
+    if (!seen.servers.at(seen.master).executed.onlyUuid(server.uuid).subtracted(server.executed).isEmpty())
+        return true;
     for (size_t steps = 0; steps <= seen.servers.size(); ++steps) {
         if ((m_stopped.contains(host) && seen.servers.contains(host))
             || ((!m_policy.rejoinOldMaster || m_leftBehind.contains(host)) && m_outside.contains(host)))

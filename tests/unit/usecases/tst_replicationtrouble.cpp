@@ -90,7 +90,8 @@ private Q_SLOTS:
         replica.instance.otherChannels = {stopped};
         replica.instance.otherChannels.first().master = keyOf(u"n"_s);
         const QString other = replicationTrouble(replica);
-        QVERIFY2(other.contains(u"receives nothing from n:3306"), qPrintable(other));
+        QVERIFY2(other.contains(u"does not replicate from n:3306") && other.contains(u"FOR CHANNEL"),
+                 qPrintable(other));
     }
 };
 
