@@ -34,12 +34,19 @@ QByteArray ReplayText::take(const QByteArray &line)
     const auto valueAfter = [&line](QByteArrayView prefix, char end) {
         return QString::fromLatin1(line.mid(prefix.size(), line.indexOf(end, prefix.size()) - prefix.size()));
     };
+    // mysqlbinlog prints the position of every event that it leaves out.
+    const bool isPosition = line.startsWith("# at ") && line.mid(5).trimmed().toULongLong() > 0;
+    if (std::exchange(m_followsPosition, isPosition) && isPosition)
+        return {};
     if (line.startsWith(kMySqlGtid)) {
-        if (const auto gtid = GtidSet::parse(valueAfter(kMySqlGtid, '\'')); gtid.ok()) {
-            ++m_count;
-            m_gtids = m_gtids.united(*gtid);
-        }
-    } else if (line.startsWith(mariaDbSequence)) {
+        const auto gtid = GtidSet::parse(valueAfter(kMySqlGtid, '\''));
+        if (!gtid.ok())
+            return line;
+        ++m_count;
+        m_gtids = m_gtids.united(*gtid);
+        return "# " + line + "SET @@SESSION.GTID_NEXT= 'AUTOMATIC'/*!*/;\n";
+    }
+    if (line.startsWith(mariaDbSequence)) {
         const quint64 sequence = valueAfter(mariaDbSequence, '*').toULongLong();
         m_firstSequence = m_count++ == 0 ? sequence : std::min(m_firstSequence, sequence);
         m_lastSequence = std::max(m_lastSequence, sequence);

@@ -35,6 +35,7 @@ public:
     quint64 lastSequence() const { return m_lastSequence; }   ///< MariaDB: the highest
 
 private:
+    bool m_followsPosition = false;
     qint64 m_count = 0;
     GtidSet m_gtids;
     quint64 m_firstSequence = 0;

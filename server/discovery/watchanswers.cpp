@@ -130,11 +130,15 @@ bool Watch::learnt(const ProbeDone &done, const std::optional<Observation> &unju
         return true;
     if (m_trouble.meets(done.result.error->message, m_clock.now()))
         logWarning(QStringLiteral("No server is taken for dead because of this: ") + done.result.error->message);
-    if (const ServerPtr server = m_servers.find(done.key); server && unjudged) {
-        Server after = *server;
-        after.observation = *unjudged;
+    const ServerPtr server = m_servers.find(done.key);
+    if (!server)
+        return false;
+    Server after = *server;
+    after.observation = unjudged.value_or(after.observation);
+    if (after.observation.contact == Contact::Never) // for explain
+        after.observation.errorText = done.result.error->message;
+    if (unjudged || after.observation.errorText != server->observation.errorText)
         m_servers.record(std::move(after));
-    }
     return false;
 }
 

@@ -143,6 +143,8 @@ QString summaryOf(const Explanation &told)
         contact != Contact::Answered) {
         const QString key = told.server->key().toString();
         const QString &error = told.server->observation.errorText;
+        if (contact == Contact::Never && !error.isEmpty())
+            return QStringLiteral("%1 has not been asked yet: %2").arg(key, error);
         return contact == Contact::Never ? QStringLiteral("%1 has not been asked yet.").arg(key)
             : error.isEmpty()            ? QStringLiteral("%1 does not respond.").arg(key)
                                          : QStringLiteral("%1 does not respond: %2").arg(key, error);

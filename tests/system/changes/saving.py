@@ -99,7 +99,7 @@ class Saving(Returning):
             self.await_rejoined(self.sb.master, successor)
         [file] = self.saved.iterdir()
         self.assertEqual(stat.S_IMODE(file.stat().st_mode), 0o600)
-        self.assertIn(f"are saved in {file} on ", str(self.baton.get("audit")))
+        self.assertIn(f"are saved in {file} on ", self.baton.log_text())
         self.assert_replay_restores(successor, writer)
 
     def test_an_automatic_rebuild_waits_if_saving_fails(self):

@@ -64,7 +64,7 @@ class OlderCopy(Incomplete):
         self.assertIn("server_id", str(refusal.exception))
         self.assertIsNone(servers.source_of(self.sb.master))
         self.restart("n1", "--server-id=4711")
-        self.move("rejoin", "n1")
+        self.move("rejoin", "n1", successor.name)
         self.assert_follows(successor)
 
     def test_a_master_that_has_less_than_its_replicas_stays_read_only(self):

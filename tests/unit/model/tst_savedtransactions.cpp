@@ -26,11 +26,14 @@ private Q_SLOTS:
     {
         ReplayText text;
         const QByteArray uuid = "3e11fa47-71ca-11e1-9e33-c80aa9429562";
-        for (const QByteArray &line : QList<QByteArray>{"SET @@SESSION.GTID_NEXT= '" + uuid + ":9'/*!*/;\n",
-                                                        "/*!100001 SET @@session.server_id=1*//*!*/;\n",
+        for (const QByteArray &line : QList<QByteArray>{"/*!100001 SET @@session.server_id=1*//*!*/;\n",
                                                         "/*M!100001 SET @@session.gtid_seq_no=14*//*!*/;\n",
                                                         "/*!100001 SET @@session.gtid_seq_no=13*//*!*/;\n"})
             QCOMPARE(text.take(line), "# " + line);
+        const QByteArray next = "SET @@SESSION.GTID_NEXT= '" + uuid + ":9'/*!*/;\n";
+        QCOMPARE(text.take(next), "# " + next + "SET @@SESSION.GTID_NEXT= 'AUTOMATIC'/*!*/;\n");
+        QCOMPARE(text.take("# at 4\n"), "# at 4\n"_ba);
+        QCOMPARE(text.take("# at 90\n"), QByteArray());
         QCOMPARE(text.take("SET TIMESTAMP=1/*!*/;\n"), "SET TIMESTAMP=1/*!*/;\n"_ba);
         QCOMPARE(text.count(), 3);
         QCOMPARE(text.gtids().toString().toLatin1(), uuid + ":9");
