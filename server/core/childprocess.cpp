@@ -85,7 +85,8 @@ Result<ChildExit> runChildProcess(const ChildProcess &child)
     prepare(process, child);
     process.start();
     if (!process.waitForStarted())
-        return Error{ErrorCode::Internal, u"cannot start %1: %2"_s.arg(child.program, process.errorString())};
+        return Error{ErrorCode::Internal,
+                     QStringLiteral("cannot start %1: %2").arg(child.program, process.errorString())};
     return awaitExit(process, child);
 }
 

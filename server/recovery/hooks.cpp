@@ -150,7 +150,7 @@ Result<HookExit> runInChildProcess(const HookSettings &settings, const HookComma
     }
     const Result<ChildExit> exit = runChildProcess(child);
     if (!exit.ok())
-        return Error{exit.error().code, exit.error().message + QStringLiteral(" (ProcessesShellCommand)")};
+        return Error{exit.error().code, QStringLiteral("%1 (ProcessesShellCommand)").arg(exit.error().message)};
     return HookExit{exit->code, QString::fromUtf8(exit->output)};
 }
 

@@ -6,7 +6,6 @@
 #include "model/planning/changes/serverchanges.h"
 #include "model/planning/plan/planwords.h"
 #include "server/steps/attaching.h"
-#include "server/steps/backuplock.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/cloning.h"
 #include "server/steps/disabledevents.h"
@@ -20,11 +19,10 @@
 #include "server/steps/replicationaccount.h"
 #include "server/steps/roles.h"
 #include "server/steps/sourcelist.h"
+#include "server/steps/stopping.h"
 #include "server/steps/tending.h"
 #include "server/steps/unfinishedtransaction.h"
 #include "server/steps/waitingsteps.h"
-
-#include <thread>
 
 namespace baton {
 
@@ -76,60 +74,6 @@ QJsonObject priorOf(const Instance &instance, Extent read)
     prior.insert(QStringLiteral("semiSyncCount"), instance.semiSync.waitForReplicaCount);
     prior.insert(QStringLiteral("binlog"), instance.binlog.toString());
     return prior;
-}
-
-StepOutcome stopReceiver(ServerJob &job)
-{
-    if (job.instance.replication.ioThread == ThreadState::Stopped)
-        return {Done{}, QStringLiteral("the IO thread was stopped already")};
-    const ReplicationWords words = wordsFor(job.instance);
-    return ended(executeEither(job, words.stopReceiverSoon(), words.stopReceiver()),
-                 QStringLiteral("IO thread stopped"));
-}
-
-/// Waits while the applier waits for a lock, for a second at most. Before it has that lock,
-/// however long that takes, it can neither stop nor be started again.
-Status awaitLocks(ServerJob &job, const Clock &clock)
-{
-    constexpr Duration kPatience = 1s;
-    const Deadline patience{clock.now() + kPatience};
-    const Replication &link = job.instance.replication;
-    // With parallel workers, "has read all" is said of the coordinator: a worker may still wait.
-    const bool isIdle = link.applierHasReadAll && hasAppliedAll(job.instance);
-    if (link.sqlThread != ThreadState::Running || isIdle)
-        return Done{};
-    bool hasWaited = false;
-    for (LockWait wait = lockWaitOfApplier(job.link); wait != LockWait::None; wait = lockWaitOfApplier(job.link)) {
-        hasWaited = hasWaited || wait == LockWait::Waits;
-        if (!patience.passed(clock.now()))
-            std::this_thread::sleep_for(hasWaited ? 50ms : 5ms);
-        else if (!hasWaited)
-            break;
-        else
-            return Error{
-                ErrorCode::Conflict,
-                QStringLiteral("the SQL thread of %1 cannot stop while it waits for a lock: %2. End that session "
-                               "(KILL), or wait")
-                    .arg(job.instance.key.toString(), whoHoldsLocks(job.link, job.instance.version)),
-                0};
-    }
-    return Done{};
-}
-
-StepOutcome stopReplication(ServerJob &job, const Clock &clock, Deadline deadline)
-{
-    if (!job.instance.threadsExist())
-        return {Done{}, QStringLiteral("it does not replicate")};
-    if (const Status free = awaitLocks(job, clock); !free.ok())
-        return failed(free.error());
-    const Status dropped = dropUnfinished(job);
-    if (!dropped.ok() && deadline.passed(clock.now() + kStopWithoutRest))
-        return failed(dropped.error());
-    const ReplicationWords words = wordsFor(job.instance);
-    const bool mayHang = job.instance.replication.ioThread != ThreadState::Stopped;
-    return ended(
-        executeEither(job, mayHang ? words.stopReplicationSoon() : words.stopReplication(), words.stopReplication()),
-        QStringLiteral("replication stopped"));
 }
 
 /// Runs a job that may stop the applier. The applier stops only when its commit is done, and with
@@ -263,20 +207,6 @@ StepOutcome stopReceiverOf(ServerJob &job, const Task &task)
                                                                        : stopped;
 }
 
-StepOutcome stopDespiteBackup(ServerJob &job, const Task &task)
-{
-    StepOutcome refused = stopReplication(job, task.clock, task.deadline);
-    if (task.step.text != kEndsBackup || !isRefusedForBackup(refused.status))
-        return refused;
-    const Result<QString> backup = endBackup(job);
-    if (!backup.ok())
-        return failed(backup.error().within(
-            QStringLiteral("a backup holds LOCK INSTANCE FOR BACKUP; end it yourself, or grant Baton SYSTEM_USER")));
-    StepOutcome stopped = stopReplication(job, task.clock, task.deadline);
-    stopped.text += *backup;
-    return stopped;
-}
-
 StepOutcome pointToOther(ServerJob &job, const Task &task)
 {
     const Step &step = task.step;
@@ -346,7 +276,9 @@ constexpr std::array kServerSteps{
             stays},
     StepRow{StepKind::ReleaseCommits, [](ServerJob &job, const Task &) { return releaseCommits(job); }, stays},
     StepRow{StepKind::StopReplication,
-            [](ServerJob &job, const Task &t) { return released(job, [&] { return stopDespiteBackup(job, t); }); },
+            [](ServerJob &job, const Task &t) {
+                return released(job, [&] { return stopDespiteBackup(job, t.step, t.clock, t.deadline); });
+            },
             takeBackThreads},
     StepRow{StepKind::ResetReplication,
             [](ServerJob &job, const Task &) { return released(job, [&] { return resetReplication(job); }); }, stays},

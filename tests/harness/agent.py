@@ -83,7 +83,7 @@ class StandInAgent:
         if name == "custom-commands":
             return 200, f"ran {path[1]}".encode()
         if name == "mountlv":
-            self.values["mount"] = {"IsMounted": True, "LVPath": query["lv"], "MySQLDataPath": "/mnt/snapshot", "MySQLDiskUsage": SNAPSHOT_BYTES}
+            self.values["mount"] = {"IsMounted": True, "LVPath": query["lv"], "MySQLDataPath": "/mnt", "MySQLDiskUsage": SNAPSHOT_BYTES}
         elif name == "umount":
             self.values["mount"] = {"IsMounted": False}
         elif name in ("mysql-start", "mysql-stop"):

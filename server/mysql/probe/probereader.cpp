@@ -41,6 +41,8 @@ void readVital(const ResultSet &set, Instance &to)
     set.update(to.gtidExecuted, QString::fromLatin1(dialectFor(to.version).gtidExecuted));
     to.gtidExecuted.remove(u'\n');
     set.update(to.gtidBinlogPos, u"gtid_binlog_pos");
+    if (to.gtidExecuted.isEmpty()) // gtid_current_pos leaves out what the server wrote under an earlier server_id
+        to.gtidExecuted = to.gtidBinlogPos;
     set.update(to.gtidBinlogState, u"gtid_binlog_state");
     if (set.has(u"gtid_slave_pos"))
         to.gtidReplicaPos = set.text(u"gtid_slave_pos");

@@ -13,6 +13,7 @@ import pymysql
 from harness.restarter import Restarter
 from sandbox import now, process
 from sandbox.flavours import flavour
+from sandbox.flavours.base import REPLICATION_USER
 
 from .. import servers
 from ..publishing.notifying import Notified
@@ -144,6 +145,39 @@ class WhileTheHookRuns(WithJobs, Switcher):
         job = self.await_job(1, "paused")
         self.assertEqual(len(self.restarter.restarted), 1)
         self.assertEqual(job["hookOutput"], "no good")
+
+
+class MasterDiesMeanwhile(WithJobs, Switcher):
+    """The replica that is down for its restart is the only one that has acknowledged the last rows."""
+
+    semi_sync, timeouts, flavors = True, "tuned", ("mariadb", "mysql84")
+
+    def configured(self) -> dict:
+        self.restarter = self.enterContext(Restarter(self.sb))
+        self.started, self.may_restart = self.sb.folder / "started", self.sb.folder / "may-restart"
+        return super().configured() | {"RestartServerProcesses": [
+            f"touch {self.started}; until [ -e {self.may_restart} ]; do test -d {self.sb.folder} || exit; sleep 0.1; done",
+            self.restarter.hook]}
+
+    def test_the_failover_waits_for_that_replica(self):
+        is_down, may_start = threading.Event(), threading.Event()
+        self.addCleanup(may_start.set)
+        self.restarter.between = lambda _node: (is_down.set(), may_start.wait())
+        first = self.baton.api(f"rolling-restart/{self.address('n1')}")["tasks"][0]["server"]
+        other = next(node for node in self.sb.nodes[1:] if node.address != first)
+        self.wait(self.started.exists, LIMIT, "the hook does not run")
+        self.sb.master.sql(f"SET sql_log_bin = 0; ALTER USER '{REPLICATION_USER}'@'%' ACCOUNT LOCK")
+        other.sql(f"STOP {self.kind.replica_word} IO_THREAD; START {self.kind.replica_word} IO_THREAD")
+        with self.sb.writer(rate=100) as writer:
+            self.wait(lambda: len(writer.acks()) >= 20, 20, "rows are written")
+        self.may_restart.touch()
+        self.wait(is_down.is_set, LIMIT, "the replica is not stopped")
+        self.assertTrue(writer.lost(other.name))
+        self.sb.fault("n1", "kill9")
+        self.holds_for(8, lambda: not servers.writeable(other), "the replica without those rows was promoted")
+        may_start.set()
+        self.baton.wait_recovered("n1", 60)
+        self.assertEqual(writer.lost(self.settled().name), [])
 
 
 class RestartingByStatement(WithJobs, Switcher):

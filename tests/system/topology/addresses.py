@@ -27,9 +27,10 @@ class Named(Returning):
             node.argv = [word for word in node.argv if not word.startswith("--report-host=")] + [f"--report-host={node.host}"]
             self.sb.fault(node.name, "start")
         word = self.kind.replica_word
-        change = "CHANGE MASTER TO MASTER_HOST" if word == "SLAVE" else "CHANGE REPLICATION SOURCE TO SOURCE_HOST"
+        change, source = ("CHANGE MASTER TO", "MASTER") if word == "SLAVE" else ("CHANGE REPLICATION SOURCE TO", "SOURCE")
+        target = f"{source}_HOST = '{self.sb.master.host}', {source}_PORT = {self.sb.master.port}"
         for node in self.sb.nodes[1:]:
-            node.sql(f"STOP {word}; {change} = '{self.sb.master.host}', {change.split()[-1][:-4]}PORT = {self.sb.master.port}; START {word}")
+            node.sql(f"STOP {word}; {change} {target}; START {word}")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.begin()
 
