@@ -224,7 +224,7 @@ Verdict missingTransactions(const Subject &s)
         !complete.ok())
         return Advice{QStringLiteral("It has lost transactions that other servers have, and cannot get them again."),
                       complete.error().message + u'.', CheckSeverity::Critical};
-    if (s.isMaster || !mayHaveDiscardedOwn(s.instance, s.all.master))
+    if (s.isMaster || (!mayHaveDiscardedOwn(s.instance, s.all.master) && !hasResumedWithoutOwn(s.server, s.all.master)))
         return {};
     return Advice{
         QStringLiteral(

@@ -48,6 +48,15 @@ Divergence beyondPosition(const Instance &server, const MariaDbBinlogState &othe
     return {count, count == 0 ? QString() : u"up to "_s + MariaDbGtidPosition(newest).toString()};
 }
 
+bool hasLoggedLessOfItsOwn(const Instance &server, const Instance &other)
+{
+    const MariaDbBinlogState own = MariaDbBinlogState::parse(server.gtidBinlogState).valueOr({});
+    const MariaDbBinlogState theirs = MariaDbBinlogState::parse(other.gtidBinlogState).valueOr({});
+    return std::any_of(theirs.last().keyValueBegin(), theirs.last().keyValueEnd(), [&](const auto &one) {
+        return one.first.second == server.serverId && own.last().value(one.first) < one.second;
+    });
+}
+
 Divergence missingSentByMySql(const Instance &master, const Instance &replica)
 {
     const GtidSet has = parsedSet(master.gtidExecuted);
@@ -80,6 +89,11 @@ ServerPast pastAfter(const Server &before, const Instance &now)
     const Instance &was = before.instance;
     ServerPast past = before.observation.past;
     past.wasWiped = now.gtidExecuted.isEmpty() && (past.wasWiped || !was.gtidExecuted.isEmpty());
+    const bool isAttached = now.isReplica() && !now.replication.master.isDetached();
+    if (!isAttached || now.gtidBinlogState.isEmpty() || was.serverId != now.serverId)
+        past.resumedAsReplica = false;
+    else if (!before.observation.valid() || was.uptimeSeconds > now.uptimeSeconds)
+        past.resumedAsReplica |= (!was.isReplica() && !was.readOnly) || hasLoggedLessOfItsOwn(now, was);
     if (was.serverUuid.isEmpty())
         return past;
     const bool isSame = was.serverUuid == now.serverUuid && was.serverId == now.serverId;
@@ -137,6 +151,11 @@ Divergence missingOwnTransactions(const Server &server, const Instance &source)
     }
     const GtidSet missing = written.isEmpty() ? written : written.subtracted(parsedSet(own.gtidExecuted));
     return {missing.count(), missing.toString()};
+}
+
+bool hasResumedWithoutOwn(const Server &server, const Instance &source)
+{
+    return server.observation.past.resumedAsReplica && hasLoggedLessOfItsOwn(server.instance, source);
 }
 
 bool mayHaveDiscardedOwn(const Instance &server, const Instance &source)

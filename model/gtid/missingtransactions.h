@@ -26,6 +26,9 @@ Divergence missingOwnTransactions(const Server &server, const Instance &source);
 /// a dump since.
 bool mayHaveDiscardedOwn(const Instance &server, const Instance &source);
 
+/// The same for a MariaDB that came back as a replica by itself, and whose binlog may have no transaction of its own at all.
+bool hasResumedWithoutOwn(const Server &server, const Instance &source);
+
 /// The transactions that `master` has sent to `replica` and now lacks; `replica` may be a last known state. Without GTIDs the count is 1,
 /// and the text is the binlog position that the replica has read.
 Divergence missingSentTransactions(const Instance &master, const Instance &replica);

@@ -13,17 +13,23 @@ QString binlogProgramName(bool forMariaDb)
     return forMariaDb ? u"mariadb-binlog (10.9+)"_s : u"mysqlbinlog (MySQL)"_s;
 }
 
-QList<OwnSequence> ownSequences(const Instance &server, const Instance &master)
+QList<QList<OwnSequence>> ownSequences(const Instance &server, const Instance &master)
 {
     const MariaDbBinlogState own = MariaDbBinlogState::parse(server.gtidBinlogState).valueOr({});
     const MariaDbBinlogState theirs = loggedOrApplied(master);
-    QList<OwnSequence> sequences;
+    QMap<std::pair<bool, quint32>, QList<OwnSequence>> sequences;
     for (const auto &[writer, last] : own.last().asKeyValueRange()) {
         if (const quint64 shared = theirs.last().value(writer); last > shared)
-            sequences << OwnSequence{writer.first, writer.second, shared, last};
+            sequences[{writer.second == server.serverId, writer.second}]
+                << OwnSequence{writer.first, writer.second, shared, last};
     }
-    std::ranges::sort(sequences, {}, &OwnSequence::last);
-    return sequences;
+    return sequences.values();
+}
+
+bool ReplayText::hasExactly(const OwnSequence &own) const
+{
+    const auto [first, last] = m_ranges.value(own.domain);
+    return first > own.after && last == own.last;
 }
 
 QByteArray ReplayText::take(const QByteArray &line)
@@ -48,8 +54,11 @@ QByteArray ReplayText::take(const QByteArray &line)
     }
     if (line.startsWith(mariaDbSequence)) {
         const quint64 sequence = valueAfter(mariaDbSequence, '*').toULongLong();
-        m_firstSequence = m_count++ == 0 ? sequence : std::min(m_firstSequence, sequence);
-        m_lastSequence = std::max(m_lastSequence, sequence);
+        const auto [first, last] = m_ranges.value(m_domain, {sequence, sequence});
+        m_ranges.insert(m_domain, {std::min(first, sequence), std::max(last, sequence)});
+        ++m_count;
+    } else if (const QByteArray domain = mariaDbOrigin + "gtid_domain_id="; line.startsWith(domain)) {
+        m_domain = valueAfter(domain, '*').toUInt();
     } else if (!line.startsWith(mariaDbOrigin)) {
         return line;
     }

@@ -19,8 +19,8 @@ struct OwnSequence {
     friend bool operator==(const OwnSequence &, const OwnSequence &) = default;
 };
 
-/// Oldest first.
-QList<OwnSequence> ownSequences(const Instance &server, const Instance &master);
+/// By server_id. The server's own come last, since it wrote them after it had replicated those of others.
+QList<QList<OwnSequence>> ownSequences(const Instance &server, const Instance &master);
 
 /// Follows the output of mysqlbinlog or mariadb-binlog line by line. It notes the GTIDs, and turns the statements that set them into
 /// comments: a replay must count as new transactions of the new master, because the rebuilt server discards those with its own server_id.
@@ -30,16 +30,16 @@ public:
     QByteArray take(const QByteArray &line);
 
     qint64 count() const { return m_count; }
-    const GtidSet &gtids() const { return m_gtids; }          ///< MySQL
-    quint64 firstSequence() const { return m_firstSequence; } ///< MariaDB: the lowest
-    quint64 lastSequence() const { return m_lastSequence; }   ///< MariaDB: the highest
+    const GtidSet &gtids() const { return m_gtids; } ///< MySQL
+    /// MariaDB: whether the transactions of that domain were all within the range, and reached its end.
+    bool hasExactly(const OwnSequence &own) const;
 
 private:
     bool m_followsPosition = false;
     qint64 m_count = 0;
     GtidSet m_gtids;
-    quint64 m_firstSequence = 0;
-    quint64 m_lastSequence = 0;
+    quint32 m_domain = 0;
+    QMap<quint32, std::pair<quint64, quint64>> m_ranges; ///< by domain: the lowest and the highest sequence number
 };
 
 } // namespace baton

@@ -47,6 +47,8 @@ struct ServerPast {
     /// MySQL: its earlier server_uuids, and the server_id that it had with each. The present UUID is listed if only the id has changed.
     QMap<QString, quint32> serverIds;
     bool wasWiped = false; ///< it had transactions, and has none now
+    /// MariaDB: it came back as a replica by itself, although it had been a master or had written more. So does an older copy.
+    bool resumedAsReplica = false;
     bool operator==(const ServerPast &) const = default;
 };
 

@@ -7,6 +7,7 @@
 #include "server/cli/plantext.h"
 #include "server/config/settings.h"
 #include "server/core/log.h"
+#include "server/core/printedoutput.h"
 #include "server/steps/freshlook.h"
 #include "server/store/tables/instancetable.h"
 #include "server/usecases/changing.h"
@@ -202,6 +203,10 @@ Status change(const CommandContext &context)
         && end.status.error().code == ErrorCode::NotFound) {
         logError(end.status.error().message); // as upstream: nothing to recover from is no failure
         return Done{};
+    }
+    if (!end.saved.isEmpty()) { // warnings are shown only with -verbose
+        PrintedOutput errors(stderr);
+        QTextStream(&errors) << end.saved << u'\n';
     }
     BATON_CHECK(end.status);
     if (end.plan.stages.isEmpty())

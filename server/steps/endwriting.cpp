@@ -66,6 +66,23 @@ int clearTheWay(ServerJob &job, const std::future<Status> &pending, const InTheW
     return ended;
 }
 
+/// An old master that was restored from an older copy needs a new server_id. It still has its host, its files and its history.
+/// Returns its present id then.
+std::optional<quint32> newIdOf(Session &link, const Instance &demoted)
+{
+    const bool isMariaDb = demoted.version.isMariaDb();
+    const Answer answer =
+        link.ask(QStringLiteral(
+                     "SELECT @@GLOBAL.server_id AS id, @@hostname AS host, @@datadir AS files, @@GLOBAL.%1 AS history")
+                     .arg(isMariaDb ? u"gtid_binlog_state" : u"server_uuid"));
+    const ResultSet says = answer.sets.value(0);
+    const bool isSame = !says.isEmpty() && says.text(u"host") == demoted.reportedHost
+        && says.text(u"files") == demoted.dataDirectory
+        && (isMariaDb ? says.text(u"history").contains(QStringLiteral("-%1-").arg(demoted.serverId))
+                      : says.text(u"history") == demoted.serverUuid);
+    return isSame && says.number(u"id") != demoted.serverId ? std::optional(quint32(says.number(u"id"))) : std::nullopt;
+}
+
 Status checkIsDemoted(Session &link, const Instance &demoted)
 {
     const Answer answer = link.ask(QStringLiteral("SELECT @@GLOBAL.server_id AS id"));
@@ -104,9 +121,22 @@ Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::uni
         });
     ServerJob job(demoted.key, std::move(another));
     job.instance = demoted;
-    const int ended = clearTheWay(job, pending, inTheWay);
+    int ended = clearTheWay(job, pending, inTheWay);
     BATON_CHECK(pending.get());
-    BATON_CHECK(checkIsDemoted(link, demoted));
+    if (const Status same = checkIsDemoted(link, demoted); !same.ok()) {
+        const std::optional<quint32> id =
+            same.error().code == ErrorCode::Conflict ? newIdOf(link, demoted) : std::nullopt;
+        if (!id)
+            return same.error();
+        job.instance.serverId = *id; // the statement has changed nothing, since it names the old one
+        pending =
+            std::async(std::launch::async, [&link, statement = readOnlyIf(job.instance, withSuper, patienceSeconds)] {
+                return link.execute(statement);
+            });
+        ended += clearTheWay(job, pending, inTheWay);
+        BATON_CHECK(pending.get());
+        BATON_CHECK(checkIsDemoted(link, job.instance));
+    }
     // An error does not matter here: the server is read-only in any case.
     (void)job.look();
     QString text = QStringLiteral("made read-only");

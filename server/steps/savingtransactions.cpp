@@ -25,7 +25,8 @@ constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
 /// What is to be saved, and where it is.
 struct Loss {
     Divergence own;
-    QList<OwnSequence> sequences{}; ///< on MariaDB
+    QList<QList<OwnSequence>> sequences{}; ///< on MariaDB
+    QString purged{};                      ///< those that the binlogs no longer hold
     QString firstLog{};
     QString program{};
 };
@@ -43,29 +44,41 @@ Result<Instance> lookAtServer(ServerJobs &jobs, const InstanceKey &key)
     });
 }
 
-Result<QString> firstMySqlLog(Session &session, const QString &gtids)
+Result<Loss> withMySqlLogs(Session &session, Loss loss, const Instance &server)
 {
-    BATON_TRY(own, GtidSet::parse(gtids));
+    BATON_TRY(own, GtidSet::parse(loss.own.gtids));
     BATON_TRY(logs, logsHolding(session, own));
-    return logs.first();
+    loss.firstLog = logs.first();
+    loss.purged = own.intersected(GtidSet::parse(server.gtidPurged).valueOr({})).toString();
+    return loss;
 }
 
-/// The oldest log. The server finds a GTID in it by itself.
-Result<QString> firstMariaDbLog(Session &session, const QList<OwnSequence> &sequences)
+/// Begins with the oldest log, in which the server finds a GTID by itself.
+Result<Loss> withMariaDbLogs(Session &session, Loss loss)
 {
     const Answer logs = session.ask(u"SHOW BINARY LOGS"_s);
     if (logs.error)
         return *logs.error;
-    const QString first = logs.sets.value(0).text(u"Log_name");
-    const Answer start = session.ask(u"SELECT BINLOG_GTID_POS(%1, 4) AS purged"_s.arg(sqlQuoted(first)));
+    loss.firstLog = logs.sets.value(0).text(u"Log_name");
+    const Answer start = session.ask(u"SELECT BINLOG_GTID_POS(%1, 4) AS purged"_s.arg(sqlQuoted(loss.firstLog)));
     if (start.error)
         return *start.error;
-    const MariaDbBinlogState purged = MariaDbBinlogState::parse(start.sets.value(0).text(u"purged")).valueOr({});
-    for (const OwnSequence &one : sequences) {
-        if (purged.last().value({one.domain, one.serverId}) > one.after)
-            return cannotSave(u"the binlogs before %1 held some of them, and were purged"_s.arg(first));
+    const MariaDbBinlogState before = MariaDbBinlogState::parse(start.sets.value(0).text(u"purged")).valueOr({});
+    QStringList purged;
+    for (QList<OwnSequence> &ofWriter : loss.sequences) {
+        for (OwnSequence &one : ofWriter) {
+            if (const quint64 gone = before.last().value({one.domain, one.serverId}); gone > one.after) {
+                one.after = gone;
+                purged << u"up to %1-%2-%3"_s.arg(one.domain).arg(one.serverId).arg(gone);
+            }
+        }
+        ofWriter.removeIf([](const OwnSequence &one) { return one.after >= one.last; });
     }
-    return first;
+    loss.sequences.removeAll(QList<OwnSequence>());
+    if (loss.sequences.isEmpty())
+        return cannotSave(u"the binlogs that held them were purged"_s);
+    loss.purged = purged.join(u", ");
+    return loss;
 }
 
 Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKey &masterKey, const QString &folder)
@@ -80,19 +93,19 @@ Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKe
     const std::optional<Divergence> own = divergenceFrom({std::make_shared<const Server>(master)}, server);
     if (!own || (!isMariaDb && !server.supportsMySqlGtid()))
         return cannotSave(u"the two servers cannot be compared by GTID"_s);
-    Loss loss{*own, isMariaDb ? ownSequences(server, instance) : QList<OwnSequence>()};
+    Loss loss{*own, isMariaDb ? ownSequences(server, instance) : QList<QList<OwnSequence>>()};
     if (own->gtids.isEmpty())
         return loss;
     if (isMariaDb && loss.sequences.isEmpty())
         return cannotSave(u"they are not in its binlogs"_s);
-    BATON_TRY(firstLog, jobs.with<QString>(key, kSavingQueryBudget, [isMariaDb, loss](ServerJob &job) {
-        return isMariaDb ? firstMariaDbLog(job.link, loss.sequences) : firstMySqlLog(job.link, loss.own.gtids);
+    BATON_TRY(found, jobs.with<Loss>(key, kSavingQueryBudget, [isMariaDb, loss, server](ServerJob &job) {
+        return isMariaDb ? withMariaDbLogs(job.link, loss) : withMySqlLogs(job.link, loss, server);
     }));
+    loss = found;
     BATON_TRY(program, findBinlogProgram(isMariaDb));
     if (!QFileInfo(folder).isDir()
         && (!QDir().mkpath(folder) || !QFile::setPermissions(folder, kOwnerOnly | QFile::ExeOwner)))
         return cannotSave(u"cannot create %1 (SavedTransactionsDirectory)"_s.arg(folder));
-    loss.firstLog = firstLog;
     loss.program = program;
     return loss;
 }
@@ -113,32 +126,45 @@ Result<ReplayText> append(const ServerJobs::Line &server, BinlogRun run, QIODevi
     return text;
 }
 
-Result<qint64> appendFromMySql(const ServerJobs::Line &server, BinlogRun run, const Divergence &own, QIODevice &out)
+Result<qint64> appendFromMySql(const ServerJobs::Line &server, BinlogRun run, const Loss &loss, QIODevice &out)
 {
-    run.arguments << u"--include-gtids="_s + own.gtids.simplified().remove(u' ');
+    const GtidSet wanted =
+        GtidSet::parse(loss.own.gtids).valueOr({}).subtracted(GtidSet::parse(loss.purged).valueOr({}));
+    run.arguments << u"--include-gtids="_s + wanted.toString().simplified().remove(u' ');
     BATON_TRY(text, append(server, run, out));
-    if (const GtidSet missing = GtidSet::parse(own.gtids).valueOr({}).subtracted(text.gtids()); !missing.isEmpty())
+    if (const GtidSet missing = wanted.subtracted(text.gtids()); !missing.isEmpty())
         return cannotSave(u"its binlogs no longer hold %1"_s.arg(missing.toString()));
     return text.count();
 }
 
-Result<qint64> appendFromMariaDb(const ServerJobs::Line &server, BinlogRun run, const OwnSequence &own, QIODevice &out)
+/// All domains of one server_id in one run, so that the transactions stay in the order of their commits.
+Result<qint64> appendFromMariaDb(const ServerJobs::Line &server, BinlogRun run, const QList<OwnSequence> &own,
+                                 QIODevice &out)
 {
-    const QString writer = u"%1-%2-"_s.arg(own.domain).arg(own.serverId);
-    run.arguments << u"--skip-gtid-strict-mode"_s << u"--do-domain-ids=%1"_s.arg(own.domain)
-                  << u"--do-server-ids=%1"_s.arg(own.serverId);
+    QStringList domains;
+    QStringList shared;
+    for (const OwnSequence &one : own) {
+        domains << QString::number(one.domain);
+        if (one.after > 0)
+            shared << u"%1-%2-%3"_s.arg(one.domain).arg(one.serverId).arg(one.after);
+    }
+    run.arguments << u"--skip-gtid-strict-mode"_s << u"--do-domain-ids="_s + domains.join(u',')
+                  << u"--do-server-ids=%1"_s.arg(own.first().serverId);
     BinlogRun fromShared = run;
-    if (own.after > 0)
-        fromShared.arguments << u"--start-position="_s + writer + QString::number(own.after);
+    if (!shared.isEmpty())
+        fromShared.arguments << u"--start-position="_s + shared.join(u',');
     Result<ReplayText> text = append(server, fromShared, out);
-    // The binlogs of a server that was rebuilt before begin after that GTID, and the server refuses to start there.
-    if (!text.ok() && own.after > 0 && text.error().message.contains(u"GTID"))
+    // The server refuses to start at a GTID that its binlogs lack, as after a rebuild, and without one for each purged domain.
+    if (!text.ok() && !shared.isEmpty() && text.error().message.contains(u"GTID"))
         text = append(server, run, out);
     BATON_CHECK(text);
-    if (text->lastSequence() != own.last || text->firstSequence() <= own.after)
-        return cannotSave(
-            u"its binlogs do not hold exactly the transactions after %1%2, up to %1%3"_s.arg(writer).arg(own.after).arg(
-                own.last));
+    for (const OwnSequence &one : own) {
+        if (!text->hasExactly(one))
+            return cannotSave(u"its binlogs do not hold exactly the transactions %1-%2-%3 to %1-%2-%4"_s.arg(one.domain)
+                                  .arg(one.serverId)
+                                  .arg(one.after + 1)
+                                  .arg(one.last));
+    }
     return text->count();
 }
 
@@ -150,6 +176,9 @@ Result<bool> checkSaving(ServerJobs &jobs, const InstanceKey &server, const Inst
     BATON_TRY(loss, findLoss(jobs, server, master, folder));
     if (loss.program.isEmpty())
         return false;
+    if (!loss.purged.isEmpty())
+        return cannotSave(
+            u"the binlogs that held some of them were purged (%1); only the others can"_s.arg(loss.purged));
     BATON_CHECK(runBinlogProgram(jobs.lineTo(server),
                                  {loss.program, {u"--stop-position=5"_s, loss.firstLog}, u"/dev/null"_s, folder, 10s}));
     return true;
@@ -174,12 +203,12 @@ Result<SavedTransactions> saveTransactions(ServerJobs &jobs, const InstanceKey &
         + "\n# To replay them on the master: mysql --binary-mode < FILE\n");
     const BinlogRun run{loss.program, {loss.firstLog, u"--to-last-log"_s, u"--verbose"_s}, {}, folder, kSaveLimit,
                         mustStop};
-    SavedTransactions saved{file.fileName(), 0, loss.own.gtids};
+    SavedTransactions saved{file.fileName(), 0, loss.purged};
     if (loss.sequences.isEmpty()) {
-        BATON_TRY(count, appendFromMySql(jobs.lineTo(server), run, loss.own, file));
+        BATON_TRY(count, appendFromMySql(jobs.lineTo(server), run, loss, file));
         saved.count = count;
     }
-    for (const OwnSequence &sequence : std::as_const(loss.sequences)) {
+    for (const QList<OwnSequence> &sequence : std::as_const(loss.sequences)) {
         BATON_TRY(count, appendFromMariaDb(jobs.lineTo(server), run, sequence, file));
         saved.count += count;
     }

@@ -11,10 +11,10 @@ namespace baton {
 struct SavedTransactions {
     QString file; ///< empty: the server has no such transactions
     qint64 count = 0;
-    QString gtids{};
+    QString purged{}; ///< the GTIDs that the file lacks, because their binlogs were purged
 };
 
-/// Finds the transactions that `server` has and `master` lacks, and tries whether they can be saved. Returns whether there are any.
+/// Finds the transactions that `server` has and `master` lacks, and tries whether all of them can be saved. Returns whether there are any.
 Result<bool> checkSaving(ServerJobs &jobs, const InstanceKey &server, const InstanceKey &master, const Policy &policy);
 
 /// Saves them in SavedTransactionsDirectory, in a file that only this user can read, and that the `mysql` client can replay. After an

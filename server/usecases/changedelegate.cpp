@@ -4,7 +4,6 @@
 
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
-#include "server/core/log.h"
 #include "server/steps/savingtransactions.h"
 
 namespace baton {
@@ -38,22 +37,31 @@ Status ChangeDelegate::stillStands()
         return Done{};
     const Move &move = m_plan.moves.last();
     const QString server = move.server.toString();
-    const Result<SavedTransactions> saved =
-        saveTransactions(m_jobs, move.server, move.to, m_policy, [this] { return isEnding(); });
+    const bool isRequired = m_policy.requireSavedTransactions && m_plan.order.by == kRejoinsByItself;
+    // A part of them is not saved then: each attempt would leave a file.
+    const Result<bool> checked = isRequired ? checkSaving(m_jobs, move.server, move.to, m_policy) : Result<bool>(true);
+    const Result<SavedTransactions> saved = checked.ok()
+        ? saveTransactions(m_jobs, move.server, move.to, m_policy, [this] { return isEnding(); })
+        : Result<SavedTransactions>(checked.error());
     if (isEnding())
         return Error{ErrorCode::Conflict, u"Baton is being stopped"_s};
     if (saved.ok() && saved->file.isEmpty())
         return Done{};
-    if (!saved.ok() && m_policy.requireSavedTransactions && m_plan.order.by == kRejoinsByItself)
+    if (!saved.ok() && isRequired)
         return Error{
             ErrorCode::Conflict,
             u"the transactions that only %1 has cannot be saved: %2. RequireSavedTransactions is on; to rebuild "
             "it all the same: rebuild -i %1"_s.arg(server, saved.error().message)};
-    m_savingResult = saved.ok()
-        ? u"The transactions that only %1 had, %2 in all, are saved in %3 on %4."_s.arg(
-            server, QString::number(saved->count), saved->file, m_parts.nodeHost)
-        : u"The transactions that only %1 had were NOT saved: %2."_s.arg(server, saved.error().message);
-    logWarning(m_savingResult);
+    if (!saved.ok())
+        m_savingResult = u"The transactions that only %1 had were NOT saved: %2."_s.arg(server, saved.error().message);
+    else if (saved->purged.isEmpty())
+        m_savingResult = u"The transactions that only %1 had, %2 in all, are saved in %3 on %4."_s.arg(
+            server, QString::number(saved->count), saved->file, m_parts.nodeHost);
+    else
+        m_savingResult =
+            u"Of the transactions that only %1 had, %2 are saved in %3 on %4. These were NOT saved, because "
+            "their binlogs were purged: %5."_s.arg(server, QString::number(saved->count), saved->file, m_parts.nodeHost,
+                                                   saved->purged);
     note(m_savingResult);
     if (m_parts.tell)
         m_parts.tell({u"transactions.saved"_s,

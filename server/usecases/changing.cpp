@@ -388,6 +388,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     ChangeEnd end{Done{}, plan, false, {}, execution.errors, ended.recovery, execution.outage};
     if (execution.plan.successor != plan.successor) // a failover has chosen again
         end.plan = execution.plan;
+    end.saved = saving;
     if (!saving.isEmpty()) // the API and the audit show the summary
         end.plan.summary += u' ' + saving;
     for (const Move &move : plan.moves) {

@@ -265,7 +265,8 @@ QList<Candidate> rankCandidates(const Cluster &cluster, const InstanceKey &faile
         const ServerPtr before = terms.before ? terms.before->find(holding.server->key()) : holding.server;
         standing.stopped = before && threadsLeftRunning(*before) != Threads::Both;
         standing.mayHaveGap = master && holding.server->instance.readOnly
-            && mayHaveDiscardedOwn(holding.server->instance, master->instance);
+            && (mayHaveDiscardedOwn(holding.server->instance, master->instance)
+                || hasResumedWithoutOwn(*holding.server, master->instance));
         standing.veto = vetoOf(standing, master.get(), policy, terms);
         standings << standing;
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/switchover/masterswitch.h"
 
+#include "model/gtid/missingtransactions.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
 #include "model/planning/failover/deadmaster.h"
@@ -359,10 +360,8 @@ void accountForCandidates(Plan &plan, const QList<Candidate> &ranked)
 }
 
 /// For a successor that has left out data of the master, which only a forced command accepts.
-Status acceptFilters(Plan &plan, const Handover &h)
+Status acceptIncomplete(Plan &plan, const Handover &h, const QString &lacks)
 {
-    const QString lacks = QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
-                              .arg(h.successor->key().toString(), h.successor->instance.replication.filters);
     if (!h.forced)
         return cannotPlan(QStringLiteral("%1. To promote it all the same: force-master-takeover -i %2 -d %3")
                               .arg(lacks, h.master->key().toString(), h.successor->key().toString()));
@@ -452,7 +451,14 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     plan.unknownLoss = QString(); // the candidate catches up with a read-only master
     plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key());
     if (hasOtherFiltersThanMaster(clusterAround(fleet, master->key()), *successor))
-        BATON_CHECK(acceptFilters(plan, h));
+        BATON_CHECK(acceptIncomplete(plan, h,
+                                     QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
+                                         .arg(successor->key().toString(), successor->instance.replication.filters)));
+    if (hasResumedWithoutOwn(*successor, master->instance))
+        BATON_CHECK(acceptIncomplete(
+            plan, h,
+            QStringLiteral("%1 may have come back from an older copy: its binlog lacks transactions that it once wrote")
+                .arg(successor->key().toString())));
     if (plan.order.command == order.command)
         writer.chooseDestination(successor->key());
 

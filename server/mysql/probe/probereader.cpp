@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/gtid/mariadbgtid.h"
 #include "model/topology/identity.h"
 #include "server/mysql/dialect.h"
 #include "server/mysql/probe/galerareader.h"
@@ -41,8 +42,6 @@ void readVital(const ResultSet &set, Instance &to)
     set.update(to.gtidExecuted, QString::fromLatin1(dialectFor(to.version).gtidExecuted));
     to.gtidExecuted.remove(u'\n');
     set.update(to.gtidBinlogPos, u"gtid_binlog_pos");
-    if (to.gtidExecuted.isEmpty()) // gtid_current_pos leaves out what the server wrote under an earlier server_id
-        to.gtidExecuted = to.gtidBinlogPos;
     set.update(to.gtidBinlogState, u"gtid_binlog_state");
     if (set.has(u"gtid_slave_pos"))
         to.gtidReplicaPos = set.text(u"gtid_slave_pos");
@@ -167,6 +166,13 @@ Instance readAnswers(const ProbeScript &script, const QList<ResultSet> &sets, co
     }
     if (variables && !asked(Section::GroupMembers))
         readGroupWithoutMembers(*variables, read);
+    // gtid_current_pos leaves out what a former master wrote under an earlier server_id.
+    if (!read.isReplica() && !read.gtidBinlogPos.isEmpty() && read.gtidBinlogPos != read.gtidExecuted) {
+        const auto current = MariaDbGtidPosition::parse(read.gtidExecuted).valueOr({});
+        const auto all = current.merged(MariaDbGtidPosition::parse(read.gtidBinlogPos).valueOr({}));
+        if (all.toString() != current.toString())
+            read.gtidExecuted = all.toString();
+    }
     return read;
 }
 

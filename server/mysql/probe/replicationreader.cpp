@@ -91,6 +91,11 @@ QString filtersOf(const ResultSet &set, qsizetype row)
         if (const QString value = set.text(column, row); !value.isEmpty())
             filters << QStringLiteral("%1=%2").arg(name, value);
     }
+    // The ids of retired servers are often ignored, which leaves nothing out.
+    const QString sourceId = set.text(either(set, u"Source_Server_Id", u"Master_Server_Id"), row);
+    if (const QString ids = set.text(u"Replicate_Ignore_Server_Ids", row);
+        !ids.isEmpty() && ids.split(QStringLiteral(", ")).contains(sourceId))
+        filters << QStringLiteral("Replicate_Ignore_Server_Ids=") + sourceId;
     return filters.join(QStringLiteral("; "));
 }
 

@@ -42,7 +42,8 @@ QString extrasText(const Server &server)
                      {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
                      {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
                      {u"afterSync"_s, afterSync},       {u"serverIds"_s, serverIdsToText(past.serverIds)},
-                     {u"wiped"_s, past.wasWiped},       {u"stall"_s, int(stall)}};
+                     {u"wiped"_s, past.wasWiped},       {u"resumed"_s, past.resumedAsReplica},
+                     {u"stall"_s, int(stall)}};
     if (!address.isEmpty())
         json.insert(u"lastSeen",
                     QJsonObject{{u"address"_s, address},
@@ -105,7 +106,8 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
             server.instance.listenPort = last[u"port"].toInt();
             server.instance.dataDirectory = last[u"dataDirectory"].toString();
         }
-        server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool()};
+        server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool(),
+                                   json[u"resumed"].toBool()};
     }
     return Done{};
 }

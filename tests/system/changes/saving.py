@@ -117,6 +117,35 @@ class Saving(Returning):
         self.assertIn("were NOT saved", self.move("rebuild", "n1")["Message"])
         self.await_rejoined(old, successor)
 
+    def test_a_replay_keeps_the_order_and_a_purged_part_is_named(self):
+        old, is_mariadb = self.sb.master, self.kind.family == "mariadb"
+        old.sql("CREATE TABLE test_baton.word (id INT PRIMARY KEY, said TEXT); INSERT INTO test_baton.word VALUES (1, '')")
+        self.baton.restart(RejoinOldMaster=False)
+        with self.sb.writer(rate=100) as writer:
+            successor = self.crash(old, writer)
+        self.wait(lambda: not servers.writeable(old), 20, "it is read-only")
+
+        def purged():
+            old.sql("FLUSH BINARY LOGS")
+            old.sql(f"PURGE BINARY LOGS TO '{old.binlog_position()[0]}'")
+            return len(old.sql("SHOW BINARY LOGS")) == 1
+        self.wait(purged, 20, "its binlogs are purged")
+        self.baton.stop()
+        old.sql("SET GLOBAL read_only = 0")
+        for domain, word in ((0, "first"), (5, "second"), (0, "third"), (5, "last")):
+            old.sql((f"SET gtid_domain_id = {domain}; " if is_mariadb else "") + f"UPDATE test_baton.word SET said = '{word}'")
+        old.sql("SET GLOBAL read_only = 1")
+        self.baton.start()
+        self.wait(lambda: self.baton.instance(old.name)["IsLastCheckValid"], 20, "it is probed")
+        self.assertIn("some of them were purged", str(self.move("rebuild", "n1", successor.name, "?plan=1")))
+        done = subprocess.run(self.sb.argv_in("ctl", [self.baton.binary, "--api", self.baton.settings["ListenAddress"], "-c", "rebuild",
+                                                      "-i", old.address, "-d", successor.address]),
+                              capture_output=True, text=True, timeout=process.HANG_LIMIT, check=True)
+        self.assertRegex(done.stderr, r"4 are saved in \S+ on .* These were NOT saved")
+        self.replay(successor)
+        for node in self.sb.nodes:
+            self.wait(lambda node=node: node.value("SELECT said FROM test_baton.word") == "last", 20, f"{node.name} has the last word")
+
     @only_when_named
     def test_twenty_crashes_lose_no_acknowledged_row(self):
         master = self.sb.master

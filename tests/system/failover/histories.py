@@ -67,6 +67,14 @@ class OlderCopy(Incomplete):
         self.move("rejoin", "n1", successor.name)
         self.assert_follows(successor)
 
+    def test_with_a_new_server_id_it_is_still_fenced(self):
+        self.begin()
+        self.replaced()
+        self.sb.master.argv += ["--server-id=4711", "--read-only=0"]
+        self.sb.fault("n1", "start")
+        self.wait(lambda: not servers.writeable(self.sb.master), 20, "it is made read-only")
+        self.assertNotIn("another server responds", self.baton.log_text())
+
     def test_a_master_that_has_less_than_its_replicas_stays_read_only(self):
         self.ends_otherwise = "an operator has to choose the master"
         self.begin(RecoverNonWriteableMaster=True)
@@ -76,6 +84,35 @@ class OlderCopy(Incomplete):
         self.baton.start()
         self.holds_for(12, lambda: not servers.writeable(self.sb.master), "it was made writable without its own rows")
         self.wait_printed("set-writeable", "explain", "-i", self.sb.master.address)
+
+
+class CopyOfAReplica(Incomplete):
+    """The copy was made before the server became the master, so it replicates again by itself."""
+
+    flavors = ("mariadb",)
+
+    def test_it_is_reported_and_not_promoted(self):
+        self.ends_otherwise = "n2 lacks rows"
+        restored, copy = self.sb.node("n2"), self.sb.folder / "copy"
+        self.sb.fault("n2", "stop")
+        shutil.copytree(restored.data, copy)
+        self.sb.fault("n2", "start")
+        self.sb.caught_up("n2", "n1")
+        self.move("register-candidate", "n1", "", "/prefer")
+        self.move(AUTO, "n1", "n2")
+        self.write_rows()
+        for name in ("n1", "n3"):
+            self.sb.caught_up(name, "n2")
+        self.sb.fault("n2", "kill9")
+        self.wait(lambda: self.successful("n2"), 20, "n2 is replaced")
+        shutil.rmtree(restored.data)
+        shutil.copytree(copy, restored.data)
+        self.sb.fault("n2", "start")
+        self.write_rows()
+        self.wait(lambda: "missing-transactions" in self.doctor(), 60 + process.HANG_LIMIT, "the doctor reports it")
+        self.assertLess(servers.rows_of(restored), servers.rows_of(self.sb.master))
+        with self.assertRaisesRegex(ApiError, "older copy"):
+            self.move(AUTO, "n1", "n2", "?plan=1")
 
 
 class NeverWritten(Incomplete):
@@ -99,6 +136,15 @@ class Filtered(Incomplete):
         self.restart("n2", "--replicate-ignore-table=shop.orders")
         self.wait(lambda: servers.follows(self.sb.node("n2"), self.sb.master), 20, "n2 replicates again")
         self.assertIn("filter", self.refused(AUTO, "n1", "n2"))
+
+
+class IgnoredServerId(Incomplete):
+    flavors = ("mariadb",)  # MySQL refuses the option with GTIDs
+
+    def test_a_switchover_to_a_replica_that_ignores_its_master_is_refused(self):
+        self.sb.node("n2").sql(f"STOP SLAVE; CHANGE MASTER TO IGNORE_SERVER_IDS = (9, {self.sb.master.server_id}); START SLAVE")
+        self.sb.caught_up("n2", "n1")
+        self.assertIn("Replicate_Ignore_Server_Ids", self.refused(AUTO, "n1", "n2"))
 
 
 class SameServerId(Incomplete):

@@ -84,14 +84,17 @@ class Restarting(WithJobs, Switcher):
         with self.sb.writer(rate=50) as writer:
             self.baton.api(f"rolling-restart/{self.address('n1')}")
             self.wait(lambda: self.restarter.restarted, LIMIT, "no server is restarted")
-            writer.await_ack(self.sb.fault("n1", "kill9"), process.HANG_LIMIT)
+            writer.await_ack(self.sb.fault("n1", "kill9"), 60 + process.HANG_LIMIT)  # Baton waits a minute for that replica
         replaced.set()
         self.assertIn("is no longer the master", self.await_job(1, "aborted")["status"])
         restarted, = self.restarter.restarted
         master, = {"n2", "n3"} - {restarted}
         self.assertEqual(writer.lost(master) if self.acknowledging else [], [])
         self.wait(lambda: self.baton.instance(restarted)["IsLastCheckValid"], LIMIT, "the server is not back")
-        self.client(0, "rejoin", "-i", self.address(restarted))
+        if self.acknowledging:
+            self.assert_master(master)
+        else:
+            self.client(0, "rejoin", "-i", self.address(restarted))
         self.await_no_downtime("n1")
 
 

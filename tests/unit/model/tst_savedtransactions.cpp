@@ -17,9 +17,9 @@ private Q_SLOTS:
         server.gtidBinlogState = u"0-2-7,0-1-20,5-1-3"_s;
         Instance master;
         master.gtidBinlogState = u"0-1-12,0-2-30"_s;
-        QCOMPARE(ownSequences(server, master), (QList<OwnSequence>{{5, 1, 0, 3}, {0, 1, 12, 20}}));
+        QCOMPARE(ownSequences(server, master), (QList<QList<OwnSequence>>{{{0, 1, 12, 20}, {5, 1, 0, 3}}}));
         master.gtidReplicaPos = u"5-1-3"_s;
-        QCOMPARE(ownSequences(server, master), (QList<OwnSequence>{{0, 1, 12, 20}}));
+        QCOMPARE(ownSequences(server, master), (QList<QList<OwnSequence>>{{{0, 1, 12, 20}}}));
     }
 
     void aReplayGetsNewGtidsAndTheMastersServerId()
@@ -37,7 +37,9 @@ private Q_SLOTS:
         QCOMPARE(text.take("SET TIMESTAMP=1/*!*/;\n"), "SET TIMESTAMP=1/*!*/;\n"_ba);
         QCOMPARE(text.count(), 3);
         QCOMPARE(text.gtids().toString().toLatin1(), uuid + ":9");
-        QCOMPARE(text.lastSequence(), 14U);
+        QVERIFY(text.hasExactly({0, 1, 12, 14}));
+        QVERIFY(!text.hasExactly({0, 1, 13, 14}) && !text.hasExactly({0, 1, 12, 15})
+                && !text.hasExactly({5, 1, 12, 14}));
     }
 };
 
