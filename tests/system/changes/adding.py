@@ -101,6 +101,13 @@ class AddedByBackup(NewServer):
         self.assertTrue((self.new.data / "server.key").exists())
         self.assertEqual(list(self.new.data.parent.glob("*.rebuild*")), [])
 
+    def test_a_busy_donor_with_parallel_workers_gives_every_row_once(self):
+        self.donor.sql("STOP SLAVE; SET GLOBAL slave_parallel_threads = 4; START SLAVE")
+        with self.sb.writer(rate=500) as one, self.sb.writer(rate=500), self.sb.writer(rate=500):
+            one.await_ack(0, 10)
+            self.rebuild()
+        self.assert_is_replica()
+
     def test_a_failed_copy_leaves_the_data_alone(self):
         self.ends_otherwise = "n3 is not rebuilt"
         login = self.sb.folder / f"{self.new.port}.cnf"

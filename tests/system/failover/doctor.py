@@ -165,7 +165,8 @@ class Damaged(Examined):
 
     def test_readiness_has_the_same_results_and_silences_them(self):
         def checks():
-            return [check for one in self.baton.get("v2/readiness") for check in one["checks"]]
+            """Without the result about the service's own machine, which a doctor without a configuration does not check."""
+            return [check for one in self.baton.get("v2/readiness") for check in one["checks"] if check["rule"] != "binlog-program"]
 
         self.begin()
         wanted = [one for one in self.doctor()[1]["checks"] if one["rule"] not in ("read-only-restart", "semi-sync")]
