@@ -157,7 +157,8 @@ Result<qint64> appendFromMariaDb(const ServerJobs::Line &server, BinlogRun run, 
     // The server refuses to start at a GTID that its binlogs lack, as after a rebuild, and without one for each purged domain.
     if (!text.ok() && !shared.isEmpty() && text.error().message.contains(u"GTID"))
         text = append(server, run, out);
-    BATON_CHECK(text);
+    if (!text.ok())
+        return text.error();
     for (const OwnSequence &one : own) {
         if (!text->hasExactly(one))
             return cannotSave(u"its binlogs do not hold exactly the transactions %1-%2-%3 to %1-%2-%4"_s.arg(one.domain)

@@ -8,6 +8,12 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
+static void checkPasswords(const LinkOptions &link)
+{
+    if (link.accountResolver)
+        link.accountResolver->check(link.accounts);
+}
+
 QList<BackgroundTask> Services::backgroundTasks()
 {
     using enum TaskNeed;
@@ -31,12 +37,8 @@ QList<BackgroundTask> Services::backgroundTasks()
         if (hasReaders)
             publisher.setReaders(readerKeeper.tick(decides, *watch.fleet(), publisher.publishing().entries));
     };
-    const auto checkPasswords = [this](bool) {
-        if (const auto link = questionLink.get(); link->accountResolver)
-            link->accountResolver->check(link->accounts);
-    };
     return {
-        {u"passwords"_s, Nothing, checkPasswords},
+        {u"passwords"_s, Nothing, [this](bool) { checkPasswords(*questionLink.get()); }},
         {u"alerts"_s, Nothing, [this](bool) { notifier.tickFromMemory(nodeState()); }},
         {u"fleet log"_s, Nothing, noteFleet},
         {u"write checks"_s, Nothing, admitted(writeWatch)},
