@@ -352,7 +352,10 @@ bool MemoryFleet::receive(MemoryServer &replica)
     link.receiver = Thread::Running;
     link.receiverError = 0;
     link.lacksRest = false;
-    wanted->removeIf([&replica](const QString &gtid) { return gtid.startsWith(replica.uuid); }); // by its server_id
+    // It discards events with its own server_id, so it never gets back what it has lost.
+    wanted->removeIf([&replica](const QString &gtid) {
+        return gtid.startsWith(replica.uuid) && !replica.executed.contains(setOf(gtid));
+    });
     if (wanted->isEmpty())
         return false;
     if (link.relayLog.isEmpty())
