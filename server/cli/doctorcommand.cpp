@@ -52,11 +52,10 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
     checkup.silenced = settings.doctorSilencedRules;
     checkup.silenced.removeDuplicates();
     const FleetSize fleet = fleetSizeOf(survey.clusters);
+    const Policy policy = withBinlogPrograms(settings.policy);
     bool reachedAny = false;
     for (const ClusterPtr &cluster : survey.clusters) {
-        checkup.clusters.append(
-            {cluster,
-             checkCluster(*cluster, survey.configs, withBinlogPrograms(settings.policy), checkup.silenced, fleet)});
+        checkup.clusters.append({cluster, checkCluster(*cluster, survey.configs, policy, checkup.silenced, fleet)});
         reachedAny |=
             std::ranges::any_of(cluster->servers, [](const ServerPtr &one) { return one->observation.valid(); });
     }

@@ -63,9 +63,9 @@ QString optionFileText(const ServerJobs::Line &server)
 
 Result<QString> findBinlogProgram(bool forMariaDb)
 {
-    for (const QString &folder : qEnvironmentVariable("PATH").split(u':', Qt::SkipEmptyParts)) {
+    for (const QString &directory : qEnvironmentVariable("PATH").split(u':', Qt::SkipEmptyParts)) {
         for (const QString &name : {u"mariadb-binlog"_s, u"mysqlbinlog"_s}) {
-            const QFileInfo program(QDir(folder), name);
+            const QFileInfo program(QDir(directory), name);
             if (program.isExecutable() && hasOption(program, forMariaDb ? "--do-server-ids" : "--include-gtids"))
                 return program.filePath();
         }
@@ -84,9 +84,9 @@ Policy withBinlogPrograms(Policy policy)
 
 Status runBinlogProgram(const ServerJobs::Line &server, const BinlogRun &run)
 {
-    QTemporaryFile options(run.folder + u"/.login-XXXXXX"_s);
+    QTemporaryFile options(run.directory + u"/.login-XXXXXX"_s);
     if (!options.open() || options.write(optionFileText(server).toUtf8()) < 0 || !options.flush())
-        return Error{ErrorCode::Internal, u"cannot write in %1: %2"_s.arg(run.folder, options.errorString())};
+        return Error{ErrorCode::Internal, u"cannot write in %1: %2"_s.arg(run.directory, options.errorString())};
     ChildProcess child{run.program,
                        QStringList{u"--defaults-file="_s + options.fileName(), u"--read-from-remote-server"_s}
                            + run.arguments,

@@ -19,7 +19,7 @@ struct BinlogRun {
     QString program;
     QStringList arguments;
     QString outputFile; ///< standard output is appended to it
-    QString folder;     ///< for the option file with the password, which exists only during the run
+    QString directory;  ///< for the option file with the password, which exists only during the run
     std::chrono::milliseconds limit{};
     std::function<bool()> mustStop{};
 };

@@ -115,27 +115,27 @@ Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::uni
                                 bool withSuper, const InTheWay &inTheWay, int patienceSeconds)
 {
     BATON_CHECK(link.open());
-    std::future<Status> pending =
-        std::async(std::launch::async, [&link, statement = readOnlyIf(demoted, withSuper, patienceSeconds)] {
-            return link.execute(statement);
-        });
     ServerJob job(demoted.key, std::move(another));
     job.instance = demoted;
-    int ended = clearTheWay(job, pending, inTheWay);
-    BATON_CHECK(pending.get());
+    int ended = 0;
+    const auto makeReadOnly = [&](const Instance &server) -> Status {
+        std::future<Status> pending =
+            std::async(std::launch::async, [&link, statement = readOnlyIf(server, withSuper, patienceSeconds)] {
+                return link.execute(statement);
+            });
+        ended += clearTheWay(job, pending, inTheWay);
+        return pending.get();
+    };
+    BATON_CHECK(makeReadOnly(demoted));
     if (const Status same = checkIsDemoted(link, demoted); !same.ok()) {
         const std::optional<quint32> id =
             same.error().code == ErrorCode::Conflict ? newIdOf(link, demoted) : std::nullopt;
         if (!id)
             return same.error();
-        job.instance.serverId = *id; // the statement has changed nothing, since it names the old one
-        pending =
-            std::async(std::launch::async, [&link, statement = readOnlyIf(job.instance, withSuper, patienceSeconds)] {
-                return link.execute(statement);
-            });
-        ended += clearTheWay(job, pending, inTheWay);
-        BATON_CHECK(pending.get());
-        BATON_CHECK(checkIsDemoted(link, job.instance));
+        Instance withNewId = demoted;
+        withNewId.serverId = *id; // the statement has changed nothing, since it names the old one
+        BATON_CHECK(makeReadOnly(withNewId));
+        BATON_CHECK(checkIsDemoted(link, withNewId));
     }
     // An error does not matter here: the server is read-only in any case.
     (void)job.look();

@@ -81,7 +81,7 @@ Result<Loss> withMariaDbLogs(Session &session, Loss loss)
     return loss;
 }
 
-Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKey &masterKey, const QString &folder)
+Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKey &masterKey, const QString &directory)
 {
     BATON_TRY(server, lookAtServer(jobs, key));
     const bool isMariaDb = server.version.isMariaDb();
@@ -103,9 +103,9 @@ Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKe
     }));
     loss = found;
     BATON_TRY(program, findBinlogProgram(isMariaDb));
-    if (!QFileInfo(folder).isDir()
-        && (!QDir().mkpath(folder) || !QFile::setPermissions(folder, kOwnerOnly | QFile::ExeOwner)))
-        return cannotSave(u"cannot create %1 (SavedTransactionsDirectory)"_s.arg(folder));
+    if (!QFileInfo(directory).isDir()
+        && (!QDir().mkpath(directory) || !QFile::setPermissions(directory, kOwnerOnly | QFile::ExeOwner)))
+        return cannotSave(u"cannot create %1 (SavedTransactionsDirectory)"_s.arg(directory));
     loss.program = program;
     return loss;
 }
@@ -113,15 +113,15 @@ Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKe
 /// Runs the program, and appends its output to `out`.
 Result<ReplayText> append(const ServerJobs::Line &server, BinlogRun run, QIODevice &out)
 {
-    QTemporaryFile raw(run.folder + u"/.binlog-XXXXXX"_s);
+    QTemporaryFile raw(run.directory + u"/.binlog-XXXXXX"_s);
     if (!raw.open())
-        return cannotSave(u"cannot write in %1: %2"_s.arg(run.folder, raw.errorString()));
+        return cannotSave(u"cannot write in %1: %2"_s.arg(run.directory, raw.errorString()));
     run.outputFile = raw.fileName();
     BATON_CHECK(runBinlogProgram(server, run));
     ReplayText text;
     while (!raw.atEnd()) {
         if (out.write(text.take(raw.readLine())) < 0)
-            return cannotSave(u"cannot write in %1: %2"_s.arg(run.folder, out.errorString()));
+            return cannotSave(u"cannot write in %1: %2"_s.arg(run.directory, out.errorString()));
     }
     return text;
 }
@@ -173,28 +173,28 @@ Result<qint64> appendFromMariaDb(const ServerJobs::Line &server, BinlogRun run, 
 
 Result<bool> checkSaving(ServerJobs &jobs, const InstanceKey &server, const InstanceKey &master, const Policy &policy)
 {
-    const QString &folder = policy.savedTransactionsDirectory;
-    BATON_TRY(loss, findLoss(jobs, server, master, folder));
+    const QString &directory = policy.savedTransactionsDirectory;
+    BATON_TRY(loss, findLoss(jobs, server, master, directory));
     if (loss.program.isEmpty())
         return false;
     if (!loss.purged.isEmpty())
         return cannotSave(
             u"the binlogs that held some of them were purged (%1); only the others can"_s.arg(loss.purged));
-    BATON_CHECK(runBinlogProgram(jobs.lineTo(server),
-                                 {loss.program, {u"--stop-position=5"_s, loss.firstLog}, u"/dev/null"_s, folder, 10s}));
+    BATON_CHECK(runBinlogProgram(
+        jobs.lineTo(server), {loss.program, {u"--stop-position=5"_s, loss.firstLog}, u"/dev/null"_s, directory, 10s}));
     return true;
 }
 
 Result<SavedTransactions> saveTransactions(ServerJobs &jobs, const InstanceKey &server, const InstanceKey &master,
                                            const Policy &policy, const std::function<bool()> &mustStop)
 {
-    const QString &folder = policy.savedTransactionsDirectory;
-    BATON_TRY(loss, findLoss(jobs, server, master, folder));
+    const QString &directory = policy.savedTransactionsDirectory;
+    BATON_TRY(loss, findLoss(jobs, server, master, directory));
     if (loss.program.isEmpty())
         return SavedTransactions{};
     static const QRegularExpression kUnsafe(u"[^A-Za-z0-9.-]"_s);
     const QString name = u"%1-%2.sql"_s.arg(server.toString(), toIsoText(jobs.clock().wall()).remove(u':'));
-    QSaveFile file(folder + u'/' + QString(name).replace(kUnsafe, u"_"_s));
+    QSaveFile file(directory + u'/' + QString(name).replace(kUnsafe, u"_"_s));
     if (!file.open(QIODevice::WriteOnly) || !file.setPermissions(kOwnerOnly))
         return cannotSave(u"cannot write %1: %2"_s.arg(file.fileName(), file.errorString()));
     file.write(
@@ -202,7 +202,7 @@ Result<SavedTransactions> saveTransactions(ServerJobs &jobs, const InstanceKey &
             .simplified()
             .toUtf8()
         + "\n# To replay them on the master: mysql --binary-mode < FILE\n");
-    const BinlogRun run{loss.program, {loss.firstLog, u"--to-last-log"_s, u"--verbose"_s}, {}, folder, kSaveLimit,
+    const BinlogRun run{loss.program, {loss.firstLog, u"--to-last-log"_s, u"--verbose"_s}, {}, directory, kSaveLimit,
                         mustStop};
     SavedTransactions saved{file.fileName(), 0, loss.purged};
     if (loss.sequences.isEmpty()) {

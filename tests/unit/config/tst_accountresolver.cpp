@@ -86,7 +86,7 @@ private Q_SLOTS:
     void aFileThatChangesFirstKeepsTheOldPasswordInUse()
     {
         const Files files;
-        AccountResolver resolver;
+        AccountResolver resolver({1min, 1s, 1min}); // a login waits for the file, however busy the machine is
         const ServerAccount team = account(files.write("secret", "old\n"));
         QCOMPARE(attempts(resolver, team, u"old"_s), QStringList{u"old"_s});
         files.write("secret", "\xEF\xBB\xBFnew \r\n");
