@@ -14,6 +14,7 @@ set(BATON_MODEL_VALUES
   gtid/gtidset.cpp
   topology/groups.cpp
   topology/identity.cpp
+  topology/lastseen.cpp
   topology/lineage.cpp
   topology/losslessness.cpp
   topology/instance.cpp

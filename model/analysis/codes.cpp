@@ -234,8 +234,8 @@ QString describe(AnalysisCode code, const Facts &facts)
     if (code == AnalysisCode::WriteableReplica && !facts.writtenSince.isEmpty())
         return QStringLiteral(
                    "This former master is read-only, and an account that ignores that has written here since. The newest "
-                   "such transactions are %1, and no other server has them. Save what is needed of them, then rebuild "
-                   "this one: detach-replica -i %2, then rebuild -i %2.")
+                   "such transactions are %1, and no other server has them. A rebuild saves them in a file "
+                   "first: detach-replica -i %2, then rebuild -i %2.")
             .arg(facts.writtenSince, facts.key.toString());
     if (code == AnalysisCode::DeadReplicationGroupMemberWithReplicas && facts.lastCheckValid)
         return QStringLiteral("The server has left group %1, so its %2 replicas get no new writes.")

@@ -13,6 +13,7 @@ baton_add_library(baton_background
     publishing/fleetchangepublisher.cpp
     publishing/graphite.cpp
     repair/isolationfence.cpp
+    housekeeping/identitysync.cpp
     housekeeping/maintenancejobs.cpp
     housekeeping/markfollower.cpp
     publishing/masterpublisher.cpp

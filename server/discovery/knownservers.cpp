@@ -110,6 +110,8 @@ QSet<InstanceKey> KnownServers::concernedBy(const InstanceKey &master) const
     if (cluster) {
         for (const ServerPtr &server : cluster->servers)
             keys.insert(server->key());
+        for (const QString &former : cluster->formerNames)
+            keys.insert(InstanceKey::parse(former).valueOr(master));
         keys.remove(master);
     }
     return keys;

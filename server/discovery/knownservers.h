@@ -37,8 +37,8 @@ public:
     void setMarks(FleetMarks marks);
 
     QSet<InstanceKey> replicasOf(const InstanceKey &master) const { return m_replicasOf.value(master); }
-    /// The replicas of a server, and all others of its cluster: some may have been moved below it since they were last asked. Empty for a
-    /// server without replicas.
+    /// The replicas of a server, all others of its cluster, and its former masters: some may have been moved below it since they were
+    /// last asked. Empty for a server without replicas.
     QSet<InstanceKey> concernedBy(const InstanceKey &master) const;
     Urgency urgencyOf(const InstanceKey &key) const;
     /// Renews Urgency::crowd, which is too costly to be counted for each server.

@@ -163,6 +163,11 @@ void Watch::adopt(const InstanceKey &key, const ProbeResult &result, const Attem
     m_mail.post(ProbeDone{key, nullptr, result, times});
 }
 
+void Watch::noteLastSeen(const InstanceKey &key, const LastSeen &seen)
+{
+    m_mail.post(LastSeenNote{key, seen});
+}
+
 void Watch::noteWriting(const InstanceKey &key, const WriteTrouble &trouble)
 {
     m_mail.post(WritingNote{key, trouble});
@@ -384,6 +389,16 @@ void Watch::handle(RecordsNote &note)
         if (!listed.contains(key))
             m_servers.remove(key);
     }
+}
+
+void Watch::handle(LastSeenNote &note)
+{
+    const ServerPtr server = m_servers.find(note.key);
+    if (!server || server->observation.valid())
+        return;
+    Server after = *server;
+    note.seen.applyTo(after);
+    m_servers.record(std::move(after));
 }
 
 void Watch::handle(WritingNote &note)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
+#include "model/topology/lastseen.h"
 #include "server/core/mailbox.h"
 #include "server/core/metrics.h"
 #include "server/discovery/fleetlistener.h"
@@ -83,6 +84,8 @@ public:
     void tickNow();
     /// New credentials, pace and filters for what is asked from now on. The number of workers stays, and whether it asks.
     void reconfigure(WatchOptions options);
+    /// Where another node has last seen a server. Ignored if the server responds to this node.
+    void noteLastSeen(const InstanceKey &key, const LastSeen &seen);
     /// Whether a server that answers can write.
     void noteWriting(const InstanceKey &key, const WriteTrouble &trouble);
     void adopt(const InstanceKey &key, const ProbeResult &result, const AttemptTimes &times) override;
@@ -151,6 +154,10 @@ private:
     struct RecordsNote {
         QList<Server> servers;
     };
+    struct LastSeenNote {
+        InstanceKey key;
+        LastSeen seen;
+    };
     struct WritingNote {
         InstanceKey key;
         WriteTrouble trouble;
@@ -162,7 +169,7 @@ private:
     };
     using Mail = std::variant<ProbeDone, std::vector<ProbeDone>, ConnectionLost, DiscoverRequest, ProbeRequest,
                               ForgetRequest, ReceiverTestNote, WritingNote, DiagnosisNote, FleetMarks, WatchOptions,
-                              SettleRequest, SeedRequest, QueryResultsNote, RecordsNote>;
+                              SettleRequest, SeedRequest, QueryResultsNote, RecordsNote, LastSeenNote>;
 
     void run();
     void noticeSuspension(Mono now);
@@ -181,6 +188,7 @@ private:
     void handle(SeedRequest &request);
     void handle(QueryResultsNote &note);
     void handle(RecordsNote &note);
+    void handle(LastSeenNote &note);
 
     // Answers.
     void takeBack(ProbeDone &done, Entry &entry);

@@ -92,9 +92,8 @@ bool Watch::take(ProbeDone &done, Entry &entry, QList<Discovered> &answering, bo
     const bool answered = done.result.answered;
     noteLag(done.key, done.lag, entry);
     Server after = afterProbe(*before, std::move(done.result), done.times);
-    if (const Link *link = answered && !adopted ? entry.channel->link : nullptr;
-        link && link->address() != done.key.host)
-        after.observation.address = link->address();
+    if (answered && !adopted && entry.channel->session->lastAddress() != done.key.host)
+        after.observation.address = entry.channel->session->lastAddress();
     const bool isLost = before->observation.failingSince == kNever && after.observation.failingSince != kNever;
     const QList<InstanceKey> next = answered ? refine(*before, after) : QList<InstanceKey>{};
     if (answered && !keepsKey(entry, after, answering))

@@ -22,6 +22,7 @@ baton_add_library(baton_mysql
     connection/localfault.cpp
     connection/waitingconnect.cpp
     connection/portprobe.cpp
+    connection/route.cpp
     positionwait.cpp
     probe/probereader.cpp
     probe/probescript.cpp

@@ -51,6 +51,7 @@ QList<BackgroundTask> Services::backgroundTasks()
         {u"analysis history"_s, Backend, asLeader(analyses)},
         {u"topology history"_s, Backend, [this](bool leads) { topologyRecorder.tick(*watch.fleet(), leads || raft); }},
         {u"names"_s, Backend, asLeader(maintenanceJobs)},
+        {u"identities"_s, Backend, [this](bool leads) { identities.tick(leads && leadership.state().isRaft); }},
         {u"retention"_s, Backend, [this](bool) { retention.tick(); }},
         {u"rejoin"_s, Lead, admitted(rejoiner)},
         {u"rejoin of replicas"_s, Lead, admitted(stragglers)},

@@ -249,6 +249,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
     , missingReplicas(settings.of(missingReplicas, &Settings::discoverByShowSlaveHosts))
     , topologyRecorder(database, clock, settings.of(topologyRecorder, recordsKept))
+    , identities(clock, watch, database, decisionLog, self.host)
     , publisher(publisherParts(self.host), settings.of(publisher, publisherOptions, &environment))
     , readerKeeper(clock, database, decisionLog, self.host, settings.of(readerKeeper, readerRules))
     , haProxyAgent(

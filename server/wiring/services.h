@@ -9,6 +9,7 @@
 #include "server/background/checks/writewatch.h"
 #include "server/background/housekeeping/analysislog.h"
 #include "server/background/housekeeping/backendsync.h"
+#include "server/background/housekeeping/identitysync.h"
 #include "server/background/housekeeping/maintenancejobs.h"
 #include "server/background/housekeeping/markfollower.h"
 #include "server/background/housekeeping/pseudogtidwriter.h"
@@ -137,6 +138,7 @@ struct Services final : public ConfigurationReload {
     MissingReplicaLog missingReplicas;
     Curves curves;
     TopologyRecorder topologyRecorder;
+    IdentitySync identities;
     MasterPublisher publisher;
     ReaderKeeper readerKeeper;
     HaProxyAgent haProxyAgent;

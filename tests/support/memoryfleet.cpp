@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <condition_variable>
 #include <iterator>
+#include <thread>
 
 namespace baton::test {
 
@@ -18,6 +19,7 @@ using Thread = MemoryServer::Thread;
 
 constexpr int kUnreachable = 2003; // as a replica reports it
 constexpr int kRefused = 2002;     // as a client does
+constexpr int kUnknownHost = 2005;
 constexpr int kDenied = 1227;
 
 /// What a source sends to a replica that asks by GTID; nothing when it lacks some of it. MySQL sends all that the replica has not, MariaDB
@@ -126,6 +128,7 @@ void MemoryFleet::add(const QString &host, const QString &source)
     const std::lock_guard lock(m_mutex);
     MemoryServer server({host, 3306}, m_flavor, quint32(m_servers.size() + 1), !source.isEmpty());
     server.started = now() - 1000s;
+    server.ip = server.dnsRecord = u"10.0.0.%1"_s.arg(server.serverId);
     if (!source.isEmpty()) {
         server.link.source = {source, 3306};
         server.startReplication(true, true);
@@ -277,6 +280,27 @@ void MemoryFleet::observe(const void *owner, std::function<void(const MemoryServ
 std::unique_ptr<Session> MemoryFleet::connect(const InstanceKey &key)
 {
     return std::make_unique<MemorySession>(*this, key);
+}
+
+Result<QString> MemoryFleet::lookUp(const InstanceKey &key)
+{
+    if (isNameServerSilent)
+        std::this_thread::sleep_for(10s);
+    const std::lock_guard lock(m_mutex);
+    const MemoryServer *server = find(key);
+    if (isNameServerSilent || (server && server->dnsRecord.isEmpty()))
+        return errorOf(kUnknownHost, u"Unknown server host '%1'"_s.arg(key.host));
+    return server ? server->dnsRecord : key.host;
+}
+
+Result<ServerIdentity> MemoryFleet::serverAt(const QString &address)
+{
+    const std::lock_guard lock(m_mutex);
+    for (const auto &[key, server] : m_servers) {
+        if (server.runs && server.ip == address)
+            return ServerIdentity{key.host, key.host, u"/data/"_s + key.host, {}, key.port, server.serverId};
+    }
+    return errorOf(kRefused, u"%1: Can't connect to MySQL server"_s.arg(address));
 }
 
 MemoryServer *MemoryFleet::find(const InstanceKey &key)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/topology/identity.h"
 #include "tests/support/memoryanswers.h"
 
 #include <atomic>
@@ -53,6 +54,12 @@ public:
     int changes();
     /// Shows each server to the observer, now and after every change. The fleet is locked meanwhile. An empty one ends that for its `owner`.
     void observe(const void *owner, std::function<void(const MemoryServer &)> observer);
+    /// The IP address of a name, and the running server that has an address.
+    Result<QString> lookUp(const InstanceKey &key);
+    Result<ServerIdentity> serverAt(const QString &address);
+    std::atomic<bool> isNameServerSilent = false; ///< each look-up fails after ten seconds
+
+    /// Goes straight to that server. MemoryRoute connects as Baton does.
     std::unique_ptr<Session> connect(const InstanceKey &key);
     /// What a server remembers of one connection.
     struct Connection {

@@ -3,6 +3,7 @@
 #include "tests/support/memorynetwork.h"
 
 #include "server/mysql/servererror.h"
+#include "tests/support/memoryroute.h"
 #include "tests/support/virtualtime.h"
 
 #include <condition_variable>
@@ -20,11 +21,11 @@ public:
     void follow(const MemoryServer &server)
     {
         const std::lock_guard lock(m_mutex);
-        const State now{server.runs, server.hangs && server.runs, server.restarts};
+        const State now{server.runs, server.hangs && server.runs, server.restarts, server.ip};
         const State before = std::exchange(m_state, now);
         if (now == before)
             return;
-        if (!now.runs || now.restarts != before.restarts)
+        if (!now.runs || now.restarts != before.restarts || now.ip != before.ip)
             m_open.clear();
         tell();
     }
@@ -80,6 +81,7 @@ private:
     struct State {
         bool runs = false, hangs = false;
         int restarts = 0;
+        QString ip;
         bool operator==(const State &) const = default;
     };
     std::mutex m_mutex;
@@ -93,7 +95,7 @@ private:
 class MemoryLink final : public ProbeSession
 {
 public:
-    MemoryLink(std::unique_ptr<Session> server, std::shared_ptr<MemoryPort> port, LinkOptions options,
+    MemoryLink(std::unique_ptr<MemoryRoute> server, std::shared_ptr<MemoryPort> port, LinkOptions options,
                std::shared_ptr<const std::atomic<bool>> killed)
         : m_server(std::move(server))
         , m_port(std::move(port))
@@ -120,6 +122,8 @@ public:
     {
         if (opened())
             return Done{};
+        m_server->close();
+        BATON_CHECK(m_server->open());
         BATON_TRY(number, m_port->connect(std::chrono::seconds(m_options.connectTimeoutSeconds)));
         *m_connection = number;
         m_opened = std::chrono::steady_clock::now();
@@ -134,6 +138,7 @@ public:
     {
         return [port = m_port, number = m_connection] { port->breakOff(*number); };
     }
+    QString lastAddress() const override { return m_server->lastAddress(); }
     bool lease() override { return false; }
     quint64 interrupted() const override { return m_interrupted; }
     quint64 connection() const { return *m_connection; }
@@ -157,7 +162,7 @@ private:
         return {{}, errorOf(2013, u"Lost connection to server during query"_s)};
     }
 
-    const std::unique_ptr<Session> m_server;
+    const std::unique_ptr<MemoryRoute> m_server;
     const std::shared_ptr<MemoryPort> m_port;
     const LinkOptions m_options;
     const std::shared_ptr<const std::atomic<bool>> m_killed;
@@ -187,7 +192,8 @@ public:
 
     std::unique_ptr<ProbeSession> session(const InstanceKey &key, const LinkOptions &options) override
     {
-        return std::make_unique<MemoryLink>(m_fleet.connect(key), portOf(key), options, m_killed);
+        return std::make_unique<MemoryLink>(std::make_unique<MemoryRoute>(m_fleet, key, options), portOf(key), options,
+                                            m_killed);
     }
     void watch(const InstanceKey &key, const ProbeSession &session) override
     {

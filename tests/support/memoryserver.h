@@ -51,6 +51,8 @@ struct MemoryServer {
     Flavor flavor = Flavor::MySQL;
     quint32 serverId = 0;
     QString uuid;
+    QString ip;        ///< its IP address
+    QString dnsRecord; ///< the address that Baton gets for its name; empty: none. Replicas always find their source
     bool runs = true;
     Mono started = kNever;
     int restarts = 0;

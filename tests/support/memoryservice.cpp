@@ -3,6 +3,7 @@
 #include "tests/support/memoryservice.h"
 
 #include "tests/support/memorynetwork.h"
+#include "tests/support/memoryroute.h"
 
 #include <future>
 
@@ -163,7 +164,7 @@ Environment MemoryService::environmentIn(MemoryWorld &world) const
     Environment environment{world.clock};
     environment.connect = [killed = m_killed, &fleet = world.servers](const InstanceKey &key,
                                                                       const LinkOptions &options) {
-        return std::make_unique<ProcessSession>(fleet.connect(key), options, killed);
+        return std::make_unique<ProcessSession>(std::make_unique<MemoryRoute>(fleet, key, options), options, killed);
     };
     environment.probeNetwork = memoryNetwork(world.servers, m_killed);
     environment.lookUpName = [](const QString &host) -> Result<QString> { return host; };

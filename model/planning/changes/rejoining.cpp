@@ -84,11 +84,10 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
         return cannotPlan(
             (former.supportsMySqlGtid()
                  ? QStringLiteral(
-                     "%1 has transactions that %2 lacks, %3 in all: %4. Save what is needed of them, then rebuild "
-                     "it from there: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
-                 : QStringLiteral(
-                     "%1 has transactions that %2 lacks, %3 in all: %4. Save what is needed of them, then rebuild "
-                     "it from there: rebuild -i %1"))
+                     "%1 has transactions that %2 lacks, %3 in all: %4. A rebuild saves them in a file "
+                     "first: rebuild -i %1; or, if their changes may stay on %1 alone: gtid-errant-inject-empty -i %1")
+                 : QStringLiteral("%1 has transactions that %2 lacks, %3 in all: %4. A rebuild saves them in a file "
+                                  "first: rebuild -i %1"))
                 .arg(name, above, QString::number(own->count), own->gtids));
     return Done{};
 }

@@ -247,69 +247,27 @@ Status Link::open()
         return Done{};
     const AddressBook::Entry known = m_options.addressBook ? m_options.addressBook->find(m_key) : AddressBook::Entry();
     m_lastAddress.remember(known.address, m_key.port);
-    if (mayUseAddress(known) && (m_options.prefersLastAddress || !known.nameIsStale.hasExpired())) {
-        const QDeadlineTimer atOnce(1s);
-        Status there = openAt(known.address, known);
-        // The name would only double the wait for a host that is down, and the failed logins of an account that is denied.
-        if (there.ok() || atOnce.hasExpired() || isProofOfLife(there.error().native))
-            return there;
-    }
-    Status byName = openAt(m_key.host, known);
-    if (byName.ok() || (byName.error().native != CR_UNKNOWN_HOST && byName.error().native != kHostGone))
-        return byName;
-    return openAtLastAddress(byName.error(), known);
+    BATON_CHECK(openRoute(*this, m_key, known, m_options));
+    m_lastAddress.remember(socket());
+    return Done{};
 }
 
-/// Not if the server's certificate must have its name.
-bool Link::mayUseAddress(const AddressBook::Entry &known) const
+bool Link::mayDialAddress() const
 {
-    if (known.address.isEmpty() || !known.identity.isKnown())
-        return false;
     const bool isRequired = m_options.tlsRequirements ? m_options.tlsRequirements->isRequired(m_key) : m_needsTls;
     const bool usesTls =
         m_options.tlsUse == TlsUse::Always || (m_options.tlsUse == TlsUse::WhereRequired && isRequired);
     return !usesTls || !m_options.tls.verify;
 }
 
-Status Link::openAtLastAddress(const Error &byName, const AddressBook::Entry &known)
-{
-    const QString name = byName.native == kHostGone
-        ? byName.message
-        : QStringLiteral("%1: its name no longer resolves").arg(m_key.toString());
-    const QString last = QStringLiteral("%1, and its last IP address, %2,").arg(name, m_lastAddress.text());
-    switch (m_lastAddress.tryConnect()) {
-    case LastAddress::Reply::Unknown: return byName;
-    case LastAddress::Reply::Refuses:
-        return Error{ErrorCode::Unreachable, last + QStringLiteral(" accepts no connection"), kHostGone};
-    case LastAddress::Reply::Silent:
-        return Error{ErrorCode::Unreachable, last + QStringLiteral(" does not respond"), kHostSilent};
-    case LastAddress::Reply::Accepts: break;
-    }
-    if (!mayUseAddress(known))
-        return byName;
-    Status there = openAt(known.address, known);
-    // A refusal there may come from any server, and so proves nothing.
-    return there.ok() || there.error().native == kHostGone ? there : Status(byName);
-}
-
-bool Link::isAnotherServer(const AddressBook::Entry &known, const ServerIdentity &found) const
-{
-    const AddressBook &book = *m_options.addressBook;
-    if (m_options.fenced.isKnown() && !m_options.fenced.isSameAs(found) && book.isKnownElsewhere(m_key, found))
-        return true;
-    return !known.identity.isSameAs(found)
-        && (m_host != m_key.host
-            || leadsToAnotherServer(m_key.host, known.identity, found, book.isKnownElsewhere(m_key, found)));
-}
-
-Status Link::openAt(const QString &host, const AddressBook::Entry &known)
+Result<ServerIdentity> Link::dial(const QString &host, bool readsIdentity)
 {
     m_host = host;
     BATON_CHECK(connectAsNeeded());
     m_opened = std::chrono::steady_clock::now();
     m_lacksRights = false;
-    const bool checks = known.identity.isKnown() && (!isIpAddress(m_key.host) || m_options.fenced.isKnown());
-    const QString statements = QString::fromLatin1(kUsualSession) + QLatin1StringView(checks ? kIdentityQuery : "");
+    const QString statements =
+        QString::fromLatin1(kUsualSession) + QLatin1StringView(readsIdentity ? kIdentityQuery : "");
     ResultSet last;
     // A binlog server may refuse this, which does no harm: it has no transactions.
     const auto fault =
@@ -318,19 +276,7 @@ Status Link::openAt(const QString &host, const AddressBook::Entry &known)
         close();
         return failure(*fault, QStringLiteral("connecting"));
     }
-    if (checks && !fault && isAnotherServer(known, identityIn(last))) {
-        close();
-        const ServerIdentity found = identityIn(last);
-        return Error{
-            ErrorCode::Unreachable,
-            QStringLiteral("%1: another server responds at %2 (host name %3, server_id %4)")
-                .arg(m_key.toString(),
-                     host == m_key.host ? QStringLiteral("that name") : QStringLiteral("its last IP address, ") + host,
-                     found.hostname, QString::number(found.serverId)),
-            kHostGone};
-    }
-    m_lastAddress.remember(socket());
-    return Done{};
+    return readsIdentity && !fault ? identityIn(last) : ServerIdentity();
 }
 
 void Link::close()

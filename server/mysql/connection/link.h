@@ -8,8 +8,7 @@
 #include "server/core/serverconnection.h"
 #include "server/core/tlsexplainer.h"
 #include "server/core/tlsrequirements.h"
-#include "server/mysql/connection/addressbook.h"
-#include "server/mysql/connection/lastaddress.h"
+#include "server/mysql/connection/route.h"
 #include "server/mysql/probe/probesession.h"
 
 #include <memory>
@@ -74,7 +73,7 @@ private:
 };
 
 /// One connection to a watched server. Any thread may use it, one at a time; call lease() before each use.
-class Link final : public ProbeSession
+class Link final : public ProbeSession, private Dialer
 {
 public:
     Link(InstanceKey key, LinkOptions options);
@@ -94,8 +93,7 @@ public:
     bool isOpen() const { return m_server.isOpen(); }
     quint64 interrupted() const override { return m_interrupted; }
     bool answersWithin(const QString &question, std::chrono::milliseconds patience) override;
-    /// The IP address at which the server was last reached.
-    const QString &address() const { return m_lastAddress.text(); }
+    QString lastAddress() const override { return m_lastAddress.text(); }
     /// The socket while open, -1 otherwise.
     int socket() const { return m_server.socket(); }
     std::optional<std::chrono::steady_clock::time_point> opened() const override
@@ -124,12 +122,10 @@ public:
     }
 
 private:
-    /// Logs in at the server's name, or at its last address, and checks that it is that server.
-    Status openAt(const QString &host, const AddressBook::Entry &known);
-    /// After `byName` has shown that the name no longer leads to the server.
-    Status openAtLastAddress(const Error &byName, const AddressBook::Entry &known);
-    bool mayUseAddress(const AddressBook::Entry &known) const;
-    bool isAnotherServer(const AddressBook::Entry &known, const ServerIdentity &found) const;
+    Result<ServerIdentity> dial(const QString &host, bool readsIdentity) override;
+    void hangUp() override { close(); }
+    bool mayDialAddress() const override;
+    LastAddress::Reply tryLastAddress() override { return m_lastAddress.tryConnect(); }
     Status connect(const ServerTls *tls);
     std::optional<ServerFault> logIn(const ServerCredentials &credentials, const ServerTls *tls);
     Status connectAsNeeded();

@@ -15,6 +15,8 @@ public:
     virtual bool lease() = 0;
     /// The server's id of the connection that broke during the newest question; 0 when none did.
     virtual quint64 interrupted() const = 0;
+    /// The IP address at which the server was last reached; empty when that is not known.
+    virtual QString lastAddress() const = 0;
     /// Whether the server answers without an error, in time, and over the connection that is open. That is closed if not. Never connects.
     virtual bool answersWithin(const QString &question, std::chrono::milliseconds patience) = 0;
 };

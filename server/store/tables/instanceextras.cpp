@@ -3,10 +3,11 @@
 #include "server/store/tables/instanceextras.h"
 
 #include "model/gtid/missingtransactions.h"
-#include "model/topology/identity.h"
+#include "model/topology/lastseen.h"
 #include "server/store/sql/sqltext.h"
 #include "server/store/tables/keyvaluetable.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -21,14 +22,42 @@ QString extrasKey(const Server &server)
     return kExtrasUnder.toString() + server.key().toString();
 }
 
+/// The other channels that do not replicate, so that commands beside the service can explain them.
+QJsonArray stoppedChannelsOf(const Instance &instance)
+{
+    QJsonArray channels;
+    for (const Replication &link : instance.otherChannels) {
+        if (link.ioThread != ThreadState::Running || link.sqlThread != ThreadState::Running)
+            channels << QJsonObject{{u"name"_s, link.channel},        {u"source"_s, link.master.toString()},
+                                    {u"io"_s, int(link.ioThread)},    {u"sql"_s, int(link.sqlThread)},
+                                    {u"ioErrno"_s, link.lastIoErrno}, {u"sqlErrno"_s, link.lastSqlErrno},
+                                    {u"ioError"_s, link.lastIoError}, {u"sqlError"_s, link.lastSqlError}};
+    }
+    return channels;
+}
+
+Replication channelFrom(const QJsonValue &json)
+{
+    Replication link;
+    link.channel = json[u"name"].toString();
+    link.master = InstanceKey::parse(json[u"source"].toString()).valueOr({});
+    link.ioThread = ThreadState(json[u"io"].toInt());
+    link.sqlThread = ThreadState(json[u"sql"].toInt());
+    link.lastIoErrno = json[u"ioErrno"].toInt();
+    link.lastSqlErrno = json[u"sqlErrno"].toInt();
+    link.lastIoError = json[u"ioError"].toString();
+    link.lastSqlError = json[u"sqlError"].toString();
+    return link;
+}
+
 auto extrasOf(const Server &server)
 {
     const Instance &instance = server.instance;
-    return std::tuple(server.observation.origin, instance.group.offlineFrom, instance.group.isGalera,
-                      instance.group.hasOwnGtids, instance.offlineMode,
-                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, server.observation.past,
-                      instance.replication.stall, server.observation.address,
-                      server.observation.address.isEmpty() ? ServerIdentity() : ServerIdentity::of(instance));
+    return std::tuple(
+        server.observation.origin, instance.group.offlineFrom, instance.group.isGalera, instance.group.hasOwnGtids,
+        instance.offlineMode, instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync,
+        server.observation.past, instance.replication.stall,
+        server.observation.address.isEmpty() ? LastSeen() : LastSeen::of(server), stoppedChannelsOf(instance));
 }
 
 /// Empty when all have their defaults.
@@ -36,7 +65,7 @@ QString extrasText(const Server &server)
 {
     if (extrasOf(server) == extrasOf({}))
         return {};
-    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall, address, identity] =
+    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall, lastSeen, channels] =
         extrasOf(server);
     QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
                      {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
@@ -44,13 +73,10 @@ QString extrasText(const Server &server)
                      {u"afterSync"_s, afterSync},       {u"serverIds"_s, serverIdsToText(past.serverIds)},
                      {u"wiped"_s, past.wasWiped},       {u"resumed"_s, past.resumedAsReplica},
                      {u"stall"_s, int(stall)}};
-    if (!address.isEmpty())
-        json.insert(u"lastSeen",
-                    QJsonObject{{u"address"_s, address},
-                                {u"hostname"_s, identity.hostname},
-                                {u"reportHost"_s, identity.reportHost},
-                                {u"port"_s, identity.port},
-                                {u"dataDirectory"_s, identity.dataDirectory}});
+    if (!lastSeen.address.isEmpty())
+        json.insert(u"lastSeen", lastSeen.toJson());
+    if (!channels.isEmpty())
+        json.insert(u"stoppedChannels", channels);
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
 }
 
@@ -99,13 +125,10 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         server.instance.offlineMode = json[u"offlineMode"].toBool();
         server.instance.semiSync.waitsAfterSync = json[u"afterSync"].toBool();
         server.instance.replication.stall = Stall(json[u"stall"].toInt());
-        if (const QJsonObject last = json[u"lastSeen"].toObject(); !last.isEmpty()) {
-            server.observation.address = last[u"address"].toString();
-            server.instance.reportedHost = last[u"hostname"].toString();
-            server.instance.reportHost = last[u"reportHost"].toString();
-            server.instance.listenPort = last[u"port"].toInt();
-            server.instance.dataDirectory = last[u"dataDirectory"].toString();
-        }
+        if (const QJsonObject last = json[u"lastSeen"].toObject(); !last.isEmpty())
+            LastSeen::fromJson(last).applyTo(server);
+        for (const QJsonValue &channel : json[u"stoppedChannels"].toArray())
+            server.instance.otherChannels << channelFrom(channel);
         server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool(),
                                    json[u"resumed"].toBool()};
     }

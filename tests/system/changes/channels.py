@@ -2,7 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What becomes of a channel's settings when Baton gives it another master."""
 
+import re
+
+from sandbox import Sandbox
+
 from .. import servers
+from ..stage import OPTIONS, sandbox_name
 from ..switchover.switching import AUTO, Switcher
 
 SETTINGS = ("SELECT * FROM performance_schema.replication_connection_configuration "
@@ -30,6 +35,28 @@ class ChannelSettings(Switcher):
         self.sb.fault("n2", "start")
         self.wait(lambda: self.said(None, "rejoin", "-i", self.address("n2")).returncode == 0, 30, "n2 rejoins")
         self.assertEqual(self.sb.node("n2").sql(SETTINGS), self.sb.node("n3" if master.name == "n1" else "n1").sql(SETTINGS))
+
+
+class SecondChannel(Switcher):
+    flavors = ("mariadb", "mysql84")
+
+    def test_the_advice_for_a_channel_that_has_stopped_works(self):
+        self.ends_otherwise = "n3 has the transactions of another cluster"
+        other = Sandbox.up(sandbox_name(), flavor=self.kind.name, nodes=1, baton=OPTIONS.baton)
+        self.addCleanup(other.down)
+        side, replica, is_mariadb = other.master, self.sb.node("n3"), self.kind.family == "mariadb"
+        side.sql("SET GLOBAL server_id = 77" + ("; SET GLOBAL gtid_domain_id = 7" if is_mariadb else ""))
+        change, start = self.kind.attach(side.host, side.port, False, True, *side.binlog_position())[-2:]
+        replica.sql("SET GLOBAL read_only = 0; SET GLOBAL read_only = 1")  # without super_read_only
+        table = "CREATE TABLE test_baton.twice (id INT PRIMARY KEY)"
+        replica.sql(f"{change} FOR CHANNEL 'side'; {start} FOR CHANNEL 'side'")
+        replica.sql(f"SET sql_log_bin = 0; {table}; INSERT INTO test_baton.twice VALUES (1)")
+        side.sql(f"SET sql_log_bin = 0; {table}; SET sql_log_bin = 1; INSERT INTO test_baton.twice VALUES (1)")
+        self.wait(lambda: any(one["Key"]["Port"] == replica.port for one in self.baton.get("problems") or []), 30, "it is listed")
+        self.wait_printed("Fix that", "explain", "-i", replica.address)
+        advice = re.search(r"run there: (.*);", self.command("explain", "-i", replica.address))[1]
+        replica.sql(f"SET sql_log_bin = 0; DELETE FROM test_baton.twice; {advice}")
+        self.wait(lambda: replica.sql("SELECT id FROM test_baton.twice"), 20, "the channel replicates again")
 
 
 class VirtualName(Switcher):

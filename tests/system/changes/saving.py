@@ -15,6 +15,7 @@ from year import rebuilding
 
 from .. import servers
 from ..failover.killing import address_of
+from ..publishing.notifying import Notified
 from ..stage import only_when_named
 from .returning import Returning
 
@@ -156,3 +157,25 @@ class Saving(Returning):
                 master = successor
         lost = self.assert_replay_restores(master, writer)
         print(f"{len(writer.acks())} acknowledged rows; {lost} were only in the {len(list(self.saved.iterdir()))} saved files")
+
+
+class Announced(Notified, Returning):
+    semi_sync, flavors = False, ("mariadb",)
+
+    def configured(self):
+        self.saved = self.sb.folder / "saved"
+        return super().configured() | {"RebuildOldMasterProcesses": [f"{rebuilding.tool(self.sb)} {{failedPort}} {{donorPort}}"],
+                                       "RejoinOldMaster": True, "SavedTransactionsDirectory": str(self.saved)}
+
+    def test_the_event_and_the_alert_name_the_file(self):
+        successor = self.replaced()
+        self.baton.stop()
+        self.sb.fault("n1", "start")
+        self.sb.master.sql("CREATE TABLE test_baton.alone (id INT PRIMARY KEY)")
+        self.baton.start()
+        self.assert_follows(successor)
+        [file] = self.saved.iterdir()
+
+        def naming():
+            return {event["type"] for event in self.receiver.accepted() if str(file) in str(event)}
+        self.wait(lambda: naming() >= {"transactions.saved", "alert.recovery"}, 20, "the event and the alert name the file")

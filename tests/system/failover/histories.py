@@ -189,7 +189,8 @@ class ChangedReplicationPassword(Incomplete):
         return super().configured() | {"ReplicationCredentialsQuery": f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}2'"}
 
     def test_a_failover_uses_the_configured_account(self):
-        self.sb.master.sql(f"ALTER USER '{REPLICATION_USER}'@'%' IDENTIFIED BY '{REPLICATION_PASSWORD}2'")
+        change = "SET PASSWORD FOR {} = PASSWORD('{}')" if self.kind.name == "mysql56" else "ALTER USER {} IDENTIFIED BY '{}'"
+        self.sb.master.sql(change.format(f"'{REPLICATION_USER}'@'%'", f"{REPLICATION_PASSWORD}2"))
         for node in self.sb.nodes[1:]:
             self.sb.caught_up(node.name, "n1")
         self.sb.fault("n1", "kill9")

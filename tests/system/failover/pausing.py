@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A pause keeps one cluster from failing over, and the failover brake all of them, until a person says otherwise."""
 
+import re
 import subprocess
 
 import jsonschema
@@ -49,6 +50,16 @@ class Pausing(Switcher):
         client(self.baton, "resume-failover", "-i", self.address("n3"))
         self.assertTrue(self.baton.wait_recovered("n2", known=switchover)["IsSuccessful"])
         self.settled()
+
+    def test_a_confirmed_recovery_promotes_the_candidate_of_its_preview(self):
+        self.move(AUTO, "n1", "n2")
+        self.assert_master("n2")
+        self.command("pause-failover", "-i", self.address("n2"), "-reason", "patching")
+        self.sb.fault("n2", "kill9")
+        self.wait(lambda: gate_of(self.baton, "n2") == "paused", process.HANG_LIMIT, "the pause is the blocker")
+        preview = self.command("recover", "-i", self.address("n2"), "-dry-run")
+        self.command("recover", "-i", self.address("n2"), "-confirm", re.search(r"-confirm (\w+)", preview)[1])
+        self.assertIn(f"romote {self.settled().address} ", preview)
 
     def test_a_pause_holds_at_once_and_stays_after_a_manual_failover(self):
         self.command("pause-failover", "-i", self.address("n1"), "-reason", "patching", "-duration", "2h")

@@ -6,6 +6,7 @@ import subprocess
 
 from harness import nameserver
 from sandbox import process
+from sandbox.grants import ACCOUNT, PASSWORD
 
 from .. import servers
 from ..changes.returning import Returning
@@ -33,6 +34,10 @@ class Named(Returning):
             node.sql(f"STOP {word}; {change} {target}; START {word}")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.begin()
+
+    def cut_off(self, name):
+        for other in ("ctl", *(node.name for node in self.sb.nodes if node.name != name)):
+            self.sb.cut(name, other)
 
     def ip(self, name, *words):
         subprocess.run(self.sb.argv_in(name, ["ip", "address", *words, "dev", "eth0"]), check=True)
@@ -105,6 +110,62 @@ class Renumbered(Named):
         self.wait(lambda: any(servers.writeable(node) for node in self.sb.nodes[1:]), process.HANG_LIMIT, "a replica is promoted")
         self.dns.hang(False)
         self.settled(60)
+
+
+class SilentWithoutName(Named):
+    settings = Named.settings | {"SilentMasterWaitMilliseconds": 20_000}
+
+    def test_a_silent_master_gets_its_wait_although_its_name_is_gone(self):
+        self.ends_otherwise = "n1 stays cut off"
+        self.dns.forget(self.sb.master.host)
+        self.cut_off("n1")
+        self.holds_for(12, lambda: not self.baton.recoveries(), "it was replaced before the wait had ended")
+        self.successor()
+
+
+class ShortNames(Named):
+    same_everywhere = True
+
+    def test_the_leading_labels_of_a_name_are_enough(self):
+        port = self.sb.master.port
+        self.baton.get(f"graceful-master-takeover-auto/{self.sb.master.address}/n2/{port}", timeout=60)
+        self.assert_master("n2")
+        self.baton.api(f"forget/n3.shop/{port}")
+        self.assertNotIn(self.address("n3"), self.known())
+        self.baton.discover("n3")
+
+
+class AccountOfCluster(Named):
+    """The only account is configured for a cluster and its master's name, and replicas are found by their addresses."""
+
+    def configured(self):
+        entry = {"cluster": "shop", "host": "n1.shop.test", "port": self.sb.master.port, "user": ACCOUNT, "password": PASSWORD}
+        return super().configured() | {"MySQLTopologyUser": None, "MySQLTopologyPassword": None, "mysqlTopologyCredentials": [entry]}
+
+    def test_the_replicas_are_known_by_name(self):
+        self.wait(lambda: self.known() == [node.address for node in self.sb.nodes], 30, "all are known by name")
+
+
+class OwnPorts(Returning):
+    """Each server has an address and a port of its own, and no report_host."""
+
+    netns, bind, semi_sync, begins, flavors = True, "0.0.0.0", False, False, ("mysql84",)
+
+    def test_no_server_is_invented(self):
+        for number, node in enumerate(self.sb.nodes[1:], 1):
+            self.sb.fault(node.name, "stop")
+            node.port += number
+            node.argv = [word for word in node.argv if not word.startswith(("--report-", "--port="))] + [f"--port={node.port}"]
+            self.sb.fault(node.name, "start")
+        self.begin()
+        self.move("graceful-master-takeover-auto", "n1", "n2")
+        self.assert_master("n2")
+        real = {node.address for node in self.sb.nodes}
+
+        def listed():
+            everyone = self.baton.get("all-instances")
+            return {address_of(key) for one in everyone for key in [one["Key"], *one["Replicas"]]}
+        self.holds_for(7, lambda: listed() == real, "Baton lists a server that does not exist")
 
 
 class CutOffWithoutName(Named):

@@ -4,8 +4,9 @@ baton_add_test(unit/service
   SOURCES
     ${PROJECT_SOURCE_DIR}/tests/support/memoryservice.cpp
     ${PROJECT_SOURCE_DIR}/tests/support/memorynetwork.cpp
+    ${PROJECT_SOURCE_DIR}/tests/support/memoryroute.cpp
     ${PROJECT_SOURCE_DIR}/tests/support/memorygroup.cpp
-    memorylife.cpp memoryoperations.cpp memoryquestions.cpp memorysite.cpp rulemonitor.cpp
+    memorylife.cpp memorynames.cpp memoryoperations.cpp memoryquestions.cpp memorysite.cpp rulemonitor.cpp
     tst_aftermath.cpp tst_automation.cpp tst_failoversinmemory.cpp tst_jobsandproxies.cpp tst_livesinmemory.cpp
     tst_recoverydispatcher.cpp tst_singlemaster.cpp tst_switchhooks.cpp tst_takeoversinmemory.cpp
     tst_splitbrainalerts.cpp tst_watchinmemory.cpp

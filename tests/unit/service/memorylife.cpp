@@ -136,6 +136,10 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"outage", 2, &Life::outage, outages, Alone},
         {"boot-older", 6, &Life::bootOlder, replacedAndAway, Alone},
         {"stall", 2, &Life::stall, nextToMaster, Alone},
+        {"renumber", 6, &Life::renumber, away},
+        {"unname", 2, &Life::unname, master, Alone},
+        {"silence-dns", 1, &Life::silenceDns, master, Alone},
+        {"take-address", 2, &Life::takeAddress, nextToMaster, Alone},
         {"review", 3, &Life::review, always, Alone},
     };
     return all;

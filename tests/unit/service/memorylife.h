@@ -98,6 +98,13 @@ private:
     QStringList wrongReaders(const Seen &seen) const;
     QStringList proxyAndJobs(const Seen &seen);
 
+    // Faults of names and addresses (memorynames.cpp).
+    QString renumber(const QString &server, const QString &other);
+    QString unname(const QString &server, const QString &other);
+    QString silenceDns(const QString &server, const QString &other);
+    QString takeAddress(const QString &server, const QString &other);
+    void expectOneWriter(const QString &situation);
+
     void awaitReadiness();
     void write();
     void countLosses();
@@ -129,6 +136,7 @@ private:
     QString m_marked;                          ///< in the operator's downtime or maintenance
     QString m_nextHook = QStringLiteral("ok"); ///< see roll()
     int m_steps = 0;
+    int m_addresses = 0;    ///< how many new IP addresses were given out
     bool m_isAlone = false; ///< nothing else happens beside the present act
     bool m_hasSemiSync = false;
     GtidSet m_acknowledged;                   ///< each of these must be on the master

@@ -217,7 +217,6 @@ QString MemoryLife::forget(const QString &server, const QString & /*other*/)
     return errorIn(marking().forget(kOperator, {server, 3306}));
 }
 
-/// It starts with read_only in its configuration.
 /// An old master returns from a copy that lacks its last transactions.
 QString MemoryLife::bootOlder(const QString &server, const QString & /*other*/)
 {
@@ -248,6 +247,7 @@ QString MemoryLife::stall(const QString &server, const QString & /*other*/)
     return {};
 }
 
+/// It starts with read_only in its configuration.
 QString MemoryLife::bootReadOnly(const QString &server, const QString & /*other*/)
 {
     m_world.servers.with(server, [](MemoryServer &one) { one.configured[u"read_only"_s] = u"ON"_s; });

@@ -216,7 +216,8 @@ bool MemoryLife::mayStandAside(QString host, const Seen &seen) const
         return true;
     // It would discard transactions of its own that it has lost.
     const MemoryServer &server = seen.servers.at(host);
-    if (!seen.servers.at(seen.master).executed.onlyUuid(server.uuid).subtracted(server.executed).isEmpty())
+    const QString ofItsServerId = server.uuid.left(8); // a copy keeps that part
+    if (seen.servers.at(seen.master).executed.subtracted(server.executed).toString().contains(ofItsServerId + u'-'))
         return true;
     for (size_t steps = 0; steps <= seen.servers.size(); ++steps) {
         if ((m_stopped.contains(host) && seen.servers.contains(host))

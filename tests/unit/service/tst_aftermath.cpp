@@ -93,6 +93,49 @@ private Q_SLOTS:
         QCOMPARE(service.watch.fleet()->clusterOf({u"b"_s, 3306})->alias, u"shop"_s);
     }
 
+    void aRaftLeaderFencesAnOldMasterThatItHasNeverReached()
+    {
+        MemoryWorld world({u"a"_s, u"b"_s, u"c"_s}, flavorOfRun());
+        world.group.emplace();
+        auto service = std::make_unique<MemoryService>(world);
+        VirtualTime::pass(3s);
+        world.servers.kill(u"a"_s);
+        QCOMPARE(service->becomes(u"b* c<b"_s), u"b* c<b"_s);
+        VirtualTime::pass(3s);
+        world.servers.with(u"a"_s, [](MemoryServer &a) { a.dnsRecord.clear(); });
+        service->kill();
+        const std::unique_ptr<MemoryRemains> left = world.group->elect(*service->takeRemains());
+        left->fleet = std::make_shared<const FleetSnapshot>();
+        service.reset();
+        MemoryService next(world, MemoryService::everywhere(), left.get());
+        world.servers.start(u"a"_s);
+        QVERIFY2(next.until([&] { return world.servers.state(u"a"_s).isOn(u"read_only"_s); }),
+                 qPrintable(next.described()));
+    }
+
+    /// A command beside the service attaches it, and the master dies before the service's next probe.
+    void anOldMasterThatHasJustRejoinedTakesPartInTheNextFailover()
+    {
+        MemoryWorld world({u"a"_s, u"b"_s, u"c"_s}, flavorOfRun());
+        Policy policy = MemoryService::everywhere();
+        policy.rejoinOldMaster = false;
+        MemoryService service(world, policy);
+        world.servers.write(u"a"_s);
+        world.servers.kill(u"a"_s);
+        QCOMPARE(service.becomes(u"b* c<b"_s), u"b* c<b"_s);
+        world.servers.start(u"a"_s);
+        QCOMPARE(service.becomes(u"a b* c<b"_s), u"a b* c<b"_s);
+        world.clock.pass(2h);
+        VirtualTime::pass(30s);
+        world.servers.with(u"a"_s, [](MemoryServer &a) {
+            a.link.source = {u"b"_s, 3306};
+            a.startReplication(true, true);
+        });
+        world.servers.kill(u"b"_s);
+        const QString after = service.becomesQuiet();
+        QVERIFY2(after == u"a<c c*" || after == u"a* c<a", qPrintable(after));
+    }
+
     /// Its clients wait for acknowledgements that no replica gives.
     void aNewMasterWhoseCommitsHangIsTold()
     {
