@@ -16,9 +16,13 @@ set(BATON_MODEL_DECISIONS
   analysis/views.cpp
   doctor/candidaterules.cpp
   doctor/check.cpp
+  doctor/cure.cpp
+  doctor/cureorder.cpp
   doctor/doctor.cpp
   doctor/durabilityrules.cpp
   doctor/replicationrules.cpp
+  doctor/restartrules.cpp
+  doctor/semisyncrules.cpp
   doctor/subject.cpp
   admission.cpp
   isolation.cpp
@@ -26,7 +30,7 @@ set(BATON_MODEL_DECISIONS
   jobs/jobplanning.cpp
   jobs/jobsteps.cpp
   readiness.cpp
-  replicawarnings.cpp
+  serverproblems.cpp
   readonlyrights.cpp
   planning/failover/candidates.cpp
   planning/changes/changeorder.cpp

@@ -82,12 +82,14 @@ struct Policy {
     RecoveryBlock recoveryBlock = kShippedBlock;          ///< RecoveryPeriodBlockSeconds
     Duration detectionBlock = 3600s;                      ///< FailureDetectionPeriodBlockMinutes
     Duration drainTimeout = 10s;                          ///< InstanceBulkOperationsWaitTimeoutSeconds
-    std::optional<PseudoGtidRules> pseudoGtid{}; ///< PseudoGTIDPattern and its kin; nothing when not configured
-    QStringList skipBinlogEvents{};              ///< SkipBinlogEventsContaining
-    int logChunk = 10'000;                       ///< BinlogEventsChunkSize
-    qint64 mostOperations = 5;                   ///< MaxConcurrentReplicaOperations
-    QString credentialsQuery{};                  ///< ReplicationCredentialsQuery
-    bool noop = false;                           ///< shadow mode: decide and record, change nothing
+    std::optional<PseudoGtidRules> pseudoGtid{};      ///< PseudoGTIDPattern and its kin; nothing when not configured
+    QStringList skipBinlogEvents{};                   ///< SkipBinlogEventsContaining
+    int logChunk = 10'000;                            ///< BinlogEventsChunkSize
+    qint64 mostOperations = 5;                        ///< MaxConcurrentReplicaOperations
+    QString credentialsQuery{};                       ///< ReplicationCredentialsQuery
+    QString replicationUser{}, replicationPassword{}; ///< from ReplicationCredentialsConfigFile
+    bool movesEvents = false;                         ///< MoveEventsToNewMaster
+    bool noop = false;                                ///< shadow mode: decide and record, change nothing
 
     QList<QRegularExpression> recoveryIgnoreHosts;  ///< RecoveryIgnoreHostnameFilters, made for host and port
     QStringList recoveryIgnoreFilters;              ///< the same as configured

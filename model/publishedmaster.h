@@ -24,6 +24,8 @@ struct PublishedMaster {
     QSet<InstanceKey> masterNames{}; ///< further names and addresses of the master, in lower case
     QSet<InstanceKey> memberNames{}; ///< those of all servers of its cluster, and of the masters that it has replaced
     QHash<InstanceKey, QSet<InstanceKey>> readerNames{}; ///< those of each reader
+    QSet<InstanceKey> replicaNames{};                    ///< those of the servers that are read-only and replicate
+    bool isMasterReadOnly = false;
     friend bool operator==(const PublishedMaster &, const PublishedMaster &) = default;
 };
 /// By name.

@@ -4,10 +4,7 @@
 
 #include "model/analysis/analyzer.h"
 #include "model/isolation.h"
-#include "model/planning/failover/deadmaster.h"
 #include "model/planning/singlemaster.h"
-#include "model/readonlyrights.h"
-#include "model/replicawarnings.h"
 #include "model/topology/losslessness.h"
 
 #include <algorithm>
@@ -19,43 +16,6 @@ namespace {
 // How long it takes to notice a death and a hang: as `./dev bench failover` measures it, with a margin.
 constexpr Duration kNoticed = 200ms;
 constexpr Duration kHangNoticed = 5s;
-
-bool isUpToDate(const Server &replica, const Policy &policy)
-{
-    const Instance &instance = replica.instance;
-    return replica.observation.valid() && instance.isReplicating() && instance.replication.sqlDelay == 0
-        && instance.lagSeconds.value_or(0) <= policy.reasonableLagSeconds;
-}
-
-/// Whether a server refuses new logins. Baton's open connections do not show that.
-bool refusesLogins(const Server &server, const Rehearsal &rehearsal)
-{
-    return !rehearsal.servers.value(server.key()).refusal.isEmpty();
-}
-
-/// The cluster as a failover would find it: the master is dead, and replicas that refuse new logins cannot be reached. Servers were probed
-/// at different moments, so a replica whose receiver runs is taken to have received everything, and one that keeps up to have applied it.
-Cluster withoutMaster(const Cluster &cluster, const ServerPtr &master, const Policy &policy, const Rehearsal &rehearsal)
-{
-    Cluster view = cluster;
-    for (ServerPtr &server : view.servers) {
-        Server changed = *server;
-        Replication &link = changed.instance.replication;
-        if (server == master || (link.master == master->key() && refusesLogins(*server, rehearsal))) {
-            changed.observation.contact = Contact::Unreachable;
-        } else if (link.master == master->key() && server->observation.valid() && link.ioThread == ThreadState::Running
-                   && !server->instance.isStalled()) {
-            link.retrievedGtid = master->instance.gtidExecuted;
-            link.read = master->instance.binlog;
-            if (isUpToDate(*server, policy)) {
-                changed.instance.gtidExecuted = master->instance.gtidExecuted;
-                link.executed = master->instance.binlog;
-            }
-        }
-        server = std::make_shared<const Server>(std::move(changed));
-    }
-    return view;
-}
 
 /// The finding of the master's death, with full proof that has stood long enough.
 Finding deathOf(const Cluster &cluster, const Server &master, const Policy &policy, Mono now)
@@ -70,16 +30,6 @@ Finding deathOf(const Cluster &cluster, const Server &master, const Policy &poli
     finding.evidence.verdict = EvidenceVerdict::MasterDead;
     finding.evidence.standingSince = now - std::max(policy.failureConfirmation, kFenceWait);
     return finding;
-}
-
-/// Whether at least one replica could testify that the master is dead.
-bool hasWitness(const Cluster &cluster, const InstanceKey &master)
-{
-    const QList<ServerPtr> replicas = cluster.replicasOf(master);
-    return std::any_of(replicas.cbegin(), replicas.cend(), [](const ServerPtr &one) {
-        return one->observation.valid() && !one->marks.downtime && !one->instance.isStalled()
-            && one->instance.replication.ioThread != ThreadState::Stopped;
-    });
 }
 
 /// How long the steps may take until a server takes writes again.
@@ -99,47 +49,9 @@ Duration longestUntilPromotion(const Plan &plan, const Policy &policy)
     return whole;
 }
 
-QStringList warningsOfMaster(const Server &master, const ServerTrial &trial)
-{
-    QStringList warnings;
-    for (const QString &account : trial.ignoringReadOnly)
-        warnings << warnOfAccount(account, master.instance);
-    if (trial.startsWritable)
-        warnings
-            << QStringLiteral(
-                   "%1 starts writable, so it could take a write when it returns after a failover: configure read_only=ON there")
-                   .arg(master.key().toString());
-    return warnings;
-}
-
-QStringList warningsOfVersions(const QList<ServerPtr> &replicas, const Server &successor)
-{
-    QStringList warnings;
-    for (const ServerPtr &replica : replicas) {
-        if (!replica->instance.isBinlogServer()
-            && ServerVersion::compareMajor(successor.instance.version, replica->instance.version) < 0)
-            warnings
-                << QStringLiteral(
-                       "%1 runs a newer version: if it alone has the last transactions and %2 cannot apply them, it is promoted and the older servers are lost")
-                       .arg(replica->key().toString(), successor.key().toString());
-    }
-    return warnings;
-}
-
 GateVerdict nobodyCan(const QString &why, const QString &remedy = {})
 {
     return {Gate::NoCandidate, why, remedy};
-}
-
-QStringList refusalsOf(const QList<ServerPtr> &replicas, const Rehearsal &rehearsal)
-{
-    QStringList refusals;
-    for (const ServerPtr &server : replicas) {
-        if (refusesLogins(*server, rehearsal))
-            refusals << QStringLiteral("%1 refuses new connections: %2")
-                            .arg(server->key().toString(), rehearsal.servers.value(server->key()).refusal);
-    }
-    return refusals;
 }
 
 /// The newest attempt to replace a master that is dead, if it failed and no other one runs. Attempts that ended before the master was
@@ -157,33 +69,6 @@ std::optional<GateVerdict> lastFailure(const Server &master, const QList<Recover
                      QStringLiteral("fix that; recover -i %1 tries again at once").arg(master.key().toString()));
 }
 
-QList<GateVerdict> obstaclesBesideGates(const Cluster &cluster, const Server &master, const Rehearsal &rehearsal,
-                                        const QList<Recovery> &attempts)
-{
-    QList<GateVerdict> obstacles;
-    if (!cluster.replicasOf(master.key()).isEmpty() && !hasWitness(cluster, master.key())) {
-        const Phrases why = baton::say("no-witness-left", {master.key().toString()});
-        obstacles << GateVerdict{Gate::EvidenceLacking, toText(why), {}, Duration::zero(), why, {}};
-    }
-    for (const QString &why : rehearsal.hooks)
-        obstacles << nobodyCan(why);
-    if (const auto failure = lastFailure(master, attempts))
-        obstacles << *failure;
-    return obstacles;
-}
-
-/// What was found wrong with the server that would take over.
-void judgeSuccessor(const InstanceKey &successor, const ServerTrial &trial, Readiness &readiness)
-{
-    const QString name = successor.toString();
-    if (!trial.missingRights.isEmpty())
-        readiness.blockers << nobodyCan(QStringLiteral("Baton's account lacks privileges to promote %1").arg(name),
-                                        trial.missingRights.join(QStringLiteral("; ")));
-    for (const QString &account : trial.missingAccounts)
-        readiness.warnings
-            << QStringLiteral("replicas could not log in to %1: it has no account '%2'").arg(name, account);
-}
-
 } // namespace
 
 std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &context, const Policy &policy, Mono now,
@@ -196,27 +81,29 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     readiness.clusterName = cluster.name;
     readiness.clusterAlias = cluster.alias;
     readiness.master = master->key();
-    readiness.whyMayLose = whyWritesMayBeLost(cluster, *master);
+    const LossReason loss = lossReasonOf(cluster, *master);
+    readiness.whyMayLose = loss.text;
+    readiness.lossRule = loss.rule;
     readiness.mayLose = !readiness.whyMayLose.isEmpty();
     readiness.silentWait = readiness.mayLose ? policy.silentMasterWait : policy.silentLosslessMasterWait;
     readiness.nobodyWrites =
         countFacts(cluster, *master, policy).nobodyWrites && checkNotReplaced(cluster, *master).ok();
-    readiness.blockers = obstaclesTo(deathOf(cluster, *master, policy, now), context, policy, now)
-        + obstaclesBesideGates(cluster, *master, rehearsal, attempts);
-    const Result<Plan> plan =
-        planDeadMaster(withoutMaster(cluster, master, policy, rehearsal), master->key(), policy, PlanPhase::Whole, {});
-    const QStringList refusals = refusalsOf(cluster.replicasOf(master->key()), rehearsal);
-    if (!plan.ok()) {
-        for (const QString &why : refusals)
-            readiness.blockers << nobodyCan(why);
-        readiness.blockers << nobodyCan(plan.error().message);
-        return readiness;
+    readiness.blockers = obstaclesTo(deathOf(cluster, *master, policy, now), context, policy, now);
+    for (const QString &why : rehearsal.hooks)
+        readiness.blockers << nobodyCan(why);
+    if (const auto failure = lastFailure(*master, attempts))
+        readiness.blockers << *failure;
+    const auto [plan, problems] = forecastFailover(cluster, master, policy, rehearsal);
+    readiness.problems = problems;
+    for (const ServerProblem &problem : problems) {
+        if (problem.isBlocker())
+            readiness.blockers << problem.verdict;
+        else
+            readiness.warnings << problem.verdict.why;
     }
-    readiness.warnings = refusals + warningsOfMaster(*master, rehearsal.servers.value(master->key()))
-        + warningsOfVersions(cluster.replicasOf(master->key()), *cluster.find(plan->successor));
-    readiness.warnings << replicaWarnings(cluster, master->key(), policy, rehearsal);
+    if (!plan.ok())
+        return readiness;
     readiness.successor = plan->successor;
-    judgeSuccessor(plan->successor, rehearsal.servers.value(plan->successor), readiness);
     const ServerPtr successor = cluster.find(plan->successor);
     const auto behind = std::chrono::seconds(successor ? successor->instance.lagSeconds.value_or(0) : 0);
     const Duration longestWait =

@@ -6,33 +6,13 @@
 #include "model/doctor/check.h"
 #include "model/policy.h"
 #include "model/recovery.h"
+#include "model/serverproblems.h"
 #include "model/topology/fleet.h"
 
 #include <QStringList>
 #include <optional>
 
 namespace baton {
-
-/// What Baton found when it tried out on a server what a failover would do there.
-struct ServerTrial {
-    QString refusal;             ///< why a new connection is refused; empty when it is accepted
-    QStringList missingRights;   ///< the statements that grant what its account lacks to promote the server
-    QStringList missingAccounts; ///< accounts that other replicas replicate with and that do not exist on this server
-    /// On a master: accounts that have sessions there and may write even when it is read-only.
-    QStringList ignoringReadOnly{};
-    QString reordering{};        ///< on a replica without GTID: the setting that lets its workers commit out of order
-    bool usesSourceList = false; ///< SOURCE_CONNECTION_AUTO_FAILOVER
-    bool startsWritable = false; ///< on a master: its configuration is known to have read_only=0
-    bool isGood() const { return *this == ServerTrial(); }
-    friend bool operator==(const ServerTrial &, const ServerTrial &) = default;
-};
-
-/// What was tried out in advance for the next failover.
-struct Rehearsal {
-    QHash<InstanceKey, ServerTrial> servers; ///< only servers with a problem
-    QStringList hooks;                       ///< why hooks that can stop a failover would fail
-    friend bool operator==(const Rehearsal &, const Rehearsal &) = default;
-};
 
 /// What would happen if the master of a cluster died now.
 struct Readiness {
@@ -50,6 +30,8 @@ struct Readiness {
     QStringList warnings;                   ///< what else would go wrong
     QList<Check> checks{};                  ///< the doctor's other results; readinessOf() leaves this empty
 
+    QList<ServerProblem> problems{}; ///< those of the blockers and warnings that lie in the servers
+    QStringView lossRule{};          ///< the doctor's name for whyMayLose
     bool ready() const { return blockers.isEmpty(); }
 };
 

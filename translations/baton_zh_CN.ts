@@ -1711,8 +1711,8 @@
             <translation>请检查网络，然后执行 release-failover-brake -alias %1；-alias '*' 表示所有集群。</translation>
         </message>
         <message>
-            <source>Add the cluster or "*" to %1, or force the recovery.</source>
-            <translation>将该集群或 "*" 加入 %1，或强制切换。</translation>
+            <source>Add the cluster to %1, or recover it once: recover -i %2</source>
+            <translation>将该集群加入 %1，或手动恢复一次：recover -i %2</translation>
         </message>
         <message>
             <source>Acknowledge that recovery, or force this one.</source>

@@ -1711,8 +1711,8 @@
             <translation>請檢查網路，然後執行 release-failover-brake -alias %1；-alias '*' 表示所有叢集。</translation>
         </message>
         <message>
-            <source>Add the cluster or "*" to %1, or force the recovery.</source>
-            <translation>將該叢集或 "*" 加入 %1，或強制切換。</translation>
+            <source>Add the cluster to %1, or recover it once: recover -i %2</source>
+            <translation>將該叢集加入 %1，或手動復原一次：recover -i %2</translation>
         </message>
         <message>
             <source>Acknowledge that recovery, or force this one.</source>

@@ -192,6 +192,7 @@ void PlannedChange::confirm(const QString &typedName)
     for (const KnownRecovery &known : fleet().recoveries)
         m_before << known.uid;
     m_message.clear();
+    m_warning.clear();
     m_former = {};
     m_isSent = true;
     m_confirmed << m_plan.hash;
@@ -211,6 +212,7 @@ void PlannedChange::takeEnd(const ApiAnswer &answer)
     }
     if (answer.outcome == ApiOutcome::Done) {
         m_message = answer.message;
+        m_warning = answer.warning;
         m_isUndoable = m_undoes.isEmpty() && !oppositeOf(verb()).isEmpty();
         enter(ChangeState::Done);
         return askForUndo();
@@ -221,6 +223,13 @@ void PlannedChange::takeEnd(const ApiAnswer &answer)
     // The change may have begun all the same: then the feed tells how it ends.
     fail(answer, isBegun ? ChangeState::Running : ChangeState::Unsure);
     refresh({});
+}
+
+QString PlannedChange::remarks() const
+{
+    const QString errors = m_run.errors.join(u"; ").replace(u'"', u'\'') + u'.';
+    const qsizetype found = m_run.errors.isEmpty() ? -1 : m_warning.indexOf(errors);
+    return found < 0 ? m_warning : m_warning.mid(found + errors.size()).trimmed();
 }
 
 /// Takes over what the feed told about the confirmed change; false when it told nothing.

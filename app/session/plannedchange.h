@@ -43,6 +43,7 @@ class PlannedChange : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QVariant obstacle READ obstacle NOTIFY changed)
     Q_PROPERTY(QStringList confirmed READ confirmed NOTIFY changed)
     Q_PROPERTY(QStringList errors READ errors NOTIFY changed)
+    Q_PROPERTY(QString remarks READ remarks NOTIFY changed)
     Q_PROPERTY(bool undone READ undone NOTIFY changed)
     Q_PROPERTY(bool undoable READ undoable NOTIFY changed)
     Q_PROPERTY(QString undoWhy READ undoWhy NOTIFY changed)
@@ -80,6 +81,8 @@ public:
     QVariant obstacle() const;
     QStringList confirmed() const { return m_confirmed; }
     QStringList errors() const { return m_run.errors; }
+    /// What it has left undone besides its errors, such as killed sessions.
+    QString remarks() const;
     bool undone() const { return m_run.undone; }
     bool undoable() const { return m_isUndoable; }
     QString undoWhy() const { return m_undoWhy; }
@@ -135,7 +138,7 @@ private:
     QStringList m_operation; ///< path parts of the API
     ui::ChangeState::Value m_state = ui::ChangeState::Idle;
     ui::Refusal::Value m_refusal = ui::Refusal::None;
-    QString m_message;
+    QString m_message, m_warning;
     KnownPlan m_plan, m_former;
     QStringList m_before;      ///< operations and recoveries known at confirmation: none of them is this change
     bool m_isSent = false;     ///< it was confirmed

@@ -145,7 +145,7 @@ GateVerdict filterGate(const Question &q)
     const QString setting = intermediate ? QStringLiteral("RecoverIntermediateMasterClusterFilters")
                                          : QStringLiteral("RecoverMasterClusterFilters");
     return closed(Gate::FilteredOut, say("not-named", {setting, facts.clusterName, facts.clusterAlias}),
-                  say("name-it", {setting}));
+                  say("name-it", {setting, facts.key.toString()}));
 }
 
 /// Shadow mode (--noop) restarts no receiver, so evidence that needs a receiver test stays incomplete.

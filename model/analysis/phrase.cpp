@@ -63,7 +63,7 @@ constexpr std::array kRows{
     Row{u"enable", u"enable-global-recoveries, or force the recovery"},
     Row{u"resume", u"resume-failover -alias %1, or force the recovery"},
     Row{u"release-brake", u"check the network, then release-failover-brake -alias %1, or -alias '*' for all clusters"},
-    Row{u"name-it", u"add the cluster or \"*\" to %1, or force the recovery"},
+    Row{u"name-it", u"add the cluster to %1, or recover it once: recover -i %2"},
     Row{u"acknowledge", u"acknowledge that recovery, or force this one"},
     Row{u"stop-waiting",
         u"set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to 0 there; a master needs it, a replica does not"},

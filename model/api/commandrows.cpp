@@ -25,6 +25,8 @@ std::vector<CommandSection> commandRows() // NOLINT(readability-function-size): 
     static constexpr QueryParameter kAt{"at", "when to start: RFC 3339 with a time zone, or +2h"};
     static constexpr QueryParameter kWindow{"window", "how much later it may start; 30m when not given"};
     static constexpr QueryParameter kSwitchBack{"switch-back", "1: end with a switchover to the original master"};
+    static constexpr QueryParameter kExcept{"except", "servers to leave out, comma-separated: host:port, or master"};
+    static constexpr QueryParameter kExpectVersion{"expect-version", "pause if a restarted server runs another one: 8.4 or 8.4.2"};
     static constexpr QueryParameter kConfirmJob{"confirm", "hash of the plan that was seen: another one is refused"};
     return {
     {"Information", {
@@ -390,11 +392,11 @@ std::vector<CommandSection> commandRows() // NOLINT(readability-function-size): 
     {"Jobs, in the running service", {
         {"rolling-restart", "", StartsJob, "Restart or upgrade all servers of a cluster, one at a time",
          "Shows the progress. -d names the new master, and -at schedules the start.",
-         {InService, "-alias -i -d -switch-back -at -window -dry-run -confirm"},
-         {"rolling-restart/{c}/{d?}?at={T?}&window={W?}&switch-back={B?}", Print::JobProgress},
+         {InService, "-alias -i -d -switch-back -except -expect-version -at -window -dry-run -confirm"},
+         {"rolling-restart/{c}/{d?}?at={T?}&window={W?}&switch-back={B?}&except={X?}&expect-version={V?}", Print::JobProgress},
          {{Id::RollingRestart, "", Write, Leader, {"/api/rolling-restart/:clusterHint",
            "/api/rolling-restart/:clusterHint/:designatedHost/:designatedPort"},
-           {kPlan, kConfirmJob, kRequestId, kAt, kWindow, kSwitchBack}, Response, "Job",
+           {kPlan, kConfirmJob, kRequestId, kAt, kWindow, kSwitchBack, kExcept, kExpectVersion}, Response, "Job",
            "Start or schedule the restart of all servers of a cluster, one at a time"}}},
         {"schedule-switchover", "", StartsJob, "Schedule a switchover for the time -at",
          "The same as graceful-master-takeover-auto with -at.",

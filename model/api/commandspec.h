@@ -80,7 +80,7 @@ struct CommandSpec {
     /// The command as orchestrator-client and `baton --api` have it.
     struct Remote {
         /// Below /api. `{i}` and `{d}` are instances as host/port; `{c}` is a cluster: -a, else -i as typed; `{D}` is -d as
-        /// host:port, `{p}` -pattern, `{k}` -session, `{J}` -job, `{T}` -at, `{W}` -window, `{B}` -switch-back, `{U}` -duration
+        /// host:port, `{p}` -pattern, `{k}` -session, `{J}` -job, `{T}` -at, `{W}` -window, `{B}` -switch-back, `{X}` -except, `{V}` -expect-version, `{U}` -duration
         /// without its default; any other letter is that flag's value. With `?` the value may be empty; its slash, or its name in
         /// a query, is then left out too. Of several paths, separated by `|`, the first one whose values are all given is used,
         /// else the last. What follows `#` is needed for printing, and not sent.

@@ -10,14 +10,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The first few of a list that can have thousands.
-QString abridged(const QStringList &names)
-{
-    constexpr qsizetype kShown = 5;
-    return names.mid(0, kShown).join(u", ")
-        + (names.size() > kShown ? u", +%1"_s.arg(names.size() - kShown) : QString());
-}
-
 QString zoneOf(const ServerConfig &config)
 {
     QString zone = config.value(u"time_zone"_s);
@@ -94,7 +86,10 @@ Verdict timeZone(const Subject &s)
 {
     const QString name = u"time_zone"_s;
     const QString wanted = zoneOf(s.all.masterConfig);
-    if (zoneOf(s.config) == wanted)
+    // A server keeps the abbreviation that its zone had at its start, such as CET or CEST.
+    const QString &offsets = s.config.utcOffsets;
+    if (offsets.isEmpty() || s.all.masterConfig.utcOffsets.isEmpty() ? zoneOf(s.config) == wanted
+                                                                     : offsets == s.all.masterConfig.utcOffsets)
         return {};
     // The system's zone is an abbreviation such as CST, which is no value for time_zone.
     const bool isAbbreviation = s.all.masterConfig.value(name) == u"SYSTEM" && wanted != u"+00:00";
@@ -147,6 +142,17 @@ Verdict bufferPool(const Subject &s)
     return Advice{
         QStringLiteral("With %1 (master: %2), it may be too slow for the master's load.").arg(s.setting(name), wanted),
         u"my.cnf: %1=%2"_s.arg(name, wanted)};
+}
+
+Verdict eventScheduler(const Subject &s)
+{
+    const QString name = u"event_scheduler"_s;
+    const QString own = s.config.value(name);
+    if (s.all.masterConfig.value(name) != u"ON" || own == u"ON")
+        return {};
+    return Advice{
+        QStringLiteral("With %1, the master's scheduled events do not run after a failover.").arg(s.setting(name)),
+        own == u"DISABLED" ? s.setAtStart(name, u"ON"_s) : s.set(name, u"ON"_s)};
 }
 
 Verdict filters(const Subject &s)

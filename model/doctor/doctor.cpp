@@ -27,65 +27,86 @@ enum class AppliesTo {
 struct DoctorRule {
     QStringView name;
     AppliesTo scope;
-    ConfigPart needs; ///< besides the variables
-    Verdict (*verdict)(const Subject &);
+    ConfigPart needs;                    ///< besides the variables
+    Verdict (*verdict)(const Subject &); ///< null for a rule that only reports a ServerProblem
     QStringView finds;
-    QStringView inReadiness{}; ///< the words with which readiness reports the same; `%1` is the server
+    Remedy (*onEveryServer)(const Subject &) = nullptr; ///< the part of its cure that needs the whole cluster
 };
 
 using To = AppliesTo;
 using Part = ConfigPart;
 constexpr QStringView kUnreachableRule = u"unreachable";
+constexpr QStringView kDetachedRule = u"detached";
 
 // Within one severity, results have this order.
 // clang-format off
 const auto kDoctorRules = std::to_array<DoctorRule>({
-    {u"no-candidate", To::AsyncWriters, Part::Neighbours, noCandidate, u"no replica can be promoted", u"no replica would take over from %1:"},
+    {u"no-candidate", To::AsyncWriters, Part::Neighbours, noCandidate, u"no replica can be promoted"},
+    {u"no-writer", To::AsyncWriters, Part::Variables, noWriter, u"the master is read-only"},
+    {kDetachedRule, To::All, Part::Variables, detached, u"a read-only server has neither a source nor replicas"},
+    {u"privileges", To::All, Part::Variables, nullptr, u"Baton's account may not promote the best candidate"},
+    {u"login", To::All, Part::Variables, nullptr, u"a replica refuses Baton's new connections"},
     {u"errant-transactions", To::Replicas, Part::Variables, errant, u"a replica has transactions that its master lacks"},
     {u"missing-transactions", To::All, Part::Variables, missingTransactions, u"a server has lost transactions that it once wrote or sent"},
-    {u"replication-account", To::Candidates, Part::Accounts, replicationAccount, u"a candidate lacks the replication user", u"could not log in to %1:"},
+    {u"replication-account", To::Candidates, Part::Accounts, replicationAccount, u"a candidate lacks the replication user"},
+    {u"old-master-account", To::AsyncWriters, Part::CredentialsQuery, oldMasterAccount, u"the master has no account with which to become a replica"},
     {u"stored-account", To::Replicas, Part::Variables, storedAccount, u"the replication account was given with START REPLICA"},
     {u"replication-stopped", To::All, Part::Variables, replicationStopped, u"a replication thread is not running, or a group member is not online"},
     {u"replication-stalled", To::Replicas, Part::Variables, replicationStalled, u"the threads run, but no transactions arrive"},
     {u"semi-sync-replicas", To::AsyncWriters, Part::Variables, semiSyncReplicas, u"too few replicas acknowledge, or none is spare"},
-    {u"semi-sync", To::AsyncWriters, Part::Variables, semiSync, u"semi-sync is off or has fallen back", u"(no semi-sync)"},
-    {u"semi-sync-wait-point", To::AsyncWriters, Part::Variables, semiSyncWaitPoint, u"not AFTER_SYNC, or wait_no_slave=OFF", u"%1: semi-sync needs wait_point"},
-    {u"semi-sync-timeout", To::AsyncWriters, Part::Variables, semiSyncTimeout, u"the timeout is under an hour", u"%1: the semi-sync timeout"},
+    {u"semi-sync", To::AsyncWriters, Part::Variables, semiSync, u"semi-sync is off or has fallen back", losslessSemiSync},
+    {u"semi-sync-wait-point", To::AsyncWriters, Part::Variables, semiSyncWaitPoint, u"not AFTER_SYNC, or wait_no_slave=OFF"},
+    {u"semi-sync-timeout", To::AsyncWriters, Part::Variables, semiSyncTimeout, u"the timeout is under an hour"},
     {u"semi-sync-plugin", To::AsyncWriters, Part::Variables, semiSyncPlugin, u"one of the two plugins is missing"},
-    {u"semi-sync-stall", To::Replicas, Part::Variables, semiSyncStall, u"a replica without replicas waits for acknowledgements"},
+    {u"semi-sync-recovery", To::AsyncWriters, Part::Variables, semiSyncRecovery, u"MariaDB starts without init_rpl_role=SLAVE"},
+    {u"semi-sync-stall", To::All, Part::Variables, semiSyncStall, u"a replica without replicas waits for acknowledgements"},
     {u"semi-sync-restart", To::AsyncWriters, Part::Startup, semiSyncRestart, u"a restart weakens semi-sync"},
     {u"writable-replica", To::Replicas, Part::Variables, writableReplica, u"a replica has read_only=OFF"},
-    {u"read-only-restart", To::All, Part::Startup, readOnlyRestart, u"a server starts writable", u" %1 starts writable"},
+    {u"read-only-restart", To::All, Part::Startup, readOnlyRestart, u"a server starts writable"},
+    {u"master-restart", To::AsyncWriters, Part::Startup, masterRestart, u"a restarted master stays read-only"},
+    {u"bypass-read-only", To::All, Part::Variables, nullptr, u"an account that ignores read_only is connected to the master"},
     {u"sync-binlog", To::Writers, Part::Variables, syncBinlog, u"sync_binlog is not 1"},
     {u"flush-log", To::Writers, Part::Variables, flushLog, u"innodb_flush_log_at_trx_commit is 0 or 2"},
     {u"binlog-program", To::AsyncWriters, Part::Variables, binlogProgram, u"a rebuild cannot save the transactions that it deletes"},
     {u"unsaved-rebuild", To::AsyncWriters, Part::Variables, unsavedRebuild, u"an automatic rebuild goes on if saving fails"},
-    {u"gtid", To::Replicas, Part::Variables, gtid, u"a replica does not use GTID"},
+    {u"gtid", To::Replicas, Part::Variables, gtid, u"a replica does not use GTID", gtidMode},
     {u"binlog", To::AsyncWriters, Part::Variables, binlog, u"a candidate lacks log_bin or log_slave_updates"},
     {u"binlog-retention", To::All, Part::Variables, binlogRetention, u"binlogs expire within an hour, or within twice a replica's lag or delay"},
     {u"binlog-readers", To::All, Part::Neighbours, binlogReaders, u"a binlog reader was not found as a replica"},
-    {u"commit-order", To::Replicas, Part::Variables, commitOrder, u"parallel workers commit out of order", u" %1 has %2: Pseudo-GTID cannot"},
+    {u"commit-order", To::Replicas, Part::Variables, commitOrder, u"parallel workers commit out of order"},
     {u"relay-log-recovery", To::Replicas, Part::Variables, relayLogRecovery, u"relay_log_recovery is off"},
+    {u"relay-log-info", To::AsyncWriters, Part::Variables, relayLogInfo, u"the replication position is kept in a file"},
+    {u"retry-count", To::Replicas, Part::Variables, retryCount, u"the IO thread gives up within an hour"},
+    {u"source-list", To::Replicas, Part::Variables, nullptr, u"a replica chooses another source by itself"},
     {u"heartbeat", To::Replicas, Part::Heartbeat, heartbeat, u"heartbeats are off, or too rare for slave_net_timeout"},
     {u"net-timeout", To::Replicas, Part::Variables, netTimeout, u"slave_net_timeout is above 60"},
     {u"filters", To::AsyncWriters, Part::BinlogFilters, filters, u"replication or binlog filters leave out data"},
     {u"accounts", To::Candidates, Part::Accounts, accounts, u"a candidate lacks accounts of the master"},
-    {u"version", To::Candidates, Part::Variables, version, u"a candidate has another version", u" %1 runs a newer version"},
+    {u"version", To::Candidates, Part::Variables, version, u"a candidate has another version"},
     {u"sql-mode", To::Candidates, Part::Variables, sqlMode, u"a candidate has another sql_mode"},
     {u"time-zone", To::Candidates, Part::Variables, timeZone, u"a candidate has another time zone"},
     {u"character-set", To::Candidates, Part::Variables, characterSet, u"a candidate has another character set or collation"},
     {u"max-connections", To::Candidates, Part::Variables, maxConnections, u"a candidate has a lower max_connections"},
     {u"packet-size", To::Candidates, Part::Variables, packetSize, u"a candidate has a lower max_allowed_packet"},
     {u"buffer-pool", To::Candidates, Part::Variables, bufferPool, u"a candidate has under 90% of the master's buffer pool"},
+    {u"event-scheduler", To::Candidates, Part::Variables, eventScheduler, u"a candidate's event scheduler is off"},
+    {u"memory-tables", To::All, Part::Variables, memoryTables, u"a restart empties MEMORY tables"},
+    {u"native-password", To::Writers, Part::Variables, nativePassword, u"accounts on MySQL 8.0 use mysql_native_password"},
+    {u"proxy-drain", To::AsyncWriters, Part::Variables, proxyDrain, u"sessions in a proxy will not drain in a switchover"},
     {u"held-traffic", To::AsyncWriters, Part::Variables, heldTraffic, u"a proxy does not hold traffic during a switchover"},
     {u"failover-brake", To::Writers, Part::Variables, failoverBrake, u"20 or more clusters have no failover brake"},
 });
 // clang-format on
 
-Overview overviewOf(const Cluster &cluster, const Server &master, const ServerConfigs &configs, const Policy &policy)
+Overview overviewOf(const Examination &examination, const Server &master)
 {
+    const auto &[cluster, configs, policy, silenced, fleet, problems, proxies] = examination;
     Overview all{cluster, policy, master.instance,
                  master.observation.valid() ? configs.value(master.key()) : ServerConfig()};
+    all.fleet = fleet;
+    all.problems = problems;
+    all.proxies = proxies;
+    all.configs = configs;
     for (const ServerPtr &server : cluster.servers) {
         const Instance &is = server->instance;
         if (!server->observation.valid() || is.key == master.key() || is.isBinlogServer())
@@ -125,10 +146,10 @@ void addResult(QList<Check> &checks, QStringView rule, const InstanceKey &server
 {
     const auto same = std::find_if(checks.begin(), checks.end(), [&](const Check &one) {
         return one.rule == rule && one.severity == advice.severity && one.consequence == advice.consequence
-            && one.remedy == advice.remedy;
+            && one.remedy == advice.remedy.text;
     });
     if (same == checks.end())
-        checks << Check{rule.toString(), advice.severity, {server}, advice.consequence, advice.remedy};
+        checks << Check{rule.toString(), advice.severity, {server}, advice.consequence, advice.remedy.text};
     else if (!same->servers.contains(server))
         same->servers << server;
 }
@@ -182,13 +203,48 @@ std::vector<Subject> subjectsOf(const Overview &all, const ServerConfigs &config
     return subjects;
 }
 
-/// In `words`, `%2` stands for anything.
-bool isSaid(const QStringList &statements, QStringView words, const InstanceKey &server)
+/// The rule's own advice, or else the problem that readiness reports under its name. Whatever blocks a failover is critical.
+Verdict adviceOf(const DoctorRule &rule, const Subject &s)
 {
-    const QStringList parts = words.toString().split(u"%2"_s).replaceInStrings(u"%1"_s, server.toString());
-    return std::ranges::any_of(statements, [&parts](const QString &said) {
-        return said.contains(parts.first()) && said.contains(parts.last());
-    });
+    Verdict advice = rule.verdict ? rule.verdict(s) : Verdict();
+    for (const ServerProblem &problem : s.all.problems) {
+        if (problem.rule != rule.name || problem.server != s.instance.key)
+            continue;
+        // An administrator's own session is such an account.
+        const auto severity = rule.name == u"bypass-read-only" ? CheckSeverity::Info : CheckSeverity::Warning;
+        const GateVerdict &said = problem.verdict;
+        if (!advice)
+            advice = Advice{QStringLiteral("In a failover: %1.").arg(said.why),
+                            said.remedy.isEmpty() ? QStringLiteral("Correct this on the server.")
+                                                  : QStringLiteral("Run on the master: %1").arg(said.remedy + u';'),
+                            severity};
+        if (problem.isBlocker())
+            advice->severity = CheckSeverity::Critical;
+    }
+    return advice;
+}
+
+using Advised = std::function<void(const DoctorRule &, const Subject &, const Advice &)>;
+
+/// Applies the rules. What could not be checked is added to `checks`.
+void examine(const Overview &all, const std::vector<Subject> &subjects, const QStringList &silenced,
+             QList<Check> &checks, const Advised &advised)
+{
+    const bool isDetached = subjects.size() == 1 && detached(subjects.front());
+    for (const DoctorRule &rule : kDoctorRules) {
+        if (silenced.contains(rule.name) || (isDetached && rule.name != kDetachedRule))
+            continue;
+        for (const Subject &s : subjects) {
+            if (!applies(rule.scope, s))
+                continue;
+            const bool hasMaster =
+                rule.scope != To::Candidates || isReadable(rule, all.master.key, all.masterConfig, checks);
+            if (!isReadable(rule, s.instance.key, s.config, checks) || !hasMaster)
+                continue;
+            if (const Verdict advice = adviceOf(rule, s))
+                advised(rule, s, *advice);
+        }
+    }
 }
 
 } // namespace
@@ -206,53 +262,68 @@ FleetSize fleetSizeOf(const QList<ClusterPtr> &clusters)
     return size;
 }
 
-QList<Check> checkCluster(const Cluster &cluster, const ServerConfigs &configs, const Policy &policy,
-                          const QStringList &silenced, const FleetSize &fleet)
+QList<Check> checkCluster(const Examination &examination)
 {
-    const ServerPtr master = cluster.master();
+    const ServerPtr master = examination.cluster.master();
     if (!master)
         return {};
     QList<Check> checks;
-    doctor::Overview all = doctor::overviewOf(cluster, *master, configs, policy);
-    all.fleet = fleet;
-    const std::vector<doctor::Subject> subjects = doctor::subjectsOf(all, configs, checks);
-    for (const doctor::DoctorRule &rule : doctor::kDoctorRules) {
-        if (silenced.contains(rule.name))
-            continue;
-        for (const doctor::Subject &s : subjects) {
-            if (!applies(rule.scope, s))
-                continue;
-            const bool hasMaster = rule.scope != doctor::AppliesTo::Candidates
-                || isReadable(rule, master->key(), all.masterConfig, checks);
-            if (!isReadable(rule, s.instance.key, s.config, checks) || !hasMaster)
-                continue;
-            if (const doctor::Verdict advice = rule.verdict(s))
-                doctor::addResult(checks, rule.name, s.instance.key, *advice);
-        }
-    }
+    const doctor::Overview all = doctor::overviewOf(examination, *master);
+    const std::vector<doctor::Subject> subjects = doctor::subjectsOf(all, examination.configs, checks);
+    doctor::examine(all, subjects, examination.silenced, checks,
+                    [&checks](const auto &rule, const auto &s, const auto &advice) {
+                        doctor::addResult(checks, rule.name, s.instance.key, advice);
+                    });
     std::stable_sort(checks.begin(), checks.end(), [](const Check &a, const Check &b) {
         return std::pair(a.severity, a.rule != kUnknownRule) < std::pair(b.severity, b.rule != kUnknownRule);
     });
     return checks;
 }
 
+Cure cureOf(const Examination &examination)
+{
+    const ServerPtr master = examination.cluster.master();
+    if (!master)
+        return {};
+    QList<Check> unchecked;
+    const doctor::Overview all = doctor::overviewOf(examination, *master);
+    const std::vector<doctor::Subject> subjects = doctor::subjectsOf(all, examination.configs, unchecked);
+    QHash<InstanceKey, doctor::Remedy> remedies;
+    const auto collect = [&](const doctor::DoctorRule &rule, const doctor::Subject &s, const doctor::Advice &advice) {
+        // Other rules have the remedies for a cluster with replicas, but without a candidate.
+        if (advice.severity == CheckSeverity::Info || (rule.name == u"no-candidate" && !all.candidates.isEmpty()))
+            return;
+        remedies[s.instance.key] += advice.remedy;
+        // Each result about semi-sync gets the whole of it, or the next one would show only afterwards.
+        const bool isSemiSync =
+            rule.name.startsWith(u"semi-sync") && !examination.silenced.join(u' ').contains(u"semi-sync");
+        const auto common = isSemiSync ? doctor::losslessSemiSync : rule.onEveryServer;
+        if (!common || !(s.isMaster || s.isCandidate || rule.onEveryServer))
+            return;
+        for (const doctor::Subject &other : subjects)
+            remedies[other.instance.key] += common(other);
+    };
+    doctor::examine(all, subjects, examination.silenced, unchecked, collect);
+    Cure cure = doctor::orderRemedies(subjects, remedies);
+    for (const Check &check : std::as_const(unchecked)) {
+        for (const InstanceKey &server : check.servers)
+            cure.add(CureStage::ByHand, server, {check.remedy});
+    }
+    return cure;
+}
+
 QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness)
 {
-    // Of a cluster that is not ready, the text has the blockers only.
-    QStringList said;
-    if (readiness.ready()) {
-        said << u"%1: %2 (%2)"_s.arg(readiness.master.toString(), readiness.whyMayLose);
-    } else if (!readiness.successor.isValid()) {
-        said << toText(readiness);
-    }
-    for (const QString &warning : readiness.warnings)
-        said << u' ' + warning;
     for (Check &check : checks) {
-        for (const doctor::DoctorRule &rule : doctor::kDoctorRules) {
-            if (rule.name == check.rule && !rule.inReadiness.isEmpty())
-                check.servers.removeIf(
-                    [&](const InstanceKey &key) { return doctor::isSaid(said, rule.inReadiness, key); });
+        for (const ServerProblem &problem : readiness.problems) {
+            if (problem.rule == check.rule && (problem.isBlocker() || !readiness.warnings.isEmpty()))
+                check.servers.removeAll(problem.server);
         }
+        // Only the text of a ready cluster says what may be lost. Semi-sync is off for the whole cluster or not at all.
+        const bool isLoss = readiness.ready() && check.rule == readiness.lossRule;
+        if (isLoss || (readiness.nobodyWrites && check.rule == u"no-writer"))
+            check.servers.removeIf(
+                [&](const InstanceKey &key) { return key == readiness.master || check.rule == u"semi-sync"; });
     }
     checks.removeIf([](const Check &check) { return check.servers.isEmpty(); });
     return checks;

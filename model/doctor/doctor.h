@@ -3,8 +3,11 @@
 #pragma once
 
 #include "model/doctor/check.h"
+#include "model/doctor/cure.h"
 #include "model/doctor/serverconfig.h"
 #include "model/policy.h"
+#include "model/proxyfacts.h"
+#include "model/serverproblems.h"
 #include "model/topology/fleet.h"
 
 namespace baton {
@@ -19,11 +22,24 @@ struct FleetSize {
 };
 FleetSize fleetSizeOf(const QList<ClusterPtr> &clusters);
 
-/// Applies all rules but the silenced ones. Worst first; servers with the same result share one.
-QList<Check> checkCluster(const Cluster &cluster, const ServerConfigs &configs, const Policy &policy,
-                          const QStringList &silenced = {}, const FleetSize &fleet = {});
+/// A cluster, and all that is known of it.
+struct Examination {
+    const Cluster &cluster;
+    const ServerConfigs &configs;
+    const Policy &policy;
+    QStringList silenced{};
+    FleetSize fleet{};
+    QList<ServerProblem> problems{}; ///< see problemsWithoutMarks()
+    QList<ProxyFacts> proxies{};
+};
 
-/// Leaves out what the text or the warnings of `readiness` say already.
+/// Applies all rules but the silenced ones. Worst first; servers with the same result share one.
+QList<Check> checkCluster(const Examination &examination);
+
+/// The remedies of all its warnings and critical results, in an order that keeps replication working.
+Cure cureOf(const Examination &examination);
+
+/// Leaves out what the text, the blockers or the warnings of `readiness` say already.
 QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness);
 
 /// The rules that can be silenced, in the order of the table.

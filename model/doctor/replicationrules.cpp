@@ -26,25 +26,30 @@ bool isSourceDown(const Subject &s)
     return source && !source->observation.valid();
 }
 
-QString setHeartbeat(const Subject &s)
+Remedy setHeartbeat(const Subject &s)
 {
     const double period = double(std::min(s.config.number(kNetTimeout), kUsualNetTimeout)) / 2;
-    return s.config.statements.beforeHeartbeat + QString::number(period) + s.config.statements.afterHeartbeat;
+    return s.changeSource(u"HEARTBEAT_PERIOD="_s + QString::number(period));
 }
 
 } // namespace
 
 Verdict noCandidate(const Subject &s)
 {
-    const auto isFit = [](const ServerPtr &one) {
-        return one->instance.logBin && !one->instance.replication.hasFilters;
-    };
-    if (!s.isMaster || std::ranges::any_of(s.all.candidates, isFit))
+    QStringList reasons;
+    for (const ServerProblem &problem : s.all.problems) {
+        if (problem.rule == u"no-candidate" && problem.server == s.instance.key)
+            reasons << problem.verdict.why;
+    }
+    if (reasons.isEmpty())
         return {};
-    return Advice{
-        QStringLiteral("No replica was found that could take over, so writes stop when this master fails."),
-        QStringLiteral("Add a replica with a binlog and without filters, or name a disconnected one with -i."),
-        CheckSeverity::Critical};
+    if (s.all.cluster.servers.size() == 1)
+        return Advice{
+            QStringLiteral("No replica was found that could take over, so writes stop when this master fails."),
+            QStringLiteral("Add a replica with a binlog and without filters, or name a disconnected one with -i."),
+            CheckSeverity::Critical};
+    return Advice{QStringLiteral("Writes stop when this master fails: %1.").arg(reasons.join(u"; ")),
+                  command(u"doctor remedies"_s, s.instance.key), CheckSeverity::Critical};
 }
 
 Verdict binlogReaders(const Subject &s)
@@ -91,7 +96,7 @@ Verdict storedAccount(const Subject &s)
     // MySQL 8 keeps the account in mysql.slave_master_info, unless it came with START REPLICA.
     if (!s.isMySql8() || !s.instance.replicaRunning() || s.instance.replicationCredentialsAvailable
         || !s.instance.refused.isEmpty() || s.config.value(u"master_info_repository"_s) == u"FILE"
-        || !s.all.policy.credentialsQuery.isEmpty())
+        || !s.all.policy.credentialsQuery.isEmpty() || !s.all.policy.replicationUser.isEmpty())
         return {};
     return Advice{
         QStringLiteral(
@@ -115,30 +120,37 @@ Verdict heartbeat(const Subject &s)
     return Advice{
         QStringLiteral("With a heartbeat period of %1 s and %2, it cannot tell an idle master from a dead one.")
             .arg(QString::number(*period), s.setting(kNetTimeout)),
-        setHeartbeat(s) + u';'};
+        setHeartbeat(s)};
 }
 
 Verdict netTimeout(const Subject &s)
 {
     if (s.config.number(kNetTimeout) <= kUsualNetTimeout || isSourceDown(s))
         return {};
+    Remedy remedy = s.set({{kNetTimeout, QString::number(kUsualNetTimeout)}}, {}, setHeartbeat(s).text.chopped(1));
+    remedy += setHeartbeat(s);
     return Advice{
         QStringLiteral(
             "With %1, a broken connection goes unnoticed for that many seconds while the replica reports no lag.")
             .arg(s.setting(kNetTimeout)),
-        s.set({{kNetTimeout, QString::number(kUsualNetTimeout)}}, {}, setHeartbeat(s))};
+        remedy};
 }
 
 Verdict binlog(const Subject &s)
 {
-    if (s.isMaster || (s.instance.logBin && s.instance.logReplicaUpdates))
+    if (s.all.candidates.isEmpty() || (s.instance.logBin && s.instance.logReplicaUpdates))
         return {};
-    const QString updates = s.isMySql8() && s.instance.version.isAtLeast(8, 0, 26) ? u"log_replica_updates=ON"_s
-                                                                                   : u"log_slave_updates=ON"_s;
+    const QString updates =
+        s.isMySql8() && s.instance.version.isAtLeast(8, 0, 26) ? u"log_replica_updates"_s : u"log_slave_updates"_s;
+    // Not in the common lines: a bare log_bin would rename the binlog of the other servers.
+    Remedy remedy = s.instance.logBin ? Remedy() : Remedy(u"my.cnf: log_bin"_s);
+    remedy.text = (s.instance.logBin ? u"my.cnf: "_s : u"my.cnf: log_bin, "_s) + updates + u"=ON"_s;
+    remedy.options.insert(updates, u"ON"_s);
+    remedy.needsRestart = true;
     return Advice{
         QStringLiteral(
             "It does not write replicated transactions to a binlog, so other replicas cannot catch up from it."),
-        (s.instance.logBin ? u"my.cnf: "_s : u"my.cnf: log_bin, "_s) + updates};
+        remedy};
 }
 
 Verdict binlogRetention(const Subject &s)
@@ -168,16 +180,36 @@ Verdict gtid(const Subject &s)
 {
     if (s.instance.usesGtid())
         return {};
-    const QString enable = command(u"-c enable-gtid"_s, s.instance.key);
-    const QString remedy = s.instance.version.isMariaDb() || s.instance.gtidMode == u"ON"
-        ? enable
-        : QStringLiteral("Bring all servers to enforce_gtid_consistency=ON and gtid_mode=ON, then run: %1").arg(enable);
+    const bool isMariaDb = s.instance.version.isMariaDb();
+    Remedy remedy = s.changeSource(isMariaDb ? u"USE_GTID=slave_pos"_s : u"AUTO_POSITION=1"_s, true);
+    if (!isMariaDb && s.instance.gtidMode != u"ON")
+        remedy.text = command(u"doctor remedies"_s, s.all.master.key);
     if (s.all.policy.pseudoGtid)
         return Advice{QStringLiteral("It relies on Pseudo-GTID, so a failover has to search binlogs to move it."),
                       remedy, CheckSeverity::Info};
     return Advice{
         QStringLiteral("It replicates without GTID, so a failover may be unable to move it to the new master."),
         remedy};
+}
+
+Remedy gtidMode(const Subject &s)
+{
+    Remedy remedy;
+    if (s.instance.version.isMariaDb())
+        return remedy;
+    remedy.options = {{u"enforce_gtid_consistency"_s, u"ON"_s}, {u"gtid_mode"_s, u"ON"_s}};
+    if (!s.instance.version.isAtLeast(5, 7, 6))
+        return remedy += QStringLiteral("Stop all writes, and restart all servers together with the lines below.");
+    const QStringList modes{u"OFF"_s, u"OFF_PERMISSIVE"_s, u"ON_PERMISSIVE"_s, u"ON"_s};
+    const QList<std::pair<CureStage, QString>> all{
+        {CureStage::GtidConsistency, u"SET GLOBAL enforce_gtid_consistency=ON;"_s},
+        {CureStage::GtidOffPermissive, u"SET GLOBAL gtid_mode=OFF_PERMISSIVE;"_s},
+        {CureStage::GtidOnPermissive, u"SET GLOBAL gtid_mode=ON_PERMISSIVE;"_s},
+        {CureStage::GtidOn, u"SET GLOBAL gtid_mode=ON;"_s}};
+    if (s.instance.gtidMode != u"ON")
+        remedy.statements << all.first() << all.mid(std::max<qsizetype>(0, modes.indexOf(s.instance.gtidMode)) + 1)
+                          << std::pair(CureStage::AwaitAnonymous, QString());
+    return remedy;
 }
 
 Verdict commitOrder(const Subject &s)
@@ -241,6 +273,21 @@ Verdict heldTraffic(const Subject &s)
     return Advice{QStringLiteral("A proxy does not hold traffic, so its clients get errors during a switchover."),
                   QStringLiteral("Prepare the proxy as switching.md says, and set %1.").arg(missing.join(u", ")),
                   CheckSeverity::Info};
+}
+
+Verdict proxyDrain(const Subject &s)
+{
+    QStringList warnings;
+    bool isSetting = false;
+    for (const ProxyFacts &proxy : s.isMaster ? s.all.proxies : QList<ProxyFacts>()) {
+        warnings << drainWarnings(proxy);
+        isSetting = isSetting || !proxy.error.isEmpty() || proxy.neverMultiplexes;
+    }
+    if (warnings.isEmpty())
+        return {};
+    return Advice{QStringLiteral("Clients can get errors during a switchover: %1.").arg(warnings.join(u"; ")),
+                  QStringLiteral("See \"Holding traffic\" in switching.md."),
+                  isSetting ? CheckSeverity::Warning : CheckSeverity::Info};
 }
 
 Verdict failoverBrake(const Subject &s)

@@ -11,7 +11,7 @@
 namespace baton {
 
 /// What is read with a query of its own, and can fail by itself.
-enum class ConfigPart { Variables, Startup, Heartbeat, Accounts, BinlogFilters, Neighbours };
+enum class ConfigPart { Variables, Startup, Heartbeat, Accounts, BinlogFilters, Neighbours, CredentialsQuery };
 
 /// What the doctor reads from a server in addition to a probe.
 struct ServerConfig {
@@ -20,6 +20,7 @@ struct ServerConfig {
         QString value;
         bool isSetAtRunTime = false;      ///< and not persisted: the server does not tell what my.cnf has
         std::optional<QString> atStart{}; ///< the value after a restart, if known
+        bool isPersisted = false;         ///< by SET PERSIST, which overrides my.cnf
     };
     struct Failure {
         QString error;
@@ -27,8 +28,9 @@ struct ServerConfig {
     };
     /// In the server's dialect and for its replication channel, without the last semicolon.
     struct Statements {
-        QString restartIoThread, stopSqlThread, startSqlThread, startReplication;
-        QString beforeHeartbeat, afterHeartbeat; ///< the new period goes between them
+        QString restartIoThread, stopSqlThread, startSqlThread, stopReplication, startReplication;
+        /// An option without its MASTER_ or SOURCE_ goes between them. The first pair keeps the SQL thread running where it can.
+        QString beforeOption, afterOption, beforeChange, afterChange;
     };
 
     QMap<QString, Variable> variables; ///< by their names with `master` and `slave`
@@ -36,7 +38,11 @@ struct ServerConfig {
     QStringList users;    ///< sorted
     QStringList accounts; ///< `user@host`, sorted; empty if only the user names may be read
     std::optional<QString> binlogFilters;
-    qsizetype unidentifiedReaders = 0; ///< binlog readers that were not found as replicas
+    QString utcOffsets;                               ///< of its time zone in January and July; empty if unknown
+    std::optional<bool> startsAsReplica;              ///< MariaDB's init_rpl_role
+    QString queryUser;                                ///< the user that ReplicationCredentialsQuery returns
+    QStringList memoryTables, nativePasswordAccounts; ///< those that the login may see; only the command reads them
+    qsizetype unidentifiedReaders = 0;                ///< binlog readers that were not found as replicas
     Statements statements;
     QMap<ConfigPart, Failure> failures;
 

@@ -30,25 +30,77 @@ QString Subject::setting(const QString &name) const
     return spelling(config, name) + u'=' + config.value(name);
 }
 
-QString Subject::set(const Assignments &assignments, const QString &before, const QString &after) const
+Remedy &Remedy::operator+=(const Remedy &other)
 {
-    QStringList statements{before};
-    QStringList lines;
-    for (const auto &[name, value] : assignments) {
-        const QString assignment = spelling(config, name) + u'=' + literal(value);
-        statements << (canPersist() ? u"SET PERSIST "_s : u"SET GLOBAL "_s) + assignment;
-        lines << (name == u"time_zone" ? u"default_"_s + assignment : assignment);
+    for (const auto &statement : other.statements) {
+        if (!statements.contains(statement))
+            statements << statement;
     }
-    statements << after;
-    statements.removeAll(QString());
-    return statements.join(u"; ") + (canPersist() ? u";"_s : u"; -- my.cnf: "_s + lines.join(u", "));
+    for (const auto &[name, value] : other.options.asKeyValueRange()) {
+        if (value.toLongLong() >= options.value(name).toLongLong()) // of two limits, the greater one suits both
+            options.insert(name, value);
+    }
+    keys << other.keys;
+    needsRestart = needsRestart || other.needsRestart;
+    return *this;
 }
 
-QString Subject::setAtStart(const QString &name, const QString &value) const
+Remedy Subject::set(const Assignments &assignments, const QString &before, const QString &after) const
+{
+    Remedy remedy;
+    QStringList statements, lines;
+    for (const auto &[name, value] : assignments) {
+        const QString option = (name == u"time_zone" ? u"default_"_s : QString()) + spelling(config, name);
+        statements << u"SET GLOBAL %1=%2"_s.arg(spelling(config, name), literal(value));
+        lines << option + u'=' + literal(value);
+        remedy.options.insert(option, literal(value));
+        if (config.variables.value(name).isPersisted)
+            remedy.statements.append({CureStage::Unpersist, u"RESET PERSIST %1;"_s.arg(spelling(config, name))});
+    }
+    const auto joined = [&](QStringList middle) {
+        middle.prepend(before);
+        (middle << after).removeAll(QString());
+        return middle.join(u"; ") + u';';
+    };
+    remedy.statements.append({CureStage::Variables, joined(statements)});
+    // MySQL applies a persisted variable of a plugin only after the IO thread has started.
+    const bool isOfPlugin =
+        std::ranges::any_of(assignments, [](const auto &one) { return one.first.endsWith(u"_enabled"); });
+    remedy.text = canPersist() && !isOfPlugin ? joined(statements.replaceInStrings(u"SET GLOBAL "_s, u"SET PERSIST "_s))
+                                              : joined(statements) + u" -- my.cnf: "_s + lines.join(u", ");
+    if (remedy.statements.size() > 1 && isOfPlugin)
+        remedy.text.prepend(remedy.statements.first().second + u' ');
+    return remedy;
+}
+
+Remedy Subject::setAtStart(const QString &name, const QString &value) const
 {
     const QString assignment = spelling(config, name) + u'=' + literal(value);
-    return canPersist() ? u"SET PERSIST_ONLY %1; -- takes effect at the next restart"_s.arg(assignment)
-                        : u"my.cnf: "_s + assignment;
+    Remedy remedy = set(name, value);
+    remedy.statements.removeLast();
+    remedy.needsRestart = true;
+    remedy.text = canPersist() && !name.endsWith(u"_enabled")
+        ? u"SET PERSIST_ONLY %1; -- takes effect at the next restart"_s.arg(assignment)
+        : (remedy.statements.isEmpty() ? QString() : remedy.statements.first().second + u" -- "_s) + u"my.cnf: "_s
+            + assignment;
+    return remedy;
+}
+
+Remedy Subject::changeSource(const QString &option, bool stopsBoth) const
+{
+    const ServerConfig::Statements &sql = config.statements;
+    Remedy remedy;
+    remedy.text =
+        (stopsBoth ? sql.beforeChange + option + sql.afterChange : sql.beforeOption + option + sql.afterOption) + u';';
+    remedy.statements = {{CureStage::Replication, remedy.text}};
+    return remedy;
+}
+
+QString abridged(const QStringList &names)
+{
+    constexpr qsizetype kShown = 5;
+    return names.mid(0, kShown).join(u", ")
+        + (names.size() > kShown ? u", +%1"_s.arg(names.size() - kShown) : QString());
 }
 
 /// A server chooses its own report_host, so the name is quoted for the shell.

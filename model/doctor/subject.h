@@ -16,6 +16,26 @@ struct Overview {
     QList<ServerPtr> candidates{};       ///< those that may be promoted, or the other members of its group
     QHash<InstanceKey, qint64> behind{}; ///< by source: the greatest lag or delay of its replicas, in seconds
     FleetSize fleet{};
+    QList<ServerProblem> problems{};
+    QList<ProxyFacts> proxies{};
+    ServerConfigs configs{};
+};
+
+/// What cures one result on one server: the text for the result, and the same in parts for cureOf().
+struct Remedy {
+    Remedy() = default;
+    /// One that a person has to carry out.
+    Remedy(const QString &sentence)
+        : text(sentence)
+        , statements{{CureStage::ByHand, sentence}} {} // NOLINT(google-explicit-constructor)
+
+    QString text;
+    QList<std::pair<CureStage, QString>> statements;
+    QMap<QString, QString> options; ///< for the my.cnf of every server
+    QStringList keys;               ///< settings of Baton that have to be true
+    bool needsRestart = false;
+
+    Remedy &operator+=(const Remedy &other);
 };
 
 /// The reachable server that a rule looks at.
@@ -34,21 +54,31 @@ struct Subject {
     using Assignments = QList<std::pair<QString, QString>>;
     /// The statements that set variables for good, between `before` and `after`. Where the server has no SET PERSIST, the my.cnf lines
     /// follow as a comment.
-    QString set(const Assignments &assignments, const QString &before = {}, const QString &after = {}) const;
-    QString set(const QString &name, const QString &value) const { return set(Assignments{{name, value}}); }
+    Remedy set(const Assignments &assignments, const QString &before = {}, const QString &after = {}) const;
+    Remedy set(const QString &name, const QString &value) const { return set(Assignments{{name, value}}); }
     /// The remedy that takes effect at the next restart.
-    QString setAtStart(const QString &name, const QString &value) const;
+    Remedy setAtStart(const QString &name, const QString &value) const;
+    /// Sets an option of its replication channel, such as `RETRY_COUNT=1`. `stopsBoth`: the option needs the SQL thread stopped too.
+    Remedy changeSource(const QString &option, bool stopsBoth = false) const;
+    /// Whether Baton's configuration lets it replace dead masters.
+    bool failsOver() const { return !all.policy.recoverMasterFilters.isEmpty(); }
 };
 
 /// `baton WORDS -i SERVER`, for a shell.
 QString command(const QString &words, const InstanceKey &key);
 
+/// The first few of a list that can have thousands.
+QString abridged(const QStringList &names);
+
 struct Advice {
     QString consequence;
-    QString remedy;
+    Remedy remedy;
     CheckSeverity severity = CheckSeverity::Warning;
 };
 using Verdict = std::optional<Advice>;
+
+/// Puts the remedies of all servers in order, and adds what their restarts need (cureorder.cpp).
+Cure orderRemedies(const std::vector<Subject> &subjects, const QHash<InstanceKey, Remedy> &remedies);
 
 // The conditions of the table in doctor.cpp. Texts in QStringLiteral need a row in translations/service.tsv; SQL does not.
 
@@ -56,6 +86,14 @@ using Verdict = std::optional<Advice>;
 Verdict syncBinlog(const Subject &s);
 Verdict flushLog(const Subject &s);
 Verdict relayLogRecovery(const Subject &s);
+Verdict binlogProgram(const Subject &s);
+Verdict unsavedRebuild(const Subject &s);
+
+// semisyncrules.cpp
+/// The part of one server in lossless semi-sync that survives restarts and a change of roles.
+Remedy losslessSemiSync(const Subject &s);
+/// The statement that makes the commits of that server wait.
+QString enableSemiSync(const Subject &s);
 Verdict semiSync(const Subject &s);
 Verdict semiSyncReplicas(const Subject &s);
 Verdict semiSyncPlugin(const Subject &s);
@@ -63,9 +101,18 @@ Verdict semiSyncWaitPoint(const Subject &s);
 Verdict semiSyncTimeout(const Subject &s);
 Verdict semiSyncStall(const Subject &s);
 Verdict semiSyncRestart(const Subject &s);
+Verdict semiSyncRecovery(const Subject &s);
+
+// restartrules.cpp
 Verdict readOnlyRestart(const Subject &s);
-Verdict binlogProgram(const Subject &s);
-Verdict unsavedRebuild(const Subject &s);
+Verdict masterRestart(const Subject &s);
+Verdict noWriter(const Subject &s);
+Verdict detached(const Subject &s);
+Verdict oldMasterAccount(const Subject &s);
+Verdict retryCount(const Subject &s);
+Verdict relayLogInfo(const Subject &s);
+Verdict memoryTables(const Subject &s);
+Verdict nativePassword(const Subject &s);
 
 // replicationrules.cpp
 Verdict noCandidate(const Subject &s);
@@ -79,10 +126,13 @@ Verdict netTimeout(const Subject &s);
 Verdict binlog(const Subject &s);
 Verdict binlogRetention(const Subject &s);
 Verdict gtid(const Subject &s);
+/// The part of one server in the switch to GTID without downtime.
+Remedy gtidMode(const Subject &s);
 Verdict commitOrder(const Subject &s);
 Verdict errant(const Subject &s);
 Verdict missingTransactions(const Subject &s);
 Verdict heldTraffic(const Subject &s);
+Verdict proxyDrain(const Subject &s);
 Verdict failoverBrake(const Subject &s);
 
 // candidaterules.cpp
@@ -93,6 +143,7 @@ Verdict characterSet(const Subject &s);
 Verdict maxConnections(const Subject &s);
 Verdict packetSize(const Subject &s);
 Verdict bufferPool(const Subject &s);
+Verdict eventScheduler(const Subject &s);
 Verdict filters(const Subject &s);
 Verdict accounts(const Subject &s);
 Verdict replicationAccount(const Subject &s);

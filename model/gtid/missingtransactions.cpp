@@ -94,6 +94,9 @@ ServerPast pastAfter(const Server &before, const Instance &now)
         past.resumedAsReplica = false;
     else if (!before.observation.valid() || was.uptimeSeconds > now.uptimeSeconds)
         past.resumedAsReplica |= (!was.isReplica() && !was.readOnly) || hasLoggedLessOfItsOwn(now, was);
+    const bool mayHaveRestarted = !before.observation.valid() || was.uptimeSeconds > now.uptimeSeconds;
+    past.lostSemiSync = !now.semiSync.masterEnabled && !isAttached
+        && (past.lostSemiSync || (mayHaveRestarted && was.semiSync.masterEnabled && !was.isReplica()));
     if (was.serverUuid.isEmpty())
         return past;
     const bool isSame = was.serverUuid == now.serverUuid && was.serverId == now.serverId;

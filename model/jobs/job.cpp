@@ -7,6 +7,7 @@
 #include <QCryptographicHash>
 #include <QDateTime>
 #include <QJsonArray>
+#include <QRegularExpression>
 #include <algorithm>
 #include <array>
 
@@ -66,7 +67,8 @@ QJsonObject progressJson(const TaskProgress &progress)
             {u"wasReadOnly"_s, progress.wasReadOnly},
             {u"wasDetached"_s, progress.wasDetached},
             {u"wasSemiSyncMaster"_s, progress.wasSemiSyncMaster},
-            {u"wasSemiSyncReplica"_s, progress.wasSemiSyncReplica}};
+            {u"wasSemiSyncReplica"_s, progress.wasSemiSyncReplica},
+            {u"wasSuperReadOnly"_s, progress.wasSuperReadOnly}};
 }
 
 TaskProgress progressFrom(const QJsonValue &phase, const QJsonValue &json)
@@ -83,7 +85,8 @@ TaskProgress progressFrom(const QJsonValue &phase, const QJsonValue &json)
             json[u"wasReadOnly"].toBool(),
             json[u"wasDetached"].toBool(),
             json[u"wasSemiSyncMaster"].toBool(),
-            json[u"wasSemiSyncReplica"].toBool()};
+            json[u"wasSemiSyncReplica"].toBool(),
+            json[u"wasSuperReadOnly"].toBool()};
 }
 
 /// What both the backend and the API have.
@@ -91,10 +94,9 @@ QJsonObject commonJson(const Job &job)
 {
     QJsonArray tasks;
     for (const JobTask &task : job.plan.tasks)
-        tasks << QJsonObject{{u"server"_s, task.server.toString()},
-                             {u"newMaster"_s, jobKeyText(task.newMaster)},
-                             {u"began"_s, toIsoText(task.began)},
-                             {u"ended"_s, toIsoText(task.ended)}};
+        tasks << QJsonObject{{u"server"_s, task.server.toString()},    {u"newMaster"_s, jobKeyText(task.newMaster)},
+                             {u"began"_s, toIsoText(task.began)},      {u"ended"_s, toIsoText(task.ended)},
+                             {u"versionBefore"_s, task.versionBefore}, {u"versionAfter"_s, task.versionAfter}};
     return {{u"id"_s, job.id},
             {u"kind"_s, toString(job.order.kind)},
             {u"cluster"_s, job.order.cluster},
@@ -108,6 +110,9 @@ QJsonObject commonJson(const Job &job)
             {u"phase"_s, enumWord(kTaskPhases, job.progress.phase)},
             {u"status"_s, job.status},
             {u"lacksCandidate"_s, job.plan.lacksCandidate},
+            {u"warnings"_s, QJsonArray::fromStringList(job.plan.warnings)},
+            {u"leftUndone"_s, QJsonArray::fromStringList(job.leftUndone)},
+            {u"expectedVersion"_s, job.order.expectedVersion},
             {u"tasks"_s, tasks}};
 }
 
@@ -119,7 +124,7 @@ QString taskText(const JobTask &task)
 
 QString jobLine(const Job &job)
 {
-    QString state = toString(job.state);
+    QString state = job.state == JobState::Done && !job.leftUndone.isEmpty() ? u"partly done"_s : toString(job.state);
     const qsizetype position = job.position();
     if (job.state == JobState::Scheduled)
         state += u" for %1, window %2"_s.arg(toIsoText(job.order.at), toHumanText(job.order.window));
@@ -142,8 +147,15 @@ QString jobText(const Job &job)
         const QString done = task.ended == Wall{}
             ? QString()
             : u": done at %1, in %2"_s.arg(toIsoText(task.ended), toHumanText(task.ended - task.began));
-        lines << u"  %1. %2%3"_s.arg(QString::number(lines.size()), taskText(task), done);
+        const QString versions = task.versionAfter.isEmpty() ? QString()
+            : task.versionAfter == task.versionBefore        ? u", still %1"_s.arg(task.versionAfter)
+                                                      : u", from %1 to %2"_s.arg(task.versionBefore, task.versionAfter);
+        lines << u"  %1. %2%3%4"_s.arg(QString::number(lines.size()), taskText(task), done, versions);
     }
+    if (isPreview && !job.order.expectedVersion.isEmpty())
+        lines << u"It pauses if a restarted server does not run %1."_s.arg(job.order.expectedVersion);
+    for (const QString &warning : job.hasEnded() ? QStringList() : job.plan.warnings)
+        lines << u"Warning: "_s + warning;
     if (isPreview && job.order.at != Wall{})
         lines << u"It starts at %1, and is planned again then."_s.arg(toIsoText(job.order.at));
     if (job.plan.lacksCandidate)
@@ -186,6 +198,11 @@ QJsonObject toJson(const Job &job)
     QJsonObject json = commonJson(job);
     json.insert(u"destination", jobKeyText(job.order.destination));
     json.insert(u"switchesBack", job.order.switchesBack);
+    QJsonArray except;
+    for (const InstanceKey &key : job.order.except)
+        except << key.toString();
+    json.insert(u"except", except);
+    json.insert(u"exceptsMaster", job.order.exceptsMaster);
     json.insert(u"requestId", job.order.requestId);
     json.insert(u"requestText", job.order.requestText);
     json.insert(u"master", jobKeyText(job.plan.master));
@@ -204,13 +221,19 @@ Job jobFrom(const QJsonObject &json)
     for (const QJsonValue key : json[u"servers"].toArray())
         plan.servers << jobKeyFrom(key);
     for (const QJsonValue task : json[u"tasks"].toArray())
-        plan.tasks << JobTask{jobKeyFrom(task[u"server"]), jobKeyFrom(task[u"newMaster"]), jobTimeFrom(task[u"began"]),
-                              jobTimeFrom(task[u"ended"])};
+        plan.tasks << JobTask{jobKeyFrom(task[u"server"]),       jobKeyFrom(task[u"newMaster"]),
+                              jobTimeFrom(task[u"began"]),       jobTimeFrom(task[u"ended"]),
+                              task[u"versionBefore"].toString(), task[u"versionAfter"].toString()};
+    plan.warnings = json[u"warnings"].toVariant().toStringList();
+    QList<InstanceKey> except;
+    for (const QJsonValue key : json[u"except"].toArray())
+        except << jobKeyFrom(key);
     return {json[u"id"].toInteger(),
             {enumFrom(kJobKinds, json[u"kind"], JobKind::Switchover), json[u"cluster"].toString(),
              jobKeyFrom(json[u"destination"]), json[u"switchesBack"].toBool(), jobTimeFrom(json[u"at"]),
              std::chrono::seconds(json[u"windowSeconds"].toInteger()), json[u"by"].toString(),
-             json[u"requestId"].toString(), json[u"requestText"].toString()},
+             json[u"requestId"].toString(), json[u"requestText"].toString(), except, json[u"exceptsMaster"].toBool(),
+             json[u"expectedVersion"].toString()},
             plan,
             enumFrom(kJobStates, json[u"state"], JobState::Dropped),
             enumFrom(kJobStops, json[u"stop"], JobStop::None),
@@ -221,7 +244,8 @@ Job jobFrom(const QJsonObject &json)
             jobKeyFrom(json[u"drained"]),
             json[u"upgradedTo"].toString(),
             json[u"noticeNumber"].toInteger(),
-            json[u"hookOutput"].toString()};
+            json[u"hookOutput"].toString(),
+            json[u"leftUndone"].toVariant().toStringList()};
 }
 
 QJsonObject publicJson(const Job &job, bool withHookOutput)
@@ -239,8 +263,12 @@ QJsonObject publicJson(const Job &job, bool withHookOutput)
 Result<Wall> parseJobTime(const QString &text, Wall now)
 {
     if (text.startsWith(u'+') && text.size() > 1) {
-        BATON_TRY(delay, parseSimpleDuration(text.mid(1)));
-        return now + delay;
+        static const QRegularExpression afterUnit(uR"((?<=\D)(?=\d))"_s);
+        for (const QString &part : text.mid(1).split(afterUnit)) {
+            BATON_TRY(delay, parseSimpleDuration(part));
+            now = std::min(now + delay, Wall(std::chrono::years(200)));
+        }
+        return now;
     }
     const QDateTime time = QDateTime::fromString(text, Qt::ISODate);
     if (!time.isValid() || time.timeSpec() == Qt::LocalTime)

@@ -31,7 +31,10 @@ struct JobOrder {
     Wall at{};               ///< empty: now
     Duration window = 30min; ///< it may start this much after `at`
     QString by{}, requestId{};
-    QString requestText{}; ///< tells a repetition from another request with the same id
+    QString requestText{};       ///< tells a repetition from another request with the same id
+    QList<InstanceKey> except{}; ///< servers that a rolling restart leaves out
+    bool exceptsMaster = false;  ///< whichever server that is when the job starts
+    QString expectedVersion{};   ///< after each restart: `8.4` or `8.4.2`
     friend bool operator==(const JobOrder &, const JobOrder &) = default;
 };
 
@@ -40,6 +43,7 @@ struct JobTask {
     InstanceKey server;
     InstanceKey newMaster{}; ///< invalid for a restart
     Wall began{}, ended{};
+    QString versionBefore{}, versionAfter{};
 
     bool isSwitchover() const { return newMaster.isValid(); }
     friend bool operator==(const JobTask &, const JobTask &) = default;
@@ -50,6 +54,7 @@ struct JobPlan {
     QList<InstanceKey> servers{};
     QList<JobTask> tasks{};
     bool lacksCandidate = false; ///< at times no replica could take over
+    QStringList warnings{};      ///< as of the time at which it was planned
 
     /// The same for plans that mean the same to the person who confirms them.
     QString hash() const;
@@ -69,6 +74,7 @@ struct TaskProgress {
     // The server before its restart.
     QString version{};
     bool wasReadOnly = false, wasDetached = false, wasSemiSyncMaster = false, wasSemiSyncReplica = false;
+    bool wasSuperReadOnly = false;
     friend bool operator==(const TaskProgress &, const TaskProgress &) = default;
 };
 
@@ -82,10 +88,11 @@ struct Job {
     QString status{}; ///< what it waits for, or why it has paused or ended
     Wall created{}, changed{};
     TaskProgress progress{};
-    InstanceKey drained{};   ///< the server whose downtime it has yet to end
-    QString upgradedTo{};    ///< set once a restart has raised a server's major version
-    qint64 noticeNumber = 0; ///< orders the pauses and ends of all jobs, for webhooks
-    QString hookOutput{};    ///< the end of what a failed restart hook has printed; it may hold secrets
+    InstanceKey drained{};    ///< the server whose downtime it has yet to end
+    QString upgradedTo{};     ///< set once a restart has raised a server's major version
+    qint64 noticeNumber = 0;  ///< orders the pauses and ends of all jobs, for webhooks
+    QString hookOutput{};     ///< the end of what a failed restart hook has printed; it may hold secrets
+    QStringList leftUndone{}; ///< by its switchovers
 
     bool hasEnded() const { return state >= JobState::Done; }
     /// No other job may start in its cluster.
@@ -101,7 +108,7 @@ Job jobFrom(const QJsonObject &json);
 /// For the API: without the internal state, and with texts for a terminal. The hook's output is not for read-only users.
 QJsonObject publicJson(const Job &job, bool withHookOutput = false);
 
-/// Parses RFC 3339 with a time zone, or `+2h`.
+/// Parses RFC 3339 with a time zone, or `+2h` or `+1h30m`.
 Result<Wall> parseJobTime(const QString &text, Wall now);
 
 } // namespace baton

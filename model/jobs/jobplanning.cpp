@@ -82,16 +82,20 @@ Status checkAllHealthy(const FleetSnapshot &fleet, const JobPlan &plan, const In
 }
 
 /// Leaves first. After the switchover the master has the same replicas as without the new master, which is among those checked.
-Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster, JobPlan plan, const JobRules &rules)
+Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster, const JobOrder &order, JobPlan plan,
+                             const JobRules &rules)
 {
     if (cluster.servers.size() > kMostJobServers)
         return cannotPlan(u"a rolling restart takes %1 servers at most"_s.arg(kMostJobServers));
     QList<ServerPtr> servers = cluster.servers;
     std::stable_sort(servers.begin(), servers.end(),
                      [](const ServerPtr &a, const ServerPtr &b) { return a->depth > b->depth; });
-    const JobTask switchover = plan.tasks.takeFirst();
+    const QList<JobTask> switchover = std::exchange(plan.tasks, {});
     plan.servers.clear();
     for (const ServerPtr &server : std::as_const(servers)) {
+        // One that is left out may be down, or one that Baton cannot restart.
+        if (server->key() != plan.master && order.except.contains(server->key()))
+            continue;
         BATON_CHECK(checkIsSupported(*server, rules));
         plan.servers << server->key();
     }
@@ -103,7 +107,10 @@ Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster,
         plan.lacksCandidate = plan.lacksCandidate || !keepsCandidate(fleet, plan.master, key, rules.policy);
         plan.tasks << JobTask{key};
     }
-    plan.tasks << switchover << JobTask{plan.master};
+    if (!switchover.isEmpty())
+        plan.tasks << switchover << JobTask{plan.master};
+    if (plan.tasks.isEmpty())
+        return cannotPlan(u"no server is left to restart"_s);
     return plan;
 }
 
@@ -128,6 +135,16 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
     const ClusterPtr cluster = fleet.findCluster(order.cluster);
     if (!cluster || !cluster->master())
         return Error{ErrorCode::NotFound, u"cluster %1 is not known"_s.arg(order.cluster)};
+    for (const InstanceKey &key : order.except) {
+        if (!cluster->find(key))
+            return Error{ErrorCode::NotFound, u"%1 is not in cluster %2"_s.arg(key.toString(), order.cluster)};
+    }
+    if (const InstanceKey master = cluster->master()->key(); order.exceptsMaster || order.except.contains(master)) {
+        if (order.destination.isValid() || order.switchesBack)
+            return Error{ErrorCode::InvalidArgument,
+                         u"without the master there is no switchover: leave out -d and -switch-back"_s};
+        return withRestarts(fleet, *cluster, order, {master}, rules);
+    }
     BATON_TRY(
         switchover,
         planChange(fleet, {kSwitchAutoCommand.toString(), cluster->master()->key(), order.destination}, rules.policy));
@@ -135,7 +152,10 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
     const JobPlan only{master, {master, switchover.successor}, {{master, switchover.successor}}};
     if (order.kind == JobKind::Switchover)
         return only;
-    BATON_TRY(plan, withRestarts(fleet, *cluster, only, rules));
+    BATON_TRY(plan, withRestarts(fleet, *cluster, order, only, rules));
+    if (!plan.servers.contains(switchover.successor))
+        return cannotPlan(u"the new master would be %1, which is left out; name another one with -d"_s.arg(
+            switchover.successor.toString()));
     if (!order.switchesBack)
         return plan;
     const Server &original = *fleet.find(master);
@@ -143,6 +163,9 @@ Result<JobPlan> planJob(const FleetSnapshot &fleet, const JobOrder &order, const
         || hostMatches(rules.policy.promotionIgnoreHosts, master))
         return cannotPlan(u"%1 must not be promoted, so there is no way back"_s.arg(master.toString()));
     plan.tasks << JobTask{switchover.successor, master};
+    for (const ServerPtr &replica : fleet.replicasOf(switchover.successor))
+        plan.warnings << u"%1 will replicate from %2 afterwards, and no longer from %3"_s.arg(
+            replica->key().toString(), master.toString(), switchover.successor.toString());
     return plan;
 }
 

@@ -94,7 +94,9 @@ JobStep startIfDue(Job job, const JobView &view)
     } else if (plan->lacksCandidate && !job.plan.lacksCandidate) {
         job.status = u"while a server restarts, no replica could take over from the master"_s;
     } else {
+        const QStringList warnings = job.plan.tasks == plan->tasks ? job.plan.warnings : plan->warnings;
         job.plan = *plan;
+        job.plan.warnings = warnings;
         job.state = JobState::Running;
         job = entered(job, TaskPhase::Checking, view.now);
     }
@@ -169,11 +171,22 @@ JobStep restartServer(Job job, const Server &server, const JobView &view)
     progress.restarted = view.now;
     progress.mayRepeat = progress.hasHookEnded = false;
     progress.version = instance.version.text();
+    if (QString &first = job.plan.tasks[job.position()].versionBefore; first.isEmpty())
+        first = progress.version;
     progress.wasReadOnly = instance.readOnly;
+    progress.wasSuperReadOnly = instance.superReadOnly;
     progress.wasDetached = !instance.isReplica();
     progress.wasSemiSyncMaster = instance.semiSync.masterEnabled;
     progress.wasSemiSyncReplica = instance.semiSync.replicaEnabled;
     return {entered(job, TaskPhase::Restarting, view.now), JobEffect::Restart, {{}, server.key()}};
+}
+
+/// `8.4` stands for 8.4.2, but not for 8.40.
+bool isOfVersion(const ServerVersion &version, const QString &expected)
+{
+    const QString text = version.text();
+    return expected.isEmpty()
+        || (text.startsWith(expected) && !text.mid(expected.size()).append(u'.').front().isDigit());
 }
 
 /// Only an operator's resume repeats a restart: the hook of an earlier leader may still run.
@@ -191,6 +204,10 @@ JobStep awaitRestart(Job job, const Server &server, const JobView &view)
     if (!mayBeOver)
         return waitFor(job, u"the hook of the last leader may still run"_s, view.rules.timeout, view);
     const ServerVersion &version = server.instance.version;
+    job.plan.tasks[job.position()].versionAfter = version.text();
+    if (const QString &expected = job.order.expectedVersion; !isOfVersion(version, expected))
+        return job.progress.mayRepeat ? restartServer(job, server, view)
+                                      : JobStep{failed(job, u"it runs %1, and not %2"_s.arg(version.text(), expected))};
     if (std::is_gt(ServerVersion::compareMajor(version, ServerVersion::parse(job.progress.version))))
         job.upgradedTo = version.text();
     const ServerPtr source =
@@ -208,7 +225,7 @@ QString restoringCommand(const TaskProgress &before, const Instance &instance)
     // First, because an SQL thread that waits for an acknowledgement blocks read_only.
     if (hasGainedSemiSync && instance.isReplica())
         return u"disable-semi-sync-master"_s;
-    if (before.wasReadOnly && !instance.readOnly)
+    if ((before.wasReadOnly && !instance.readOnly) || (before.wasSuperReadOnly && !instance.superReadOnly))
         return kCloseCommand.toString();
     if (before.wasDetached && !instance.isReplica())
         return kRejoinCommand.toString();
@@ -221,10 +238,13 @@ QString restoringCommand(const TaskProgress &before, const Instance &instance)
 
 JobStep runCommand(Job job, const QString &command, const InstanceKey &server)
 {
-    const ChangeOrder order{command, server, command == kRejoinCommand ? job.plan.master : InstanceKey{}};
-    if (job.progress.commands.count(order.toString()) >= kMostJobCommands)
-        return {failed(job, u"%1 did not help: %2"_s.arg(order.toString(), job.status))};
-    job.progress.commands << order.toString();
+    ChangeOrder order{command, server, command == kRejoinCommand ? job.plan.master : InstanceKey{}};
+    const QString key = order.toString();
+    if (command == kCloseCommand && job.progress.wasSuperReadOnly)
+        order.value = kWithSuperReadOnly;
+    if (job.progress.commands.count(key) >= kMostJobCommands)
+        return {failed(job, u"%1 did not help: %2"_s.arg(key, job.status))};
+    job.progress.commands << key;
     return {job, JobEffect::Change, order};
 }
 
@@ -281,7 +301,8 @@ JobStep stepOfTask(const Job &job, const JobView &view)
     }
 }
 
-/// The next command for a restarted server that has come up writable, in any state of the job; empty if there is none.
+} // namespace
+
 QString commandForWritable(const Job &job, const FleetSnapshot &fleet)
 {
     const ServerPtr server = fleet.find(job.drained);
@@ -291,8 +312,6 @@ QString commandForWritable(const Job &job, const FleetSnapshot &fleet)
     const ChangeOrder order{restoringCommand(job.progress, server->instance), job.drained};
     return job.progress.commands.count(order.toString()) < kMostJobCommands ? order.command : QString();
 }
-
-} // namespace
 
 JobStep nextStep(const Job &job, const JobView &view)
 {
@@ -313,7 +332,7 @@ JobStep nextStep(const Job &job, const JobView &view)
     if (job.state != JobState::Running)
         return {job};
     if (job.position() == job.plan.tasks.size())
-        return {stopped(job, JobState::Done, {})};
+        return {stopped(job, JobState::Done, job.leftUndone.join(u' '))};
     return stepOfTask(job, view);
 }
 

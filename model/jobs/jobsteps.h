@@ -37,6 +37,9 @@ struct JobStep {
 /// Pure, as is all that follows. It rests on the stored job and the servers alone, so any leader can go on after any step.
 JobStep nextStep(const Job &job, const JobView &view);
 
+/// The next command for a restarted server that has come up writable, in any state of the job; empty if there is none.
+QString commandForWritable(const Job &job, const FleetSnapshot &fleet);
+
 /// The server that the job has to keep other operations away from; invalid if there is none. A paused job claims nothing, because the
 /// operator must be able to repair its server.
 InstanceKey claimedServer(const Job &job);

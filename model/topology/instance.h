@@ -59,6 +59,7 @@ struct Replication {
     /// Its receiver lost the master within a transaction, and its appliers are parallel ones of MySQL 8.0 or later. Not stored.
     bool lacksRest = false;
     qint64 connectRetrySeconds = 60;
+    qint64 retryCount = 0; ///< after so many attempts to reconnect it gives up; 0: never, or unknown; not stored
     bool hasFilters = false;
     QString filters;             ///< the filters in the server's words (`Replicate_Do_DB=shop`); not stored
     bool hasCredentials = false; ///< Master_User is set

@@ -6,15 +6,15 @@
 
 namespace baton {
 
-QString whyWritesMayBeLost(const Cluster &cluster, const Server &master)
+LossReason lossReasonOf(const Cluster &cluster, const Server &master)
 {
     const SemiSync &semiSync = master.instance.semiSync;
     if (!semiSync.masterEnabled || !semiSync.masterStatus)
-        return QStringLiteral("no semi-sync");
+        return {u"semi-sync", QStringLiteral("no semi-sync")};
     if (semiSync.masterTimeoutMs < kLosslessTimeoutMs)
-        return QStringLiteral("the semi-sync timeout is less than an hour");
+        return {u"semi-sync-timeout", QStringLiteral("the semi-sync timeout is less than an hour")};
     if (!semiSync.waitsAfterSync)
-        return QStringLiteral("semi-sync needs wait_point=AFTER_SYNC and wait_no_slave=ON");
+        return {u"semi-sync-wait-point", QStringLiteral("semi-sync needs wait_point=AFTER_SYNC and wait_no_slave=ON")};
     int reachable = 0, unreachable = 0;
     for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
         if (replica->instance.semiSync.replicaEnabled)
@@ -23,7 +23,12 @@ QString whyWritesMayBeLost(const Cluster &cluster, const Server &master)
     // Each commit is on this many replicas, so one fewer may be missing. The master also counts replicas that Baton does not know.
     const int copies = std::max(1, semiSync.waitForReplicaCount);
     const bool isCovered = reachable > 0 && std::max(unreachable, semiSync.clients - reachable) < copies;
-    return isCovered ? QString() : QStringLiteral("a semi-sync replica is not reachable");
+    return {{}, isCovered ? QString() : QStringLiteral("a semi-sync replica is not reachable")};
+}
+
+QString whyWritesMayBeLost(const Cluster &cluster, const Server &master)
+{
+    return lossReasonOf(cluster, master).text;
 }
 
 } // namespace baton

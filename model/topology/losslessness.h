@@ -9,6 +9,12 @@ namespace baton {
 /// With a shorter semi-sync timeout, a master may fall back to asynchronous replication unnoticed.
 constexpr quint64 kLosslessTimeoutMs = 3'600'000;
 
+struct LossReason {
+    QStringView rule; ///< the doctor's rule that reports the same, if there is one
+    QString text;
+};
+LossReason lossReasonOf(const Cluster &cluster, const Server &master);
+
 /// Why a failover of this master can lose acknowledged writes; empty when semi-sync rules that out.
 QString whyWritesMayBeLost(const Cluster &cluster, const Server &master);
 

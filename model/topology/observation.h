@@ -49,6 +49,8 @@ struct ServerPast {
     bool wasWiped = false; ///< it had transactions, and has none now
     /// MariaDB: it came back as a replica by itself, although it had been a master or had written more. So does an older copy.
     bool resumedAsReplica = false;
+    bool lostSemiSync =
+        false; ///< it was a semi-sync master until it restarted, and has been neither that nor a replica since
     bool operator==(const ServerPast &) const = default;
 };
 

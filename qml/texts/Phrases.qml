@@ -13,7 +13,7 @@ QtObject {
     function brief(words) { return words.replace(/\b\d{15,}:([0-9a-f]{6})[0-9a-f]{58}\b/g, "$1…") }
     /// A line of a recovery's log. That of a step has the form `kind server: result (duration)`.
     function logged(line) {
-        const step = /^([a-z-]+ \S+): (.*) (\([^()]*\))$/.exec(line)
+        const step = /^([a-z-]+(?: \S+)?): (.*) (\([^()]*\))$/.exec(line)
         return step === null ? said(line) : step[1] + ": " + said(step[2]) + " " + step[3]
     }
     function of(phrases, english) {
@@ -76,7 +76,7 @@ QtObject {
         case "braked": return qsTr("The failover brake engaged at %1 UTC, because %2 masters failed within a short time.")
         case "resume": return qsTr("Run resume-failover -alias %1, or force the recovery.")
         case "release-brake": return qsTr("Check the network, then run release-failover-brake -alias %1, or -alias '*' for all clusters.")
-        case "name-it": return qsTr("Add the cluster or \"*\" to %1, or force the recovery.")
+        case "name-it": return qsTr("Add the cluster to %1, or recover it once: recover -i %2")
         case "acknowledge": return qsTr("Acknowledge that recovery, or force this one.")
         case "stop-waiting": return qsTr("Set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to 0 there; a master needs it, a replica does not.")
         case "office": return qsTr("To use it as the master again, make the new master read-only, then end the old master's downtime.")

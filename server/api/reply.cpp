@@ -19,8 +19,11 @@ HttpReply okReply(const QString &message, const QByteArray &details)
 
 HttpReply warned(HttpReply reply, const QString &warning)
 {
+    constexpr qsizetype kLongest = 1200; // proxies limit a response's head to 4 KiB
     if (!warning.isEmpty())
-        reply.fields.emplaceBack("Warning", QByteArrayLiteral("199 baton \"") + printable(warning).toUtf8() + '"');
+        reply.fields.emplaceBack("Warning",
+                                 QByteArrayLiteral("199 baton \"")
+                                     + printable(warning.left(kLongest)).replace(u'"', u'\'').toUtf8() + '"');
     return reply;
 }
 

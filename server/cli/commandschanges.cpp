@@ -204,9 +204,9 @@ Status change(const CommandContext &context)
         logError(end.status.error().message); // as upstream: nothing to recover from is no failure
         return Done{};
     }
-    if (!end.saved.isEmpty()) { // warnings are shown only with -verbose
+    if (!end.remarks.isEmpty()) { // warnings are shown only with -verbose
         PrintedOutput errors(stderr);
-        QTextStream(&errors) << end.saved << u'\n';
+        QTextStream(&errors) << end.remarks.join(u'\n') << u'\n';
     }
     BATON_CHECK(end.status);
     if (end.plan.stages.isEmpty())

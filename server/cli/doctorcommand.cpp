@@ -5,12 +5,16 @@
 #include "model/json/jsonlist.h"
 #include "model/json/jsonwriter.h"
 #include "model/text/printable.h"
+#include "model/topology/clusternaming.h"
 #include "server/config/reading/draft.h"
 #include "server/config/reading/textfile.h"
 #include "server/discovery/survey.h"
 #include "server/mysql/remedies.h"
 #include "server/mysql/servererror.h"
+#include "server/publishing/destinations.h"
+#include "server/publishing/servernameindex.h"
 #include "server/steps/binlogprogram.h"
+#include "server/steps/servertrial.h"
 
 #include <QProcessEnvironment>
 #include <QTextStream>
@@ -24,6 +28,7 @@ namespace {
 
 struct Checkup {
     QList<std::pair<ClusterPtr, QList<Check>>> clusters; ///< worst first
+    QHash<QString, Cure> cures;                          ///< by the name of the cluster
     QStringList silenced;
     int exitCode = kExitUnknown;
 
@@ -43,19 +48,65 @@ int exitCodeOf(const QList<Check> &checks)
     return checks.first().rule == kUnknownRule ? kExitUnknown : kExitDone;
 }
 
-Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports)
+/// The cluster under the alias that the service would give it.
+ClusterPtr withAlias(const ClusterPtr &cluster, const Settings &settings, const CliPorts &ports)
+{
+    Cluster named = *cluster;
+    const ServerPtr master = cluster->master();
+    QString alias = aliasByPattern(settings.clusterNameToAlias, cluster->name);
+    if (master && master->observation.valid() && !settings.detectClusterAliasQuery.isEmpty()) {
+        const ResultSet rows =
+            ports.connect(settings, master->key())->ask(settings.detectClusterAliasQuery).sets.value(0);
+        if (const QString asked = rows.isEmpty() ? QString() : rows.at(0, 0).value_or(QString()); !asked.isEmpty())
+            alias = asked;
+    }
+    named.alias = alias.isEmpty() ? cluster->name : alias;
+    return std::make_shared<const Cluster>(std::move(named));
+}
+
+QList<ProxyFacts> askProxies(const ClusterPtr &cluster, const Settings &settings)
+{
+    QList<ProxyFacts> proxies;
+    const ServerPtr master = cluster->master();
+    for (const DestinationSpec &spec : master ? destinationsOf(settings) : QList<DestinationSpec>()) {
+        if (!spec.needsProxyEntries())
+            continue;
+        if (const auto facts = factsOf(spec, withNames({cluster->alias, master->key()}, cluster)))
+            proxies << *facts;
+    }
+    return proxies;
+}
+
+/// `isBatonsLogin`: otherwise the login's privileges say nothing about a failover.
+Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports, bool isBatonsLogin)
 {
     settings.mySqlTopologyReadTimeoutSeconds = settings.mySqlDiscoveryReadTimeoutSeconds;
+    const SurveyTrial trial = [isBatonsLogin](Session &session, const Instance &server) {
+        ServerTrial found = server.isReplica() ? trialOfReplica(session, server, {}).value_or(ServerTrial())
+                                               : trialOfMaster(session, server.version);
+        if (!isBatonsLogin)
+            found.missingRights.clear();
+        return found;
+    };
     const Survey survey = surveyClusters(
-        seeds, settings, [&](const InstanceKey &key) { return ports.connect(settings, key); }, ports.clock);
+        seeds, settings, [&](const InstanceKey &key) { return ports.connect(settings, key); }, trial, ports.clock);
     Checkup checkup;
     checkup.silenced = settings.doctorSilencedRules;
     checkup.silenced.removeDuplicates();
     const FleetSize fleet = fleetSizeOf(survey.clusters);
     const Policy policy = withBinlogPrograms(settings.policy);
     bool reachedAny = false;
-    for (const ClusterPtr &cluster : survey.clusters) {
-        checkup.clusters.append({cluster, checkCluster(*cluster, survey.configs, policy, checkup.silenced, fleet)});
+    for (const ClusterPtr &found : survey.clusters) {
+        const ClusterPtr cluster = withAlias(found, settings, ports);
+        const Examination examination{*cluster,
+                                      survey.configs,
+                                      policy,
+                                      checkup.silenced,
+                                      fleet,
+                                      problemsWithoutMarks(*cluster, policy, survey.rehearsal),
+                                      askProxies(cluster, settings)};
+        checkup.clusters.append({cluster, checkCluster(examination)});
+        checkup.cures.insert(cluster->name, cureOf(examination));
         reachedAny |=
             std::ranges::any_of(cluster->servers, [](const ServerPtr &one) { return one->observation.valid(); });
     }
@@ -91,12 +142,25 @@ QString checkupText(const Checkup &checkup)
     for (const QString &kind : {u"critical"_s, u"warning"_s, u"unknown"_s, u"info"_s})
         summary << QString::number(counts.value(kind)) + u' ' + kind;
     lines.prepend(checkup.status().toUpper() + u": "_s + summary.join(u", "));
+    if (std::ranges::any_of(checkup.cures, [](const Cure &cure) { return cure.steps.size() > 1; }))
+        lines << QString() << u"`baton doctor remedies`, with the same flags, prints all remedies in their order."_s;
     if (!checkup.silenced.isEmpty())
         lines << QString() << u"Silenced: "_s + checkup.silenced.join(u", ");
     return lines.join(u'\n');
 }
 
-QString checkupJson(const Checkup &checkup)
+QString remediesText(const Checkup &checkup)
+{
+    QStringList lines;
+    for (const auto &[cluster, checks] : checkup.clusters) {
+        const QStringList steps = cureLines(checkup.cures.value(cluster->name));
+        lines << QString() << printable(u"Cluster %1 (%2)"_s.arg(cluster->name, serverNamesOf(*cluster).join(u", ")))
+              << (steps.isEmpty() ? QStringList{u"  There is nothing to do."_s} : steps);
+    }
+    return lines.mid(1).join(u'\n');
+}
+
+QString checkupJson(const Checkup &checkup, bool withRemedies)
 {
     JsonWriter out;
     const auto texts = [&out](const char *name, const QStringList &list) {
@@ -117,6 +181,10 @@ QString checkupJson(const Checkup &checkup)
         texts("servers", serverNamesOf(*cluster));
         out.name("checks");
         writeChecks(out, checks);
+        if (withRemedies) {
+            out.name("steps");
+            writeCure(out, checkup.cures.value(cluster->name));
+        }
         out.endObject();
     }
     out.endArray();
@@ -139,7 +207,7 @@ QString doctorRulesJson()
 Result<Settings> readDoctorSettings(const QString &file)
 {
     static const QRegularExpression used(
-        u"^(MySQL(Topology|Connect|Discovery)|Discovery|DefaultInstancePort|Doctor|FailoverBrake|PromotionIgnore|EnforceExact|SkipMaxScale)|PseudoGTID"_s,
+        u"^(MySQL(Topology|Connect|Discovery)|Discovery|DefaultInstancePort|Doctor|FailoverBrake|PromotionIgnore|EnforceExact|ReplicationCredentials|SkipMaxScale)|PseudoGTID"_s,
         QRegularExpression::CaseInsensitiveOption);
     Draft draft =
         readSettings(file.isEmpty() ? QStringList() : QStringList{file}, QProcessEnvironment::systemEnvironment());
@@ -193,11 +261,16 @@ void nameLoginFlags(Checkup &checkup)
     }
 }
 
+bool wantsRemedies(const Arguments &arguments)
+{
+    return arguments.positional.mid(1) == QStringList{u"remedies"_s};
+}
+
 Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &ports)
 {
-    if (arguments.positional.size() > 1)
+    if (arguments.positional.size() > 1 && !wantsRemedies(arguments))
         return Error{ErrorCode::InvalidArgument,
-                     u"doctor is followed by flags, or by `rules`; name a server with -i"_s};
+                     u"doctor is followed by flags, `remedies` or `rules`; name a server with -i"_s};
     for (const QString &flag : arguments.given) {
         if (!QStringList{u"config"_s, u"i"_s, u"user"_s, u"password-file"_s, u"silence"_s, u"output"_s}.contains(flag))
             return Error{ErrorCode::InvalidArgument, u"doctor does not use -%1; see `baton help doctor`"_s.arg(flag)};
@@ -213,7 +286,7 @@ Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &por
         BATON_TRY(key, InstanceKey::parse(name, int(settings.defaultInstancePort)));
         seeds << key;
     }
-    Checkup checkup = checkUp(settings, seeds, ports);
+    Checkup checkup = checkUp(settings, seeds, ports, !arguments.given.contains(u"user"));
     if (arguments.given.contains(u"user"))
         nameLoginFlags(checkup);
     return checkup;
@@ -232,14 +305,17 @@ int runDoctor(const Arguments &arguments, const Streams &streams, const CliPorts
         streams.err << checkup.error().message << u'\n';
         return kExitUnknown;
     }
-    streams.out << (arguments.json || arguments.wantsJson() ? checkupJson(*checkup) : checkupText(*checkup)) << u'\n';
+    if (arguments.json || arguments.wantsJson())
+        streams.out << checkupJson(*checkup, wantsRemedies(arguments)) << u'\n';
+    else
+        streams.out << (wantsRemedies(arguments) ? remediesText(*checkup) : checkupText(*checkup)) << u'\n';
     return checkup->exitCode;
 }
 
 int printCheckup(const Settings &settings, const QList<InstanceKey> &seeds, const Streams &streams,
                  const CliPorts &ports)
 {
-    const Checkup checkup = checkUp(settings, seeds, ports);
+    const Checkup checkup = checkUp(settings, seeds, ports, true);
     streams.out << checkupText(checkup) << u'\n';
     return checkup.exitCode;
 }

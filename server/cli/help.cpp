@@ -54,7 +54,7 @@ static QString ownTopic(const QString &topic)
         return u"  Runs the service: discovery, analysis, recovery, the HTTP API. Flags come before the word:\n"
                "  baton -config /etc/baton.conf.json http\n"_s;
     if (topic == u"init")
-        return u"  Creates Baton's account on a cluster's master, adds the cluster to the configuration, and runs doctor.\n"
+        return u"  Creates Baton's accounts on a cluster's master, adds the cluster to the configuration, and runs doctor.\n"
                "  On a terminal it asks. Exit code 0: set up, whatever doctor finds; 1: not set up; 2: wrong flags.\n"
                "  -i SERVER                  any server of the cluster: host[:port], or the path of a socket\n"
                "  -admin-user NAME           not needed if Baton's account exists\n"
@@ -73,7 +73,8 @@ static QString ownTopic(const QString &topic)
     if (topic == u"doctor")
         return u"  Checks what a cluster would lose in a failover, and prints the remedies. Read-only; needs no service or backend.\n"
                "  baton doctor [-i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-output json]\n"
-               "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"_s;
+               "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"
+               "  `baton doctor remedies`, with the same flags, prints one my.cnf fragment, the SQL and the restarts in their order.\n"_s;
     if (topic == u"backup")
         return u"  Writes a consistent copy of Baton's data to a new file, also while the service runs.\n"
                "  baton backup FILE [-config FILE]\n"_s;

@@ -178,6 +178,8 @@ private:
                 print({(*answer)[u"line"].toString()});
         }
         const QString state = std::as_const(job)[u"state"].toString();
+        for (const QJsonValue &undone : std::as_const(job)[u"leftUndone"].toArray())
+            m_err << u"orchestrator-client: "_s << undone.toString() << u'\n';
         if (state == u"paused")
             return fail(u"job %1 is paused; go on with resume-job -job %1, or end it with abort-job"_s.arg(id));
         return state == u"done" || state == u"scheduled" ? kExitDone : fail(u"job %1 was %2"_s.arg(id, state));

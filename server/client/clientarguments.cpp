@@ -6,6 +6,7 @@
 #include "server/client/clientcommands.h"
 #include "server/core/systemuser.h"
 
+#include <QDateTime>
 #include <QFileInfo>
 #include <QHash>
 #include <QRegularExpression>
@@ -46,6 +47,9 @@ const QList<ClientFlag> &clientFlags()
         {"job", &A::job, "number of a rolling restart or scheduled switchover"},
         {"at", &A::at, "schedules a switchover or rolling restart: 2027-01-31T02:00 (local time), with a zone, or +2h"},
         {"window", &A::window, "how much later than -at it may start, 30m when not given"},
+        {"except", &A::except, "servers that a rolling restart leaves out, comma-separated: host:port, or master"},
+        {"expect-version", &A::expectedVersion,
+         "a rolling restart pauses if a restarted server runs another one: 8.4 or 8.4.2"},
         {"confirm", &A::confirm, "a plan's hash, as -dry-run shows it: exactly that plan is carried out, or nothing"},
         {"output", &A::output, "text or json"},
         {"D default-port", &A::defaultPort, "port of an instance without one, 3306"},
@@ -95,6 +99,16 @@ ClientArguments fromEnvironment(const QProcessEnvironment &environment)
     return arguments;
 }
 
+bool occursTwice(const QString &typed)
+{
+    const QDateTime time = QDateTime::fromString(typed, Qt::ISODate);
+    const auto readsTheSame = [&time](int seconds) {
+        return QDateTime::fromSecsSinceEpoch(time.toSecsSinceEpoch() + seconds).time() == time.time();
+    };
+    constexpr int kHour = 3600;
+    return time.isValid() && time.timeSpec() == Qt::LocalTime && (readsTheSame(kHour) || readsTheSame(-kHour));
+}
+
 /// Refuses values with which something else would happen than was meant.
 Status checkValue(const ClientArguments &before, const QString &name, const QString &value)
 {
@@ -105,6 +119,11 @@ Status checkValue(const ClientArguments &before, const QString &name, const QStr
         return Error{ErrorCode::InvalidArgument, u"-output is text or json, not '%1'"_s.arg(value)};
     if (name == u"at" && value.trimmed().isEmpty())
         return Error{ErrorCode::InvalidArgument, u"-at is empty: leave it out to start now"_s};
+    if ((name == u"except" || name == u"expect-version") && value.trimmed().isEmpty())
+        return Error{ErrorCode::InvalidArgument, u"-%1 is empty"_s.arg(name)};
+    if (name == u"at" && occursTwice(value))
+        return Error{ErrorCode::InvalidArgument,
+                     u"%1 occurs twice, because summer time ends; add the zone, such as +01:00"_s.arg(value)};
     if ((name == u"d" || name == u"s" || name == u"destination") && !before.destination.isEmpty()
         && before.destination != value) {
         return Error{

@@ -34,7 +34,7 @@ struct ClientArguments {
     QString pool;
     QString session;
     QString hostname;
-    QString job, at, window;
+    QString job, at, window, except, expectedVersion;
     bool switchesBack = false;
     QString defaultPort = QStringLiteral("3306");
     QString caFile;                   ///< authorities to trust instead of the system's

@@ -26,6 +26,8 @@ Result<ClientArguments> meantFor(const CommandSpec &command, ClientArguments arg
         {u"-pattern"_s, arguments.pattern, takesPattern},
         {u"-window"_s, arguments.window, path.contains(u"{W")},
         {u"-switch-back"_s, switchBack, path.contains(u"{B")},
+        {u"-except"_s, arguments.except, path.contains(u"{X")},
+        {u"-expect-version"_s, arguments.expectedVersion, path.contains(u"{V")},
         {u"-job"_s, arguments.job, path.contains(u"{J")},
         {u"-d"_s, arguments.destination, path.contains(u"{d", Qt::CaseInsensitive)},
         // -a beside -i changes nothing, and scripts pass both.

@@ -60,7 +60,7 @@ QString valueOf(QChar letter, const ClientArguments &arguments)
     case 'r': return arguments.reason;
     case 'u': return arguments.duration;
     case 'U': return arguments.durationIsTyped ? arguments.duration : QString();
-    case 'R': return arguments.promotionRule;
+    case 'R': return arguments.promotionRule.isEmpty() ? u"prefer"_s : arguments.promotionRule;
     case 'q': return arguments.query;
     case 'n': return arguments.binlog;
     case 't': return arguments.tag;
@@ -73,6 +73,8 @@ QString valueOf(QChar letter, const ClientArguments &arguments)
     case 'J': return arguments.job;
     case 'T': return withTimeZone(arguments.at);
     case 'W': return arguments.window;
+    case 'X': return arguments.except;
+    case 'V': return arguments.expectedVersion;
     case 'B': return arguments.switchesBack ? u"1"_s : QString();
     default: return {};
     }

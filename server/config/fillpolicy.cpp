@@ -79,6 +79,9 @@ void fillSwitches(const Settings &s, Policy &p)
     p.detachLostReplicas = s.detachLostReplicasAfterMasterFailover;
     p.useSuperReadOnly = s.useSuperReadOnly;
     p.credentialsQuery = s.replicationCredentialsQuery;
+    p.movesEvents = s.moveEventsToNewMaster;
+    p.replicationUser = s.replicationUser;
+    p.replicationPassword = s.replicationPassword;
     p.mostOperations = s.maxConcurrentReplicaOperations;
     if (const Result<PseudoGtidRules> rules = pseudoGtidRules(s); rules.ok())
         p.pseudoGtid = *rules;

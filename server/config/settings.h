@@ -83,6 +83,8 @@ struct Settings {
     QString slaveLagQuery;
     QString replicationLagQuery;
     QString replicationCredentialsQuery;
+    QString replicationCredentialsConfigFile;
+    QString replicationUser, replicationPassword; ///< from that file
     bool discoverByShowSlaveHosts = false;
     bool useSuperReadOnly = false;
 

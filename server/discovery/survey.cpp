@@ -10,6 +10,7 @@
 #include "server/discovery/fleetstate.h"
 #include "server/discovery/probes/observing.h"
 #include "server/mysql/probe/configreader.h"
+#include "server/mysql/probe/probesession.h"
 #include "server/mysql/remedies.h"
 
 #include <algorithm>
@@ -21,13 +22,16 @@ namespace {
 struct Surveyed {
     Server server;
     ServerConfig config;
+    ServerTrial trial;
 };
 
 class Surveyor
 {
 public:
-    Surveyor(const Settings &settings, const SurveyConnect &connect, const Clock &clock)
+    Surveyor(const Settings &settings, const SurveyConnect &connect, const SurveyTrial &trial, const Clock &clock)
         : m_connect(connect)
+        , m_trial(trial)
+        , m_request{settings.replicationCredentialsQuery, {}, true}
         , m_clock(clock)
         , m_accounts(settings.accountResolver)
         , m_asksMaxScale(!settings.skipMaxScaleCheck)
@@ -50,8 +54,10 @@ public:
             claimUnreachable(one);
         findErrant();
         Survey survey;
-        for (const Surveyed &one : std::as_const(m_found))
+        for (const Surveyed &one : std::as_const(m_found)) {
             survey.configs.insert(one.server.key(), one.config);
+            survey.rehearsal.servers.insert(one.server.key(), one.trial);
+        }
         const FleetPtr fleet = fleetSoFar();
         for (const InstanceKey &seed : seeds) {
             if (const ClusterPtr cluster = fleet->clusterOf(keyOf(seed)); !survey.clusters.contains(cluster))
@@ -84,7 +90,10 @@ private:
         one.server = afterProbe(one.server, result, {sent, m_clock.now(), kNever, m_clock.wall()});
         if (!one.server.observation.valid() || one.server.instance.isBinlogServer())
             return one;
-        one.config = readServerConfig(*session, one.server.instance);
+        if (const auto *link = dynamic_cast<const ProbeSession *>(session.get()))
+            one.server.observation.address = link->lastAddress();
+        one.config = readServerConfig(*session, one.server.instance, m_request);
+        one.trial = m_trial(*session, one.server.instance);
         for (const Section section : {Section::Replicas, Section::GroupMembers}) {
             if (memory.refused.contains(int(section)))
                 one.config.failures.insert(
@@ -222,6 +231,8 @@ private:
     }
 
     const SurveyConnect &m_connect;
+    const SurveyTrial &m_trial;
+    const ConfigRequest m_request;
     const Clock &m_clock;
     const std::shared_ptr<AccountResolver> m_accounts; ///< may be null
     const bool m_asksMaxScale;
@@ -233,9 +244,9 @@ private:
 } // namespace
 
 Survey surveyClusters(const QList<InstanceKey> &seeds, const Settings &settings, const SurveyConnect &connect,
-                      const Clock &clock)
+                      const SurveyTrial &trial, const Clock &clock)
 {
-    return Surveyor(settings, connect, clock).run(seeds);
+    return Surveyor(settings, connect, trial, clock).run(seeds);
 }
 
 } // namespace baton

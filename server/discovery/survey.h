@@ -14,13 +14,16 @@ struct Settings;
 struct Survey {
     QList<ClusterPtr> clusters;
     ServerConfigs configs;
+    Rehearsal rehearsal;
 };
 
 /// Called on several threads at once.
 using SurveyConnect = std::function<std::unique_ptr<Session>(const InstanceKey &)>;
 
+using SurveyTrial = std::function<ServerTrial(Session &, const Instance &)>;
+
 /// Finds the clusters of `seeds` through sources, replicas and group members, without a service or backend. Only reads; blocks.
 Survey surveyClusters(const QList<InstanceKey> &seeds, const Settings &settings, const SurveyConnect &connect,
-                      const Clock &clock);
+                      const SurveyTrial &trial, const Clock &clock);
 
 } // namespace baton

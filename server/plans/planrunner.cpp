@@ -62,17 +62,20 @@ int stageOf(const Plan &plan, const StepRecord &record)
     return -1;
 }
 
-/// From the step that stopped writes to the end of the one that allows them again.
+/// From the step that held or stopped writes to the end of the one that allows them again.
 static std::optional<Duration> outageOf(const QList<StepRecord> &steps)
 {
     std::optional<Wall> stopped;
+    std::optional<Duration> outage;
     for (const StepRecord &record : steps) {
-        if (record.step.kind == StepKind::SetReadOnly || record.step.kind == StepKind::EndWriting)
+        const StepKind kind = record.step.kind;
+        if (!stopped
+            && (kind == StepKind::HoldTraffic || kind == StepKind::SetReadOnly || kind == StepKind::EndWriting))
             stopped = record.started;
-        if (record.step.kind == StepKind::SetWriteable && stopped)
-            return record.ended - *stopped;
+        if (stopped && (kind == StepKind::SetWriteable || (kind == StepKind::ReleaseTraffic && outage)))
+            outage = record.ended - *stopped;
     }
-    return std::nullopt;
+    return outage;
 }
 
 Execution PlanRunner::execute(const QString &uid, const Plan &plan)
@@ -433,9 +436,9 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
             resumeOthers(one.record);
         if (step.kind == StepKind::FetchFromLogs)
             m_lessons.askedForLogs.insert(step.target, one.status.ok());
-        const QString subject = step.target.isValid() ? step.target.toString() : toString(step.kind);
-        note(QStringLiteral("%1 %2: %3 (%4)")
-                 .arg(toString(step.kind), subject, one.record.outcome, toHumanText(one.record.took)));
+        const QString subject = step.target.toString();
+        const QString title = step.target.isValid() ? toString(step.kind) + u' ' + subject : toString(step.kind);
+        note(QStringLiteral("%1: %2 (%3)").arg(title, one.record.outcome, toHumanText(one.record.took)));
         if (one.status.ok() && !m_result.pastNoReturn) {
             if (const Status fine = m_delegate.objectionTo(step); !fine.ok()) {
                 m_result.errors.append(fine.error().message);
@@ -461,7 +464,7 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
             leave(one);
             continue;
         }
-        m_result.errors.append(QStringLiteral("%1 %2: %3").arg(toString(step.kind), subject, one.record.outcome));
+        m_result.errors.append(QStringLiteral("%1: %2").arg(title, one.record.outcome));
         good = false;
     }
     return good;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/proxyfacts.h"
 #include "model/publishedmaster.h"
 
 #include <functional>
@@ -43,6 +44,8 @@ public:
     {
         return QList<ProxySession>();
     }
+    /// What a proxy's settings mean for that entry; nothing if it does not serve the entry.
+    virtual Result<std::optional<ProxyFacts>> settings(const PublishedMaster &) { return std::optional<ProxyFacts>(); }
 };
 
 /// A configured destination.
@@ -54,8 +57,16 @@ struct DestinationSpec {
     std::function<bool(const QString &name)> holds{}; ///< whether it holds that entry's traffic; empty: never
     std::optional<QStringList> readerNames{};         ///< the entries whose readers it takes; nothing: all
 
-    bool needsProxyEntries() const { return withdraws || holds; }
+    bool usesNames = false; ///< it needs PublishedMaster::replicaNames, although it neither withdraws nor holds
+    bool needsProxyEntries() const { return withdraws || holds || usesNames; }
 };
+
+/// How long the sessions of a server that is no reader any more may go on. A planned drain gets its time; stale data do not.
+inline Duration sessionGrace(bool isHealthy, Duration drainTime)
+{
+    constexpr Duration kShortest = std::chrono::seconds(5);
+    return isHealthy ? std::max(kShortest, drainTime) : kShortest;
+}
 
 inline Result<QList<DestinationSpec>> Destination::branches()
 {

@@ -55,6 +55,7 @@ static QList<DestinationSpec> proxySqlsOf(const Settings &settings)
                             settings.proxySqlAdminPassword,
                             {}};
     options.holdsTraffic = settings.proxySqlHoldTraffic;
+    options.drainTime = std::chrono::seconds(settings.rollingRestartDrainSeconds);
     if (!action.isEmpty())
         options.withdrawal = action;
     if (settings.proxySqlAdminUseTls)
@@ -93,9 +94,32 @@ QList<DestinationSpec> destinationsOf(const Settings &settings)
         QMap<QString, QString> backends = settings.haProxyReaderBackends;
         backends.removeIf([&writers = servers](const auto &one) { return !writers.contains(one.key()); });
         if (!backends.isEmpty())
-            specs << haProxyReadersDestination(socket, backends);
+            specs << haProxyReadersDestination(socket, backends,
+                                               std::chrono::seconds(settings.rollingRestartDrainSeconds));
     }
     return specs;
+}
+
+std::optional<ProxyFacts> factsOf(const DestinationSpec &spec, const PublishedMaster &entry)
+{
+    const std::unique_ptr<Destination> proxy = spec.open();
+    const Result<std::optional<ProxyFacts>> settings = proxy->settings(entry);
+    if (!settings.ok())
+        return ProxyFacts{spec.name, settings.error().message};
+    if (!*settings)
+        return std::nullopt;
+    ProxyFacts facts = **settings;
+    facts.name = spec.name;
+    const Result<QList<ProxySession>> sessions = proxy->sessions(entry, true);
+    if (!sessions.ok())
+        facts.error = sessions.error().message;
+    for (const ProxySession &session : sessions.valueOr({})) {
+        if (!session.isLongLived)
+            continue;
+        facts.lasting << session.client;
+        facts.endsLasting = session.needsEnding;
+    }
+    return facts;
 }
 
 QList<WebhookSpec> webhooksOf(const Settings &settings, const Clock &clock)

@@ -12,6 +12,9 @@ struct Settings;
 /// The configured stores and proxies; none in shadow mode.
 QList<DestinationSpec> destinationsOf(const Settings &settings);
 
+/// Asks a proxy about an entry, on a connection of its own; nothing if it does not serve the entry. Changes nothing; blocks.
+std::optional<ProxyFacts> factsOf(const DestinationSpec &spec, const PublishedMaster &entry);
+
 /// The configured webhooks; none in shadow mode.
 QList<WebhookSpec> webhooksOf(const Settings &settings, const Clock &clock);
 

@@ -85,10 +85,22 @@ QString lostReplicaText(const QJsonObject &data)
     return u"Replication is broken on %1. Check its IO and SQL threads."_s.arg(server);
 }
 
+QString alertEndText(const QJsonObject &data)
+{
+    const QString title = data[u"title"].toString();
+    if (data.contains(u"silencedUntil"))
+        return u"Silenced until %1 by a downtime: %2."_s.arg(data[u"silencedUntil"].toString(), title);
+    return data.contains(u"forgotten") ? u"Forgotten: %1. Baton no longer monitors that server."_s.arg(title)
+                                       : u"Resolved: %1."_s.arg(title);
+}
+
 QString jobEventText(const QJsonObject &data)
 {
     const QString id = QString::number(data[u"job"].toInteger()), state = data[u"state"].toString();
     const QString what = data[u"kind"] == u"switchover"_s ? u"scheduled switchover"_s : u"rolling restart"_s;
+    if (state == u"done" && !data[u"reason"].toString().isEmpty())
+        return u"The %1 (job %2) is partly done: %3. For details, run: job -job %2"_s.arg(
+            what, id, excerptOf(data[u"reason"].toString()));
     if (state == u"done")
         return u"The %1 (job %2) is done. No action is needed."_s.arg(what, id);
     return u"The %1 (job %2) was %3: %4. %5 -job %2"_s.arg(what, id, state, excerptOf(data[u"reason"].toString()),
@@ -102,8 +114,7 @@ QString eventText(const QString &type, const QJsonObject &data)
 {
     const QString server = data[u"server"].toString(), code = data[u"code"].toString();
     if (type.startsWith(u"alert."))
-        return data[u"status"] == u"firing"_s ? data[u"summary"].toString()
-                                              : u"Resolved: %1."_s.arg(data[u"title"].toString());
+        return data[u"status"] == u"firing"_s ? data[u"summary"].toString() : alertEndText(data);
     if (type == u"recovery.ended")
         return recoveryEndText(data);
     if (type == u"switch.ended")

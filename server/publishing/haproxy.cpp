@@ -60,7 +60,7 @@ public:
                              : !isAway(address.error())) // it may have ended, or never had this server
                 continue;
             // Not Unreachable, which would hold up the other clusters.
-            if (const Status ended = address.ok() ? endSessions(worker, server) : address.error(); !ended.ok())
+            if (const Status ended = address.ok() ? m_socket.endSessions(worker, server) : address.error(); !ended.ok())
                 all = Error{ErrorCode::Conflict,
                             u"an old process may have sessions with an old master: "_s + ended.error().message};
         }
@@ -77,6 +77,12 @@ public:
                 open << one.session;
         }
         return open;
+    }
+
+    Result<std::optional<ProxyFacts>> settings(const PublishedMaster &entry) override
+    {
+        const bool holds = m_options.holdsTraffic && m_options.writerServers.contains(entry.name);
+        return holds ? std::optional(ProxyFacts()) : std::nullopt;
     }
 
 private:
@@ -106,7 +112,7 @@ private:
             if (!isMaster(one.server))
                 stale << one.id;
         }
-        BATON_CHECK(shutDown(worker, stale));
+        BATON_CHECK(m_socket.shutDown(worker, stale));
         return setAddress(worker, server, master, false);
     }
 
@@ -123,31 +129,6 @@ private:
         return Error{
             ErrorCode::Refused,
             u"%1 keeps %2: %3; the socket needs \"level admin\""_s.arg(server, after.toString(), said.simplified())};
-    }
-
-    /// One by one, because an old worker refuses every command on a server with "Proxy is disabled".
-    Status endSessions(const QString &worker, const QString &server) const
-    {
-        BATON_TRY(listed, ask(worker + u"show sess"_s));
-        const QString route = u" be=%1 srv=%2 "_s.arg(server.section(u'/', 0, 0), server.section(u'/', 1));
-        QStringList ids;
-        for (const QString &line : listed.split(u'\n').filter(route))
-            ids << line.section(u':', 0, 0);
-        return shutDown(worker, ids);
-    }
-
-    Status shutDown(const QString &worker, const QStringList &sessionIds) const
-    {
-        constexpr qsizetype kCommandsPerLine = 50;
-        QStringList commands;
-        for (const QString &id : sessionIds)
-            commands << worker + u"shutdown session "_s + id;
-        for (qsizetype first = 0; first < commands.size(); first += kCommandsPerLine) {
-            BATON_TRY(said, ask(commands.mid(first, kCommandsPerLine).join(u"; ")));
-            if (said.contains(u"Permission denied"))
-                return Error{ErrorCode::Refused, u"the socket needs \"level admin\""_s};
-        }
-        return Done{};
     }
 
     struct Lookup {

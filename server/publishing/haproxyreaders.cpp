@@ -13,24 +13,23 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SRV_ADMF_FDRAIN, and the bits of the kinds of maintenance.
-constexpr int kDrainBit = 0x08, kMaintenanceBits = 0x63;
-/// After this time, sessions with a drained server are ended, or a connection pool would go on reading stale data.
-constexpr auto kSessionGrace = 5s;
+/// SRV_ADMF_FDRAIN, and the bits of the kinds of maintenance. SRV_ADMF_HMAINT (0x40) only says that the FQDN was set.
+constexpr int kDrainBit = 0x08, kMaintenanceBits = 0x23;
 
 class HaProxyReaders final : public Destination
 {
 public:
-    HaProxyReaders(const QString &socket, QMap<QString, QString> backends)
+    HaProxyReaders(const QString &socket, QMap<QString, QString> backends, Duration drainTime)
         : m_socket(socket)
         , m_backends(std::move(backends))
+        , m_drainTime(drainTime)
     {
     }
 
     Status deliver(const QString & /*prefix*/, const PublishedMaster &entry) override
     {
         const QString backend = m_backends.value(entry.name);
-        if (backend.isEmpty() || entry.readers.isEmpty())
+        if (backend.isEmpty() || entry.readers.isEmpty() || entry.onlyRestores)
             return Done{};
         BATON_TRY(addresses, addressesOf(entry.readers));
         BATON_TRY(workers, m_socket.workers());
@@ -49,8 +48,13 @@ public:
         // Readers first, so that the backend is never empty.
         for (const HaProxyServer &server : std::as_const(readers))
             BATON_CHECK(setDrained(workers.current, backend, server, false));
-        for (const HaProxyServer &server : std::as_const(others))
+        for (const HaProxyServer &server : std::as_const(others)) {
             BATON_CHECK(setDrained(workers.current, backend, server, true));
+            const bool isHealthy =
+                entry.masterNames.contains(server.address) || entry.replicaNames.contains(server.address);
+            BATON_CHECK(
+                endSessionsWhenDue(workers, backend + u'/' + server.name, sessionGrace(isHealthy, m_drainTime)));
+        }
         return Done{};
     }
 
@@ -72,17 +76,23 @@ private:
     {
         const QString name = backend + u'/' + server.name;
         if (((server.adminState & kDrainBit) != 0) != drained) {
-            m_graces.remove(name);
+            m_drained.remove(name);
             return run(u"%1set server %2 state %3"_s.arg(worker, name, drained ? u"drain"_s : u"ready"_s));
         }
-        if (!drained)
+        return Done{};
+    }
+
+    /// Otherwise a connection pool would go on reading there, also through a process from before a reload.
+    Status endSessionsWhenDue(const HaProxySocket::Workers &workers, const QString &name, Duration grace)
+    {
+        if (!m_drained.contains(name))
+            m_drained.insert(name, Steady::now());
+        if (!m_drained[name] || Steady::now() - *m_drained[name] < grace)
             return Done{};
-        if (!m_graces.contains(name))
-            m_graces.insert(name, QDeadlineTimer(kSessionGrace));
-        if (!m_graces[name].hasExpired())
-            return Done{};
-        BATON_CHECK(run(u"%1shutdown sessions server %2"_s.arg(worker, name)));
-        m_graces[name] = QDeadlineTimer(QDeadlineTimer::Forever);
+        BATON_CHECK(run(u"%1shutdown sessions server %2"_s.arg(workers.current, name)));
+        for (const QString &worker : workers.old)
+            BATON_CHECK(m_socket.endSessions(worker, name));
+        m_drained[name].reset();
         return Done{};
     }
 
@@ -96,16 +106,21 @@ private:
 
     const HaProxySocket m_socket;
     const QMap<QString, QString> m_backends;
+    const Duration m_drainTime;
     HostLookups m_lookups;
-    QHash<QString, QDeadlineTimer> m_graces; ///< of drained servers, by `backend/server`
+    using Steady = std::chrono::steady_clock;
+    QHash<QString, std::optional<Steady::time_point>>
+        m_drained; ///< by `backend/server`: since when; nothing once its sessions are ended
 };
 
 } // namespace
 
-DestinationSpec haProxyReadersDestination(const QString &socket, const QMap<QString, QString> &backends)
+DestinationSpec haProxyReadersDestination(const QString &socket, const QMap<QString, QString> &backends,
+                                          Duration drainTime)
 {
     DestinationSpec spec{u"HAProxy (readers) at "_s + socket, 1s,
-                         [socket, backends] { return std::make_unique<HaProxyReaders>(socket, backends); }};
+                         [=] { return std::make_unique<HaProxyReaders>(socket, backends, drainTime); }};
+    spec.usesNames = true;
     spec.readerNames = backends.keys();
     return spec;
 }

@@ -8,6 +8,7 @@ namespace baton {
 
 /// Backends of one HAProxy that list all servers of a cluster, of which Baton drains those that are no readers. `backends`: by the name of
 /// the cluster.
-DestinationSpec haProxyReadersDestination(const QString &socket, const QMap<QString, QString> &backends);
+DestinationSpec haProxyReadersDestination(const QString &socket, const QMap<QString, QString> &backends,
+                                          Duration drainTime);
 
 } // namespace baton

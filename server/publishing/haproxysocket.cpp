@@ -68,4 +68,28 @@ Result<QList<HaProxyServer>> HaProxySocket::servers(const QString &worker, const
     return servers;
 }
 
+Status HaProxySocket::endSessions(const QString &worker, const QString &server) const
+{
+    BATON_TRY(listed, ask(worker + u"show sess"_s));
+    const QString route = u" be=%1 srv=%2 "_s.arg(server.section(u'/', 0, 0), server.section(u'/', 1));
+    QStringList ids;
+    for (const QString &line : listed.split(u'\n').filter(route))
+        ids << line.section(u':', 0, 0);
+    return shutDown(worker, ids);
+}
+
+Status HaProxySocket::shutDown(const QString &worker, const QStringList &sessionIds) const
+{
+    constexpr qsizetype kCommandsPerLine = 50;
+    QStringList commands;
+    for (const QString &id : sessionIds)
+        commands << worker + u"shutdown session "_s + id;
+    for (qsizetype first = 0; first < commands.size(); first += kCommandsPerLine) {
+        BATON_TRY(said, ask(commands.mid(first, kCommandsPerLine).join(u"; ")));
+        if (said.contains(u"Permission denied"))
+            return Error{ErrorCode::Refused, u"the socket needs \"level admin\""_s};
+    }
+    return Done{};
+}
+
 } // namespace baton

@@ -31,6 +31,9 @@ public:
     Result<Workers> workers() const;
     /// NotFound, with HAProxy's response, if it has no such backend.
     Result<QList<HaProxyServer>> servers(const QString &worker, const QString &backend) const;
+    /// Ends the sessions of `backend/server` one by one, because an old worker refuses every command on a server with "Proxy is disabled".
+    Status endSessions(const QString &worker, const QString &server) const;
+    Status shutDown(const QString &worker, const QStringList &sessionIds) const;
 
 private:
     QString m_address;

@@ -79,6 +79,7 @@ public:
         if (!isServed)
             return explainNotServed(entry, isRecheck);
         m_isOwnerSettled = true;
+        m_ending = pinnedReaders(entry);
         if (!isUpToDate(entry)) {
             BATON_CHECK(write(entry));
             BATON_CHECK(read());
@@ -97,8 +98,66 @@ public:
         return open;
     }
 
+    Result<std::optional<ProxyFacts>> settings(const PublishedMaster &entry) override
+    {
+        if (m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name))
+            return std::optional<ProxyFacts>();
+        BATON_CHECK(read());
+        if (!serves(entry))
+            return std::optional<ProxyFacts>();
+        BATON_TRY(variables,
+                  m_ask(u"SELECT variable_name, variable_value FROM runtime_global_variables WHERE variable_name IN "
+                        "('mysql-auto_increment_delay_multiplex', 'mysql-multiplexing')"_s));
+        ProxyFacts facts;
+        facts.followsReadOnly = monitoredReaders(entry).has_value();
+        for (const proxysql::Row &row : std::as_const(variables)) {
+            const bool isOff = row[u"variable_value"_s] == u"0" || row[u"variable_value"_s] == u"false";
+            if (row[u"variable_name"_s] == u"mysql-multiplexing")
+                facts.neverMultiplexes = isOff;
+            else
+                facts.keepsAfterInsert = !isOff;
+        }
+        return std::optional(facts);
+    }
+
 private:
     using Table = proxysql::Table;
+    using Steady = std::chrono::steady_clock;
+
+    /// The reader hostgroup that mysql_replication_hostgroups pairs with the entry's writers.
+    std::optional<int> monitoredReaders(const PublishedMaster &entry) const
+    {
+        for (const proxysql::Row &row : m_monitored) {
+            if (row[u"writer_hostgroup"_s].toInt() == hostgroupOf(entry))
+                return row[u"reader_hostgroup"_s].toInt();
+        }
+        return std::nullopt;
+    }
+
+    /// The rows of former readers that still have sessions after their grace: ProxySQL moves no pinned session.
+    Table pinnedReaders(const PublishedMaster &entry)
+    {
+        Table pinned;
+        const int hostgroup = m_options.readerHostgroups.value(entry.name, -1);
+        auto &since = m_drained[entry.name];
+        const auto before = std::exchange(since, {});
+        for (const proxysql::Row &row : entry.readers.isEmpty() ? Table() : m_loaded) {
+            const InstanceKey server = proxysql::serverOf(row);
+            if (proxysql::hostgroupOf(row) != hostgroup || row[u"status"_s] != u"OFFLINE_SOFT")
+                continue;
+            since.insert(server, before.value(server, Steady::now()));
+            const bool isHealthy = isAmong(server, entry.masterNames) || isAmong(server, entry.replicaNames);
+            if (Steady::now() - since.value(server) < sessionGrace(isHealthy, m_options.drainTime))
+                continue;
+            const QString used =
+                u"SELECT srv_host, srv_port FROM stats_mysql_connection_pool WHERE ConnUsed > 0 AND hostgroup = %1"_s;
+            for (const proxysql::Row &pool : m_ask(used.arg(hostgroup)).valueOr({})) {
+                if (InstanceKey{pool[u"srv_host"_s], pool[u"srv_port"_s].toInt()} == server)
+                    pinned << row;
+            }
+        }
+        return pinned;
+    }
 
     /// Those that have a connection, oldest first. Reading this table slows ProxySQL down.
     QList<ProxySession> listedSessions(int hostgroup) const
@@ -128,8 +187,8 @@ private:
         BATON_TRY(runtime, m_ask(u"SELECT * FROM runtime_mysql_servers"_s));
         BATON_TRY(memory, m_ask(u"SELECT * FROM mysql_servers"_s));
         BATON_TRY(monitored,
-                  m_ask(u"SELECT writer_hostgroup FROM mysql_replication_hostgroups UNION "
-                        "SELECT writer_hostgroup FROM runtime_mysql_replication_hostgroups"_s));
+                  m_ask(u"SELECT writer_hostgroup, reader_hostgroup FROM mysql_replication_hostgroups UNION "
+                        "SELECT writer_hostgroup, reader_hostgroup FROM runtime_mysql_replication_hostgroups"_s));
         m_loaded = proxysql::asLoaded(runtime, memory);
         m_memory = memory;
         m_monitored = monitored;
@@ -189,11 +248,14 @@ private:
             };
             readers << proxysql::Reader{key, isReader};
         }
-        return proxysql::withOnlyReaders(withWriter(table, entry), m_options.readerHostgroups.value(entry.name),
-                                         readers);
+        Table result =
+            proxysql::withOnlyReaders(withWriter(table, entry), m_options.readerHostgroups.value(entry.name), readers);
+        for (const proxysql::Row &row : std::as_const(m_ending))
+            result = proxysql::withoutSessions(result, row);
+        return result;
     }
 
-    Table withWriter(const Table &table, const PublishedMaster &entry)
+    Table withWriter(Table table, const PublishedMaster &entry)
     {
         QSet<InstanceKey> names = entry.masterNames;
         const Duration patience = entry.ipv4.isEmpty() && entry.ipv6.isEmpty() ? 1s : 0s;
@@ -202,7 +264,15 @@ private:
         const auto isMaster = [&](const InstanceKey &server) {
             return server == entry.master || isAmong(server, names);
         };
-        const proxysql::Writer writer{entry.master, isMaster, hostgroupOf(entry), m_options.readerHostgroup};
+        const std::optional<int> monitored = monitoredReaders(entry);
+        // The monitor decides whether the master is a reader too.
+        const proxysql::Writer writer{entry.master, isMaster, hostgroupOf(entry),
+                                      monitored ? 0 : m_options.readerHostgroup};
+        // During a hold, another server in the writer hostgroup may be the new master, which the monitor has found first.
+        if (monitored && !holds(entry))
+            table =
+                proxysql::besideMonitor(table, writer, *monitored, entry.isWithdrawn,
+                                        [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); });
         if (entry.isWithdrawn)
             return proxysql::withdrawn(table, writer, m_options.withdrawal);
         if (holds(entry))
@@ -214,8 +284,15 @@ private:
     /// Memory counts too: an old master that stayed there would come back with anybody's next load.
     bool isUpToDate(const PublishedMaster &entry)
     {
-        return !serves(entry)
-            || (!m_unsaved && changed(m_loaded, entry) == m_loaded && changed(m_memory, entry) == m_memory);
+        return !serves(entry) || (!m_unsaved && isLoaded(entry) && changed(m_memory, entry) == m_memory);
+    }
+
+    /// The monitor takes a read-only master out of the writer hostgroup, and puts it back when it is writable.
+    bool isLoaded(const PublishedMaster &entry)
+    {
+        const bool isLeftToMonitor =
+            entry.isMasterReadOnly && !entry.isHeld && !entry.isWithdrawn && monitoredReaders(entry);
+        return isLeftToMonitor || changed(m_loaded, entry) == m_loaded;
     }
 
     /// ProxySQL loads only whole tables. So memory is made equal to runtime but for this change, and gets the edits that others have not
@@ -257,12 +334,7 @@ private:
     Status verify(const PublishedMaster &entry)
     {
         const QString group = QString::number(hostgroupOf(entry));
-        if (m_monitored.contains(proxysql::Row{{u"writer_hostgroup"_s, group}}))
-            return Error{
-                ErrorCode::Conflict,
-                u"hostgroup %1 is also in mysql_replication_hostgroups, so ProxySQL's monitor makes every server "
-                "with read_only=0 a writer; delete that row and load the servers to runtime"_s.arg(group)};
-        if (changed(m_loaded, entry) == m_loaded)
+        if (isLoaded(entry))
             return Done{};
         return Error{ErrorCode::Conflict,
                      u"hostgroup %1 does not keep the change for %2; find the other program that writes it"_s.arg(
@@ -274,6 +346,9 @@ private:
     HostLookups m_lookups;
     PublishedMasters m_entries; ///< as last delivered
     Table m_loaded, m_memory, m_monitored;
+    Table m_ending; ///< see pinnedReaders()
+    QHash<QString, QHash<InstanceKey, Steady::time_point>>
+        m_drained; ///< by entry: since when its former readers are offline
     QDeadlineTimer m_readingHolds;
     QStringList m_memoryEdits;     ///< statements that are due after a load
     bool m_unsaved = false;        ///< after its restart it might run with the old master again

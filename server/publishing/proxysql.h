@@ -19,6 +19,7 @@ struct ProxySqlOptions {
     std::optional<ServerTls> tls{};
     bool holdsTraffic = true;
     QMap<QString, int> readerHostgroups{}; ///< by the name of the cluster
+    Duration drainTime{};                  ///< see sessionGrace()
     /// Told at each delivery whether the cluster of that name is in this ProxySQL.
     std::function<void(const QString &, bool)> noteServed{};
 };

@@ -120,11 +120,12 @@ Table asLoaded(const Table &runtime, const Table &memory)
     QMap<QString, Row> rows = byPrimaryKey(runtime);
     // ProxySQL shows a deleted server as OFFLINE_HARD for a while, and drops one that is configured so.
     rows.removeIf([](const auto &one) { return isRemoved(one.value()); });
-    for (Row &row : rows) {
-        if (row.value(kStatus).startsWith(u"SHUNNED")) // a passing state of a server that is configured as online
+    const QMap<QString, Row> configured = byPrimaryKey(memory);
+    for (auto [key, row] : rows.asKeyValueRange()) {
+        // A passing state, unless an operator has configured it.
+        if (row.value(kStatus).startsWith(u"SHUNNED") && configured.value(key).value(kStatus) != row.value(kStatus))
             row[kStatus] = kOnline;
     }
-    const QMap<QString, Row> configured = byPrimaryKey(memory);
     for (auto row = configured.cbegin(); row != configured.cend(); ++row) {
         if (isRemoved(*row) && !rows.contains(row.key()))
             rows.insert(row.key(), *row);
@@ -198,6 +199,41 @@ Table withOnlyWriter(const Table &table, const Writer &writer, const Table &fall
     if (isNew && writer.readerHostgroup != 0)
         leaveReaders(result, writer);
     return result << row;
+}
+
+Table besideMonitor(Table table, const Writer &writer, int readerHostgroup, bool isWithdrawn,
+                    const std::function<bool(const InstanceKey &)> &isReplica)
+{
+    for (Row &row : table) {
+        const InstanceKey server = serverOf(row);
+        if (hostgroupOf(row) == readerHostgroup && (writer.isMaster(server) ? !isWithdrawn : isReplica(server)))
+            restore(row);
+    }
+    for (Row row : Table(table)) {
+        const InstanceKey server = serverOf(row);
+        if (hostgroupOf(row) != writer.hostgroup || isRemoved(row) || writer.isMaster(server) != isWithdrawn)
+            continue;
+        const Writer asReader{server, [server](const InstanceKey &one) { return one == server; }, readerHostgroup};
+        // After a hold, the old master is read-only. After a withdrawal, its reader row is offline already.
+        const bool mayBeWritable = writer.isMaster(server) || (!withdrawalNote(row).hasMatch() && !isReplica(server));
+        if (firstRow(table, [&](const Row &one) { return isWriterRow(one, asReader); }).isEmpty()) {
+            restore(row);
+            row[kHostgroup] = QString::number(readerHostgroup);
+            table << row;
+        }
+        if (mayBeWritable)
+            table = withdrawn(table, asReader, u"offline_soft"_s);
+    }
+    return table;
+}
+
+Table withoutSessions(Table table, const Row &row)
+{
+    for (Row &one : table) {
+        if (hostgroupOf(one) == hostgroupOf(row) && serverOf(one) == serverOf(row) && !getsTraffic(one))
+            one[kStatus] = kOfflineHard;
+    }
+    return table;
 }
 
 Table withOnlyReaders(Table table, int hostgroup, const QList<Reader> &readers)

@@ -40,6 +40,15 @@ Table restored(Table table, const Writer &writer);
 /// Makes the master the only server of the hostgroup. Settings that `table` has no row for come from `fallback`.
 Table withOnlyWriter(const Table &table, const Writer &writer, const Table &fallback);
 
+/// For a writer hostgroup in mysql_replication_hostgroups, whose monitor makes a writer of each writable server that is online in
+/// `readerHostgroup`. To be applied before the writer is changed: the other servers of the writer hostgroup get a reader row, as from the
+/// monitor, and those that may be writable are kept offline there until `isReplica`. So is the master while `isWithdrawn`.
+Table besideMonitor(Table table, const Writer &writer, int readerHostgroup, bool isWithdrawn,
+                    const std::function<bool(const InstanceKey &)> &isReplica);
+
+/// Makes that row OFFLINE_HARD, which ends its sessions.
+Table withoutSessions(Table table, const Row &row);
+
 struct Reader {
     InstanceKey key;
     std::function<bool(const InstanceKey &)> isReader; ///< by any of its names

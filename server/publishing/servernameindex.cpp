@@ -44,8 +44,14 @@ void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) 
         if (const ClusterPtr former = fleet.clusters.value(name); former && former->successorCluster == cluster->name)
             members << former->servers;
     }
-    for (const ServerPtr &server : std::as_const(members))
+    for (const ServerPtr &server : std::as_const(members)) {
+        const Instance &instance = server->instance;
         entry.memberNames += namesOf(server->key());
+        if (server->key() == entry.master)
+            entry.isMasterReadOnly = instance.readOnly;
+        else if (server->observation.valid() && instance.readOnly && instance.isReplicating())
+            entry.replicaNames += namesOf(server->key());
+    }
 }
 
 PublishedMaster withNames(PublishedMaster entry, const ClusterPtr &cluster)

@@ -11,6 +11,7 @@ struct HoldingProxy {
     QString name;
     /// Its open sessions with that master; see Destination::sessions(). Blocks, on a connection of its own.
     std::function<Result<QList<ProxySession>>(bool withDetails)> sessions;
+    std::function<std::optional<ProxyFacts>()> facts{}; ///< see factsOf()
 };
 
 /// Holds and releases a master's traffic at the proxies. A hold exists only in the memory of the leader, so whichever process leads next

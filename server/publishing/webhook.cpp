@@ -13,6 +13,9 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
+/// As a multiple of the first pause.
+constexpr int kLongestPause = 300;
+
 Duration retryAfter(const QByteArray &header, Wall now)
 {
     constexpr qint64 kMostSeconds = 3600;
@@ -143,7 +146,7 @@ Duration WebhookSender::pauseAfter(const Result<WebhookResponse> &failure, Durat
                                                                                                failureText(failure)));
     const bool isOverloaded = response.status == 429 || response.status == 502 || response.status == 504;
     return std::max(response.retryAfter,
-                    std::clamp(2 * before, (isOverloaded ? 5 : 1) * m_firstPause, 300 * m_firstPause));
+                    std::clamp(2 * before, (isOverloaded ? 5 : 1) * m_firstPause, kLongestPause * m_firstPause));
 }
 
 void WebhookSender::run()
@@ -169,7 +172,8 @@ void WebhookSender::run()
             return;
         }
         const bool isAccepted = response.ok() && response->isAccepted();
-        const bool isRejected = response.ok() && response->isRejected;
+        const bool isRejected =
+            response.ok() && response->isRejected && (!response->mayPass || pause >= kLongestPause * m_firstPause);
         if (isRejected)
             logError(u"The %1 has rejected an event %2, which is dropped: %3. Check it with test-webhooks."_s.arg(
                 m_spec.name, event->value(u"type").toString(), failureText(response)));

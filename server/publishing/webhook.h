@@ -25,6 +25,7 @@ struct WebhookResponse {
     bool isRejected = false; ///< sending it again would not help
     QString detail{};        ///< the receiver's own words
     Duration interval{};     ///< the least time until the next event
+    bool mayPass = false;    ///< the rejection counts only when it has lasted for some minutes
 
     bool isAccepted() const { return status / 100 == 2 && !isDeferred && !isRejected; }
 };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/webhookformats.h"
 
+#include "model/api/commandspec.h"
 #include "server/publishing/eventtext.h"
 
 #include <QDateTime>
@@ -46,12 +47,24 @@ QString cutToBytes(const QString &text, qsizetype most)
     return QString::fromUtf8(bytes.first(end)) + u'…';
 }
 
+/// Baton's texts name its commands without the program, which a person in a chat has to paste too.
+QString withWholeCommands(QString text)
+{
+    static const QRegularExpression command(uR"((?<![\w-])(?<!-c )([a-z]+(?:-[a-z]+)*) -(?:i|job|alias) )"_s);
+    for (QRegularExpressionMatch found = command.match(text); found.hasMatch();) {
+        const QString program = findCommand(found.captured(1)) ? u"orchestrator-client -c "_s : QString();
+        const qsizetype next = found.capturedEnd() + program.size();
+        found = command.match(text.insert(found.capturedStart(), program), next);
+    }
+    return text;
+}
+
 Message messageOf(const QJsonObject &event, const QString &pageUrl)
 {
     const QJsonObject data = event[u"data"].toObject();
     const QString subject = data.contains(u"cluster") ? u"cluster "_s + data[u"cluster"].toString()
                                                       : u"node "_s + event[u"node"].toString();
-    const QString line = u"Baton, %1: %2"_s.arg(subject, eventText(event[u"type"].toString(), data));
+    const QString line = u"Baton, %1: %2"_s.arg(subject, withWholeCommands(eventText(event[u"type"].toString(), data)));
     const QString link = pageUrl + eventPath(data);
     return {event, data, cutToBytes(withoutMarkup(line), kMostLineBytes),
             pageUrl.isEmpty() || link.size() > kMostLineBytes ? QString() : link};
@@ -185,7 +198,7 @@ ChatRules chatRulesOf(WebhookFormat format)
 {
     switch (format) {
     case WebhookFormat::Slack: return {1s};
-    case WebhookFormat::DingTalk: return {3100ms, u"errcode"_s, {130101, 410100}, 10min};
+    case WebhookFormat::DingTalk: return {3100ms, u"errcode"_s, {130101, 410100, 660026}, 10min};
     case WebhookFormat::WeCom: return {3100ms, u"errcode"_s, {45009, 45033}, 1min};
     case WebhookFormat::Feishu: return {650ms, u"code"_s, {11232}, 1min};
     case WebhookFormat::Baton:
@@ -257,10 +270,13 @@ WebhookResponse webhookResponse(const WebhookSettings &webhook, const JsonEndpoi
     response.interval = rules.interval;
     response.detail = withoutWebhookSecrets(reply.text, webhook);
     response.isRejected = reply.status == 400 || reply.status == 413 || reply.status == 422;
+    // Mattermost responds so both to a wrong request and while its database is down.
+    response.mayPass = reply.status == 400 && reply.json[u"status_code"].isDouble();
     if (rules.codeMember.isEmpty())
         return response;
     const QJsonValue code = reply.json[rules.codeMember];
-    if (rules.throttled.contains(code.toInt())) {
+    // Feishu has only its general code for a bad request.
+    if (rules.throttled.contains(code.toInt()) || reply.json[u"msg"].toString().contains(u"too many request")) {
         response.retryAfter = rules.throttledFor;
         response.isRejected = false;
         response.isDeferred = true;

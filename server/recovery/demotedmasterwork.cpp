@@ -201,12 +201,13 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
         logError(QStringLiteral("Cannot record \"%1\": %2").arg(message, outcome.message));
 }
 
-/// Whether the master of its cluster takes writes now. Also true when that one does not answer.
+/// Whether the master of its cluster takes writes now. Also true when that one does not answer, or has been replaced.
 bool Recoverer::isWrittenAbove(const InstanceKey &key) const
 {
     const ClusterPtr cluster = clusterOf(key);
     const ServerPtr master = cluster ? cluster->master() : nullptr;
-    const ServerPtr now = master ? asNow(master->key()) : nullptr;
+    const bool isCurrent = master && !isLostInRecovery(master->marks) && cluster->successorCluster.isEmpty();
+    const ServerPtr now = isCurrent ? asNow(master->key()) : nullptr;
     return !now || !now->instance.readOnly;
 }
 

@@ -57,11 +57,14 @@ FailoverQuestions questionsOf(const Failover &failover, bool replacesMaster)
 
 } // namespace
 
-void lookAtSuccessor(ServerJobs &jobs, PlanDelegate &delegate, Execution &execution)
+void lookAtSuccessor(ServerJobs &jobs, PlanDelegate &delegate, const Policy &policy, Execution &execution)
 {
     const InstanceKey successor = execution.plan.successor;
-    if (const QString events = disabledEvents(jobs, successor); !events.isEmpty())
+    if (const QString events = disabledEvents(jobs, successor); !events.isEmpty()) {
         delegate.note(events);
+        if (!policy.movesEvents)
+            execution.remarks << events;
+    }
     const QString hanging = whyCommitsHang(jobs, successor);
     if (hanging.isEmpty())
         return;
@@ -84,7 +87,7 @@ Execution runFailover(const PlanRecords &records, ServerJobs &jobs, const Failov
         questions.promoted(execution.plan.successor);
     for (const QString &warning : std::as_const(execution.plan.warnings))
         delegate.note(warning);
-    lookAtSuccessor(jobs, delegate, execution);
+    lookAtSuccessor(jobs, delegate, failover.policy, execution);
     return execution;
 }
 

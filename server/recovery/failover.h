@@ -34,6 +34,6 @@ struct Failover {
 Execution runFailover(const PlanRecords &records, ServerJobs &jobs, const Failover &failover);
 
 /// Notes what is wrong on a new master: scheduled events that are off, commits that hang. The latter count as an error, too.
-void lookAtSuccessor(ServerJobs &jobs, PlanDelegate &delegate, Execution &execution);
+void lookAtSuccessor(ServerJobs &jobs, PlanDelegate &delegate, const Policy &policy, Execution &execution);
 
 } // namespace baton

@@ -80,6 +80,8 @@ StepOutcome PlannedSwitch::releaseTraffic(const InstanceKey &master)
 
 QString PlannedSwitch::endHold()
 {
+    if (m_hold && !m_hold->remark().isEmpty())
+        m_remarks << m_hold->remark();
     m_hold.reset();
     return m_heldTooLong
         ? QStringLiteral(
@@ -147,10 +149,12 @@ void PlannedSwitch::promotedAt(const Coordinates &binlog)
         return note(QStringLiteral("Whether somebody goes on writing to %1 is not known: %2")
                         .arg(m_master.toString(), away.error().message));
     m_handedOver = away->master;
-    if (!away->sessions.isEmpty())
-        note(QStringLiteral("%1 sessions were ended that could go on writing to %2, which is read-only: %3")
-                 .arg(QString::number(away->sessions.size()), m_master.toString(),
-                      away->sessions.mid(0, 3).join(QStringLiteral(", "))));
+    if (away->sessions.isEmpty())
+        return;
+    m_remarks << QStringLiteral("%1 sessions were ended that could go on writing to %2, which is read-only: %3")
+                     .arg(QString::number(away->sessions.size()), m_master.toString(),
+                          away->sessions.mid(0, 3).join(QStringLiteral(", ")));
+    note(m_remarks.last());
 }
 
 QString PlannedSwitch::ownOfMaster()

@@ -37,8 +37,11 @@ public:
     QString ownOfMaster();
     /// Whether hooks were told that the switch begins, so that they must be told when it fails.
     bool hasToldHooks() const { return m_hasToldHooks; }
+    /// About the sessions that were killed. Complete after endHold().
+    const QStringList &remarks() const { return m_remarks; }
 
 private:
+    QStringList m_remarks;
     /// Whether the old master takes writes; an error when it does not answer.
     Result<bool> masterWrites();
     Status catchUpAgain();

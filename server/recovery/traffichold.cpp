@@ -91,6 +91,7 @@ StepOutcome TrafficHold::drain(const Step &step)
         return {Error{ErrorCode::Conflict, text}, text};
     }
     kill(left, SessionsToKill::All); // the proxies end those that the master does not show, when they get the new one
+    m_remark = u"Sessions were killed that were "_s + stillOpen;
     return {Done{}, u"%1; killed, because %2"_s.arg(done, stillOpen)};
 }
 
@@ -147,18 +148,8 @@ QStringList trafficWarnings(const TrafficControl &control, const InstanceKey &ma
 {
     QStringList warnings;
     for (const HoldingProxy &proxy : control.proxiesOf(master)) {
-        const Result<QList<ProxySession>> sessions = proxy.sessions(true);
-        if (!sessions.ok()) {
-            warnings << u"traffic may not be held at %1: %2"_s.arg(proxy.name, sessions.error().message);
-            continue;
-        }
-        QList<ProxySession> lasting = *sessions;
-        lasting.removeIf([](const ProxySession &one) { return !one.isLongLived; });
-        if (!lasting.isEmpty())
-            warnings << (lasting.first().needsEnding
-                             ? u"these connections through %1 will be ended between transactions: %2"_s
-                             : u"these sessions in %1 keep their connection, and may not drain: %2"_s)
-                            .arg(proxy.name, namesOf(lasting));
+        if (const std::optional<ProxyFacts> facts = proxy.facts ? proxy.facts() : std::nullopt)
+            warnings << drainWarnings(*facts);
     }
     return warnings;
 }

@@ -27,6 +27,8 @@ public:
     StepOutcome release(const InstanceKey &master);
     /// Until the switchover has to be rolled back; nothing while no traffic is held.
     std::optional<Duration> timeLeft() const;
+    /// Names the sessions that did not drain; empty if all did.
+    const QString &remark() const { return m_remark; }
 
 private:
     StepOutcome drain(const Step &step);
@@ -40,6 +42,7 @@ private:
     QList<HoldingProxy> m_proxies; ///< those that hold
     QList<InstanceKey> m_killed;   ///< a proxy lists a killed session until its client notices
     std::optional<Mono> m_began;
+    QString m_remark;
     Mailbox<Done> m_released;
     std::thread m_watchdog; ///< releases the traffic if the plan hangs, for example on the backend
 };

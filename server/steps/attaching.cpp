@@ -22,15 +22,25 @@ Error noAccount(const InstanceKey &key, const QString &why)
     return {
         ErrorCode::Conflict,
         QStringLiteral(
-            "%1 does not report by which account it replicates%2. Set ReplicationCredentialsQuery, or run on the new replica: "
+            "%1 does not report by which account it replicates%2. Run baton init with an administrator, set ReplicationCredentialsQuery, or run on the new replica: "
             "CHANGE MASTER TO MASTER_HOST='//none', MASTER_USER='…', MASTER_PASSWORD='…' (Baton replaces //none)")
             .arg(key.toString(), why),
         0};
 }
 
-/// Five values: user, password and three TLS files (CA, certificate, key); empty where the query returns fewer columns.
-Result<QStringList> accountOf(ServerJob &job, const QString &query)
+/// The file's account need not exist in every cluster.
+bool lacksUser(ServerJob &job, const QString &user)
 {
+    const Answer answer = job.link.ask(QStringLiteral("SELECT User FROM mysql.user WHERE User = ") + sqlQuoted(user));
+    return !answer.error && answer.sets.value(0).isEmpty();
+}
+
+/// Five values: user, password and three TLS files (CA, certificate, key); empty where the query returns fewer columns.
+Result<QStringList> accountOf(ServerJob &job, const Policy &policy)
+{
+    const QString &query = policy.credentialsQuery;
+    if (query.isEmpty() && !policy.replicationUser.isEmpty() && !lacksUser(job, policy.replicationUser))
+        return QStringList{policy.replicationUser, policy.replicationPassword, {}, {}, {}};
     const InstanceKey &key = job.instance.key;
     if (query.isEmpty() && job.instance.version.isMariaDb())
         return noAccount(key, QStringLiteral(": MariaDB keeps it in a file"));
@@ -68,9 +78,9 @@ bool saysItLacksTls(ServerJob &job)
 }
 
 /// The account and settings with which the server itself replicates.
-Result<Entrance> askedOf(ServerJobs &jobs, const InstanceKey &key, const QString &query)
+Result<Entrance> askedOf(ServerJobs &jobs, const InstanceKey &key, const Policy &policy)
 {
-    return jobs.with<Entrance>(key, kAskBudget, [query](ServerJob &job) -> Result<Entrance> {
+    return jobs.with<Entrance>(key, kAskBudget, [policy](ServerJob &job) -> Result<Entrance> {
         BATON_CHECK(job.look());
         Entrance entrance;
         entrance.state = job.instance;
@@ -90,7 +100,7 @@ Result<Entrance> askedOf(ServerJobs &jobs, const InstanceKey &key, const QString
             entrance.heartbeat = job.heartbeatPeriods.value(channel);
         }
         entrance.lacksTls = entrance.settings.isEmpty() && saysItLacksTls(job);
-        const Result<QStringList> account = accountOf(job, query);
+        const Result<QStringList> account = accountOf(job, policy);
         if (!account.ok()) { // no failure yet: the server to be attached may have an account already
             entrance.told = account.error();
             return entrance;
@@ -173,12 +183,12 @@ QString accountQuestion(const Instance &replica)
 }
 
 Result<Entrance> entranceTo(ServerJobs &jobs, const InstanceKey &master, const InstanceKey &teller,
-                            const QString &query)
+                            const Policy &policy)
 {
-    BATON_TRY(entrance, askedOf(jobs, master, query));
+    BATON_TRY(entrance, askedOf(jobs, master, policy));
     if (teller.isValid() && teller != master) {
         const Instance state = entrance.state;
-        BATON_TRY(told, askedOf(jobs, teller, query));
+        BATON_TRY(told, askedOf(jobs, teller, policy));
         entrance = told;
         entrance.state = state;
     }

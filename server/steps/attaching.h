@@ -35,9 +35,9 @@ Error withoutSecret(Error error, const QString &secret);
 QString accountQuestion(const Instance &replica);
 
 /// Reads from `teller`, a replica of `master`, the account and settings with which another server can replicate from `master` too.
-/// With an invalid `teller` the master itself is asked: it may have been a replica once. `query`: ReplicationCredentialsQuery.
+/// With an invalid `teller` the master itself is asked: it may have been a replica once. A configured account comes first.
 Result<Entrance> entranceTo(ServerJobs &jobs, const InstanceKey &master, const InstanceKey &teller,
-                            const QString &query);
+                            const Policy &policy);
 
 /// The GTID position at which a MariaDB server was promoted; empty for other servers, or where it does not tell.
 QString positionAt(ServerJobs &jobs, const Promotion &promotion);

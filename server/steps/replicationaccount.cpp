@@ -22,10 +22,12 @@ bool isDeniedByMaster(const Step &step, const StepOutcome &outcome)
         && (error.native == kAccessDenied || error.message.contains(u"(empty) username"));
 }
 
-StepOutcome retryWithConfiguredAccount(ServerJobs &jobs, const Step &step, const QString &query,
+StepOutcome retryWithConfiguredAccount(ServerJobs &jobs, const Step &step, const Policy &policy,
                                        const StepOutcome &denied)
 {
-    const Result<Entrance> entrance = query.isEmpty() ? denied.status.error() : entranceTo(jobs, step.other, {}, query);
+    if (policy.credentialsQuery.isEmpty() && policy.replicationUser.isEmpty())
+        return denied;
+    const Result<Entrance> entrance = entranceTo(jobs, step.other, {}, policy);
     if (!entrance.ok() || !entrance->told.ok())
         return denied;
     const Deadline deadline{jobs.clock().now() + step.budget};
@@ -41,7 +43,7 @@ StepOutcome retryWithConfiguredAccount(ServerJobs &jobs, const Step &step, const
     };
     const Result<StepOutcome> result = jobs.with<StepOutcome>(step.target, step.budget + 100ms, retry);
     StepOutcome outcome = result.ok() ? *result : failed(result.error());
-    outcome.text += u"; its own account was denied, so it got that of ReplicationCredentialsQuery"_s;
+    outcome.text += u"; its own account was denied, so it got the configured one"_s;
     return outcome;
 }
 

@@ -11,8 +11,8 @@ namespace baton {
 /// Whether the step has given its target a new master, to which it cannot log in.
 bool isDeniedByMaster(const Step &step, const StepOutcome &outcome);
 
-/// Gives the target the account that ReplicationCredentialsQuery returns on its new master. Returns `denied` if there is none.
-StepOutcome retryWithConfiguredAccount(ServerJobs &jobs, const Step &step, const QString &query,
+/// Gives the target the configured replication account. Returns `denied` if there is none.
+StepOutcome retryWithConfiguredAccount(ServerJobs &jobs, const Step &step, const Policy &policy,
                                        const StepOutcome &denied);
 
 } // namespace baton

@@ -235,8 +235,9 @@ constexpr std::array kServerSteps{
             takeBackReadOnly},
     StepRow{StepKind::SetReadOnly,
             [](ServerJob &job, const Task &t) {
-                return t.step.other.isValid() ? closeForHandover(job, t.options.policy)
-                                              : setReadOnly(job, t.options.policy);
+                Policy policy = t.options.policy;
+                policy.useSuperReadOnly |= t.step.text == kWithSuperReadOnly;
+                return t.step.other.isValid() ? closeForHandover(job, policy) : setReadOnly(job, policy);
             },
             takeBackReadOnly},
     StepRow{StepKind::EndWriting,
@@ -501,7 +502,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
             online.emplace(jobs, step.other);
     }
     if (step.kind == StepKind::Attach) {
-        const Result<Entrance> entrance = entranceTo(jobs, step.other, step.by, options.policy.credentialsQuery);
+        const Result<Entrance> entrance = entranceTo(jobs, step.other, step.by, options.policy);
         if (!entrance.ok())
             return failed(entrance.error());
         task.entrance = *entrance;
@@ -524,7 +525,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     }
     StepOutcome outcome = runTask(jobs, task);
     if (isDeniedByMaster(step, outcome)) {
-        outcome = retryWithConfiguredAccount(jobs, step, options.policy.credentialsQuery, outcome);
+        outcome = retryWithConfiguredAccount(jobs, step, options.policy, outcome);
         if (outcome.status.ok() && step.kind == StepKind::Fetch) {
             task.options.record = [](const QJsonObject &) {
                 return Status(Done{});

@@ -13,6 +13,7 @@
 #include "server/recovery/traffichold.h"
 #include "server/steps/attaching.h"
 #include "server/steps/clientsessions.h"
+#include "server/steps/disabledevents.h"
 #include "server/steps/freshlook.h"
 #include "server/usecases/changedelegate.h"
 
@@ -90,10 +91,10 @@ QList<InstanceKey> neighboursOf(const FleetSnapshot &fleet, const InstanceKey &k
 }
 
 /// Which sessions would be in the way of a switch now, and which accounts could write to the old master after it.
-QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool isForced)
+QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool isForced, bool movesEvents)
 {
     constexpr Duration kLook = 2s;
-    const auto warnings = jobs.with<QStringList>(master, kLook, [isForced](ServerJob &job) -> Result<QStringList> {
+    const auto warnings = jobs.with<QStringList>(master, kLook, [=](ServerJob &job) -> Result<QStringList> {
         BATON_CHECK(job.look());
         const ServerVersion &version = job.instance.version;
         BATON_TRY(writers, writersInTheWay(job.link, version));
@@ -103,6 +104,15 @@ QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool i
                          .arg(writer);
         for (const QString &account : accountsIgnoringReadOnly(job.link, version).valueOr({}))
             texts << warnOfAccount(account, job.instance);
+        QStringList events;
+        for (const ScheduledEvent &event :
+             movesEvents ? QList<ScheduledEvent>() : scheduledEvents(job.link).valueOr({})) {
+            if (event.isOn)
+                events << event.title();
+        }
+        if (!events.isEmpty())
+            texts << QStringLiteral("these scheduled events will run nowhere, unless you set MoveEventsToNewMaster: %1")
+                         .arg(nameSessions(events));
         return texts;
     });
     return warnings.valueOr({});
@@ -117,7 +127,7 @@ QStringList missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnaps
             const ServerPtr target = step.kind == StepKind::Attach ? fleet.find(step.target) : nullptr;
             if (!target || target->instance.replication.hasCredentials)
                 continue;
-            const Result<Entrance> entrance = entranceTo(jobs, step.other, step.by, policy.credentialsQuery);
+            const Result<Entrance> entrance = entranceTo(jobs, step.other, step.by, policy);
             if (entrance.ok() && !entrance->told.ok())
                 texts << QStringLiteral("%1 will not be able to replicate: %2")
                              .arg(step.target.toString(), entrance->told.error().message);
@@ -219,9 +229,10 @@ Result<Plan> TopologyChanges::preview(const ChangeOrder &order)
     const QStringList accounts = missingAccounts(jobs, plan, *fleet, settings->policy);
     if (!accounts.isEmpty() && order.command == kRejoinCommand)
         return cannotPlan(accounts.first());
+    plan.leavesDetached = !accounts.isEmpty();
     plan.warnings << accounts << savingForecast(m_parts, jobs, plan, settings->policy);
     if (plan.isSwitch())
-        plan.warnings << warningsOfMaster(jobs, plan.oldMaster, isForced(order));
+        plan.warnings << warningsOfMaster(jobs, plan.oldMaster, isForced(order), settings->policy.movesEvents);
     if (holdsTraffic(plan))
         plan.warnings << trafficWarnings(*m_parts.traffic, plan.oldMaster);
     return plan;
@@ -388,9 +399,11 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     ChangeEnd end{Done{}, plan, false, {}, execution.errors, ended.recovery, execution.outage};
     if (execution.plan.successor != plan.successor) // a failover has chosen again
         end.plan = execution.plan;
-    end.saved = saving;
-    if (!saving.isEmpty()) // the API and the audit show the summary
-        end.plan.summary += u' ' + saving;
+    end.remarks = execution.remarks + (saving.isEmpty() ? QStringList() : QStringList{saving});
+    for (QString &remark : end.remarks) { // the API and the audit show the summary
+        remark += remark.endsWith(u'.') ? QString() : QStringLiteral(".");
+        end.plan.summary += u' ' + remark;
+    }
     for (const Move &move : plan.moves) {
         if (execution.successful && !execution.left.contains(move.server) && !end.moved.contains(move.server))
             end.moved << move.server;

@@ -4,6 +4,7 @@
 
 #include "model/json/jsontext.h"
 #include "model/planning/plan/plan.h"
+#include "model/planning/switchover/masterswitch.h"
 #include "server/core/log.h"
 #include "server/store/tables/keyvaluetable.h"
 
@@ -97,6 +98,14 @@ Result<Job> JobBook::preview(const JobOrder &order) const
         return Error{ErrorCode::InvalidArgument,
                      u"%1 is not within the next year; it is %2 now"_s.arg(toIsoText(order.at), toIsoText(now))};
     BATON_TRY(plan, planJob(*m_parts.fleet(), order, *rules()));
+    const auto task = std::ranges::find_if(plan.tasks, &JobTask::isSwitchover);
+    if (task != plan.tasks.end() && m_parts.previewChange) {
+        const Plan switchover =
+            m_parts.previewChange({kSwitchAutoCommand.toString(), task->server, task->newMaster}).valueOr({});
+        if (switchover.leavesDetached && order.kind == JobKind::RollingRestart)
+            return cannotPlan(u"the job could not finish: "_s + switchover.warnings.join(u"; "));
+        plan.warnings = switchover.warnings + plan.warnings;
+    }
     Job job{0, order, plan, isScheduled ? JobState::Scheduled : JobState::Running};
     job.created = job.progress.since = now;
     return job;
@@ -104,6 +113,7 @@ Result<Job> JobBook::preview(const JobOrder &order) const
 
 Result<Job> JobBook::submit(const JobOrder &order, const QString &confirmed)
 {
+    const Result<Job> previewed = preview(order); // it queries servers, for which no running job must wait
     const std::lock_guard lock(m_mutex);
     BATON_CHECK(load());
     const QList<Job> jobs = newestFirst(m_rows.values());
@@ -122,7 +132,7 @@ Result<Job> JobBook::submit(const JobOrder &order, const QString &confirmed)
         return cannotPlan(u"Baton runs with --noop and changes nothing"_s);
     if (const qint64 other = otherActiveJob(jobs, {0, order, {}}); other != 0 && order.at == Wall{})
         return cannotPlan(u"job %1 is active in this cluster; wait for it, or run: abort-job -job %1"_s.arg(other));
-    BATON_TRY(job, preview(order));
+    BATON_TRY(job, Result<Job>(previewed));
     if (const qint64 other = otherActiveJob(jobs, job); other != 0 && order.at == Wall{})
         return cannotPlan(u"job %1 is active on these servers; wait for it, or run: abort-job -job %1"_s.arg(other));
     if (!confirmed.isEmpty() && confirmed != job.plan.hash())

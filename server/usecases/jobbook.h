@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/jobs/jobsteps.h"
+#include "model/planning/plan/plan.h"
 #include "server/core/mailbox.h"
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/tables/audittable.h"
@@ -26,6 +27,7 @@ public:
         QString nodeHost;
         std::function<FleetPtr()> fleet;
         std::function<bool()> leads;
+        std::function<Result<Plan>(const ChangeOrder &)> previewChange{};
     };
     JobBook(Parts parts, const JobRules &rules);
     void reconfigure(const JobRules &rules) { m_rules.set(std::make_shared<const JobRules>(rules)); }
@@ -39,7 +41,7 @@ public:
     Result<QList<Job>> list();
     Result<Job> find(qint64 id);
 
-    /// A job without an id. Does not wait.
+    /// A job without an id.
     Result<Job> preview(const JobOrder &order) const;
     /// `confirmed`: the hash of a previewed plan, or empty. A repeated request id gives the job that it has made.
     Result<Job> submit(const JobOrder &order, const QString &confirmed);

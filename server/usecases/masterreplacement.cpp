@@ -114,7 +114,8 @@ Execution handOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRec
         planned.note(own);
         execution.errors << own;
     }
-    lookAtSuccessor(jobs, planned, execution);
+    execution.remarks << planned.remarks();
+    lookAtSuccessor(jobs, planned, policy, execution);
     return execution;
 }
 

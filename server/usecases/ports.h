@@ -70,8 +70,8 @@ struct ChangeEnd {
     std::optional<Duration> outage{}; ///< how long no server of the cluster took writes
     bool isForGood = false;           ///< it did something that cannot be taken back, however it ended
     bool repeated = false;            ///< an earlier request has led to it; this one did nothing
-    QString
-        saved{}; ///< of a rebuild: a sentence on where the server's own transactions were saved, or why they were not
+    /// No errors, but the operator has to know: where a rebuild has saved transactions, killed sessions, events that run nowhere.
+    QStringList remarks{};
 };
 
 /// Changes topologies at a person's request. Every function blocks; any thread.

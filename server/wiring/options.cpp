@@ -100,7 +100,7 @@ static MetadataRules metadataRules(const Settings &settings)
     rules.clusterNameToAlias = settings.clusterNameToAlias;
     rules.bindsDataCenter = settings.preventCrossDataCenterMasterFailover;
     rules.bindsRegion = settings.preventCrossRegionMasterFailover;
-    rules.hasCredentialsQuery = !settings.replicationCredentialsQuery.isEmpty();
+    rules.hasCredentialsQuery = !settings.replicationCredentialsQuery.isEmpty() || !settings.replicationUser.isEmpty();
     return rules;
 }
 

@@ -78,6 +78,14 @@ Environment withAddressBook(Environment environment, const std::shared_ptr<Addre
     return environment;
 }
 
+QStringList raftNodesIfAllRespond(const LeaderState &state, Mono now)
+{
+    QStringList hosts;
+    for (const Node &node : state.isRaft &&state.nodesHeard > now - 2s ? state.available : QList<Node>())
+        hosts << node.host;
+    return hosts;
+}
+
 /// Adds what only a running service can look up.
 HttpOptions serviceOptions(HttpOptions options, const Database &database, Marking &marking)
 {
@@ -143,7 +151,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
           settings.of(checkups, &Settings::policy), settings.of(checkups, &Settings::doctorSilencedRules))
     , readiness(database, clock,
                 {[this] { return watch.fleet(); }, [this] { return backendSync.node(); },
-                 [this](const Cluster &cluster) { return checkups.of(cluster); }},
+                 [this](const Cluster &cluster, const auto &problems) { return checkups.of(cluster, problems); }},
                 failoverTrials, settings.of(readiness, &Settings::policy), events, metrics)
     , customQueries(
           clock, settings.of(customQueries, customQueryOptions, tlsRequirements),
@@ -222,9 +230,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                   [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); }})
     , refusedReceivers(
           clock, [this] { return watch.fleet(); },
-          [this](const InstanceKey &replica) {
-              return changes.carryOut({QStringLiteral("start-replica"), replica, {}, {}, kBatonItself.toString()})
-                  .status;
+          [this](const QString &command, const InstanceKey &replica) {
+              return changes.carryOut({command, replica, {}, {}, kBatonItself.toString()}).status;
           })
     , semiSync(
           clock, [this] { return watch.fleet(); },
@@ -262,7 +269,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
               return leadership.state().noQuorum.isEmpty() ? publisher.isReader(cluster, server) : std::nullopt;
           })
     , jobBook({clock, database, decisionLog, audit, self.host, [this] { return watch.fleet(); },
-               [this] { return leadership.state().leads(clock.now()); }},
+               [this] { return leadership.state().leads(clock.now()); },
+               [this](const ChangeOrder &order) { return changes.preview(order); }},
               settings.of(jobBook, jobRules))
     , jobRunner(jobParts(self.host))
     , notifier({clock, database, decisionLog, self.host, [this] { return watch.fleet(); },
@@ -270,7 +278,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                 [this] {
                     jobBook.follow(leadership.state().leads(clock.now())); // the task for the jobs may not have run yet
                     return jobBook.held();
-                }},
+                },
+                [this] { return raftNodesIfAllRespond(leadership.state(), clock.now()); }},
                settings.of(notifier, notifierOptions, &environment, &clock))
     , watched(watch, monitor, readiness, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })

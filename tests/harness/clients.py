@@ -11,7 +11,7 @@ import pymysql
 from sandbox import now, process
 
 from .finder import connect
-from .proxies import ProxySqlStandIn
+from .proxysql import ProxySql
 
 TIMEOUT = 30
 _IDS = itertools.count(1)
@@ -20,12 +20,12 @@ _IDS = itertools.count(1)
 class Clients:
     """Four clients, two with autocommit and two with short transactions. Through HAProxy they connect for each transaction."""
 
-    def __init__(self, proxy, pause: float = 0.01, reads: bool = False) -> None:
+    def __init__(self, proxy, pause: float = 0.01, reads: bool = False, table: str = "acknowledged") -> None:
         """With `reads`, a fifth one reads through the proxy's `read_address`."""
         self.errors: list[str] = []
         self.rows: list[int] = []
         self.times: list[float] = []  # of the acknowledgements
-        self._proxy, self._pause = proxy, pause
+        self._proxy, self._pause, self._table = proxy, pause, table
         self._ended = threading.Event()
         self._threads = [threading.Thread(target=self._run, args=(number % 2 == 0,), daemon=True) for number in range(4)]
         self._threads += [threading.Thread(target=self._read, daemon=True)] if reads else []
@@ -47,22 +47,24 @@ class Clients:
         process.wait_until(lambda: len(self.rows) >= wanted, process.HANG_LIMIT, f"the clients write: {self.errors[-1:]}")
 
     def lost(self, master) -> set[int]:
-        return set(self.rows) - {row["id"] for row in master.sql("SELECT id FROM test_baton.acknowledged")}
+        return set(self.rows) - {row["id"] for row in master.sql(f"SELECT id FROM test_baton.{self._table}")}
 
     def _run(self, autocommit: bool) -> None:
-        pool: dict[str, pymysql.Connection] = {}
+        sessions: list = []  # the one with ProxySQL, until it fails
         while not self._ended.wait(self._pause):
             row = next(_IDS)
-            insert = f"INSERT INTO acknowledged VALUES ({row}, {time.time_ns() // 1_000_000})"
+            insert = f"INSERT INTO {self._table} VALUES ({row}, {time.time_ns() // 1_000_000})"
             try:
-                with self._connection(pool) as connection:
+                with self._executor(sessions) as execute:
                     for statement in [insert] if autocommit else ["BEGIN", insert, "DO SLEEP(0.005)", "COMMIT"]:
-                        connection.cursor().execute(statement)
+                        execute(statement)
                     self.rows.append(row)
                     self.times.append(now())
             except (pymysql.MySQLError, OSError) as error:
                 self.errors.append(str(error))
-                pool.clear()
+                sessions.clear()
+        for session in sessions:
+            session.close()
 
     def _read(self) -> None:
         while not self._ended.wait(self._pause):
@@ -74,12 +76,10 @@ class Clients:
                 self.errors.append(f"reading: {error}")
 
     @contextlib.contextmanager
-    def _connection(self, pool: dict):
-        if isinstance(self._proxy, ProxySqlStandIn):
-            with self._proxy.connection_in_use() as address:
-                if address not in pool:
-                    pool[address] = connect(address, TIMEOUT)
-                yield pool[address]
+    def _executor(self, sessions: list):
+        if isinstance(self._proxy, ProxySql):
+            sessions[:] = sessions or [self._proxy.session()]
+            yield sessions[0].execute
         else:
             with connect(self._proxy.address, TIMEOUT) as connection:
-                yield connection
+                yield connection.cursor().execute

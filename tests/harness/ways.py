@@ -6,7 +6,8 @@ import pathlib
 
 from sandbox import CannotBeHad, Sandbox, programs
 
-from .proxies import HaProxyAsking, HaProxyTold, ProxySqlStandIn
+from .proxies import HaProxyAsking, HaProxyTold
+from .proxysqlstandin import any_proxysql
 from .stores import Consul, Etcd, ZooKeeper
 
 ALIAS = "shop"
@@ -33,7 +34,7 @@ def proxies(sandbox: Sandbox, baton: str, missing=()) -> list:
     """Not started, but for the stand-in; each has to be closed."""
     real = [] if "haproxy" in missing else [HaProxyAsking(sandbox.folder, ALIAS, [node.address for node in sandbox.nodes]),
                                             HaProxyTold(sandbox.folder, ALIAS)]
-    return [ProxySqlStandIn(f"{sandbox.name}-proxysql", baton, ALIAS), *real]
+    return [any_proxysql(sandbox, baton, ALIAS), *real]
 
 
 def start(ways: list) -> None:

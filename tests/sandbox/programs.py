@@ -12,7 +12,8 @@ from .paths import cache_root, locked
 PROGRAMS = {"consul": ("bullseye", ["consul"]),
             "zookeeper": ("bookworm", ["libzookeeper-java", "openjdk-17-jre-headless"]),
             "etcd": ("bookworm", ["etcd-server"]),
-            "haproxy": ("bookworm", ["haproxy"])}
+            "haproxy": ("bookworm", ["haproxy"]),
+            "haproxy-sid": ("sid", ["haproxy"])}
 _JARS = ("zookeeper", "zookeeper-jute", "slf4j-api", "slf4j-simple", "metrics-core", "snappy-java", "commons-io")
 
 
@@ -30,10 +31,15 @@ def argv(name: str) -> list[str]:
     if name == "zookeeper":
         java = next((root / "usr/lib/jvm").glob("java-17-*/bin/java"))
         return [str(java), "-cp", ":".join(f"{root}/usr/share/java/{jar}.jar" for jar in _JARS)]
-    if name == "haproxy":
-        loader = next((root / "lib").glob("*/ld-linux*.so*"))
+    if name.startswith("haproxy"):
+        loader = [*root.glob("lib/*/ld-linux*.so*"), *root.glob("usr/lib/*/ld-linux*.so*")][0]
         return [str(loader), "--library-path", f"{loader.parent}:{root}/usr/lib/{loader.parent.name}", f"{root}/usr/sbin/haproxy"]
     return [f"{root}/usr/bin/{name}"]
+
+
+def version(name: str) -> str:
+    """The packages of a program that has been fetched, with their versions."""
+    return (cache_root() / name / "VERSION").read_text(encoding="ascii").strip()
 
 
 def _root(name: str) -> pathlib.Path:

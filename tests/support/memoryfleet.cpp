@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/memoryfleet.h"
 
+#include "tests/support/virtualtime.h"
+
 #include <QHash>
 #include <QRegularExpression>
 #include <algorithm>
@@ -285,7 +287,7 @@ std::unique_ptr<Session> MemoryFleet::connect(const InstanceKey &key)
 Result<QString> MemoryFleet::lookUp(const InstanceKey &key)
 {
     if (isNameServerSilent)
-        std::this_thread::sleep_for(10s);
+        VirtualTime::pass(10s);
     const std::lock_guard lock(m_mutex);
     const MemoryServer *server = find(key);
     if (isNameServerSilent || (server && server->dnsRecord.isEmpty()))

@@ -20,9 +20,11 @@ import typing
 import unittest
 
 from harness import ApiError, ways
+from harness.proxies import HaProxy
+from harness.proxysql import real_program
 from sandbox import CannotBeHad, SandboxError, TooLate
 from sandbox.flavours import FLAVOURS, USUAL, flavour
-from sandbox.programs import PROGRAMS
+from sandbox.programs import PROGRAMS, version
 
 from . import core, keptlogs, stage
 from .failover import fleet
@@ -32,13 +34,13 @@ from .publishing import pointing
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "sampling", "crashing", "gates", "mistaking",
         "splitbrain", "serversettings", "membership", "doctor",
         "marking", "naming", "joining", "backing", "restoring", "refusing", "perishing", "sharing", "electing", "regrouping",
-        "initializing", "quickstart", "migrating", "deploying", "enduring", "unfit", "clustered",
+        "initializing", "quickstart", "allclear", "migrating", "deploying", "enduring", "unfit", "clustered",
         "matching", "channels", "seeding", "adding",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing")
-PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "reading", "rolling", "paging"), ("findingslowly",)
+PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging"), ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.
@@ -46,18 +48,18 @@ _BY_SERVER = ("discovery", "asking", "logs", "inventory", "killing", "hanging", 
               "matching", "channels",
               "splitbrain", "serversettings", "membership", "doctor",
               "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-              "histories")
-SHORTER = {"mariadb": ("killing", "hanging", *SWIFT),
+              "histories", "allclear")
+SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
-                          "salvaging", "choking", "tending", "serversettings"),
+                          "salvaging", "choking", "tending", "serversettings", "allclear"),
            "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts", "adding"),
            "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",
                          "relaying", "mending", "tending", "matching", "serversettings", "restarting"),
-           "mysql57": ("discovery", "doctor", "killing", "hanging", "switching", "tending"),
+           "mysql57": ("discovery", "doctor", "killing", "hanging", "switching", "tending", "allclear"),
            "mysql56": _BY_SERVER}
 
 
@@ -207,9 +209,22 @@ def run_with_programs(tests: list[unittest.TestCase], wanted: list[str], jobs: i
     missing = ways.fetch_all(lambda text: print(text, flush=True), wanted)
     for name, why in missing.items():
         print(f"skipped publishing in {name}: {why}", flush=True)
+    print(f"ProxySQL: {real_program() or 'the stand-in, because the PATH has no proxysql'}", flush=True)
     stage.OPTIONS.missing = missing | {name: "not wanted" for name in PROGRAMS if name not in wanted}
     counts = run(tests, jobs)
     return counts._replace(skipped=counts.skipped + len(missing))
+
+
+def run_publishing(names: list[str], everything: bool, jobs: int) -> Counts:
+    """The scenarios that need HAProxy run a second time, with Debian's newest."""
+    modules = PUBLISHING + (PUBLISHING_SLOWLY if everything else ())
+    counts = run_with_programs(tests_of(modules, names, everything), list(PROGRAMS), jobs)
+    again = [test for test in tests_of(modules, names, everything) if "haproxy" in getattr(test, "needs", ())]
+    if not again or "haproxy-sid" in stage.OPTIONS.missing:
+        return counts
+    HaProxy.program = "haproxy-sid"
+    print(f"again with {version(HaProxy.program)}", flush=True)
+    return Counts(*map(sum, zip(counts, run(again, jobs), strict=True)))
 
 
 def main() -> int:
@@ -245,8 +260,7 @@ def main() -> int:
     if options.previous:
         return conclude(run(tests_of(("upgrading",), options.names, True), options.jobs))
     if options.publishing:
-        tests = tests_of(PUBLISHING + (PUBLISHING_SLOWLY if everything else ()), options.names, everything)
-        return conclude(run_with_programs(tests, list(PROGRAMS), options.jobs))
+        return conclude(run_publishing(options.names, everything, options.jobs))
     if options.core:
         names, proxies = (core.ON_MARIADB, ["haproxy"]) if options.flavor == "mariadb" else ((), [])
         tests = core.chosen(tests_of(LANE + PUBLISHING, [], True), core.ON_EVERY_SERVER + names)

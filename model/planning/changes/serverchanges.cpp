@@ -9,6 +9,7 @@
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/donors.h"
+#include "model/planning/failover/masterrepair.h"
 #include "model/planning/singlemaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
@@ -426,7 +427,8 @@ Status makeReadOnly(const Change &change)
 {
     say(change, QStringLiteral("Make %1 read-only."));
     BATON_CHECK(answersNow(*change.server));
-    only(change, QStringLiteral("Stop writes"), StepKind::SetReadOnly, QStringLiteral("It was asked for."));
+    only(change, QStringLiteral("Stop writes"), StepKind::SetReadOnly, QStringLiteral("It was asked for.")).text =
+        change.order.value == kWithSuperReadOnly ? kWithSuperReadOnly : QString();
     if (!change.server->instance.isReplica() && !change.server->instance.readOnly) {
         change.writer.plan().outage = kUntilEnded;
         change.writer.plan().warnings << QStringLiteral(
@@ -491,6 +493,7 @@ Status makeWriteable(const Change &change)
         change.writer.plan().warnings << outside.error().message;
     say(change, QStringLiteral("Make %1 writable."));
     BATON_CHECK(answersNow(*change.server));
+    writeSemiSyncRestore(change.writer.stages(), cluster, *change.server);
     only(change, QStringLiteral("Allow writes"), StepKind::SetWriteable, QStringLiteral("It was asked for."));
     if (change.order.by != kBatonItself && isUnverified(change.server->marks))
         endDoubt(change);

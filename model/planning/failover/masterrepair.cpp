@@ -4,7 +4,6 @@
 
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/completehistory.h"
-#include "model/planning/plan/planwriter.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/groups.h"
 
@@ -176,6 +175,30 @@ QString namesOrNone(const QStringList &names)
 
 } // namespace
 
+void writeSemiSyncRestore(PlanWriter &writer, const Cluster &cluster, const Server &master)
+{
+    const SemiSync &semiSync = master.instance.semiSync;
+    const int needed = std::max(1, semiSync.waitForReplicaCount);
+    QList<ServerPtr> replicas = cluster.replicasOf(master.key());
+    replicas.removeIf([](const ServerPtr &one) {
+        const Replication &link = one->instance.replication;
+        return !answersNow(*one).ok() || !one->instance.semiSync.replicaEnabled || link.ioThread == ThreadState::Stopped
+            || link.sqlThread != ThreadState::Running;
+    });
+    if (!master.observation.past.lostSemiSync || !semiSync.available || semiSync.masterEnabled
+        || replicas.size() < needed)
+        return;
+    writer.stage(QStringLiteral("Keep semi-sync"));
+    // The same steps whatever a replica does just now: the plan is made twice, and both must agree.
+    for (const ServerPtr &replica : std::as_const(replicas))
+        writer.step(StepKind::StartReplication, replica->key(), QStringLiteral("The master waits for it."),
+                    OnFailure::Continue);
+    writer
+        .step(StepKind::EnableSemiSync, master.key(),
+              QStringLiteral("It waited for acknowledgements before its restart."), OnFailure::Continue)
+        .text = QString::number(needed);
+}
+
 Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &master, const Policy &, PlanPhase phase,
                                     const FailoverTerms &terms)
 {
@@ -191,6 +214,7 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
                      OnFailure::Abort);
         writer.lookAgain(QStringLiteral("Another server may accept writes by now."));
     }
+    writeSemiSyncRestore(writer, cluster, *server);
     writer.stage(QStringLiteral("Accept writes"), true);
     writer.step(StepKind::SetWriteable, master, QStringLiteral("It is the master, and no other server accepts writes."),
                 OnFailure::Abort);

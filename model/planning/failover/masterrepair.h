@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/planning/failover/deadmaster.h"
+#include "model/planning/plan/planwriter.h"
 
 namespace baton {
 
@@ -16,5 +17,9 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
 /// Lets as many replicas acknowledge as the master waits for: at least so many, or exactly (EnforceExactSemiSyncReplicas).
 Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, const Policy &policy, PlanPhase phase,
                           const FailoverTerms &terms);
+
+/// For a master that is about to become writable: switches semi-sync on again if its restart has switched it off, and enough replicas can
+/// acknowledge.
+void writeSemiSyncRestore(PlanWriter &writer, const Cluster &cluster, const Server &master);
 
 } // namespace baton

@@ -73,6 +73,9 @@ enum class OnFailure {
     ChooseAnother, ///< before the point of no return: plan again without the server that failed
 };
 
+/// Step::text of a SetReadOnly that sets super_read_only whatever UseSuperReadOnly says.
+inline const QString kWithSuperReadOnly = QStringLiteral("super");
+
 /// Step::text of a StopReceiver whose master lives: stop between two transactions.
 inline const QString kWholeTransactions = QStringLiteral("whole-transactions");
 
@@ -190,6 +193,7 @@ struct Plan {
     /// master before it last answered. Later ones are unknown until the old master is back.
     qint64 knownLoss = 0;
     QStringList warnings;
+    bool leavesDetached = false; ///< of a preview: a server cannot be attached, for want of an account; not stored
     /// Why more than `knownLoss` may be lost; empty when that is ruled out. std::nullopt: the plan makes no statement about loss.
     std::optional<QString> unknownLoss{};
     QList<Peer> peers{};

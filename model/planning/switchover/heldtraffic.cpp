@@ -92,6 +92,29 @@ bool holdsTraffic(const Plan &plan)
     return stageWith(plan, StepKind::HoldTraffic) >= 0;
 }
 
+QStringList drainWarnings(const ProxyFacts &proxy)
+{
+    if (!proxy.error.isEmpty())
+        return {u"traffic may not be held at %1: %2"_s.arg(proxy.name, proxy.error)};
+    QStringList warnings;
+    if (proxy.neverMultiplexes)
+        warnings << u"no session in %1 will drain, because mysql-multiplexing is off"_s.arg(proxy.name);
+    else if (proxy.keepsAfterInsert)
+        warnings << u"sessions in %1 that have just inserted an AUTO_INCREMENT value will not drain, because of "
+                    "mysql-auto_increment_delay_multiplex (with 0 they do, but only a plain SELECT LAST_INSERT_ID() "
+                    "then returns the right id)"_s.arg(proxy.name);
+    if (!proxy.lasting.isEmpty()) {
+        constexpr qsizetype kShown = 3;
+        const qsizetype more = proxy.lasting.size() - kShown;
+        warnings << (proxy.endsLasting ? u"these connections through %1 will be ended between transactions: %2"_s
+                                       : u"these sessions in %1 keep their connection, and may not drain: %2"_s)
+                        .arg(proxy.name,
+                             proxy.lasting.mid(0, kShown).join(u"; ")
+                                 + (more > 0 ? u"; and %1 more"_s.arg(more) : QString()));
+    }
+    return warnings;
+}
+
 QStringList missingForHold(const QString &alias, const Policy &policy)
 {
     QStringList keys;

@@ -4,6 +4,7 @@
 
 #include "model/planning/plan/plan.h"
 #include "model/policy.h"
+#include "model/proxyfacts.h"
 
 namespace baton {
 
@@ -18,6 +19,9 @@ inline constexpr QStringView kKillsSessions = u"kill";
 Plan withHeldTraffic(Plan plan, const QStringList &proxies, const Policy &policy);
 
 bool holdsTraffic(const Plan &plan);
+
+/// What will not drain at a proxy, and why.
+QStringList drainWarnings(const ProxyFacts &proxy);
 
 /// The settings that are missing for all proxies of the cluster to hold its traffic.
 QStringList missingForHold(const QString &alias, const Policy &policy);

@@ -51,6 +51,14 @@ Column {
         text: outcome.state === ChangeState.Done ? outcome.change.errors.map(error => Phrases.said(error)).join("\n") : outcome.state < ChangeState.Refused ? "" : [Plans.refusal(outcome.change.refusal, outcome.change.message)]
               .concat(outcome.change.errors.filter(error => !outcome.change.message.includes(error)).map(error => Phrases.said(error))).filter(part => part !== "").join("\n")
     }
+    MarkRow {
+        objectName: "planRemarks"
+        width: parent.width
+        visible: outcome.state === ChangeState.Done && text !== ""
+        iconName: "lagging"
+        ink: Theme.color.warning
+        text: Phrases.said(outcome.change.remarks)
+    }
     Flow {
         width: parent.width
         spacing: Theme.gap

@@ -85,12 +85,15 @@ HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
     const QString repeated =
         end.repeated ? QStringLiteral(" This was asked for before, and is not done again.") : QString();
     if (!end.status.ok())
-        return warned(errorReply(end.status.error().message + repeated, 500), end.saved);
+        return warned(errorReply(end.status.error().message + repeated, 500), end.remarks.join(u' '));
     const QString left =
         end.errors.isEmpty() ? QString() : QStringLiteral(" But: %1 (partly done)").arg(end.errors.join(u"; "));
+    QStringList undone = end.remarks;
+    if (!end.errors.isEmpty())
+        undone.prepend(QStringLiteral("partly done: %1.").arg(end.errors.join(u"; ")));
     const QString outage =
         end.outage ? QStringLiteral(" Nobody could write for %1.").arg(toHumanText(*end.outage)) : QString();
-    return warned(okReply(end.plan.summary + outage + left + repeated, detailsOf(parts, end, told)), end.saved);
+    return warned(okReply(end.plan.summary + outage + left + repeated, detailsOf(parts, end, told)), undone.join(u' '));
 }
 
 /// orchestrator's client sends no request ids, yet asks again when an answer is lost. Where a second run would change something

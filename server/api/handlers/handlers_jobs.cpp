@@ -23,6 +23,23 @@ HttpReply jobReply(const Job &job)
     return okReply(publicJson(job)[u"text"].toString().section(u'\n', 0, 0), jobJson(job, true));
 }
 
+Status readRestartTerms(const FleetSnapshot &fleet, const ApiRequest &request, JobOrder &order)
+{
+    static const QRegularExpression version(uR"(\A(\d{1,4}(\.\d{1,4}){0,2})?\z)"_s);
+    order.expectedVersion = request.query(u"expect-version"_s);
+    if (!version.match(order.expectedVersion).hasMatch())
+        return Error{ErrorCode::InvalidArgument, u"expect-version is a version such as 8.4 or 8.4.2"_s};
+    for (const QString &word : request.query(u"except"_s).split(u',', Qt::SkipEmptyParts)) {
+        if (word.trimmed() == u"master") {
+            order.exceptsMaster = true;
+            continue;
+        }
+        BATON_TRY(key, InstanceKey::parse(word.trimmed()));
+        order.except << fleet.keyOf(key);
+    }
+    return Done{};
+}
+
 Result<JobOrder> jobOrderOf(const HandlerParts &parts, const ApiRequest &request, JobKind kind)
 {
     constexpr qsizetype kLongestRequestId = 200;
@@ -34,6 +51,8 @@ Result<JobOrder> jobOrderOf(const HandlerParts &parts, const ApiRequest &request
         order.destination = parts.fleet.fleet()->keyOf(key);
     }
     order.switchesBack = QStringList{u"1"_s, u"true"_s}.contains(request.query(u"switch-back"_s));
+    if (kind == JobKind::RollingRestart)
+        BATON_CHECK(readRestartTerms(*parts.fleet.fleet(), request, order));
     order.by = decider(request);
     order.requestId = request.query(u"id"_s).left(kLongestRequestId);
     order.requestText = QString::fromUtf8(request.http.head.path + '?' + request.http.head.query).left(kLongestRequest);

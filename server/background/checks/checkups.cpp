@@ -66,7 +66,7 @@ void Checkups::forgetWhatIsGone(const FleetSnapshot &fleet)
     m_readings.removeIf([&fleet](const auto &one) { return !fleet.servers.contains(one.key()); });
 }
 
-QList<Check> Checkups::of(const Cluster &cluster)
+QList<Check> Checkups::of(const Cluster &cluster, const QList<ServerProblem> &problems)
 {
     const ServerPtr master = cluster.master();
     if (!m_probes || !master)
@@ -79,8 +79,8 @@ QList<Check> Checkups::of(const Cluster &cluster)
         if (const auto reading = m_readings.constFind(server->key()); reading != m_readings.cend())
             configs.insert(server->key(), reading->config);
     }
-    QList<Check> checks =
-        checkCluster(cluster, configs, withBinlogPrograms(*m_policy.get()), *m_silenced.get(), m_fleetSize);
+    const Policy policy = withBinlogPrograms(*m_policy.get());
+    QList<Check> checks = checkCluster({cluster, configs, policy, *m_silenced.get(), m_fleetSize, problems});
     // Just after a master has failed, its failover needs the backend.
     if (master->observation.valid() || master->observation.failingSince < m_clock.now() - 5s)
         note(cluster.name, checks);
@@ -106,7 +106,8 @@ void Checkups::readIfDue(const ServerPtr &server)
     m_attempts.begin(instance.key, [this, server, start, binlogFilters, interval = m_interval]() -> Attempts::End {
         if (m_stopping)
             return {};
-        const ServerConfig config = readServerConfig(*m_connect(server->key()), server->instance, binlogFilters);
+        const ServerConfig config = readServerConfig(*m_connect(server->key()), server->instance,
+                                                     {m_policy.get()->credentialsQuery, binlogFilters});
         const std::lock_guard lock(m_mutex);
         m_readings.insert(server->key(), {config, start, server->instance.replication.master});
         return {interval};

@@ -2,15 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/failovertrials.h"
 
-#include "server/mysql/dialect.h"
-#include "server/mysql/heldrights.h"
-#include "server/mysql/logs/logorder.h"
-#include "server/mysql/servererror.h"
 #include "server/recovery/hooktrial.h"
-#include "server/steps/clientsessions.h"
-#include "server/steps/endwriting.h"
-#include "server/steps/sourcelist.h"
-#include "server/steps/startupreadonly.h"
+#include "server/steps/servertrial.h"
 
 namespace baton {
 
@@ -20,31 +13,6 @@ constexpr Duration kSuccessorAgain = 60s;
 constexpr Duration kMasterAgain = 60s;
 constexpr Duration kOtherAgain = 600s;
 constexpr Duration kTroubleAgain = 30s;
-
-/// The accounts that the server lacks; empty where Baton's account may not see which there are.
-QStringList missingAmong(const QStringList &accounts, Session &session)
-{
-    if (accounts.isEmpty())
-        return {};
-    QStringList names;
-    for (const QString &account : accounts)
-        names << sqlQuoted(account);
-    const Answer answer = session.ask(QStringLiteral("SELECT User AS account FROM mysql.user WHERE User IN (%1)")
-                                          .arg(names.join(QStringLiteral(", "))));
-    if (answer.error || answer.sets.isEmpty())
-        return {};
-    QStringList missing = accounts;
-    for (qsizetype row = 0; row < answer.sets.first().size(); ++row)
-        missing.removeAll(answer.sets.first().text(u"account", row));
-    return missing;
-}
-
-void readReplicaSettings(Session &session, const Instance &replica, ServerTrial &trial)
-{
-    trial.usesSourceList = !sourceListOf(session, replica).valueOr({}).isEmpty();
-    if (!replica.usesGtid())
-        trial.reordering = reorderingSetting(session, replica.version).valueOr({});
-}
 
 QString textOf(const InstanceKey &server, const ServerTrial &trial)
 {
@@ -63,24 +31,6 @@ QString textOf(const InstanceKey &server, const ServerTrial &trial)
 }
 
 } // namespace
-
-std::optional<ServerTrial> trialOf(Session &session, const ServerVersion &version, const QStringList &accounts)
-{
-    const Answer answer = session.ask(QStringLiteral("SELECT CURRENT_USER() AS account; SHOW GRANTS"));
-    if (answer.error && contactOf(*answer.error) != Contact::Alive)
-        return std::nullopt; // the probes tell of that
-    ServerTrial trial;
-    if (answer.sets.size() < 2) {
-        trial.refusal = answer.error ? answer.error->message : QString();
-        return trial;
-    }
-    QStringList shown;
-    for (qsizetype row = 0; row < answer.sets.at(1).size(); ++row)
-        shown << answer.sets.at(1).at(row, 0).value_or(QString());
-    trial.missingRights = rightsMissingForFailover(shown, version, answer.sets.first().text(u"account"));
-    trial.missingAccounts = missingAmong(accounts, session);
-    return trial;
-}
 
 FailoverTrials::FailoverTrials(const Clock &clock, Connect connect, const HookSettings &hooks)
     : m_connect(std::move(connect))
@@ -101,11 +51,8 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
         if (m_stopping)
             return {};
         const InstanceKey key = replica->key();
-        const auto session = m_connect(key);
-        auto trial = trialOf(*session, replica->instance.version, accountsNeededAt(*cluster, *replica));
-        const bool hasTrouble = trial && !trial->isGood();
-        if (trial && trial->refusal.isEmpty())
-            readReplicaSettings(*session, replica->instance, *trial);
+        const auto trial = trialOfReplica(*m_connect(key), replica->instance, accountsNeededAt(*cluster, *replica));
+        const bool hasTrouble = trial && !textOf(key, *trial).isEmpty();
         // An account that is locked or has expired is so on all servers, and the others may not be due for ten minutes.
         if (trial && !trial->refusal.isEmpty() && !refusing().contains(key)) {
             for (const ServerPtr &other : cluster->servers)
@@ -123,12 +70,7 @@ void FailoverTrials::tryMaster(const Server &master)
     m_attempts.begin(master.key(), [this, key = master.key(), version = master.instance.version]() -> Attempts::End {
         if (m_stopping)
             return {};
-        const std::unique_ptr<Session> session = m_connect(key);
-        ServerTrial trial;
-        if (!closesToAll(version))
-            trial.ignoringReadOnly = accountsIgnoringReadOnly(*session, version).valueOr({});
-        trial.startsWritable = startsWritable(*session, version);
-        note(key, trial);
+        note(key, trialOfMaster(*m_connect(key), version));
         return {kMasterAgain};
     });
 }

@@ -50,7 +50,4 @@ private:
     Attempts m_attempts; ///< last: its jobs use everything above
 };
 
-/// The result on one server; nothing when it did not answer. `accounts`: those with which its siblings replicate.
-std::optional<ServerTrial> trialOf(Session &session, const ServerVersion &version, const QStringList &accounts);
-
 } // namespace baton

@@ -43,8 +43,10 @@ std::optional<Readiness> ReadinessKeeper::judge(const Cluster &cluster, const Ga
     if (master && !master->observation.valid())
         attempts = m_questions.ofServer(master->key()).valueOr({});
     auto readiness = readinessOf(cluster, context, *m_policy.get(), m_clock.now(), rehearsal, attempts);
-    if (readiness)
-        readiness->checks = withoutRepeats(m_sources.checks(cluster), *readiness);
+    if (readiness) {
+        const auto problems = problemsWithoutMarks(cluster, *m_policy.get(), rehearsal, &readiness->problems);
+        readiness->checks = withoutRepeats(m_sources.checks(cluster, problems), *readiness);
+    }
     return readiness;
 }
 

@@ -21,7 +21,9 @@ public:
     struct Sources {
         std::function<FleetPtr()> fleet;
         std::function<NodeFacts()> node;
-        std::function<QList<Check>(const Cluster &)> checks = [](const Cluster &) { return QList<Check>(); };
+        std::function<QList<Check>(const Cluster &, const QList<ServerProblem> &)> checks = [](const auto &...) {
+            return QList<Check>();
+        };
     };
     ReadinessKeeper(Database &database, const Clock &clock, Sources sources, FailoverTrials &trials,
                     const Policy &policy, EventSink &events, Metrics &metrics);

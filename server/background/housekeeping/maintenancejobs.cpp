@@ -112,7 +112,11 @@ Status MaintenanceJobs::run(bool leads)
         m_stuckKnown = false; // another node keeps them now
     const Mono now = m_parts.clock.now();
     const bool decides = leads && !rules()->noop;
-    if (now >= m_nextPoll) {
+    // A new cluster gets its alias as soon as its servers have suggested one.
+    if (const qsizetype clusters = m_parts.watch.fleet()->clusters.size();
+        std::exchange(m_clusters, clusters) < clusters)
+        m_hurriesUntil = now + rules()->poll;
+    if (now >= m_nextPoll || now < m_hurriesUntil) {
         m_nextPoll = now + rules()->poll;
         for (const Chore chore :
              {&MaintenanceJobs::moveOverrides, &MaintenanceJobs::keepAliases, &MaintenanceJobs::keepDomains,

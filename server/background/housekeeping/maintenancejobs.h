@@ -77,6 +77,8 @@ private:
     Published<MaintenanceRules> m_rules;
     // Used by tick() alone, as is the rest but m_newRenames.
     QString m_trouble; ///< of the last tick
+    qsizetype m_clusters = 0;
+    Mono m_hurriesUntil = kNever;
     Mono m_nextPoll = kNever;
     Mono m_nextMinute = kNever;
     QList<CoordinatesTable::Stuck> m_stuck;

@@ -24,6 +24,20 @@ static QString holderOfJob(qint64 id)
     return kJobHolder.toString() + QString::number(id);
 }
 
+/// A rolling restart attaches the old master itself, or pauses.
+static QStringList leftUndoneBy(const JobStep &step, const ChangeEnd &end)
+{
+    if (!end.status.ok() || step.effect == JobEffect::Change)
+        return {};
+    QStringList sentences = end.remarks;
+    for (const QString &error :
+         step.job.order.kind == JobKind::Switchover || step.job.position() + 1 == step.job.plan.tasks.size()
+             ? end.errors
+             : QStringList())
+        sentences << error + u'.';
+    return sentences;
+}
+
 static bool hasWork(const Job &job, Wall now)
 {
     if (job.state == JobState::Scheduled)
@@ -124,7 +138,7 @@ bool JobRunner::advance(qint64 id)
         return false;
     {
         const std::lock_guard lock(m_mutex);
-        m_unstored.insert(id, {step, end.status, !end.plan.stages.isEmpty(), hookOutput});
+        m_unstored.insert(id, {step, end.status, !end.plan.stages.isEmpty(), hookOutput, leftUndoneBy(step, end)});
     }
     // A server that has started writable must not stay so until the next tick.
     return storeResult(id) && end.status.ok()
@@ -150,6 +164,8 @@ bool JobRunner::storeResult(qint64 id)
             if (job.state == JobState::Running && isPromotedMeanwhile(job, *m_parts.fleet()))
                 job.stop = JobStop::Abort;
         }
+        job.leftUndone << result.leftUndone;
+        job.leftUndone.removeDuplicates();
         return afterEffect(job, step.effect, result.status, result.hasBegun, wall());
     });
     lock.lock();
@@ -212,9 +228,24 @@ Status JobRunner::restart(const Job &job, const InstanceKey &server, QString &ho
     facts.command = toString(job.order.kind);
     facts.nodeHost = m_parts.nodeHost;
     const HookPatience patience{std::chrono::duration_cast<std::chrono::milliseconds>(m_parts.book.rules()->timeout),
-                                [this, &job] { return whyHookMustStop(job); }};
+                                [this, &job, next = kNever]() mutable {
+                                    if (m_parts.clock.now() >= next) {
+                                        closeIfWritable(job);
+                                        next = m_parts.clock.now() + 1s;
+                                    }
+                                    return whyHookMustStop(job);
+                                }};
     const auto note = [&job](const QString &line) { logInfo(u"Job %1: %2"_s.arg(QString::number(job.id), line)); };
     return m_parts.hooks.run(kRestartHooks.toString(), facts, true, note, patience, &hookOutput);
+}
+
+/// The hook may go on for long after its server has started.
+void JobRunner::closeIfWritable(const Job &job)
+{
+    const QString command = commandForWritable(job, *m_parts.fleet());
+    if (!command.isEmpty()) // the steps after the hook try again
+        (void)m_parts.changes.carryOut(
+            {command, job.drained, {}, {}, orderedByHolder(job.order.by, holderOfJob(job.id))}, {}, {});
 }
 
 /// A failover that only repoints the server is no reason: a hook that is killed half way may leave its server down.

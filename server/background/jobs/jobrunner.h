@@ -50,6 +50,7 @@ private:
         Status status = Done{};
         bool hasBegun = false; ///< see afterEffect()
         QString hookOutput{};
+        QStringList leftUndone{};
     };
     bool isStopping() const { return m_stoppingSince.load() != kNever; }
     Wall wall() const;
@@ -59,6 +60,7 @@ private:
     bool storeResult(qint64 id);
     ChangeEnd carryOut(const JobStep &step, QString &hookOutput);
     Status restart(const Job &job, const InstanceKey &server, QString &hookOutput);
+    void closeIfWritable(const Job &job);
     QString whyHookMustStop(const Job &job) const;
 
     const Parts m_parts;

@@ -50,7 +50,9 @@ QJsonObject problemData(const FindingView &view, const QString &cluster)
     summary += view.gate.remedy.isEmpty() ? u" Run: explain -i "_s + server : u" Remedy: "_s + view.gate.remedy;
     const bool isCritical = finding.code == AnalysisCode::TwoWriteableMasters
         || ((facts.isMaster || facts.isCoMaster) && finding.code != AnalysisCode::MasterWithTooManySemiSyncReplicas);
-    return alertData({{u"cluster"_s, cluster}, {u"server"_s, server}, {u"code"_s, code}}, isCritical, title, summary);
+    return alertData(
+        {{u"cluster"_s, cluster}, {u"server"_s, server}, {u"code"_s, code}, {u"reason"_s, toString(view.gate.gate)}},
+        isCritical, title, summary);
 }
 
 bool needsAlert(const Finding &finding)
@@ -74,7 +76,7 @@ ServerPtr serverOfAlert(const FleetSnapshot &fleet, const QJsonObject &data)
 bool isSameAlert(const QJsonObject &a, const QJsonObject &b)
 {
     return a[u"title"] == b[u"title"] && a[u"uid"] == b[u"uid"] && a[u"severity"] == b[u"severity"]
-        && a[u"saved"] == b[u"saved"];
+        && a[u"saved"] == b[u"saved"] && a[u"reason"] == b[u"reason"];
 }
 
 /// Receivers identify an alert by cluster and severity too. So the cluster keeps its name, and a new severity resolves the alert first.
@@ -145,12 +147,12 @@ Alerts replicaAlerts(const QList<Notice> &lost, const FleetSnapshot &fleet, cons
             continue;
         const QString name = data[u"server"].toString(), reason = data[u"reason"].toString();
         const QString key = alertKey(kReplicaAlert, name);
-        if (open.contains(key)) // also while it is well, but not yet for long enough
+        if (reason.isEmpty() && open.contains(key)) // it is well, but not yet for long enough
             alerts.insert(key, open.value(key));
         else if (!reason.isEmpty())
             alerts.insert(key,
-                          alertData({{u"cluster"_s, data[u"cluster"]}, {u"server"_s, name}}, false,
-                                    u"%1 unfit for reads"_s.arg(name), eventText(notice.type, data)));
+                          alertData({{u"cluster"_s, data[u"cluster"]}, {u"server"_s, name}, {u"reason"_s, reason}},
+                                    false, u"%1 unfit for reads"_s.arg(name), eventText(notice.type, data)));
     }
     return alerts;
 }
@@ -179,6 +181,19 @@ Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open)
                                 false, u"unacknowledged recovery of "_s + server, eventText(notice.type, data)));
     }
     return alerts;
+}
+
+void explainResolutions(QList<Notice> &notices, const FleetSnapshot &fleet)
+{
+    for (Notice &notice : notices) {
+        if ((notice.type != kProblemAlert && notice.type != kReplicaAlert) || notice.data[u"status"] != u"resolved"_s)
+            continue;
+        const ServerPtr server = serverOfAlert(fleet, notice.data);
+        if (!server)
+            notice.data.insert(u"forgotten", true);
+        else if (hasOwnDowntime(server->marks) && server->marks.downtime)
+            notice.data.insert(u"silencedUntil", toIsoText(server->marks.downtime->end));
+    }
 }
 
 Alerts brakeAlerts(const FailoverBrake &brake)

@@ -29,6 +29,9 @@ Alerts replicaAlerts(const QList<Notice> &lost, const FleetSnapshot &fleet, cons
 /// acknowledged.
 Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open);
 
+/// Marks the resolved alerts that have ended only because their server is in downtime or was forgotten.
+void explainResolutions(QList<Notice> &notices, const FleetSnapshot &fleet);
+
 /// One alert while the brake is engaged.
 Alerts brakeAlerts(const FailoverBrake &brake);
 

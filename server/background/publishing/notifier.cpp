@@ -9,6 +9,7 @@
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/pausetable.h"
 
+#include <QJsonArray>
 #include <QUuid>
 
 namespace baton {
@@ -145,6 +146,7 @@ QString Notifier::headOf(const Told &told)
                      {u"detections"_s, rowsJson(told.records.detections)},
                      {u"recoveries"_s, rowsJson(told.records.recoveries)},
                      {u"jobs"_s, told.jobNotice},
+                     {u"nodes"_s, QJsonArray::fromStringList(told.nodes)},
                      {u"accepted"_s, accepted}});
 }
 
@@ -154,6 +156,7 @@ Notifier::Told Notifier::toldFrom(const QHash<QString, QString> &rows)
     Told told{
         head[u"sequence"].toInteger(), {rowsFrom(head[u"detections"]), rowsFrom(head[u"recoveries"])}, {}, {}, {}};
     told.jobNotice = head[u"jobs"].toInteger();
+    told.nodes = head[u"nodes"].toVariant().toStringList();
     const QJsonObject accepted = head[u"accepted"].toObject();
     for (const QString &identity : accepted.keys())
         told.accepted.insert(identity, accepted[identity].toInteger());
@@ -215,6 +218,25 @@ Result<Alerts> Notifier::currentAlerts(const FleetSnapshot &fleet, const QList<N
     return current;
 }
 
+/// A node resolves its own alerts at its start, which it cannot do under a host name that it no longer has.
+void Notifier::resolveForFormerNodes(QStringList &known)
+{
+    const QStringList present = m_parts.allNodes ? m_parts.allNodes() : QStringList();
+    if (present.isEmpty())
+        return;
+    for (const QString &node : std::exchange(known, present)) {
+        for (const Notice &notice :
+             present.contains(node) ? QList<Notice>() : resolvedNodeAlerts(m_parts.clock.wall())) {
+            QJsonObject event = eventOf(notice, 0);
+            event.insert(u"node", node);
+            for (const auto &sender : m_senders) {
+                if (sender->spec().isPager)
+                    sender->add(event);
+            }
+        }
+    }
+}
+
 Status Notifier::look()
 {
     const Wall wall = m_parts.clock.wall();
@@ -230,6 +252,8 @@ Status Notifier::look()
     notices << m_servers.look(*fleet, m_mostLag, m_parts.clock.now(), wall, after.servers);
     BATON_TRY(alerts, currentAlerts(*fleet, notices, after));
     notices << m_alerts.update(alerts, m_parts.clock.now(), wall, after.alerts);
+    explainResolutions(notices, *fleet);
+    resolveForFormerNodes(after.nodes);
     after.accepted.clear();
     for (const auto &sender : m_senders)
         after.accepted.insert(sender->spec().identity, sender->accepted());

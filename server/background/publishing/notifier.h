@@ -24,6 +24,7 @@ public:
         std::function<bool()> leads; ///< any thread
         std::function<QList<FindingView>()> findings;
         std::function<std::shared_ptr<const QList<Job>>()> jobs{}; ///< see JobBook::held()
+        std::function<QStringList()> allNodes{}; ///< the host names of the raft nodes; empty unless all of them respond
     };
     struct Options {
         QList<WebhookSpec> webhooks; ///< they stay when it is reconfigured
@@ -52,10 +53,12 @@ private:
         Alerts alerts;                   ///< the open ones
         QHash<QString, qint64> accepted; ///< by the identity of the webhook
         qint64 jobNotice = 0;            ///< the highest Job::noticeNumber
+        QStringList nodes{};             ///< see Parts::allNodes
         friend bool operator==(const Told &, const Told &) = default;
     };
     Status load();
     Status look();
+    void resolveForFormerNodes(QStringList &known);
     QList<Notice> jobNotices(qint64 &told) const;
     QJsonObject eventOf(const Notice &notice, qint64 sequence) const;
     Result<Alerts> currentAlerts(const FleetSnapshot &fleet, const QList<Notice> &notices, const Told &told) const;

@@ -4,6 +4,8 @@
 // MasterPublisher's TrafficControl.
 #include "server/background/publishing/masterpublisher.h"
 
+#include "server/publishing/destinations.h"
+
 namespace baton {
 
 /// A proxy that has just begun to hang delays a switchover by this much.
@@ -37,7 +39,8 @@ QList<HoldingProxy> MasterPublisher::proxiesOf(const InstanceKey &master) const
                 if (!proxy)
                     proxy = open();
                 return proxy->sessions(entry, withDetails);
-            }};
+            },
+            [spec, entry = one.entry] { return factsOf(spec, entry); }};
     }
     return proxies;
 }

@@ -38,6 +38,11 @@ Notice backendAlert(const QString &why, Wall now)
 
 } // namespace
 
+QList<Notice> resolvedNodeAlerts(Wall wall)
+{
+    return {quorumAlert({}, wall), backendAlert({}, wall)};
+}
+
 bool UnrecordedAlerts::NodeAlert::isDue(bool hasCause, Mono now)
 {
     const bool differs = hasCause != firing.has_value();

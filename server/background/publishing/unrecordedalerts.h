@@ -59,4 +59,7 @@ private:
     bool m_standsIn = false;
 };
 
+/// The ends of all alerts that a node can have sent about itself.
+QList<Notice> resolvedNodeAlerts(Wall wall);
+
 } // namespace baton

@@ -94,6 +94,9 @@ void EventMover::tick(const Admit &admit)
     const FleetPtr fleet = m_fleet();
     for (const ClusterPtr &cluster : std::as_const(fleet->clusters)) {
         const ServerPtr master = cluster->master();
+        // After a switchover there and back, neither must wait for the end of a pause from its earlier role.
+        for (const ServerPtr &server : cluster->servers)
+            (server == master && isInOffice(*server) ? m_formers : m_masters).isWell(server->key());
         const bool isAlone = cluster->servers.size() < 2 && cluster->formerNames.isEmpty();
         if (!master || !isInOffice(*master) || isAlone || !admit(AutoAction::EventMove, master->key()))
             continue;

@@ -95,7 +95,7 @@ Attempts::End SemiSyncKeeper::seeTo(const Server &master, const QStringList &bef
     if (!isOwn)
         return note(kOught);
     if (newest.state == kWaits)
-        return note(kOff);
+        return note(master.observation.past.lostSemiSync ? kOught : kOff);
     if (semiSync.clients < std::max(1, semiSync.waitForReplicaCount))
         return {kAwaiting};
     const Status done = m_callbacks.switchOn(master.key());

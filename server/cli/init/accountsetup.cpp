@@ -20,6 +20,12 @@ static QString statementLines(const QStringList &statements)
     return u"  %1;"_s.arg(statements.join(u";\n  "_s));
 }
 
+/// It has each class of characters that validate_password asks for, and the 32 that MASTER_PASSWORD takes at most.
+static QString randomPassword()
+{
+    return u"Ba-1"_s + randomToken().first(28);
+}
+
 static Error explainStatementFailure(const Error &error)
 {
     constexpr int kWeakPassword = 1819;
@@ -32,8 +38,7 @@ static Error explainStatementFailure(const Error &error)
     return withRemedy(error, u"Check that the master accepts writes, and run baton init again to continue."_s);
 }
 
-AccountSetup::AccountSetup(const Arguments &arguments, const ConfigFile &config, const Dialog &dialog,
-                           const CliPorts &ports)
+AccountSetup::AccountSetup(const Arguments &arguments, ConfigFile &config, const Dialog &dialog, const CliPorts &ports)
     : m_arguments(arguments)
     , m_config(config)
     , m_dialog(dialog)
@@ -51,12 +56,36 @@ Result<ClusterAccess> AccountSetup::run()
             BATON_CHECK(storeLogin());
             return ClusterAccess{m_login, *servers};
         }
+        Error error = servers.error();
+        if (offerUnverifiedTls(error))
+            continue;
         // Other answers cannot resolve a conflict, such as a refused confirmation.
-        if (!m_dialog.isInteractive() || !m_arguments.instance.isEmpty() || servers.error().code == ErrorCode::Conflict)
-            return servers.error();
-        m_dialog.say(servers.error().message + u'\n');
+        if (!m_dialog.isInteractive() || !m_arguments.instance.isEmpty() || error.code == ErrorCode::Conflict)
+            return error;
+        m_dialog.say(error.message + u'\n');
         BATON_CHECK(readKnownLogin());
     }
+}
+
+/// The certificates that MySQL makes itself name no host, and each server has a CA of its own. Without a terminal, the error gets the choice.
+bool AccountSetup::offerUnverifiedTls(Error &error)
+{
+    constexpr int kTlsError = 2026;
+    if (error.native != kTlsError || error.code != ErrorCode::Refused || m_config.settings.mySqlTopologySslSkipVerify)
+        return false;
+    const QString price =
+        u"Without verification, traffic is still encrypted, but whoever can intercept it can pose as a server and get the passwords."_s;
+    if (!m_dialog.isInteractive()) {
+        error.message +=
+            u"\nThe certificates that MySQL makes itself cannot be verified. Give the servers certificates of your CA and "
+            "set MySQLTopologySSLCAFile, or set \"MySQLTopologySSLSkipVerify\": true in %1. %2"_s.arg(m_config.path,
+                                                                                                      price);
+        return false;
+    }
+    m_dialog.say(error.message + u'\n' + price);
+    m_config.settings.mySqlTopologySslSkipVerify =
+        m_dialog.askYesNo(u"Use TLS without verifying certificates?"_s, false).valueOr(false);
+    return m_config.settings.mySqlTopologySslSkipVerify;
 }
 
 Status AccountSetup::readKnownLogin()
@@ -103,7 +132,11 @@ Result<QList<InstanceKey>> AccountSetup::attempt()
     }
     BATON_TRY(server, parseServer(m_server, int(m_config.settings.defaultInstancePort)));
     if (!m_login.password.isEmpty() && !isSocket(server)) {
-        if (const Result<Privileges> held = logIn(server); held && held->missing.isEmpty())
+        const Result<Privileges> held = logIn(server);
+        const auto session = m_ports.connect(withLogin(m_config.settings, m_login), server);
+        const bool hasAdmin = m_dialog.isInteractive() || !m_arguments.adminUser.isEmpty();
+        if (held && held->missing.isEmpty()
+            && (!hasAdmin || replicationStatements(*session, false).valueOr({}).isEmpty()))
             return QList{server};
     }
     QString admin = m_arguments.adminUser;
@@ -130,10 +163,12 @@ Result<QList<InstanceKey>> AccountSetup::withAdmin(const InstanceKey &server, co
     else
         BATON_CHECK(create(admin));
     BATON_TRY(held, logIn(admin.master.key));
-    if (!held.missing.isEmpty()) {
-        BATON_CHECK(confirm(admin, held.missing));
+    BATON_TRY(replication, replicationStatements(*admin.session, false));
+    if (!held.missing.isEmpty() || (exists && !replication.isEmpty()))
+        BATON_CHECK(confirm(admin, held.missing + replication));
+    if (!held.missing.isEmpty())
         BATON_CHECK(execute(admin, held.missing));
-    }
+    BATON_CHECK(createReplicationAccount(admin));
     return QList{admin.master.key, admin.entry};
 }
 
@@ -202,10 +237,10 @@ Status AccountSetup::create(const AdminSession &admin)
     const QString creation =
         u"CREATE USER %1@%2 IDENTIFIED BY "_s.arg(sqlQuoted(m_login.user), sqlQuoted(m_arguments.host));
     const QStringList grants = missingGrants({}, admin.master.version, m_login.user + u'@' + m_arguments.host);
-    BATON_CHECK(confirm(admin, QStringList{creation + u"<password>"_s} + grants));
+    BATON_TRY(replication, replicationStatements(*admin.session, false));
+    BATON_CHECK(confirm(admin, QStringList{creation + u"<password>"_s} + grants + replication));
     if (m_login.password.isEmpty())
-        m_login.password =
-            u"Ba-1"_s + randomToken().first(28); // each class of characters that validate_password asks for
+        m_login.password = randomPassword();
     // Stored first, so that a crash leaves no account with an unknown password.
     const bool wasStored = !m_storedIn.isEmpty();
     BATON_CHECK(storeLogin());
@@ -217,11 +252,45 @@ Status AccountSetup::create(const AdminSession &admin)
     return explainStatementFailure(created.error().within(u"CREATE USER failed"_s));
 }
 
+Result<QStringList> AccountSetup::replicationStatements(Session &session, bool showsPassword)
+{
+    if (!m_config.settings.replicationCredentialsQuery.isEmpty())
+        return QStringList();
+    const QString path = m_config.replicationPath();
+    const bool isStored = QFile::exists(path);
+    BATON_TRY(login, isStored ? readCredentials(path) : Result(Credentials{u"baton_repl"_s, randomPassword(), {}}));
+    const Answer answer = session.ask(u"SELECT User FROM mysql.user WHERE User = "_s + sqlQuoted(login.user));
+    if (answer.error)
+        return explainStatementFailure(*answer.error);
+    const QString account = sqlQuoted(login.user) + u"@'%'"_s;
+    if (!answer.sets.value(0).isEmpty()) // it keeps its password, which another Baton may have
+        return QStringList();
+    if (showsPassword && !isStored) { // first, so that a crash leaves no account with an unknown password
+        BATON_TRY(text, credentialsText(login));
+        BATON_CHECK(saveCredentials(m_config, path, text));
+    }
+    return QStringList{
+        u"CREATE USER %1 IDENTIFIED BY %2"_s.arg(account, showsPassword ? sqlQuoted(login.password) : u"<password>"_s),
+        u"GRANT REPLICATION SLAVE ON *.* TO "_s + account};
+}
+
+Status AccountSetup::createReplicationAccount(const AdminSession &admin)
+{
+    BATON_TRY(statements, replicationStatements(*admin.session, true));
+    if (statements.isEmpty())
+        return Done{};
+    // In one request, so that an interruption leaves no account without its privilege.
+    if (const Answer answer = admin.session->ask(statements.join(u"; ")); answer.error)
+        return explainStatementFailure(answer.error->within(u"The replication account cannot be created"_s));
+    m_dialog.say(u"Created the account with which an old master replicates. Its password is in %1."_s.arg(
+        m_config.replicationPath()));
+    return Done{};
+}
+
 Status AccountSetup::confirm(const AdminSession &admin, const QStringList &statements) const
 {
-    m_dialog.say(
-        u"\nThe master is %1. Baton's account needs these statements (`baton grants %2` explains them):\n%3"_s.arg(
-            admin.master.key.toString(), grantFlavorOf(admin.master.version), statementLines(statements)));
+    m_dialog.say(u"\nThe master is %1. Baton needs these statements (`baton grants %2` explains them):\n%3"_s.arg(
+        admin.master.key.toString(), grantFlavorOf(admin.master.version), statementLines(statements)));
     BATON_CHECK(m_dialog.confirm(u"Run them on the master?"_s));
     // The question may have been open during a switchover, and read_only does not stop an administrator.
     admin.session->leaseAfterPause();
@@ -249,7 +318,7 @@ Status AccountSetup::storeLogin()
     if (!m_storedIn.isEmpty())
         return Done{};
     BATON_TRY(text, credentialsText(m_login));
-    BATON_CHECK(saveCredentials(m_config, text));
+    BATON_CHECK(saveCredentials(m_config, m_config.credentialsPath(), text));
     m_storedIn = m_config.credentialsPath();
     m_dialog.say(u"Saved the password in %1."_s.arg(m_storedIn));
     return Done{};

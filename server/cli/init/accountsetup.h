@@ -19,7 +19,7 @@ struct ClusterAccess {
 class AccountSetup
 {
 public:
-    AccountSetup(const Arguments &arguments, const ConfigFile &config, const Dialog &dialog, const CliPorts &ports);
+    AccountSetup(const Arguments &arguments, ConfigFile &config, const Dialog &dialog, const CliPorts &ports);
     Result<ClusterAccess> run();
 
 private:
@@ -38,9 +38,14 @@ private:
     Status confirm(const AdminSession &admin, const QStringList &statements) const;
     Status execute(const AdminSession &admin, const QStringList &statements) const;
     Status storeLogin();
+    bool offerUnverifiedTls(Error &error);
+    /// The statements that create the account with which an old master replicates; none if it is there, or a query names one.
+    /// Without `showsPassword`, for the screen.
+    Result<QStringList> replicationStatements(Session &session, bool showsPassword);
+    Status createReplicationAccount(const AdminSession &admin);
 
     const Arguments &m_arguments;
-    const ConfigFile &m_config;
+    ConfigFile &m_config; ///< its settings get what the user chooses about TLS
     const Dialog &m_dialog;
     const CliPorts &m_ports;
     Credentials m_login; ///< the password is empty until it is known

@@ -74,6 +74,12 @@ QString ConfigFile::credentialsPath() const
     return QFileInfo(path).dir().filePath(u"baton-topology.cnf"_s);
 }
 
+QString ConfigFile::replicationPath() const
+{
+    const QString &configured = settings.replicationCredentialsConfigFile;
+    return configured.isEmpty() ? QFileInfo(path).dir().filePath(u"baton-replication.cnf"_s) : configured;
+}
+
 Result<ConfigFile> openConfig(const QString &named)
 {
     const QFileInfo file(named.isEmpty() ? defaultConfigPath() : named);
@@ -101,9 +107,9 @@ Result<ConfigFile> openConfig(const QString &named)
     return config;
 }
 
-Status saveCredentials(const ConfigFile &config, const QString &text)
+Status saveCredentials(const ConfigFile &config, const QString &path, const QString &text)
 {
-    return writeWhole(config.credentialsPath(), text.toUtf8(), serviceAccess(config), false);
+    return writeWhole(path, text.toUtf8(), serviceAccess(config), false);
 }
 
 Result<QString> saveConfig(const ConfigFile &config, const QString &text)

@@ -16,13 +16,14 @@ struct ConfigFile {
     bool hasLogin() const { return !settings.mySqlTopologyUser.isEmpty(); }
     /// Where a new login is stored.
     QString credentialsPath() const;
+    QString replicationPath() const; ///< of the replication account
 };
 
 /// Reads the named file, or else the one that the service reads. Fails if it is invalid or could not be replaced.
 Result<ConfigFile> openConfig(const QString &named);
 
 /// Creates the credentials file, whole or not at all, readable only by the service. Never replaces one.
-Status saveCredentials(const ConfigFile &config, const QString &text);
+Status saveCredentials(const ConfigFile &config, const QString &path, const QString &text);
 
 /// Writes the file atomically. An existing one keeps owner and mode; the result is the path of its backup.
 Result<QString> saveConfig(const ConfigFile &config, const QString &text);

@@ -143,12 +143,18 @@ Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &c
         seeds << (seed.host.contains(u':') ? u"[%1]:%2"_s.arg(seed.host, QString::number(seed.port)) : seed.toString());
     config.setListed(u"DiscoverySeeds"_s, seeds, true,
                      u"Where discovery starts. Remove a server here when you retire it."_s);
-    setAlias(config, cluster);
+    if (!cluster.isNamedByQuery)
+        setAlias(config, cluster);
+    if (!cluster.replicationFile.isEmpty())
+        config.set(u"ReplicationCredentialsConfigFile"_s, nodeOf(Kind::String, cluster.replicationFile),
+                   u"User and password with which an old master replicates."_s);
+    JsonNode on = nodeOf(Kind::Bool);
+    on.boolean = true;
+    if (cluster.skipsVerification)
+        config.set(u"MySQLTopologySSLSkipVerify"_s, on, u"The certificates of the servers are not verified."_s);
     config.setListed(u"RecoverMasterClusterFilters"_s, {u"alias="_s + cluster.alias}, cluster.autoFailover,
                      u"Clusters with automatic failover: alias=NAME, or * for all."_s);
     if (const QString key = u"RequireSavedTransactions"_s; !config.find(key)) {
-        JsonNode on = nodeOf(Kind::Bool);
-        on.boolean = true;
         config.set(key, on,
                    u"An automatic rebuild waits for you if it cannot save the old master's own transactions."_s);
     }

@@ -13,7 +13,10 @@ struct ClusterSetup {
     QList<InstanceKey> seeds;     ///< one address of each server
     QList<InstanceKey> addresses; ///< all addresses, since any may become the cluster's name
     bool autoFailover = false;
-    QString credentialsFile; ///< empty if the configuration has a login already
+    QString credentialsFile;   ///< empty if the configuration has a login already
+    QString replicationFile{}; ///< empty if there is none
+    bool skipsVerification = false;
+    bool isNamedByQuery = false;
 };
 
 struct ConfigChange {

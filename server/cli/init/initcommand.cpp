@@ -9,6 +9,7 @@
 #include "server/cli/init/clustersearch.h"
 #include "server/cli/init/configtext.h"
 
+#include <QFile>
 #include <QFileInfo>
 #include <QSysInfo>
 #include <QTextStream>
@@ -55,9 +56,9 @@ Result<ConfigFile> prepareConfig(const Arguments &arguments)
 {
     BATON_TRY(config, openConfig(arguments.config));
     Settings &settings = config.settings;
-    if (!settings.detectClusterAliasQuery.isEmpty() || !settings.serverAccounts.isEmpty())
+    if (!settings.serverAccounts.isEmpty())
         return Error{ErrorCode::Conflict,
-                     u"%1 names clusters by query or has logins per server, which init cannot extend. "
+                     u"%1 has logins per server, which init cannot extend. "
                      "Use `baton grants` and `orchestrator-client -c discover`."_s.arg(config.path)};
     if (!config.hasLogin() && !settings.isGiven(u"MySQLHostnameResolveMethod"_s))
         settings.mySqlHostnameResolveMethod = u"none"_s;
@@ -104,6 +105,16 @@ void showCluster(const FoundCluster &found, const Dialog &dialog)
             u"Baton's account has not arrived there. Check that server's replication, lag and filters, and run baton init again."_s;
         dialog.say(u"Warning: "_s + (isLoginDenied(failure) ? withRemedy(failure, remedy) : failure).message);
     }
+}
+
+/// What DetectClusterAliasQuery returns on the master; empty if that is nothing.
+QString aliasByQuery(const FoundCluster &found, const Settings &settings, const CliPorts &ports)
+{
+    const auto master = std::ranges::find_if(found.servers, [](const Instance &one) { return !one.isReplica(); });
+    if (settings.detectClusterAliasQuery.isEmpty() || master == found.servers.cend())
+        return {};
+    const ResultSet rows = ports.connect(settings, master->key)->ask(settings.detectClusterAliasQuery).sets.value(0);
+    return rows.isEmpty() ? QString() : rows.at(0, 0).value_or(QString());
 }
 
 Result<QString> chooseAlias(const FoundCluster &found, const Arguments &arguments, const ConfigFile &config,
@@ -191,9 +202,30 @@ Status writeConfig(const ClusterSetup &cluster, const ConfigFile &config, const 
     return Done{};
 }
 
+Status conclude(const ClusterSetup &cluster, const ConfigFile &config, const Dialog &dialog, const Streams &streams,
+                const CliPorts &ports)
+{
+    BATON_TRY(written, loadSettings({config.path}, QProcessEnvironment::systemEnvironment()));
+    dialog.say(u"\nResult of baton doctor:"_s);
+    constexpr int kCritical = 2;
+    const bool isCritical = kCritical == printCheckup(written, cluster.seeds, streams, ports);
+    const bool isSystemWide = QFileInfo(defaultConfigFiles().first()).canonicalFilePath() == config.path;
+    const QString start = isSystemWide
+        ? u"sudo systemctl restart baton"_s
+        : u"baton -config '%1' http"_s.arg(QString(config.path).replace(u'\'', u"'\\''"_s));
+    dialog.say(u"\nAutomatic failover of %1 is %2.\nStart the service with these settings: %3\nThen open %4"_s.arg(
+        cluster.alias,
+        !cluster.autoFailover ? u"off"_s
+            : isCritical      ? u"on, but DO NOT RELY ON IT until the critical results above are fixed"_s
+                              : u"on"_s,
+        start, pageAddress(written)));
+    return Done{};
+}
+
 Status setUp(const Arguments &arguments, const Dialog &dialog, const Streams &streams, const CliPorts &ports)
 {
     BATON_TRY(config, prepareConfig(arguments));
+    const bool wasSkipping = config.settings.mySqlTopologySslSkipVerify;
     BATON_TRY(access, AccountSetup(arguments, config, dialog, ports).run());
     const Settings settings = withLogin(config.settings, access.login);
     const FoundCluster found = awaitCluster(access.servers, settings, ports);
@@ -201,23 +233,22 @@ Status setUp(const Arguments &arguments, const Dialog &dialog, const Streams &st
         return found.failures.first();
     showCluster(found, dialog);
 
-    BATON_TRY(alias, chooseAlias(found, arguments, config, dialog));
+    const QString asked = aliasByQuery(found, settings, ports);
+    if (!asked.isEmpty() && !arguments.alias.isEmpty() && arguments.alias != asked)
+        return Error{
+            ErrorCode::Conflict,
+            u"DetectClusterAliasQuery in %1 names this cluster '%2'. Leave out -alias."_s.arg(config.path, asked)};
+    BATON_TRY(alias, asked.isEmpty() ? chooseAlias(found, arguments, config, dialog) : Result(asked));
     ClusterSetup cluster{alias, seedsOf(found, alias, settings, ports), found.addresses, false,
                          config.hasLogin() ? QString() : config.credentialsPath()};
+    if (QFile::exists(config.replicationPath()))
+        cluster.replicationFile = config.replicationPath();
+    cluster.skipsVerification = !wasSkipping && settings.mySqlTopologySslSkipVerify;
+    cluster.isNamedByQuery = !asked.isEmpty();
     BATON_TRY(autoFailover, chooseFailover(cluster, arguments, config, dialog));
     cluster.autoFailover = autoFailover;
     BATON_CHECK(writeConfig(cluster, config, dialog));
-
-    BATON_TRY(written, loadSettings({config.path}, QProcessEnvironment::systemEnvironment()));
-    dialog.say(u"\nResult of baton doctor:"_s);
-    printCheckup(written, cluster.seeds, streams, ports);
-    const bool isSystemWide = QFileInfo(defaultConfigFiles().first()).canonicalFilePath() == config.path;
-    const QString start = isSystemWide
-        ? u"sudo systemctl restart baton"_s
-        : u"baton -config '%1' http"_s.arg(QString(config.path).replace(u'\'', u"'\\''"_s));
-    dialog.say(u"\nAutomatic failover of %1 is %2.\nStart the service with these settings: %3\nThen open %4"_s.arg(
-        alias, autoFailover ? u"on"_s : u"off"_s, start, pageAddress(written)));
-    return Done{};
+    return conclude(cluster, config, dialog, streams, ports);
 }
 
 } // namespace

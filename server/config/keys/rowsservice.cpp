@@ -96,6 +96,8 @@ const QList<SettingRow> &serviceSettingRows()
         {u"ReplicationLagQuery", &Settings::replicationLagQuery, u"Query returning one numeric lag value"},
         {u"ReplicationCredentialsQuery", &Settings::replicationCredentialsQuery,
          u"Query returning replication user, password and TLS material"},
+        {u"ReplicationCredentialsConfigFile", &Settings::replicationCredentialsConfigFile,
+         u"INI file with the user and password with which an old master replicates"},
         {u"DiscoverByShowSlaveHosts", &Settings::discoverByShowSlaveHosts,
          u"Find replicas through the replica-hosts statement before process list"},
         {u"UseSuperReadOnly", &Settings::useSuperReadOnly, u"Set super_read_only together with read_only"},

@@ -342,6 +342,8 @@ void adjust(Draft &draft, const QProcessEnvironment &environment)
                     s.mySqlOrchestratorPassword, environment);
     takeCredentials(draft, "MySQLTopology", s.mySqlTopologyCredentialsConfigFile, s.mySqlTopologyUser,
                     s.mySqlTopologyPassword, environment);
+    takeCredentials(draft, "Replication", s.replicationCredentialsConfigFile, s.replicationUser, s.replicationPassword,
+                    environment);
     for (ServerAccount &account : s.serverAccounts)
         account.hiddenVariables = s.hookHiddenVariables;
     compareNames(draft);

@@ -164,6 +164,7 @@ CustomQueryResults askCustomQueries(Session &session, const CustomQueries &queri
     memory.results.lagAnswered = false;
     while (!left.isEmpty())
         left.remove(0, askSome(session, queries, limits, server, left, memory, clock));
+    memory.results.haveRun = true;
     memory.results.troubles.clear();
     for (const CustomQueryMemory::Rest &rest : std::as_const(memory.resting))
         memory.results.troubles << rest.trouble;

@@ -40,6 +40,7 @@ struct CustomQueryResults {
     std::optional<QString> physicalEnvironment;
     std::optional<int> semiSyncPriority;
     std::optional<bool> pseudoGtid;
+    bool haveRun = false;
     QStringList troubles; ///< queries that fail or take too long, in words with the key's name
     friend bool operator==(const CustomQueryResults &, const CustomQueryResults &) = default;
 };

@@ -26,8 +26,12 @@ void place(const QString &query, const std::optional<QString> &answer, const QRe
 
 /// With a limit on data centres or regions, a server whose place is unknown can neither be promoted nor be replaced. Says so before it
 /// matters.
-void tellUnknownPlaces(const MetadataRules &rules, const Instance &instance, QStringList &troubles)
+void tellUnknownPlaces(const MetadataRules &rules, const CustomQueryResults &results, const Instance &instance,
+                       QStringList &troubles)
 {
+    const bool hasQuery = !rules.queries.dataCenter.isEmpty() || !rules.queries.region.isEmpty();
+    if (hasQuery && !results.haveRun)
+        return;
     if (rules.bindsDataCenter && instance.dataCenter.isEmpty())
         troubles << QStringLiteral(
             "its data centre is unknown, so PreventCrossDataCenterMasterFailover lets it neither be promoted "
@@ -81,7 +85,7 @@ void applyMetadata(const MetadataRules &rules, const CustomQueryResults &results
     instance.suggestedClusterAlias =
         suggestedAlias(rules, results, master, clusterName, override, instance.suggestedClusterAlias);
     server.observation.troubles = results.troubles;
-    tellUnknownPlaces(rules, instance, server.observation.troubles);
+    tellUnknownPlaces(rules, results, instance, server.observation.troubles);
     for (const QString &trouble : {describeSources(instance), describeLeftOver(instance)}) {
         if (!trouble.isEmpty())
             server.observation.troubles << trouble;

@@ -159,10 +159,11 @@ Status Link::connect(const ServerTls *tls)
     }
     const ServerCredentials general{m_options.user, m_options.password};
     std::optional<ServerFault> fault;
-    bool wasTried = false;
+    bool wasTried = false, isOfEntry = false;
     const auto attempt = [&](const ServerCredentials &credentials) {
         using Login = AccountResolver::Login;
         wasTried = true;
+        isOfEntry = credentials.user != general.user || credentials.password != general.password;
         fault = logIn(credentials, tls);
         return !fault ? Login::Accepted : refusesAccount(fault->number) ? Login::Denied : Login::Failed;
     };
@@ -177,6 +178,10 @@ Status Link::connect(const ServerTls *tls)
     if (!fault)
         return Done{};
     Error error = connectFailure(*fault, tls);
+    if (isOfEntry)
+        error.message.replace(
+            remedyFor(kAccessDenied),
+            QStringLiteral("check its entry in mysqlTopologyCredentials, and that this account may connect from here"));
     error.message = (QStringList{error.message} + errors).join(QStringLiteral("; "));
     return error;
 }

@@ -20,7 +20,7 @@ QString checkedVariables()
         "rpl_semi_sync_slave_enabled rpl_semi_sync_master_timeout rpl_semi_sync_master_wait_point rpl_semi_sync_master_wait_no_slave "
         "slave_net_timeout slave_parallel_workers slave_parallel_type slave_preserve_commit_order binlog_expire_logs_seconds "
         "binlog_expire_logs_auto_purge expire_logs_days sql_mode time_zone system_time_zone character_set_server collation_server "
-        "max_connections max_allowed_packet innodb_buffer_pool_size persisted_globals_load"_s;
+        "max_connections max_allowed_packet innodb_buffer_pool_size persisted_globals_load event_scheduler relay_log_info_repository"_s;
     const QString newer = QString(older).replace(u"master"_s, u"source"_s).replace(u"slave"_s, u"replica"_s);
     QStringList names = older.split(u' ') + newer.split(u' ');
     names.removeDuplicates();
@@ -39,14 +39,17 @@ ServerConfig::Statements remedyStatements(const Instance &replica)
     const LinkName channel = words.name();
     // From MySQL 5.7 on the SQL thread may keep running, which preserves the relay log.
     const bool isOnline = replica.version.isMySqlFamily() && replica.version.isAtLeast(5, 7);
-    const QString head = channel.before + QString::fromLatin1(change.statement);
+    const QString head =
+        u"; %1%2 %3_"_s.arg(channel.before, QLatin1StringView(change.statement), QLatin1StringView(change.side));
     return {words.stopReceiver() + u"; "_s + words.startReceiver(),
             words.stopApplier(),
             words.startApplier(),
+            words.stopReplication(),
             words.startReplication(),
-            u"%1; %2 %3_HEARTBEAT_PERIOD="_s.arg(isOnline ? words.stopReceiver() : words.stopReplication(), head,
-                                                 QString::fromLatin1(change.side)),
-            channel.after + u"; "_s + (isOnline ? words.startReceiver() : words.startReplication())};
+            (isOnline ? words.stopReceiver() : words.stopReplication()) + head,
+            channel.after + u"; "_s + (isOnline ? words.startReceiver() : words.startReplication()),
+            words.stopReplication() + head,
+            channel.after + u"; "_s + words.startReplication()};
 }
 
 class ConfigReader
@@ -54,14 +57,19 @@ class ConfigReader
 public:
     ConfigReader(Session &session, const Instance &instance) : m_session(session), m_instance(instance) {}
 
-    ServerConfig read(const std::optional<QString> &binlogFilters)
+    ServerConfig read(const ConfigRequest &request)
     {
-        m_config.binlogFilters = binlogFilters;
+        m_config.binlogFilters = request.binlogFilters;
         readVariables();
         if (m_config.variables.isEmpty())
             return m_config;
         readStartup();
         readAccounts();
+        readZoneAndRole();
+        if (!request.credentialsQuery.isEmpty())
+            readQueryUser(request.credentialsQuery);
+        if (request.isThorough)
+            readRestartHazards();
         if (m_instance.isReplica()) {
             m_config.statements = remedyStatements(m_instance);
             const ResultSet period = query(ConfigPart::Heartbeat, ReplicationWords(m_instance).askHeartbeat(),
@@ -69,7 +77,7 @@ public:
             if (!period.isEmpty())
                 m_config.heartbeatSeconds = period.text(u"Value").toDouble();
         }
-        if (m_instance.logBin && !binlogFilters)
+        if (m_instance.logBin && !request.binlogFilters)
             readBinlogFilters();
         return m_config;
     }
@@ -131,6 +139,7 @@ private:
             const bool isFlag = variable->value == u"ON" || variable->value == u"OFF";
             if (const auto persisted = rows.cell(row, u"persisted"); persisted && !m_config.ignoresPersisted()) {
                 const QString flag = isOn(persisted->toUpper().toUtf8()) ? u"ON"_s : u"OFF"_s;
+                variable->isPersisted = true;
                 variable->atStart = isFlag ? flag : persisted->toUpper();
             } else if (origin == u"SQL" || origin == u"DYNAMIC" || isImplied) {
                 variable->isSetAtRunTime = true;
@@ -161,6 +170,46 @@ private:
             names->removeDuplicates();
             names->sort();
         }
+    }
+
+    /// For what a server need not have or tell: an error gives no values.
+    QStringList valuesOf(const QString &sql, qsizetype column = 0)
+    {
+        const ResultSet rows = m_lost ? ResultSet() : m_session.ask(sql).sets.value(0);
+        QStringList values;
+        for (qsizetype row = 0; row < rows.size(); ++row)
+            values << rows.at(row, column).value_or(QString());
+        return values;
+    }
+
+    void readZoneAndRole()
+    {
+        const QString noon = u"CONVERT_TZ(CONCAT(YEAR(NOW()), '-%1-15 12:00'), @@global.time_zone, '+00:00')"_s;
+        m_config.utcOffsets = valuesOf(u"SELECT CONCAT(%1, %2)"_s.arg(noon.arg(u"01"), noon.arg(u"07"))).value(0);
+        if (!m_instance.version.isMariaDb())
+            return;
+        if (const QString role = valuesOf(u"SHOW GLOBAL STATUS LIKE 'Rpl_status'"_s, 1).value(0); !role.isEmpty())
+            m_config.startsAsReplica = role != u"AUTH_MASTER";
+    }
+
+    /// The query may hold the password, and a server's error may quote it.
+    void readQueryUser(const QString &sql)
+    {
+        const Answer answer = m_lost ? Answer{{}, m_lost} : m_session.ask(sql);
+        const ResultSet rows = answer.sets.value(0);
+        m_config.queryUser = rows.isEmpty() ? QString() : rows.at(0, 0).value_or(QString());
+        if (answer.error && isConnectionError(answer.error->native))
+            m_config.failures.insert(ConfigPart::CredentialsQuery, {answer.error->message});
+    }
+
+    void readRestartHazards()
+    {
+        m_config.memoryTables = valuesOf(
+            u"SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME) FROM information_schema.TABLES WHERE ENGINE = 'MEMORY' AND "
+            "TABLE_SCHEMA NOT IN ('information_schema', 'performance_schema') ORDER BY 1 LIMIT 100"_s);
+        if (m_instance.version.isMySqlFamily() && m_instance.version.majorText() == u"8.0")
+            m_config.nativePasswordAccounts = valuesOf(
+                u"SELECT DISTINCT User FROM mysql.user WHERE plugin = 'mysql_native_password' AND User NOT LIKE 'mysql.%' ORDER BY 1"_s);
     }
 
     /// Then commits can hold the binlog's lock: on MariaDB always, on MySQL during a rotation. The last probe may be too old to show it.
@@ -204,9 +253,9 @@ private:
 
 } // namespace
 
-ServerConfig readServerConfig(Session &session, const Instance &instance, const std::optional<QString> &binlogFilters)
+ServerConfig readServerConfig(Session &session, const Instance &instance, const ConfigRequest &request)
 {
-    return ConfigReader(session, instance).read(binlogFilters);
+    return ConfigReader(session, instance).read(request);
 }
 
 } // namespace baton

@@ -8,9 +8,14 @@
 
 namespace baton {
 
+struct ConfigRequest {
+    QString credentialsQuery{};
+    /// As read earlier since the server's start, which saves a query that waits while the binlog is locked.
+    std::optional<QString> binlogFilters{};
+    bool isThorough = false; ///< also what is too costly to read every minute
+};
+
 /// Reads what the doctor needs of a server that was probed as `instance`. Changes nothing; blocks. What fails is in `failures`.
-/// `binlogFilters`: as read earlier since the server's start, which saves a query that waits while the binlog is locked.
-ServerConfig readServerConfig(Session &session, const Instance &instance,
-                              const std::optional<QString> &binlogFilters = {});
+ServerConfig readServerConfig(Session &session, const Instance &instance, const ConfigRequest &request);
 
 } // namespace baton

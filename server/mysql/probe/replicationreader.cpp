@@ -140,6 +140,7 @@ void readLink(const ResultSet &set, qsizetype row, const QString &localNow, Repl
     link.retrievedGtid.remove(u'\n');
     link.receivedHeartbeats = set.number(u"Slave_received_heartbeats", row);
     link.connectRetrySeconds = set.number(u"Connect_Retry", row);
+    link.retryCount = set.number(either(set, u"Source_Retry_Count", u"Master_Retry_Count"), row);
     link.applierHasReadAll = set.text(either(set, u"Replica_SQL_Running_State", u"Slave_SQL_Running_State"), row)
                                  .contains(u"has read all relay log");
     update(link.user, u"Source_User", u"Master_User");

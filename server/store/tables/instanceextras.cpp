@@ -72,7 +72,7 @@ QString extrasText(const Server &server)
                      {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
                      {u"afterSync"_s, afterSync},       {u"serverIds"_s, serverIdsToText(past.serverIds)},
                      {u"wiped"_s, past.wasWiped},       {u"resumed"_s, past.resumedAsReplica},
-                     {u"stall"_s, int(stall)}};
+                     {u"stall"_s, int(stall)},          {u"lostSemiSync"_s, past.lostSemiSync}};
     if (!lastSeen.address.isEmpty())
         json.insert(u"lastSeen", lastSeen.toJson());
     if (!channels.isEmpty())
@@ -130,7 +130,7 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         for (const QJsonValue &channel : json[u"stoppedChannels"].toArray())
             server.instance.otherChannels << channelFrom(channel);
         server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool(),
-                                   json[u"resumed"].toBool()};
+                                   json[u"resumed"].toBool(), json[u"lostSemiSync"].toBool()};
     }
     return Done{};
 }

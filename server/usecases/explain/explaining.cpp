@@ -133,7 +133,20 @@ QString stoppedReplicas(const Explanation &told)
     return troubles.join(u' ');
 }
 
-QString summaryOf(const Explanation &told)
+/// The server itself, or the former masters of the cluster, if they respond and replicate from nobody.
+QString detachedServers(const Explanation &told, const FleetSnapshot &fleet)
+{
+    QStringList sentences;
+    for (const QString &name :
+         told.ofCluster ? told.cluster->formerNames : QStringList{told.server->key().toString()}) {
+        const ServerPtr server = fleet.find(InstanceKey::parse(name).valueOr({}));
+        if (server && server->observation.valid() && isLostInRecovery(server->marks) && !server->instance.isReplica())
+            sentences << QStringLiteral("The old master %1 is detached, and gets no writes: rejoin -i %1").arg(name);
+    }
+    return sentences.join(QStringLiteral(". "));
+}
+
+QString summaryOf(const Explanation &told, const FleetSnapshot &fleet)
 {
     const FindingView *first = foremost(told.findings);
     const QString about = told.ofCluster && first ? first->finding.key().toString() + QStringLiteral(": ") : QString();
@@ -151,6 +164,8 @@ QString summaryOf(const Explanation &told)
     }
     if (const QString stopped = stoppedReplicas(told); !stopped.isEmpty())
         return stopped;
+    if (const QString detached = detachedServers(told, fleet); !detached.isEmpty())
+        return detached;
     return told.ofCluster ? QStringLiteral("Nothing is wrong in cluster %1.").arg(told.cluster->name)
                           : QStringLiteral("Nothing is wrong with %1.").arg(told.server->key().toString());
 }
@@ -162,7 +177,7 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
     BATON_TRY(cluster, m_clusters.byMember(key));
     Explanation told{false, cluster->find(key), cluster, ofInstance(key), {}, {}};
     addPreconditions(told, *m_fleet.fleet(), node, policy);
-    told.summary = summaryOf(told);
+    told.summary = summaryOf(told, *m_fleet.fleet());
     return told;
 }
 
@@ -176,7 +191,7 @@ Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &nod
     }
     if (told.server)
         addPreconditions(told, *m_fleet.fleet(), node, policy);
-    told.summary = summaryOf(told);
+    told.summary = summaryOf(told, *m_fleet.fleet());
     return told;
 }
 

@@ -9,7 +9,8 @@ import select
 from harness import ApiError, ways
 from harness.finder import Finder, connect
 from harness.program import AWAY
-from harness.proxies import HaProxy, HaProxyAsking, ProxySqlStandIn
+from harness.proxies import HaProxy, HaProxyAsking
+from harness.proxysql import ProxySql
 from harness.stores import Store
 from harness.ways import ALIAS
 from sandbox import TooLate, now, process
@@ -226,8 +227,8 @@ class Finding(Published):
         self.comes_back(third, "resume")
         self.assert_none_strayed(fourth, began, seen)
         self.assertEqual(generations, sorted(set(generations)))
-        for proxy in (way for way in self.ways if isinstance(way, ProxySqlStandIn)):
-            self.wait(lambda one=proxy: one.rows("disk_mysql_servers") == [fourth.address], LIMIT, "ProxySQL's servers are not saved")
+        for proxy in (way for way in self.ways if isinstance(way, ProxySql)):
+            self.wait(lambda one=proxy: one.rows(one.SAVED) == [fourth.address], LIMIT, "ProxySQL's servers are not saved")
 
     def idle_sessions(self) -> dict:
         """One through each HAProxy, as a pool of connections keeps them."""

@@ -8,7 +8,9 @@ import pathlib
 from harness import ApiError, ways
 from harness.baton import free_port
 from harness.program import LOOPBACK
-from harness.proxies import HaProxyTold, ProxySqlStandIn
+from harness.proxies import HaProxyTold
+from harness.proxysql import LOAD
+from harness.proxysqlstandin import any_proxysql
 from harness.stores import Consul, Etcd
 from harness.ways import ALIAS
 from sandbox import process
@@ -187,18 +189,17 @@ class FindingAmongOthers(Published):
     nodes, needs = 2, ("haproxy",)
 
     def make_ways(self) -> list:
-        self.proxysql = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS)
+        self.proxysql = any_proxysql(self.sb, OPTIONS.baton, ALIAS)
         self.haproxies = [HaProxyTold(self.sb.folder, ALIAS) for _ in range(2)]
         return [self.proxysql, *self.haproxies, *ways.stores(self.sb.folder, (*OPTIONS.missing, "consul"))]
 
     def test_proxies_are_put_right_and_a_dead_address_of_a_list_is_passed_over(self):
         master, replica = self.sb.nodes
-        self.proxysql.sql(f"INSERT INTO mysql_servers (hostgroup_id, hostname, port) VALUES (10, '{replica.host}', {replica.port}), "
-                          f"(10, 'localhost', {replica.port}), (20, '{replica.host}', {replica.port}); CALL fill_runtime_mysql_servers()")
+        self.proxysql.load([(10, replica.host, replica.port), (10, "localhost", replica.port), (20, replica.host, replica.port)])
         lists = {key: f"{LOOPBACK}:{free_port()},{value}" for key, value in ways.settings(self.stores).items()}
         sockets = [str(self.haproxies[0].socket), f"{LOOPBACK}:{self.haproxies[1].admin_port}"]
         self.begin_published(HAProxyRuntimeSockets=sockets, **lists)
-        self.proxysql.sql(f"UPDATE mysql_servers SET port = {replica.port} WHERE hostgroup_id = 10; CALL fill_runtime_mysql_servers()")
+        self.proxysql.sql(f"UPDATE mysql_servers SET port = {replica.port} WHERE hostgroup_id = 10; {LOAD}")
         for proxy in self.haproxies:
             proxy.tell(f"set server writer/master addr {replica.host} port {replica.port}")
         self.await_published(master)
@@ -209,22 +210,17 @@ class FindingWithdrawn(Published):
     settings = {"InstancePollSeconds": 1}
 
     def make_ways(self) -> list:
-        self.proxysql = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS)
+        self.proxysql = any_proxysql(self.sb, OPTIONS.baton, ALIAS)
         return [self.proxysql]
 
     def test_a_hung_master_leaves_proxysql_only_when_the_hooks_accept_its_failover(self):
         gate, master = pathlib.Path(self.sb.folder) / "gate", self.sb.master
         self.begin_published(PreFailoverProcesses=[f"test -e {gate}"])
-        self.proxysql.sql("CREATE TABLE loaded (n SERIAL, port INT, status TEXT); CREATE TRIGGER noted AFTER INSERT ON runtime_mysql_servers "
-                          "FOR EACH ROW INSERT INTO loaded (port, status) VALUES (NEW.port, NEW.status)")
-
-        def loaded() -> list[tuple]:
-            return [(int(row["port"]), row["status"]) for row in self.proxysql.sql("SELECT * FROM loaded ORDER BY n")]
         self.sb.fault(master.name, "hang")
         self.assertFalse(self.baton.wait_recovered(master.name, LIMIT)["IsSuccessful"])
         self.await_delivered()
-        self.assertEqual(loaded(), [])
+        self.assertEqual(self.proxysql.rows(), [master.address])
         gate.touch()
         successor = self.successor_of(master)
         self.await_published(successor)
-        self.assertEqual(loaded(), [(master.port, "OFFLINE_HARD"), (successor.port, "ONLINE")])
+        self.assertEqual([int(row["port"]) for row in self.proxysql.sql("SELECT port FROM mysql_servers")], [successor.port])

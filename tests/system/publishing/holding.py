@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A switchover holds the traffic at a real HAProxy and at the stand-in for ProxySQL, and always releases it."""
+"""A switchover holds the traffic at a real HAProxy and at ProxySQL, and always releases it."""
 
 import concurrent.futures
 import contextlib
@@ -8,8 +8,10 @@ import contextlib
 from harness import ApiError
 from harness.clients import Clients
 from harness.finder import connect
-from harness.proxies import HaProxyHolding, ProxySqlStandIn
+from harness.proxies import HaProxyHolding
+from harness.proxysqlstandin import any_proxysql
 from harness.ways import ALIAS
+from sandbox.topology import WRITER
 
 from ..raft.electing import Grouped
 from ..stage import OPTIONS
@@ -22,7 +24,7 @@ class Held(Published):
 
     def make_ways(self) -> list:
         self.haproxy = HaProxyHolding(self.sb.folder)
-        self.proxysql = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS)
+        self.proxysql = any_proxysql(self.sb, OPTIONS.baton, ALIAS)
         return [self.haproxy, self.proxysql]
 
     def begin_published(self, **overrides) -> None:
@@ -82,9 +84,10 @@ class HoldingSessions(Held):
         self.assertTrue(is_ended(idle))
         reading.cursor().execute("COMMIT")
 
-        with self.proxysql.connection_in_use():
-            self.wait(lambda: "may not drain: app@" in str(self.plan()["warnings"]), LIMIT, "the preview does not name the session")
-            self.assertIn("app@", self.refused(AUTO, "n1", "n2"))
+        with contextlib.closing(self.proxysql.session()) as pinned:
+            pinned.execute("SET @pinned = 1")
+            self.wait(lambda: f"may not drain: {WRITER}@" in str(self.plan()["warnings"]), LIMIT, "the preview does not name the session")
+            self.assertIn(f"{WRITER}@", self.refused(AUTO, "n1", "n2"))
             self.baton.restart(HoldTrafficTimeoutAction="kill")
             self.wait(lambda: "hold-traffic" in self.kinds(self.plan()), LIMIT, "the plan does not hold traffic")
             reading = connect(self.haproxy.address, LIMIT)

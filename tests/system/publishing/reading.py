@@ -1,19 +1,26 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The readers of a cluster reach real stores, a real HAProxy by socket and by agent check, the stand-in for ProxySQL and the HTTP check."""
+"""The readers of a cluster reach real stores, a real HAProxy by socket and by agent check, ProxySQL and the HTTP check."""
 
 import contextlib
 
+import pymysql
 from harness import ways
 from harness.finder import connect
 from harness.program import AWAY
-from harness.proxies import HaProxyReading, ProxySqlStandIn
+from harness.proxies import HaProxyReading
+from harness.proxysql import READERS
+from harness.proxysqlstandin import any_proxysql
 from harness.ways import ALIAS
 
 from ..stage import OPTIONS
 from .finding import LIMIT, Published, is_ended
 
-HOSTGROUP = 20
+
+def has_failed(session) -> bool:
+    with contextlib.suppress(pymysql.err.OperationalError):
+        return not session.execute("SELECT 1")
+    return True
 
 
 class Reading(Published):
@@ -21,7 +28,7 @@ class Reading(Published):
 
     def make_ways(self) -> list:
         self.haproxy = HaProxyReading(self.sb.folder, [node.address for node in self.sb.nodes], checks=True)
-        self.proxysql = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS)
+        self.proxysql = any_proxysql(self.sb, OPTIONS.baton, ALIAS)
         return [*ways.stores(self.sb.folder, OPTIONS.missing), self.haproxy, self.proxysql]
 
     def readers_everywhere(self) -> list[set[str]]:
@@ -30,7 +37,7 @@ class Reading(Published):
         listed = {f"{one['host']}:{one['port']}" for entry in self.masters()["masters"] for one in entry.get("readers", [])}
         stored = [set((store.get(f"{store.prefix}{ALIAS}/readers") or "").split(",")) for store in self.stores]
         return [checked, listed, *stored, self.haproxy.readers(), self.haproxy.readers("asking"),
-                set(self.proxysql.rows("runtime_mysql_servers", HOSTGROUP))]
+                set(self.proxysql.rows("runtime_mysql_servers", READERS))]
 
     def await_readers(self, *names: str) -> None:
         def agree() -> bool:
@@ -40,14 +47,17 @@ class Reading(Published):
         self.wait(agree, LIMIT, f"the readers are not {names} everywhere")
 
     def test_readers_follow_tags_faults_a_restart_and_a_failover(self):
-        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(HOSTGROUP)})
+        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(READERS)})
         self.await_readers("n2", "n3")
         self.command("tag", "-i", self.address("n2"), "-tag", "baton-drained")
         self.await_readers("n3")
-        pooled = connect(self.haproxy.read_address, LIMIT)
+        pooled, pinned = connect(self.haproxy.read_address, LIMIT), self.proxysql.session(READERS)
+        pinned.execute("SET @pinned = 1")
+        self.haproxy.reload()
         self.sb.node("n3").sql(f"STOP {self.kind.replica_word} SQL_THREAD")
         self.await_readers("n1")
         self.wait(lambda: is_ended(pooled), LIMIT, "a pooled connection goes on reading from a stopped replica")
+        self.wait(lambda: has_failed(pinned), LIMIT, "a pinned session goes on reading from a stopped replica")
 
         self.baton.restart()
         self.haproxy.reload()
@@ -59,8 +69,21 @@ class Reading(Published):
         self.baton.wait_recovered("n1")
         self.await_readers(*{"n2", "n3"} - {self.settled().name})
 
+    def test_a_planned_drain_lets_a_query_end(self):
+        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(READERS)}, RollingRestartDrainSeconds=60)
+        self.command("tag", "-i", self.address("n2"), "-tag", "baton-drained")
+        self.await_readers("n3")
+        with connect(self.haproxy.read_address, LIMIT) as reading, reading.cursor() as cursor:
+            self.command("untag", "-i", self.address("n2"), "-tag", "baton-drained")
+            self.command("tag", "-i", self.address("n3"), "-tag", "baton-drained")
+            self.await_readers("n2")
+            cursor.execute("SELECT SLEEP(8), @@port")
+            self.assertEqual(cursor.fetchone(), (0, self.sb.node("n3").port))
+        self.command("untag", "-i", self.address("n3"), "-tag", "baton-drained")
+        self.await_readers("n2", "n3")
+
     def test_the_lag_limit_and_the_fallback_are_those_of_the_configuration(self):
-        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(HOSTGROUP)}, ReaderMaxLagSeconds=2, ReaderFallback="best")
+        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(READERS)}, ReaderMaxLagSeconds=2, ReaderFallback="best")
         self.await_readers("n2", "n3")
         self.command("delay-replication", "-i", self.address("n2"), "-duration", "5s")
         self.await_readers("n3")

@@ -6,7 +6,8 @@ import pathlib
 
 from harness import ApiError
 from harness.finder import connect
-from harness.proxies import HaProxyAsking, HaProxyOfManual, HaProxyTold, ProxySqlStandIn
+from harness.proxies import HaProxyAsking, HaProxyOfManual, HaProxyTold
+from harness.proxysqlstandin import ProxySqlStandIn, any_proxysql
 from harness.stores import Consul, Etcd
 from harness.ways import ALIAS
 from support import certificates
@@ -74,17 +75,12 @@ class RoutingByProxySql(Published):
     nodes = 3
 
     def make_ways(self) -> list:
-        self.tls = make_certificates(self.sb.folder)
-        self.proxy = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS,
-                                     (f"--ssl-cert={self.tls}/server.pem", f"--ssl-key={self.tls}/server.key"))
+        self.proxy = any_proxysql(self.sb, OPTIONS.baton, ALIAS)
         return [self.proxy]
 
-    def load(self, rows: list[tuple]) -> None:
-        self.proxy.sql(f"INSERT INTO mysql_servers (hostgroup_id, hostname, port) VALUES {', '.join(map(str, rows))}; "
-                       "CALL fill_runtime_mysql_servers()")
-
     def test_the_keys_of_the_fork_update_the_cluster_in_the_hostgroup(self):
-        self.load([(20 if number else 10, "localhost", node.port) for number, node in enumerate(self.sb.nodes)] + [(30, "127.0.0.2", 1)])
+        self.proxy.load([(20 if number else 10, "localhost", node.port) for number, node in enumerate(self.sb.nodes)])
+        self.proxy.load([(30, "127.0.0.2", 1)])
         self.proxy.sql("UPDATE mysql_servers SET port = 2 WHERE hostgroup_id = 30")
         host, port = self.proxy.address.split(":")
         self.begin(ProxySQLAdminAddresses=None, ProxySQLWriterHostgroups=None, ProxySQLAdminAddress=host, ProxySQLAdminPort=int(port),
@@ -97,14 +93,24 @@ class RoutingByProxySql(Published):
         self.wait(lambda: self.proxy.master(ALIAS) == master, LIMIT, "the new master is not the writer")
         self.assertNotIn(master, self.proxy.rows("runtime_mysql_servers", 20))
         self.assertEqual(self.proxy.rows("runtime_mysql_servers", 30), ["127.0.0.2:1"])
-        self.proxy.sql("INSERT INTO runtime_mysql_replication_hostgroups VALUES (10)")
-        self.trouble_with(self.proxy, "mysql_replication_hostgroups")
         self.baton.restart(PrometheusEnabled=False)
         self.assertEqual(self.baton.client.raw("/metrics")[0], 404)
         self.baton.restart(PrometheusEnabled=True)
 
+
+class RoutingByProxySqlWithTls(Published):
+    """Always the stand-in, whose certificate the test can choose."""
+
+    nodes = 2
+
+    def make_ways(self) -> list:
+        self.tls = make_certificates(self.sb.folder)
+        self.proxy = ProxySqlStandIn(f"{self.sb.name}-proxysql", OPTIONS.baton, ALIAS,
+                                     (f"--ssl-cert={self.tls}/server.pem", f"--ssl-key={self.tls}/server.key"))
+        return [self.proxy]
+
     def test_the_admin_port_is_verified_unless_that_is_switched_off(self):
-        self.load([(10, self.sb.master.host, self.sb.master.port)])
+        self.proxy.load([(10, self.sb.master.host, self.sb.master.port)])
         self.proxy.sql(f"ALTER USER {self.proxy.USER} REQUIRE SSL")
         self.begin_published(ProxySQLAdminAddresses=[self.proxy.tables_address], ProxySQLAdminUseTLS=True)
         self.trouble_with(self.proxy, "ProxySQLAdminSSLCAFile")

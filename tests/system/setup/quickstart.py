@@ -7,7 +7,6 @@ import shlex
 
 from harness.terminal import Terminal
 from sandbox import process
-from sandbox.flavours.base import REPLICATION_PASSWORD
 
 from .. import servers
 from .newuser import ADMIN_PASSWORD, RESOURCES, NewUser
@@ -24,10 +23,9 @@ class Reader:
         (directory / "admin.txt").write_text(ADMIN_PASSWORD + "\n", encoding="utf-8")
 
     def follow(self) -> None:
-        actions = {"sh": self.run, "sql": self.run_sql}
         for language, block in self.blocks:
             for line in block.splitlines() if language != "text" else ():
-                actions[language](line)
+                self.run(line)
         master = self.baton.wait_for(lambda: servers.one_master(self.sb.nodes), 30, "not all replicate from one master")
         self.test.assertNotEqual(master.name, "n1")
         self.test.assertEqual(self.sb.errant(master.name), {})
@@ -54,11 +52,6 @@ class Reader:
             self.test.assertEqual(terminal.finish(), 0, f"{line}\n{terminal.screen}")
         self.test.assertNotIn(ADMIN_PASSWORD.strip(), terminal.screen)
         self.printed[line] = terminal.screen
-
-    def run_sql(self, line: str) -> None:
-        if self.sb.master.flavor.startswith("mariadb"):
-            self.sb.master.sql(line.replace("secret", REPLICATION_PASSWORD))
-            self.baton.discover("n1")  # a user is slower than the next poll
 
     def restart_baton(self) -> None:
         self.baton.restart()

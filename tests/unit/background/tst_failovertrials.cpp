@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/failovertrials.h"
+#include "server/steps/servertrial.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 

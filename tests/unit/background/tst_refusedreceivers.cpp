@@ -55,7 +55,7 @@ private Q_SLOTS:
         QList<InstanceKey> started;
         RefusedReceivers receivers(
             clock, [&] { return snapshot; },
-            [&](const InstanceKey &one) -> Status {
+            [&](const QString &, const InstanceKey &one) -> Status {
                 const std::lock_guard lock(mutex);
                 started << one;
                 return Done{};
@@ -63,6 +63,28 @@ private Q_SLOTS:
         receivers.tick(leads ? admitAll : refusing(AutoAction::IoThreadRestart));
         receivers.stop();
         QCOMPARE(started, starts ? QList<InstanceKey>{keyOf(u"r2"_s)} : QList<InstanceKey>());
+    }
+
+    void anIoThreadWhoseSemiSyncIsEnabledAndNotActiveIsRestarted()
+    {
+        const HandClock clock;
+        FleetBuilder fleet;
+        fleet.master(u"m"_s).server().instance.semiSync.masterEnabled = true;
+        fleet.replica(u"off"_s);
+        fleet.replica(u"idle"_s).server().instance.semiSync.replicaEnabled = true;
+        SemiSync &active = fleet.replica(u"active"_s).server().instance.semiSync;
+        active.replicaEnabled = active.replicaStatus = true;
+        const auto snapshot = std::make_shared<const FleetSnapshot>(snapshotOf(fleet.cluster()));
+        QStringList commands;
+        RefusedReceivers receivers(
+            clock, [&] { return snapshot; },
+            [&commands](const QString &command, const InstanceKey &one) -> Status {
+                commands << command + u' ' + one.host;
+                return Done{};
+            });
+        receivers.tick(admitAll);
+        receivers.stop();
+        QCOMPARE(commands, QStringList{u"enable-semi-sync-replica idle"_s});
     }
 
     /// Its master was restarted once more. There is a pause only while it stays refused.
@@ -82,7 +104,7 @@ private Q_SLOTS:
         std::atomic<int> starts = 0;
         RefusedReceivers receivers(
             clock, [&seen] { return seen; },
-            [&starts](const InstanceKey &) -> Status {
+            [&starts](const QString &, const InstanceKey &) -> Status {
                 ++starts;
                 return Error{ErrorCode::Conflict, u"not now"_s, 0};
             });

@@ -115,7 +115,8 @@ private Q_SLOTS:
             const QList keys{at("db.1"), at("[fd00::1]:3307")};
             const init::ClusterSetup cluster{oddText(random), keys, keys, round % 2 == 0, config.credentialsPath()};
             const QString text = init::withCluster(config.content, cluster)->text;
-            QVERIFY(init::saveCredentials(config, *init::credentialsText(login)) && init::saveConfig(config, text));
+            QVERIFY(init::saveCredentials(config, config.credentialsPath(), *init::credentialsText(login))
+                    && init::saveConfig(config, text));
             const Result<Settings> read = loadSettings({config.path}, {});
             QVERIFY2(read, qPrintable(text));
             QCOMPARE(read->mySqlTopologyUser, login.user);
@@ -153,8 +154,8 @@ private Q_SLOTS:
         const init::ConfigFile present = *init::openConfig(absent.path);
         QVERIFY(init::saveConfig(present, u"{ }"_s));
         QVERIFY(!init::saveConfig(present, u"{  }"_s));
-        QVERIFY(init::saveCredentials(present, u"first"_s));
-        QVERIFY(!init::saveCredentials(present, u"second"_s));
+        QVERIFY(init::saveCredentials(present, present.credentialsPath(), u"first"_s));
+        QVERIFY(!init::saveCredentials(present, present.credentialsPath(), u"second"_s));
         QCOMPARE(QDir(directory.path()).entryList(QDir::Files).size(), 3);
     }
 

@@ -22,10 +22,13 @@ struct Patient {
     ServerConfigs configs;
     Policy policy;
     FleetSize fleetSize;
+    Rehearsal rehearsal;
+    QList<ProxyFacts> proxies;
 
     Patient()
     {
         policy.recoverMasterFilters = {u"*"_s};
+        policy.recoverNonWriteableMaster = true;
         fleet.master(u"m"_s);
         fleet.replica(u"a"_s);
         fleet.replica(u"b"_s);
@@ -58,7 +61,20 @@ struct Patient {
     }
     QList<Check> checks(const QStringList &silenced = {}) const
     {
-        return checkCluster(fleet.cluster(), configs, policy, silenced, fleetSize);
+        const Cluster cluster = fleet.cluster();
+        return checkCluster(
+            {cluster, configs, policy, silenced, fleetSize, problemsWithoutMarks(cluster, policy, rehearsal), proxies});
+    }
+    Cure cure() const
+    {
+        const Cluster cluster = fleet.cluster();
+        return cureOf(
+            {cluster, configs, policy, {}, fleetSize, problemsWithoutMarks(cluster, policy, rehearsal), proxies});
+    }
+    ServerTrial &trial(char host) { return rehearsal.servers[is(host).key]; }
+    void startsWith(char host, const QString &name, const QString &value)
+    {
+        config(host).variables[name].atStart = value;
     }
 };
 
@@ -110,13 +126,35 @@ const QList<Defect> kDefects{
     {"errant-transactions critical b", [](Patient &p) { p.is('b').gtidErrant = u"0-3-7"_s; }},
     {"missing-transactions critical a", [](Patient &p) { p.is('m').gtidExecuted = p.is('a').serverUuid + u":1-5"_s; }},
     {"replication-stalled critical a", [](Patient &p) { p.is('a').replication.stall = Stall::DiskFull; }},
+    {"no-writer critical m", [](Patient &p) { p.is('m').readOnly = true; }},
+    {"privileges critical a", [](Patient &p) { p.trial('a').missingRights = {u"GRANT RELOAD ON *.* TO o"_s}; }},
+    {"login warning a", [](Patient &p) { p.trial('a').refusal = u"locked"_s; }},
+    {"no-candidate critical m; login critical a; login critical b", [](Patient &p) { p.trial('a').refusal = p.trial('b').refusal = u"locked"_s; }},
+    {"", [](Patient &p) { p.server('a').server().marks.inMaintenance = p.server('b').server().marks.inMaintenance = true; }},
+    {"bypass-read-only info m", [](Patient &p) { p.trial('m').ignoringReadOnly = {u"app"_s}; }},
+    {"source-list warning a", [](Patient &p) { p.trial('a').usesSourceList = true; }},
+    {"old-master-account warning m", [](Patient &p) { p.policy.credentialsQuery = u"q"_s; }},
+    {"", [](Patient &p) { p.policy.credentialsQuery = u"q"_s; p.config('m').queryUser = u"repl"_s; }},
+    {"old-master-account warning m", [](Patient &p) { for (const char host : {'m', 'a', 'b'}) p.config(host).accounts = {u"repl@a"_s, u"repl@b"_s}; }},
+    {"semi-sync-recovery warning a", [](Patient &p) { p.config('a').startsAsReplica = false; for (const char host : {'m', 'a', 'b'}) p.is(host).version = ServerVersion::parse(u"11.8.2"_s, u"MySQL"_s); }},
+    {"semi-sync-stall warning m", [](Patient &p) { p.startsWith('m', u"rpl_semi_sync_master_enabled"_s, u"ON"_s); }},
+    {"master-restart warning m", [](Patient &p) { p.startsWith('a', u"read_only"_s, u"ON"_s); p.policy.recoverNonWriteableMaster = false; }},
+    {"read-only-restart critical a", [](Patient &p) { p.startsWith('a', u"read_only"_s, u"OFF"_s); p.proxies = {{.name = u"p"_s, .followsReadOnly = true}}; }},
+    {"retry-count warning a", [](Patient &p) { p.is('a').replication.retryCount = 10; p.is('a').replication.connectRetrySeconds = 60; }},
+    onCandidate("relay-log-info warning a", "relay_log_info_repository=FILE"),
+    {"event-scheduler warning a", [](Patient &p) { p.set('m', "event_scheduler=ON"); p.set('a', "event_scheduler=OFF"); p.set('b', "event_scheduler=ON"); }},
+    {"memory-tables warning b", [](Patient &p) { p.config('b').memoryTables = {u"app.cache"_s}; }},
+    {"native-password info m", [](Patient &p) { p.config('m').nativePasswordAccounts = {u"app@%"_s}; }},
+    {"proxy-drain info m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .keepsAfterInsert = true}}; }},
+    {"proxy-drain warning m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .neverMultiplexes = true}}; }},
+    {"", [](Patient &p) { p.set('a', "system_time_zone=CEST"); p.config('a').utcOffsets = p.config('m').utcOffsets = u"60,120"_s; }},
     {"stored-account warning a", [](Patient &p) { p.is('a').replicationCredentialsAvailable = false; }},
     {"replication-account critical a", [](Patient &p) { p.config('a').users = {u"app"_s}; }},
     {"accounts warning a", [](Patient &p) { p.config('a').users = {u"repl"_s}; }},
     {"accounts warning a", [](Patient &p) { p.config('m').accounts = {u"app@%"_s}; p.config('a').accounts = {u"app@x"_s}; }},
     {"replication-stopped warning a", [](Patient &p) { p.is('a').replication.sqlThread = ThreadState::Stopped; }},
     {"semi-sync warning m", [](Patient &p) { p.is('m').semiSync.masterEnabled = false; }},
-    {"semi-sync warning ab", [](Patient &p) { p.is('m').semiSync.masterEnabled = p.is('a').semiSync.replicaStatus = p.is('b').semiSync.replicaStatus = false; }},
+    {"semi-sync warning m", [](Patient &p) { p.is('m').semiSync.masterEnabled = p.is('a').semiSync.replicaStatus = p.is('b').semiSync.replicaStatus = false; }},
     {"semi-sync critical m", [](Patient &p) { p.is('m').semiSync.masterStatus = false; }},
     {"semi-sync-replicas warning b", [](Patient &p) { p.is('m').semiSync.clients = 1; p.is('b').semiSync.replicaEnabled = false; }},
     {"semi-sync-replicas info m", [](Patient &p) { p.is('m').semiSync.waitForReplicaCount = 2; }},
@@ -168,7 +206,36 @@ private Q_SLOTS:
             QCOMPARE(outline(p.checks()), QString::fromLatin1(defect.results));
             untested.removeAll(p.checks().value(0).rule);
         }
-        QCOMPARE(untested, QStringList());
+        QCOMPARE(untested, QStringList{u"detached"_s});
+    }
+
+    void aDetachedOldMasterIsToldToRejoin()
+    {
+        Patient p;
+        p.fleet = FleetBuilder();
+        p.fleet.master(u"m"_s);
+        p.is('m').readOnly = true;
+        QCOMPARE(outline(p.checks()), u"detached critical m"_s);
+        QVERIFY(p.checks().first().remedy.endsWith(u"baton -c rejoin -i m:3306"));
+    }
+
+    void theCureHasOneFragmentForAllAndTurnsSemiSyncOnLast()
+    {
+        QVERIFY(Patient().cure().steps.isEmpty());
+        QRandomGenerator random(7);
+        for (int round = 0; round < 300; ++round) {
+            Patient p;
+            for (int count = 0; count < 4; ++count)
+                kDefects[random.bounded(int(kDefects.size()))].cause(p);
+            const QList<Cure::Step> steps = p.cure().steps;
+            QVERIFY(std::ranges::is_sorted(steps, {}, &Cure::Step::stage));
+            QVERIFY(std::ranges::count(steps, CureStage::MyCnf, &Cure::Step::stage) <= 1);
+            for (const Cure::Step &step : steps) {
+                const QString lines = step.lines.join(u' ');
+                QVERIFY2(!lines.contains(u"master_enabled=ON") || step.stage == CureStage::SemiSync, qPrintable(lines));
+                QVERIFY2(!lines.contains(u"read_only=OFF") || step.stage != CureStage::MyCnf, qPrintable(lines));
+            }
+        }
     }
 
     void theManualNamesEachRule()
@@ -208,7 +275,8 @@ private Q_SLOTS:
         p.is('a').semiSync.masterEnabled = true;
         p.is('a').semiSync.masterTimeoutMs = 1000;
         QCOMPARE(p.checks().value(0).remedy,
-                 u"SET PERSIST rpl_semi_sync_master_enabled=OFF; SET PERSIST rpl_semi_sync_master_timeout=3600000;"_s);
+                 u"SET GLOBAL rpl_semi_sync_master_enabled=OFF; SET GLOBAL rpl_semi_sync_master_timeout=3600000; "
+                 "-- my.cnf: rpl_semi_sync_master_enabled=OFF, rpl_semi_sync_master_timeout=3600000"_s);
     }
 
     void aServerThatIgnoresPersistedValuesGetsMyCnfLines()
@@ -260,7 +328,7 @@ private Q_SLOTS:
             return outline(withoutRepeats(p.checks(), readiness.value_or(Readiness())));
         };
         const QRegularExpression said(
-            u"^(no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only|version w)"_s);
+            u"^(no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only|version w)"_s);
         for (const Defect &defect : kDefects) {
             Patient p;
             defect.cause(p);

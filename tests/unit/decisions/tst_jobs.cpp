@@ -110,7 +110,39 @@ private Q_SLOTS:
                  "graceful-master-takeover-auto a"_s);
         QCOMPARE(toString(shop.job.state), toString(JobState::Done));
         QVERIFY(!shop.job.isActive());
+        QCOMPARE(shop.job.plan.warnings, QStringList());
         QCOMPARE(jobFrom(toJson(shop.job)), shop.job);
+    }
+
+    void serversCanBeLeftOut()
+    {
+        Simulation shop;
+        shop.job.order.destination = {};
+        shop.job.order.exceptsMaster = true;
+        shop.job.order.except = {keyOf(u"a"_s)};
+        shop.servers.find(u"a"_s).fails();
+        QCOMPARE(shop.start(), QString());
+        shop.run(200);
+        QCOMPARE(shop.effects.join(u", "), u"restart c, restart b"_s);
+        QCOMPARE(toString(shop.job.state), toString(JobState::Done));
+        QCOMPARE(jobFrom(toJson(shop.job)), shop.job);
+    }
+
+    void anotherVersionThanTheExpectedOnePausesIt()
+    {
+        Simulation shop;
+        shop.job.order.expectedVersion = u"9.7"_s;
+        shop.restartsAs = u"9.70.0"_s;
+        shop.start();
+        shop.run(200);
+        QCOMPARE(shop.job.status, u"it runs 9.70.0, and not 9.7"_s);
+        QCOMPARE(shop.effects, QStringList{u"restart c"_s});
+        shop.restartsAs = u"9.7.1"_s;
+        shop.control(JobControl::Resume);
+        shop.run(300);
+        QCOMPARE(toString(shop.job.state), toString(JobState::Done));
+        QCOMPARE(shop.job.plan.tasks.first().versionAfter, u"9.7.1"_s);
+        QVERIFY(shop.job.plan.tasks.first().versionBefore.startsWith(u"8.4"));
     }
 
     void inAnUpgradeTheOldMasterRestartsDetached()

@@ -90,6 +90,19 @@ private Q_SLOTS:
         QCOMPARE(plan->successor, keyOf(m));
     }
 
+    void semiSyncThatARestartHasEndedComesBackBeforeTheWrites()
+    {
+        for (const bool canAcknowledge : {true, false}) {
+            const Result<Plan> plan = opened([canAcknowledge](FleetBuilder &fleet) {
+                fleet.find(m).server().observation.past.lostSemiSync = true;
+                fleet.find(m).server().instance.semiSync.available = true;
+                fleet.find(a).server().instance.semiSync.replicaEnabled = canAcknowledge;
+            });
+            QVERIFY(plan.ok());
+            QCOMPARE(plan->stages.first().steps.last().kind == StepKind::EnableSemiSync, canAcknowledge);
+        }
+    }
+
     void whoStaysReadOnly_data()
     {
         QTest::addColumn<Untidy>("change");

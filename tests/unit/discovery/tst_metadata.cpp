@@ -101,9 +101,12 @@ private Q_SLOTS:
         rules.queries.region = QStringLiteral("SELECT region");
         Server server = named(QStringLiteral("db1"));
         applyMetadata(rules, {}, nullptr, {}, {}, server);
+        QVERIFY2(server.observation.troubles.isEmpty(), "the query has not run yet");
+        CustomQueryResults results;
+        results.haveRun = true;
+        applyMetadata(rules, results, nullptr, {}, {}, server);
         QCOMPARE(server.observation.troubles.size(), 1);
         QVERIFY(server.observation.troubles.first().contains(u"DetectRegionQuery"));
-        CustomQueryResults results;
         results.region = QStringLiteral("eu");
         applyMetadata(rules, results, nullptr, {}, {}, server);
         QVERIFY(server.observation.troubles.isEmpty());

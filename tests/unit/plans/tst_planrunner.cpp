@@ -279,7 +279,7 @@ private Q_SLOTS:
         const Execution end = hand.execute(
             planOf({stage({hooksStep(1, "A")}), stage({hooksStep(2, "Veto")}), stage({hooksStep(3, "B")}, true)}));
         QVERIFY(!end.successful && !end.pastNoReturn && end.undone);
-        QCOMPARE(end.errors, QStringList{QStringLiteral("run-hooks run-hooks: Veto: exit code 7 (hook 1)")});
+        QCOMPARE(end.errors, QStringList{QStringLiteral("run-hooks: Veto: exit code 7 (hook 1)")});
         QCOMPARE(hand.ran(), QStringLiteral("A"));
         QCOMPARE(hand.passed, 0);
         QCOMPARE(hand.steps(), QStringLiteral("run-hooks done, run-hooks failed"));

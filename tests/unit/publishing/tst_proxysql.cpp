@@ -33,7 +33,8 @@ class TstProxySql : public QObject
                 run(u"CREATE TABLE %1mysql_servers (hostgroup_id INT, hostname, port INT DEFAULT 3306, status DEFAULT 'ONLINE', "
                     "weight INT DEFAULT 1, use_ssl INT DEFAULT 0, comment DEFAULT '', PRIMARY KEY (hostgroup_id, hostname, port))"_s
                         .arg(layer));
-                run(u"CREATE TABLE %1mysql_replication_hostgroups (writer_hostgroup INT)"_s.arg(layer));
+                run(u"CREATE TABLE %1mysql_replication_hostgroups (writer_hostgroup INT, reader_hostgroup INT)"_s.arg(
+                    layer));
             }
             run(u"INSERT INTO mysql_servers (hostgroup_id, hostname) VALUES "_s + rows);
             run(u"UPDATE mysql_servers SET "_s + setup);
@@ -181,13 +182,35 @@ private Q_SLOTS:
         QCOMPARE(Proxy(u"(10, 'pool')"_s).deliver(shop(u"a"_s)), u"10a"_s);
     }
 
-    void aMonitoredHostgroupIsUpdatedAndReported()
+    void theMonitorCannotMakeAWriterOfAnOldMaster()
     {
-        Proxy proxy(u"(10, 'a')"_s);
-        proxy.run(u"INSERT INTO runtime_mysql_replication_hostgroups VALUES (10)"_s);
-        for (const QString &master : {u"a"_s, u"b"_s})
-            QVERIFY(proxy.deliver(shop(master)).startsWith(u"hostgroup 10 is also in mysql_replication_hostgroups"));
-        QCOMPARE(proxy.rows(u"runtime_"_s), u"10b"_s);
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s);
+        proxy.run(u"INSERT INTO runtime_mysql_replication_hostgroups VALUES (10, 20)"_s);
+        const QString columns = u"hostgroup_id || hostname || status"_s;
+        QCOMPARE(proxy.deliver(shop(u"a"_s), columns), u"10aONLINE 20aONLINE 20bONLINE"_s);
+        QCOMPARE(proxy.loads, 0);
+        QCOMPARE(proxy.deliver(shop(u"a"_s, true), columns), u"20aOFFLINE_SOFT 20bONLINE"_s);
+        PublishedMaster entry = shop(u"b"_s);
+        QCOMPARE(proxy.deliver(entry, columns), u"10bONLINE 20aOFFLINE_SOFT 20bONLINE"_s);
+        entry.replicaNames = {{u"a"_s, 3306}};
+        QCOMPARE(proxy.deliver(entry, columns), u"10bONLINE 20aONLINE 20bONLINE"_s);
+    }
+
+    void aReadOnlyMasterIsLeftToTheMonitor()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s);
+        proxy.run(u"INSERT INTO runtime_mysql_replication_hostgroups VALUES (10, 20)"_s);
+        proxy.run(u"DELETE FROM runtime_mysql_servers WHERE hostgroup_id = 10"_s);
+        PublishedMaster entry = shop(u"a"_s);
+        entry.isMasterReadOnly = true;
+        QCOMPARE(proxy.deliver(entry), u"20a 20b"_s);
+        QCOMPARE(proxy.loads, 0);
+    }
+
+    void aRowThatAnOperatorHasShunnedStaysSo()
+    {
+        Proxy proxy(u"(10, 'a'), (30, 'x')"_s, u"status = 'SHUNNED' WHERE hostname = 'x'"_s);
+        QCOMPARE(proxy.deliver(shop(u"b"_s), u"hostname || status"_s), u"bONLINE xSHUNNED"_s);
     }
 
     void aWithdrawalLeavesNoTrace_data()

@@ -226,6 +226,10 @@ void TstWebhookFormats::eachFormatReportsErrorsInItsOwnWay_data()
     row("dingtalk", 200, R"({"errcode":0})", "accepted");
     row("dingtalk", 200, R"({"errcode":310000,"errmsg":"hidden-token"})", "dropped");
     row("dingtalk", 200, R"({"errcode":130101})", "retry 600");
+    row("dingtalk", 200, R"({"errcode":660026})", "retry 600");
+    row("feishu", 400, R"({"code":9499,"msg":"too many request"})", "retry 60");
+    row("feishu", 400, R"({"code":9499,"msg":"Bad Request"})", "dropped");
+    row("mattermost", 400, R"({"status_code":400})", "retry 0");
     row("wecom", 200, R"({"errcode":45009})", "retry 60");
     row("wecom", 200, R"({"errcode":-1})", "retry 0");
     row("wecom", 200, "<html>", "retry 0");
@@ -242,7 +246,8 @@ void TstWebhookFormats::eachFormatReportsErrorsInItsOwnWay()
     const WebhookResponse response =
         webhookResponse(webhookWith(R"("Format": ")" + format + '"'),
                         {status, QJsonDocument::fromJson(body), QString::fromUtf8(body)}, kNow);
-    const QString failed = response.isRejected ? u"dropped"_s : u"retry %1"_s.arg(response.retryAfter / 1s);
+    const QString failed =
+        response.isRejected && !response.mayPass ? u"dropped"_s : u"retry %1"_s.arg(response.retryAfter / 1s);
     QTEST(response.isAccepted() ? u"accepted"_s : failed, "meaning");
     QVERIFY(!failureText(response).contains(u"hidden"));
 }

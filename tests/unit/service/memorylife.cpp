@@ -356,7 +356,10 @@ QString MemoryLife::forceTo(const QString &server, const QString &)
 
 QString MemoryLife::relocate(const QString &server, const QString &other)
 {
-    return change(u"relocate"_s, server, other);
+    const QString said = change(u"relocate"_s, server, other);
+    if (!said.isEmpty() && m_world.servers.state(server).hangs) // the rollback could not start it again
+        m_stopped << server;
+    return said;
 }
 
 QString MemoryLife::stop(const QString &server, const QString &)

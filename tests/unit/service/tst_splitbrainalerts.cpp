@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/publishing/eventtext.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/memoryshop.h"
 
@@ -96,6 +97,24 @@ private Q_SLOTS:
         VERIFY_OK(shop.marking().endDowntime(u"dba"_s, {u"a"_s, 3306}));
         const bool isStillSplit = shop.pictureAfter(20s) == u"a* b* c<b";
         QCOMPARE(paged(shop).contains(u"a:3306 shop critical"_s), isStillSplit);
+    }
+
+    void anAlertThatADowntimeEndsIsSilencedAndNotResolved()
+    {
+        Settings settings = withoutRejoin();
+        settings.policy.recoverMasterFilters.clear();
+        MemoryShop shop(settings);
+        shop.world.servers.kill(u"a"_s);
+        VirtualTime::pass(30s);
+        VERIFY_OK(beginDowntime(shop, u"a"_s));
+        VirtualTime::pass(30s);
+        QStringList texts;
+        for (const QJsonObject &event : shop.site.pager.events()) {
+            if (event[u"type"] == u"alert.problem"_s)
+                texts << eventText(u"alert.problem"_s, event[u"data"].toObject());
+        }
+        QVERIFY2(texts.size() >= 2 && texts.last().startsWith(u"Silenced until "), qPrintable(texts.join(u'|')));
+        QVERIFY2(texts.first().contains(u"recover -i a:3306"), qPrintable(texts.first()));
     }
 
     void aReplicaThatWasPromotedByHandIsPaged_data()

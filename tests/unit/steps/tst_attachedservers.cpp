@@ -149,8 +149,9 @@ private Q_SLOTS:
     {
         Attaching stage;
         stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.link.heartbeat = u"0.500"_s; });
-        const auto entrance =
-            entranceTo(stage.jobs, stage.last.other, stage.last.by, u"SELECT 'repl' AS user, 'secret' AS password"_s);
+        Policy policy;
+        policy.credentialsQuery = u"SELECT 'repl' AS user, 'secret' AS password"_s;
+        const auto entrance = entranceTo(stage.jobs, stage.last.other, stage.last.by, policy);
         QVERIFY(entrance.ok());
         QCOMPARE(entrance->master, stage.last.other);
         QCOMPARE(entrance->state.key, stage.last.other);

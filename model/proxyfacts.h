@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QStringList>
+
+namespace baton {
+
+/// What a proxy says about the traffic of one master.
+struct ProxyFacts {
+    QString name;                  ///< `ProxySQL at proxy1:6032`
+    QString error{};               ///< why it could not be asked
+    QStringList lasting{};         ///< clients that have kept their connection to the master for more than a second
+    bool endsLasting = false;      ///< it cannot move such a session, so Baton ends it between transactions
+    bool followsReadOnly = false;  ///< ProxySQL's monitor makes a writer of each writable server
+    bool keepsAfterInsert = false; ///< mysql-auto_increment_delay_multiplex is above 0
+    bool neverMultiplexes = false; ///< mysql-multiplexing is off
+};
+
+} // namespace baton

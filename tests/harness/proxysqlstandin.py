@@ -1,0 +1,236 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A stand-in for ProxySQL 2: its tables on a MariaDB server, its monitor of read_only, and the way it lends connections to sessions."""
+
+import contextlib
+import select
+import socket
+import socketserver
+import threading
+import time
+
+import pymysql
+from sandbox import Sandbox, process
+from sandbox.topology import WRITER
+
+from .finder import connect
+from .program import AWAY, LOOPBACK, Unanswered
+from .proxysql import LOAD, READERS, SECONDS, WRITERS, ProxySql, RealProxySql, real_program
+
+# mysql_servers as ProxySQL 2 has it.
+_COLUMNS = """hostgroup_id INT NOT NULL DEFAULT 0, hostname VARCHAR(255) NOT NULL, port INT NOT NULL DEFAULT 3306,
+    gtid_port INT NOT NULL DEFAULT 0, status VARCHAR(20) NOT NULL DEFAULT 'ONLINE', weight INT NOT NULL DEFAULT 1,
+    compression INT NOT NULL DEFAULT 0, max_connections INT NOT NULL DEFAULT 1000, max_replication_lag INT NOT NULL DEFAULT 0,
+    use_ssl INT NOT NULL DEFAULT 0, max_latency_ms INT NOT NULL DEFAULT 0, comment VARCHAR(255) NOT NULL DEFAULT '',
+    PRIMARY KEY (hostgroup_id, hostname, port)"""
+_COPIES = {LOAD.encode(): "runtime_mysql_servers", b"SAVE MYSQL SERVERS TO DISK": "disk_mysql_servers"}
+_DELAY = "mysql-auto_increment_delay_multiplex"
+_DELAY_SECONDS = 10
+# A connection is in use while it has a row in `sessions`. The lock lets no client take one during a load.
+_TABLES = ["""CREATE TABLE sessions (id INT AUTO_INCREMENT PRIMARY KEY, hostgroup INT, srv_host TEXT, srv_port INT, spoke DATETIME(3),
+           l_srv_port INT, until DATETIME(3))""",
+           "CREATE VIEW in_use AS SELECT * FROM sessions WHERE until IS NULL OR until > NOW(3)",
+           """CREATE VIEW stats_mysql_connection_pool AS SELECT hostgroup, srv_host, srv_port, COUNT(*) AS ConnUsed FROM in_use
+           GROUP BY hostgroup, srv_host, srv_port""",
+           f"""CREATE VIEW stats_mysql_processlist AS SELECT '{WRITER}' AS user, '{LOOPBACK}' AS cli_host, id AS cli_port, hostgroup,
+           srv_host, IF(l_srv_port, '{LOOPBACK}', '') AS l_srv_host, l_srv_port,
+           TIMESTAMPDIFF(MICROSECOND, spoke, NOW(3)) DIV 1000 AS time_ms FROM in_use""",
+           "CREATE TABLE global_variables (variable_name TEXT, variable_value TEXT)",
+           f"INSERT INTO global_variables VALUES ('{_DELAY}', '5'), ('mysql-multiplexing', 'true')",
+           "CREATE VIEW runtime_global_variables AS SELECT * FROM global_variables",
+           "CREATE TABLE mysql_replication_hostgroups (writer_hostgroup INT, reader_hostgroup INT)",
+           "CREATE VIEW runtime_mysql_replication_hostgroups AS SELECT * FROM mysql_replication_hostgroups"]
+_DROP_CONNECTIONS = """DELETE FROM sessions WHERE (hostgroup, srv_host, srv_port) NOT IN
+    (SELECT hostgroup_id, hostname, port FROM runtime_mysql_servers WHERE status <> 'OFFLINE_HARD')"""
+_TAKE = f"""DO GET_LOCK('runtime', 60); INSERT INTO sessions SELECT NULL, hostgroup_id, hostname, port, NOW(3), 0, NULL
+    FROM runtime_mysql_servers WHERE hostgroup_id = {{}} AND status = 'ONLINE' ORDER BY RAND() LIMIT 1; DO RELEASE_LOCK('runtime');
+    SELECT *, (SELECT variable_value FROM global_variables WHERE variable_name = '{_DELAY}') AS delay
+    FROM sessions WHERE id = LAST_INSERT_ID()"""
+_COPY_ROW = """INSERT IGNORE INTO runtime_mysql_servers SELECT {to}, hostname, port, gtid_port, IF(status = 'SHUNNED', 'ONLINE', status),
+    weight, compression, max_connections, max_replication_lag, use_ssl, max_latency_ms, comment FROM runtime_mysql_servers
+    WHERE hostgroup_id = {source} AND status <> 'OFFLINE_HARD' AND {server}"""
+_QUERY, _PREPARE = b"\x03", b"\x16"
+
+
+class _Rewriter(socketserver.BaseRequestHandler):
+    """Passes a connection on to the server behind, with ProxySQL's two statements put into SQL."""
+
+    def handle(self) -> None:
+        with contextlib.suppress(OSError), socket.create_connection((LOOPBACK, self.server.behind)) as behind:
+            threading.Thread(target=self._answer, args=(behind,), daemon=True).start()
+            try:
+                with self.request.makefile("rb") as packets:
+                    while len(head := packets.read(4)) == 4:
+                        body = packets.read(int.from_bytes(head[:3], "little"))
+                        body = self._rewritten(body) if head[3] == 0 else body
+                        behind.sendall(len(body).to_bytes(3, "little") + head[3:] + body)
+            finally:
+                behind.shutdown(socket.SHUT_RDWR)
+
+    def _answer(self, behind: socket.socket) -> None:
+        with contextlib.suppress(OSError):
+            while data := behind.recv(65536):
+                self.request.sendall(data)
+        with contextlib.suppress(OSError):
+            self.request.shutdown(socket.SHUT_RDWR)
+
+    @staticmethod
+    def _rewritten(command: bytes) -> bytes:
+        if command[:1] == _PREPARE:
+            return _QUERY + b"SIGNAL SQLSTATE '28000' SET MESSAGE_TEXT = 'the admin interface prepares no statements'"
+        table = _COPIES.get(command[1:].upper()) if command[:1] == _QUERY else None
+        return _QUERY + f"CALL fill_{table}()".encode() if table else command
+
+
+class _Session:
+    """It has a connection during a statement or transaction, for some statements after one that made an id, and while it is pinned."""
+
+    def __init__(self, proxy: "ProxySqlStandIn", hostgroup: int) -> None:
+        self._proxy, self._hostgroup = proxy, hostgroup
+        self._pool: dict[str, pymysql.Connection] = {}
+        self._taken: dict | None = None
+        self._is_pinned = self._is_in_transaction = False
+        self._kept_for, self._kept_until = 0, 0.0
+
+    def execute(self, statement: str) -> tuple:
+        try:
+            connection = self._connection()
+            with connection.cursor() as cursor:
+                cursor.execute(statement)
+                self._keep_or_return(statement, connection, bool(cursor.lastrowid))
+                return cursor.fetchall()
+        except (pymysql.MySQLError, OSError):
+            self.close()
+            raise
+
+    def close(self) -> None:
+        self._return()
+        for connection in self._pool.values():
+            with contextlib.suppress(pymysql.MySQLError):
+                connection.close()
+        self._pool.clear()
+
+    def _connection(self) -> pymysql.Connection:
+        if self._kept_for and time.monotonic() > self._kept_until and not (self._is_pinned or self._is_in_transaction):
+            self._return()
+        if not self._taken:
+            self._taken, = process.wait_until(lambda: self._proxy.sql(_TAKE.format(self._hostgroup)), SECONDS, "no server is online")
+        elif not self._proxy.sql(f"SELECT id FROM sessions WHERE id = {self._taken['id']}"):
+            raise pymysql.err.OperationalError(2013, "Lost connection to MySQL server during query")
+        address = f"{self._taken['srv_host']}:{self._taken['srv_port']}"
+        if address in self._pool and select.select([self._pool[address]._sock], [], [], 0)[0] and not self._taken["l_srv_port"]:
+            del self._pool[address]  # an idle connection that the server has ended
+        if address not in self._pool:
+            self._pool[address] = connect(address, 3 * SECONDS)
+        return self._pool[address]
+
+    def _keep_or_return(self, statement: str, connection: pymysql.Connection, has_made_id: bool) -> None:
+        self._is_pinned |= statement.startswith("SET @")
+        self._is_in_transaction = statement == "BEGIN" or (self._is_in_transaction and statement != "COMMIT")
+        self._kept_for = int(self._taken["delay"]) if has_made_id else max(0, self._kept_for - 1)
+        self._kept_until = time.monotonic() + _DELAY_SECONDS
+        if not (self._is_pinned or self._is_in_transaction or self._kept_for):
+            self._return()
+            return
+        until = "NULL" if self._is_pinned or self._is_in_transaction else f"NOW(3) + INTERVAL {_DELAY_SECONDS} SECOND"
+        self._taken["l_srv_port"] = port = connection._sock.getsockname()[1]
+        self._proxy.sql(f"UPDATE sessions SET spoke = NOW(3), l_srv_port = {port}, until = {until} WHERE id = {self._taken['id']}")
+
+    def _return(self) -> None:
+        taken, self._taken, self._kept_for = self._taken, None, 0
+        self._is_pinned = self._is_in_transaction = False
+        if taken:
+            self._proxy.sql(f"DELETE FROM sessions WHERE id = {taken['id']}")
+
+
+class ProxySqlStandIn(ProxySql):
+    """It is started, killed and hung as a Program is."""
+
+    SAVED = "disk_mysql_servers"
+
+    def __init__(self, sandbox_name: str, baton: str, alias: str, options: tuple[str, ...] = ()) -> None:
+        self.alias, self._closed = alias, threading.Event()
+        self._sandbox = Sandbox.up(sandbox_name, nodes=1, baton=baton, replace=True, options=("--init-connect=USE main", *options))
+        self._node = self._sandbox.master
+        self.log = self._node.log
+        self.tables_address = self._node.address  # without LOAD and SAVE, but with TLS if `options` set it up
+        try:
+            self._node.sql(self._schema())
+            self._front = socketserver.ThreadingTCPServer((LOOPBACK, 0), _Rewriter)
+        except BaseException:
+            self._sandbox.down()
+            raise
+        self._front.daemon_threads, self._front.behind = True, self._node.port
+        self.address = f"{LOOPBACK}:{self._front.server_address[1]}"
+        threading.Thread(target=self._front.serve_forever, args=(0.1,), daemon=True).start()
+
+    def _schema(self) -> str:
+        statements = ["CREATE DATABASE main", "USE main", f"CREATE TABLE mysql_servers ({_COLUMNS})",
+                      f"CREATE USER {self.USER} IDENTIFIED BY '{self.PASSWORD}'", f"GRANT SELECT, EXECUTE ON main.* TO {self.USER}",
+                      f"GRANT INSERT, UPDATE, DELETE ON main.mysql_servers TO {self.USER}", "SET GLOBAL innodb_flush_log_at_trx_commit = 1"]
+        for table in _COPIES.values():
+            statements += [f"CREATE TABLE {table} LIKE mysql_servers",
+                           f"CREATE PROCEDURE fill_{table}() BEGIN DO GET_LOCK('runtime', 60); START TRANSACTION; DELETE FROM {table}; "
+                           f"INSERT INTO {table} SELECT * FROM mysql_servers; {_DROP_CONNECTIONS}; COMMIT; DO RELEASE_LOCK('runtime'); END"]
+        return "; ".join(statements + _TABLES)
+
+    def sql(self, text: str) -> list[dict]:
+        text = text.replace(LOAD, "CALL fill_runtime_mysql_servers()").removesuffix("; LOAD MYSQL VARIABLES TO RUNTIME")
+        try:
+            return self._node.sql(f"USE main; {text}", SECONDS)
+        except pymysql.err.OperationalError as error:
+            raise Unanswered(f"{self.name}: {error}") from error
+
+    def session(self, hostgroup: int = WRITERS) -> _Session:
+        return _Session(self, hostgroup)
+
+    def start_monitor(self) -> None:
+        super().start_monitor()
+        threading.Thread(target=self._monitor, daemon=True).start()
+
+    def _monitor(self) -> None:
+        """Five times as often as the real one, so that it meets more of Baton's steps."""
+        while not self._closed.wait(0.2):
+            with contextlib.suppress(*AWAY):
+                for row in self.sql("SELECT DISTINCT hostname, port FROM runtime_mysql_servers "
+                                    f"WHERE hostgroup_id IN ({WRITERS}, {READERS}) AND status NOT LIKE 'OFFLINE%'"):
+                    with contextlib.suppress(pymysql.MySQLError):
+                        self._follow_read_only(row["hostname"], row["port"])
+
+    def _follow_read_only(self, host: str, port: int) -> None:
+        with connect(f"{host}:{port}", 1) as connection, connection.cursor() as cursor:
+            cursor.execute("SELECT @@read_only")
+            is_read_only, = cursor.fetchone()
+        server = f"hostname = '{host}' AND port = {port}"
+        statements = [_COPY_ROW.format(source=READERS, to=WRITERS, server=server)]
+        if is_read_only:
+            statements = [_COPY_ROW.format(source=WRITERS, to=READERS, server=server),
+                          f"DELETE FROM runtime_mysql_servers WHERE hostgroup_id = {WRITERS} AND {server}", _DROP_CONNECTIONS]
+        self.sql(f"DO GET_LOCK('runtime', 60); {'; '.join(statements)}; DO RELEASE_LOCK('runtime')")
+
+    def spawn(self) -> None:
+        if not self._node.alive:
+            self._node.spawn()
+
+    def await_ready(self) -> None:
+        self._node.await_ready()
+
+    def kill9(self) -> None:
+        self._node.end()
+
+    def hang(self) -> None:
+        self._node.fault("hang")
+
+    def resume(self) -> None:
+        self._node.fault("resume")
+
+    def close(self) -> None:
+        self._closed.set()
+        self._sandbox.down()
+        self._front.shutdown()
+        self._front.server_close()
+
+
+def any_proxysql(sandbox: Sandbox, baton: str, alias: str) -> ProxySql:
+    """The real one, which is not started yet, if the PATH has it."""
+    return RealProxySql(sandbox.folder, alias) if real_program() else ProxySqlStandIn(f"{sandbox.name}-proxysql", baton, alias)

@@ -1,0 +1,187 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""When `baton doctor` is content, the cluster survives. It begins with servers at their built-in defaults."""
+
+import json
+import os
+import pathlib
+import subprocess
+
+import pymysql
+from harness.restarter import Restarter
+from sandbox import now, process, topology
+from sandbox.flavours import flavour
+from year import rebuilding
+
+from .. import servers
+from ..stage import OPTIONS
+from ..switchover.restarting import WithJobs
+from ..switchover.switching import AUTO
+from .newuser import ADMIN_PASSWORD, NewUser
+
+LIMIT = 180  # a replica at its defaults connects once a minute
+# What the sandbox sets, and a new user has not.
+NOT_DEFAULT = ("--log-slave-updates", "--log-replica-updates", "--relay-log-recovery", "--read-only", "--super-read-only", "--sync-binlog",
+               "--innodb-flush-log", "--master-info-repository", "--relay-log-info-repository", "--gtid-mode", "--binlog-format")
+# MySQL 5.7 has no clone plugin.
+COPY_SCRIPT = """#!/bin/bash
+set -euo pipefail
+declare -A sockets=({sockets})
+mysql --no-defaults -u root -S "${{sockets[$1]}}" -e 'SET GLOBAL super_read_only=OFF; RESET MASTER'
+mysqldump --no-defaults -u root -S "${{sockets[$2]}}" --single-transaction --master-data=2 --add-drop-database --databases test_baton |
+  mysql --no-defaults -u root -S "${{sockets[$1]}}"
+"""
+
+
+def my_cnf(node) -> pathlib.Path:
+    return pathlib.Path(node.folder) / "my.cnf"
+
+
+class AllClear(WithJobs, NewUser):
+    flavors = ("mariadb", "mariadb118", "mysql57", "mysql80", "mysql84", "mysql97")
+    lasts = 200
+
+    def setUp(self) -> None:
+        self.gtid = flavour(OPTIONS.flavor).family == "mariadb"
+        super().setUp()
+        programs = pathlib.Path(self.kind.server_argv()[0]).parent if self.kind.name == "mysql57" else "/usr/bin"
+        self.with_path, plain = ["env", f"PATH={programs}:{os.environ['PATH']}"], self.baton.command_line
+        self.baton.command_line = lambda arguments: self.with_path + plain(arguments)
+        for node in reversed(self.sb.nodes):
+            node.fault("stop")
+        for node in self.sb.nodes:
+            my_cnf(node).touch()
+            node.argv = [word.replace("--no-defaults", f"--defaults-file={my_cnf(node)}") for word in node.argv
+                         if not word.startswith(NOT_DEFAULT)]
+            node.fault("start")
+        master = self.sb.master
+        for node in self.sb.nodes[1:]:
+            if self.kind.name == "mysql57":  # it no longer finds its position, which was in a table
+                node.sql("STOP SLAVE; RESET SLAVE ALL")
+                node.sql("; ".join(self.kind.attach(master.host, master.port, False, False, *master.binlog_position())))
+
+    def run_baton(self, *words: str) -> str:
+        done = subprocess.run([*self.with_path, self.baton.binary, *words, "-config", str(self.baton.config)], stdin=subprocess.DEVNULL,
+                              capture_output=True, text=True, timeout=LIMIT, check=False)
+        self.assertTrue(done.stdout, done.stderr)
+        return done.stdout
+
+    def configure(self, members: str) -> None:
+        self.baton.config.write_text(self.baton.config.read_text(encoding="utf-8").replace("{", "{" + members, 1), encoding="utf-8")
+
+    def await_replication(self, master) -> None:
+        for node in self.sb.nodes:
+            process.wait_until(lambda node=node: node is master or servers.follows(node, master), LIMIT, f"{node.name} does not replicate")
+
+    def carry_out(self, step: dict) -> None:
+        nodes, master = [self.sb.node(name) for name in step["servers"]], self.sb.master
+        if step["action"] == "configuration":
+            self.configure("\n".join(step["lines"]))
+        elif step["action"] == "await-semi-sync":
+            process.wait_until(lambda: topology.semi_sync_clients(master, self.kind) == 2, LIMIT, step["text"])
+        elif step["action"] == "await-replicas":
+            for node in self.sb.nodes[1:]:
+                self.sb.caught_up(node.name, master.name)
+        else:
+            self.assertIn(step["action"], ("sql", "my.cnf", "restart"), step)
+            for node in nodes:
+                self.carry_out_on(node, step["action"], step["lines"])
+
+    def carry_out_on(self, node, action: str, lines: list[str]) -> None:
+        if action == "sql":
+            node.sql("\n".join(lines))
+        elif action == "my.cnf":
+            with my_cnf(node).open("a", encoding="utf-8") as file:
+                file.write("\n".join(lines) + "\n")
+        else:
+            node.fault("stop")
+            node.fault("start")
+            if node is not self.sb.master:
+                self.await_replication(self.sb.master)
+
+    def above_info(self) -> list[dict]:
+        return [check for cluster in json.loads(self.run_baton("doctor", "-json"))["clusters"] for check in cluster["checks"]
+                if check["severity"] != "info" or check["rule"] == "unknown"]
+
+    def only_master(self):
+        try:
+            return servers.one_master(self.sb.nodes)
+        except pymysql.err.OperationalError:  # a server is being rebuilt
+            return None
+
+    def assert_well(self, writer):
+        """Returns the master."""
+        master = self.wait(self.only_master, LIMIT, "there is not one master with both others below it")
+        self.assertEqual([node.state for node in self.sb.nodes], ["running"] * 3)
+        writer.await_ack(now(), LIMIT, master.name)
+        self.baton.wait_discovered(master.name, 3, LIMIT)
+        self.wait(lambda: topology.semi_sync_clients(master, self.kind) == 2, LIMIT, "not both replicas acknowledge")
+        acknowledged = list(writer.acks())
+        for node in self.sb.nodes:
+            self.wait(lambda node=node: not writer.lost(node.name, acknowledged), LIMIT, f"{node.name} lacks acknowledged rows")
+        self.assertEqual(self.above_info(), [])
+        return master
+
+    def set_up_as_told(self) -> None:
+        password = self.baton.folder / "admin.txt"
+        password.write_text(ADMIN_PASSWORD + "\n", encoding="utf-8")
+        self.await_replication(self.sb.master)
+        printed = self.run_baton("init", "-i", self.sb.master.address, "-admin-user", "admin", "-admin-password-file", str(password),
+                                 "-alias", "shop", "-auto-failover", "yes", "-yes")
+        self.assertRegex(printed, "(?s)\\)\n  CRITICAL no-candidate.*DO NOT RELY ON IT")
+        cluster, = json.loads(self.run_baton("doctor", "remedies", "-json"))["clusters"]
+        for step in cluster["steps"]:
+            self.carry_out(step)
+        self.await_replication(self.sb.master)
+        self.assertEqual(self.above_info(), [])
+        self.assertEqual(len({my_cnf(node).read_text(encoding="utf-8") for node in self.sb.nodes}), 1)
+
+    def rebuild_hook(self) -> pathlib.Path | None:
+        if self.kind.family == "mariadb":
+            return rebuilding.tool(self.sb)
+        if self.kind.name != "mysql57":
+            return None
+        hook = self.sb.folder / "copy"
+        hook.write_text(COPY_SCRIPT.format(sockets=" ".join(f"[{node.port}]={node.socket}" for node in self.sb.nodes)), encoding="utf-8")
+        hook.chmod(0o755)
+        return hook
+
+    def kill_in_a_commit(self, master) -> float:
+        """Its binlog then has a transaction that no replica has got."""
+        replicas = [node for node in self.sb.nodes if node is not master]
+        servers.stop_receivers(replicas)
+        position = master.binlog_position()
+        self.enterContext(servers.LocalClient(master, 1))
+        self.wait(lambda: master.binlog_position() != position or "ACK" in str(master.sql("SHOW PROCESSLIST")), LIMIT, "no commit waits")
+        killed = master.fault("kill9")
+        for node in replicas:
+            node.sql(f"START {self.kind.replica_word} IO_THREAD")
+        return killed
+
+    def test_the_cluster_survives_restarts_switchovers_and_a_crash(self):
+        self.set_up_as_told()
+        if hook := self.rebuild_hook():
+            self.configure(f'"RebuildOldMasterProcesses": ["{hook} {{failedPort}} {{donorPort}}"], ')
+        self.baton.start()
+        with self.sb.writer(rate=50) as writer:
+            master = self.assert_well(writer)
+            for node in reversed(self.sb.nodes):
+                node.fault("stop")
+                node.fault("start")
+                master = self.assert_well(writer)
+
+            for successor in (next(node for node in self.sb.nodes if node is not master), master):
+                self.assertNotIn("partly done", self.client(0, AUTO, "-alias", "shop", "-d", successor.address))
+                self.assertIs(self.assert_well(writer), successor)
+
+            old = master
+            successor = self.sb.node(writer.await_ack(self.kill_in_a_commit(old), LIMIT, other_than=old.name).node)
+            old.fault("start")
+            if not hook and self.sb.errant(successor.name):
+                self.wait(lambda: self.baton.instance(old.name)["IsLastCheckValid"], LIMIT, "the old master is not back")
+                with Restarter(self.sb, supervises=True):
+                    self.client(0, "rebuild", "-i", old.address)
+            self.assert_well(writer)
+            old.fault("stop")
+            old.fault("start")
+            self.assertIs(self.assert_well(writer), successor)
