@@ -95,13 +95,16 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
     checkup.silenced.removeDuplicates();
     const FleetSize fleet = fleetSizeOf(survey.clusters);
     const Policy policy = withBinlogPrograms(settings.policy);
+    // With -user there may be no configuration that tells which replication account the service has.
+    const QStringList skipped =
+        checkup.silenced + (isBatonsLogin ? QStringList() : QStringList{u"old-master-account"_s});
     bool reachedAny = false;
     for (const ClusterPtr &found : survey.clusters) {
         const ClusterPtr cluster = withAlias(found, settings, ports);
         const Examination examination{*cluster,
                                       survey.configs,
                                       policy,
-                                      checkup.silenced,
+                                      skipped,
                                       fleet,
                                       problemsWithoutMarks(*cluster, policy, survey.rehearsal),
                                       askProxies(cluster, settings)};

@@ -48,7 +48,7 @@ class Examined(Scenario):
             # With --no-defaults, MySQL ignores what was persisted.
             node.argv = [word.replace("--no-defaults", "--defaults-file=/dev/null") for word in node.argv]
             node.fault("start")
-        self.sb.master.sql("SET GLOBAL read_only = 0")
+        self.sb.master.sql(f"SET GLOBAL read_only = 0; {self.kind.semi_sync_switch(True)}")
 
     def apply(self, check):
         """Runs a remedy as printed; its my.cnf lines become options for the next start."""
@@ -56,7 +56,7 @@ class Examined(Scenario):
             if node.address in check["servers"]:
                 if re.match("SET |STOP |INSTALL ", check["remedy"]):
                     node.sql(check["remedy"])
-                lines = check["remedy"].partition("my.cnf: ")[2]
+                lines = check["remedy"].partition("my.cnf: ")[2].partition(" -- ")[0]
                 node.argv += ["--" + line.replace("'", "") for line in lines.split(", ") if line]
 
     def cure(self):
@@ -82,7 +82,9 @@ class Examined(Scenario):
 
 
 class Neglected(Examined):
-    options = ("--relay-log-recovery=0",)
+    """The remedies of single results. allclear.py has the whole cure, with the way to semi-sync."""
+
+    options, semi_sync = ("--relay-log-recovery=0",), True
 
     def test_the_printed_remedies_leave_no_warning(self):
         kind, (n1, n2, n3) = self.kind, self.sb.nodes
@@ -91,21 +93,21 @@ class Neglected(Examined):
         n2.sql("SET GLOBAL sql_mode='', GLOBAL time_zone='+08:45', GLOBAL character_set_server=ascii, GLOBAL max_connections=20,"
                f"GLOBAL max_allowed_packet=65536, GLOBAL read_only=0, GLOBAL {kind.net_timeout_variable}=3600")
         n3.sql(f"{stop}; {kind.change_source} {kind.source_word}_HEARTBEAT_PERIOD=0, {kind.source_word}_DELAY=90000; {start}")
-        expected = {"semi-sync", "semi-sync-timeout", "sync-binlog", "flush-log", "sql-mode", "time-zone", "character-set",
+        expected = {"sync-binlog", "flush-log", "sql-mode", "time-zone", "character-set",
                     "max-connections", "packet-size", "writable-replica", "net-timeout", "heartbeat", "binlog-retention"}
         if kind.family == "mysql":
             n2.sql(f"{stop}; SET GLOBAL {kind.replica_word}_parallel_workers=2,"
                    f"GLOBAL {kind.replica_word}_preserve_commit_order=0; {start}")
             expected |= {"commit-order", "relay-log-recovery"}
         else:
-            expected |= {"semi-sync-wait-point"}
+            expected |= {"semi-sync-recovery"}
         if kind.name != "mysql57":
             expected |= {"read-only-restart"}
         before = [node.gtid_executed() for node in self.sb.nodes]
         self.assertEqual(self.doctor()[0], 2)
         self.assertLessEqual(expected, self.cure())
         self.restart()
-        self.assertLessEqual(self.cure(), {"semi-sync", "semi-sync-replicas"})  # the master's switch is not persisted
+        self.assertLessEqual(self.cure(), {"semi-sync-replicas"})
         code, cluster = self.doctor()
         self.assertEqual((code, len(cluster["servers"])), (0, 3), cluster)
         self.assertEqual([node.gtid_executed() for node in self.sb.nodes], before)
@@ -155,7 +157,7 @@ class Damaged(Examined):
         n2.sql(f"STOP {kind.replica_word}; {kind.change_source} {by_position}")
         n2.sql(remedy("replication-stopped"))
         self.settle()
-        self.command(*remedy("gtid").split()[2:])
+        n2.sql(remedy("gtid"))
         if kind.family == "mysql":
             self.on_replica("n2", "DROP DATABASE IF EXISTS absent")
             self.wait(lambda: self.baton.instance("n2")["GtidErrant"], LIMIT, "the service sees the errant transaction")
@@ -165,8 +167,9 @@ class Damaged(Examined):
 
     def test_readiness_has_the_same_results_and_silences_them(self):
         def checks():
-            """Without the result about the service's own machine, which a doctor without a configuration does not check."""
-            return [check for one in self.baton.get("v2/readiness") for check in one["checks"] if check["rule"] != "binlog-program"]
+            """Without the results about the service's own machine and settings, which a doctor without a configuration does not check."""
+            return [check for one in self.baton.get("v2/readiness") for check in one["checks"]
+                    if check["rule"] not in ("binlog-program", "old-master-account", "master-restart")]
 
         self.begin()
         wanted = [one for one in self.doctor()[1]["checks"] if one["rule"] not in ("read-only-restart", "semi-sync")]

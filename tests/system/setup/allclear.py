@@ -50,7 +50,7 @@ class AllClear(WithJobs, NewUser):
         for node in reversed(self.sb.nodes):
             node.fault("stop")
         for node in self.sb.nodes:
-            my_cnf(node).touch()
+            my_cnf(node).write_text("" if self.gtid else "[mysqld]\ngtid_mode=OFF\n", encoding="utf-8")  # 9.7 has it on
             node.argv = [word.replace("--no-defaults", f"--defaults-file={my_cnf(node)}") for word in node.argv
                          if not word.startswith(NOT_DEFAULT)]
             node.fault("start")
