@@ -49,6 +49,11 @@ Duration longestUntilPromotion(const Plan &plan, const Policy &policy)
     return whole;
 }
 
+bool isDelayedAndAcknowledges(const ServerPtr &replica)
+{
+    return replica->instance.replication.sqlDelay > 0 && replica->instance.semiSync.replicaStatus;
+}
+
 GateVerdict nobodyCan(const QString &why, const QString &remedy = {})
 {
     return {Gate::NoCandidate, why, remedy};
@@ -86,6 +91,11 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     readiness.lossRule = loss.rule;
     readiness.mayLose = !readiness.whyMayLose.isEmpty();
     readiness.silentWait = readiness.mayLose ? policy.silentMasterWait : policy.silentLosslessMasterWait;
+    // It has to apply its whole relay log within the failover's time limit.
+    if (!readiness.mayLose && std::ranges::any_of(cluster.replicasOf(master->key()), isDelayedAndAcknowledges)) {
+        readiness.mayLose = true;
+        readiness.whyMayLose = QStringLiteral("a delayed replica acknowledges");
+    }
     readiness.nobodyWrites =
         countFacts(cluster, *master, policy).nobodyWrites && checkNotReplaced(cluster, *master).ok();
     readiness.blockers = obstaclesTo(deathOf(cluster, *master, policy, now), context, policy, now);

@@ -63,6 +63,16 @@ Verdict version(const Subject &s)
         isSameSeries ? CheckSeverity::Info : CheckSeverity::Warning};
 }
 
+Verdict untestedVersion(const Subject &s)
+{
+    const ServerVersion &own = s.instance.version;
+    if (!own.isAtLeast(own.isMariaDb() ? 12 : 10))
+        return {};
+    return Advice{
+        QStringLiteral("Baton supports %1 only by its documentation, and has never been run with it.").arg(own.text()),
+        QStringLiteral("Try a switchover and a failover on a test cluster of that version."), CheckSeverity::Info};
+}
+
 Verdict sqlMode(const Subject &s)
 {
     const QString name = u"sql_mode"_s;
@@ -182,7 +192,7 @@ Verdict accounts(const Subject &s)
     const QStringList reported = missingReplicationUsers(s);
     missing.removeIf(
         [&](const QString &account) { return reported.contains(hasHosts ? account.section(u'@', 0, -2) : account); });
-    if (missing.isEmpty())
+    if (missing.isEmpty() || s.isBehind())
         return {};
     return Advice{QStringLiteral("It lacks accounts of the master (%1), which cannot log in after a failover.")
                       .arg(abridged(missing)),
@@ -192,7 +202,7 @@ Verdict accounts(const Subject &s)
 Verdict replicationAccount(const Subject &s)
 {
     const QStringList missing = missingReplicationUsers(s);
-    if (missing.isEmpty())
+    if (missing.isEmpty() || s.isBehind())
         return {};
     return Advice{
         QStringLiteral("It lacks replication accounts (%1), so the other replicas cannot connect after a failover.")

@@ -29,6 +29,7 @@ StageWords wordsOf(CureStage stage)
             u"await-replicas"_s,
             u"Wait until the status Ongoing_anonymous_transaction_count is 0 on %1, and then until the replicas have caught up."_s};
     case MyCnf: return {u"my.cnf"_s, u"Add these lines at the end of my.cnf on %1:"_s};
+    case OwnMyCnf: return {u"my.cnf"_s, u"Add this line after them on %1:"_s};
     case RestartReplicas: return {u"restart"_s, u"Restart %1, one at a time. Wait until each replicates again."_s};
     case RestartMaster:
         return {

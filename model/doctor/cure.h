@@ -21,6 +21,7 @@ enum class CureStage {
     Replication,
     Plugins,
     MyCnf,
+    OwnMyCnf, ///< where one server must differ
     Unpersist,
     Variables, ///< left out on a server that is restarted
     RestartReplicas,

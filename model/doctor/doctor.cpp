@@ -36,12 +36,14 @@ struct DoctorRule {
 using To = AppliesTo;
 using Part = ConfigPart;
 constexpr QStringView kUnreachableRule = u"unreachable";
+constexpr QStringView kEngineRule = u"binlog-engine";
 constexpr QStringView kDetachedRule = u"detached";
 
 // Within one severity, results have this order.
 // clang-format off
 const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"no-candidate", To::AsyncWriters, Part::Neighbours, noCandidate, u"no replica can be promoted"},
+    {kEngineRule, To::All, Part::Variables, binlogEngine, u"the binlog is in InnoDB"},
     {u"no-writer", To::AsyncWriters, Part::Variables, noWriter, u"the master is read-only"},
     {kDetachedRule, To::All, Part::Variables, detached, u"a read-only server has neither a source nor replicas"},
     {u"privileges", To::All, Part::Variables, nullptr, u"Baton's account may not promote the best candidate"},
@@ -58,7 +60,8 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"semi-sync-wait-point", To::AsyncWriters, Part::Variables, semiSyncWaitPoint, u"not AFTER_SYNC, or wait_no_slave=OFF"},
     {u"semi-sync-timeout", To::AsyncWriters, Part::Variables, semiSyncTimeout, u"the timeout is under an hour"},
     {u"semi-sync-plugin", To::AsyncWriters, Part::Variables, semiSyncPlugin, u"one of the two plugins is missing"},
-    {u"semi-sync-recovery", To::AsyncWriters, Part::Variables, semiSyncRecovery, u"MariaDB starts without init_rpl_role=SLAVE"},
+    {u"semi-sync-recovery", To::AsyncWriters, Part::Variables, semiSyncRecovery, u"MariaDB lacks init_rpl_role=SLAVE or gtid_strict_mode"},
+    {u"semi-sync-delayed", To::Replicas, Part::Variables, semiSyncDelayed, u"a delayed replica acknowledges"},
     {u"semi-sync-stall", To::All, Part::Variables, semiSyncStall, u"a replica without replicas waits for acknowledgements"},
     {u"semi-sync-restart", To::AsyncWriters, Part::Startup, semiSyncRestart, u"a restart weakens semi-sync"},
     {u"writable-replica", To::Replicas, Part::Variables, writableReplica, u"a replica has read_only=OFF"},
@@ -83,6 +86,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"filters", To::AsyncWriters, Part::BinlogFilters, filters, u"replication or binlog filters leave out data"},
     {u"accounts", To::Candidates, Part::Accounts, accounts, u"a candidate lacks accounts of the master"},
     {u"version", To::Candidates, Part::Variables, version, u"a candidate has another version"},
+    {u"untested-version", To::All, Part::Variables, untestedVersion, u"the server is newer than any that Baton was tested with"},
     {u"sql-mode", To::Candidates, Part::Variables, sqlMode, u"a candidate has another sql_mode"},
     {u"time-zone", To::Candidates, Part::Variables, timeZone, u"a candidate has another time zone"},
     {u"character-set", To::Candidates, Part::Variables, characterSet, u"a candidate has another character set or collation"},
@@ -231,8 +235,12 @@ void examine(const Overview &all, const std::vector<Subject> &subjects, const QS
              QList<Check> &checks, const Advised &advised)
 {
     const bool isDetached = subjects.size() == 1 && detached(subjects.front());
+    const bool hasInnoDbBinlog = !silenced.contains(kEngineRule)
+        && std::ranges::any_of(subjects, [](const Subject &s) { return s.instance.hasInnoDbBinlog; });
     for (const DoctorRule &rule : kDoctorRules) {
         if (silenced.contains(rule.name) || (isDetached && rule.name != kDetachedRule))
+            continue;
+        if (hasInnoDbBinlog && (rule.name == u"sync-binlog" || rule.name.startsWith(u"semi-sync")))
             continue;
         for (const Subject &s : subjects) {
             if (!applies(rule.scope, s))

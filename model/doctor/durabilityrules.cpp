@@ -21,6 +21,16 @@ Verdict syncBinlog(const Subject &s)
         s.set(name, u"1"_s)};
 }
 
+Verdict binlogEngine(const Subject &s)
+{
+    if (!s.instance.hasInnoDbBinlog)
+        return {};
+    return Advice{
+        QStringLiteral(
+            "Its binlog is in InnoDB, so Baton promotes and repoints no server of this cluster, and does not check semi-sync or sync_binlog."),
+        QStringLiteral("Remove binlog_storage_engine from my.cnf, and restart it."), CheckSeverity::Critical};
+}
+
 Verdict flushLog(const Subject &s)
 {
     const QString name = u"innodb_flush_log_at_trx_commit"_s;

@@ -73,10 +73,13 @@ Verdict replicationStopped(const Subject &s)
     if (s.isMaster || s.instance.belongsToGroup() || !s.instance.isReplica() || s.instance.replicaRunning()
         || isSourceDown(s))
         return {};
+    const bool isAnyRunning =
+        std::ranges::any_of(s.all.candidates, [](const ServerPtr &one) { return one->instance.replicaRunning(); });
     return Advice{
         QStringLiteral("Its IO thread or SQL thread is not running, so it falls behind and can be lost in a failover."),
         QStringLiteral("Fix any error in its replica status, then run: %1")
-            .arg(s.config.statements.startReplication + u';')};
+            .arg(u"%1; %2;"_s.arg(s.config.statements.stopReplication, s.config.statements.startReplication)),
+        s.isCandidate && !isAnyRunning ? CheckSeverity::Critical : CheckSeverity::Warning};
 }
 
 Verdict replicationStalled(const Subject &s)

@@ -4,6 +4,7 @@
 // What a restart, or the return of an old master, would leave broken.
 #include "model/analysis/facts.h"
 #include "model/doctor/subject.h"
+#include "model/planning/completehistory.h"
 #include "model/readonlyrights.h"
 
 namespace baton::doctor {
@@ -89,8 +90,11 @@ Verdict noWriter(const Subject &s)
 {
     if (!s.isMaster || !s.instance.readOnly || !countFacts(s.all.cluster, s.server, s.all.policy).nobodyWrites)
         return {};
+    const QString consequence = QStringLiteral("The master is read-only, so no server accepts writes.");
+    if (const Status complete = checkHasSentTransactions(s.all.cluster, s.server); !complete.ok())
+        return Advice{consequence, complete.error().message + u'.', CheckSeverity::Critical};
     return Advice{
-        QStringLiteral("The master is read-only, so no server accepts writes."),
+        consequence,
         QStringLiteral("If it is the right master, run: %1").arg(command(u"-c set-writeable"_s, s.instance.key)),
         CheckSeverity::Critical};
 }
@@ -120,6 +124,8 @@ Verdict oldMasterAccount(const Subject &s)
                 : QStringLiteral("Make ReplicationCredentialsQuery return a user and a password.")};
     for (const ServerPtr &candidate : s.all.candidates) {
         const ServerConfig config = s.all.configs.value(candidate->key());
+        if (Subject{s.all, *candidate, candidate->instance, config}.isBehind())
+            continue;
         const bool isMissing = !config.users.isEmpty() && !config.users.contains(user);
         // The addresses that Baton knows count only if they are those that the replicas connect from.
         if (isMissing || (!admits(config, user, s.server) && admits(s.config, user, *candidate)))

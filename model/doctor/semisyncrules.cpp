@@ -22,7 +22,7 @@ bool acknowledges(const Instance &replica)
 
 bool couldAcknowledge(const Instance &replica)
 {
-    return replica.replicaRunning() && !acknowledges(replica);
+    return replica.replicaRunning() && !acknowledges(replica) && replica.replication.sqlDelay == 0;
 }
 
 bool anyCouldAcknowledge(const Overview &all)
@@ -73,11 +73,20 @@ QString installPlugins(const Subject &s)
         : statements.join(u' ');
 }
 
+Remedy installing(const Subject &s)
+{
+    Remedy remedy;
+    remedy.text = installPlugins(s);
+    if (!remedy.text.isEmpty())
+        remedy.statements.append({CureStage::Plugins, remedy.text});
+    return remedy;
+}
+
 Remedy startAcknowledging(const Subject &s)
 {
     return s.config.variables.contains(kReplicaEnabled)
         ? s.set({{kReplicaEnabled, u"ON"_s}}, {}, s.config.statements.restartIoThread)
-        : installPlugins(s);
+        : installing(s);
 }
 
 QString addAcknowledgingReplica()
@@ -100,14 +109,23 @@ Remedy tighten(const Subject &s, Subject::Assignments assignments)
     return s.set(assignments);
 }
 
-/// From 10.6 on, MariaDB can roll back at its start what no replica has acknowledged.
+/// From 10.6 on, MariaDB can cut from its binlog at its start what InnoDB has not committed. That can include acknowledged transactions,
+/// which it takes back from its successor only in strict mode.
 Verdict recoveryAdvice(const Subject &s)
 {
-    if (s.config.startsAsReplica.value_or(true) || !s.instance.version.isAtLeast(10, 6))
+    const bool canRecover =
+        s.config.startsAsReplica && (!s.instance.version.isMariaDb() || s.instance.version.isAtLeast(10, 6, 9));
+    if (!canRecover || (*s.config.startsAsReplica && s.instance.gtidStrict))
         return {};
+    Remedy remedy = s.set(u"gtid_strict_mode"_s, u"ON"_s);
+    if (!*s.config.startsAsReplica) {
+        remedy += s.setAtStart(u"init_rpl_role"_s, u"SLAVE"_s);
+        remedy.text = u"my.cnf: init_rpl_role=SLAVE, gtid_strict_mode=ON"_s;
+    }
     return Advice{
-        QStringLiteral("After a crash as master it keeps commits that no replica acknowledged, and must be rebuilt."),
-        s.setAtStart(u"init_rpl_role"_s, u"SLAVE"_s)};
+        QStringLiteral(
+            "After a crash as master its binlog can differ from its successor's, so that it must be rebuilt."),
+        remedy};
 }
 
 Advice setAtRunTime(const Subject &s, const QString &name)
@@ -126,9 +144,12 @@ QString enableSemiSync(const Subject &s)
 
 Remedy losslessSemiSync(const Subject &s)
 {
-    Remedy remedy;
-    if (const QString install = installPlugins(s); !install.isEmpty())
-        remedy.statements.append({CureStage::Plugins, install});
+    Remedy remedy = installing(s);
+    const bool isDelayed = s.instance.replication.sqlDelay > 0;
+    if (isDelayed)
+        remedy.statements.append(
+            {CureStage::OwnMyCnf,
+             (s.instance.version.isMariaDb() ? QString() : u"loose_"_s) + spelt(s, kReplicaEnabled) + u"=OFF"_s});
     Subject::Assignments wanted{
         {kMasterEnabled, u"OFF"_s},
         {kReplicaEnabled, u"ON"_s},
@@ -143,7 +164,8 @@ Remedy losslessSemiSync(const Subject &s)
         remedy.options.insert(spelt(s, name), value);
         if (variable.isPersisted)
             remedy.statements.append({CureStage::Unpersist, u"RESET PERSIST %1;"_s.arg(variable.name)});
-        if (variable.value != value && !(name == kMasterEnabled && keepsWaiting))
+        if (variable.value != value && !(name == kMasterEnabled && keepsWaiting)
+            && !(name == kReplicaEnabled && isDelayed))
             remedy.statements.append({s.isMaster ? CureStage::SemiSync : CureStage::Variables,
                                       u"SET GLOBAL %1=%2;"_s.arg(spelt(s, name), value)});
     }
@@ -191,8 +213,8 @@ Verdict semiSyncReplicas(const Subject &s)
 
 Verdict semiSyncPlugin(const Subject &s)
 {
-    const QString install = s.all.master.semiSync.masterEnabled ? installPlugins(s) : QString();
-    if (install.isEmpty())
+    const Remedy install = installing(s);
+    if (!s.all.master.semiSync.masterEnabled || install.text.isEmpty())
         return {};
     return Advice{QStringLiteral("A semi-sync plugin is missing, so semi-sync ends here when the roles change."),
                   install};
@@ -218,6 +240,18 @@ Verdict semiSyncTimeout(const Subject &s)
             "As master it stops waiting for replicas after %1 ms, so a network partition can lose committed writes.")
             .arg(timeout),
         tighten(s, {{kAckTimeout, QString::number(kLosslessTimeoutMs)}})};
+}
+
+Verdict semiSyncDelayed(const Subject &s)
+{
+    if (s.instance.replication.sqlDelay == 0 || !s.instance.semiSync.replicaEnabled)
+        return {};
+    Remedy remedy = s.set({{kReplicaEnabled, u"OFF"_s}}, {}, s.config.statements.restartIoThread);
+    remedy.options.clear(); // the other servers need the opposite
+    return Advice{
+        QStringLiteral(
+            "It is delayed and acknowledges, so a failover can lose committed writes that only its relay log has."),
+        remedy};
 }
 
 Verdict semiSyncRecovery(const Subject &s)

@@ -60,6 +60,12 @@ struct Subject {
     Remedy setAtStart(const QString &name, const QString &value) const;
     /// Sets an option of its replication channel, such as `RETRY_COUNT=1`. `stopsBoth`: the option needs the SQL thread stopped too.
     Remedy changeSource(const QString &option, bool stopsBoth = false) const;
+    /// Whether an account that it lacks may still be on its way through replication.
+    bool isBehind() const
+    {
+        return instance.replication.sqlDelay > 0 || instance.lagSeconds.value_or(0) > all.policy.reasonableLagSeconds
+            || !instance.replicaRunning();
+    }
     /// Whether Baton's configuration lets it replace dead masters.
     bool failsOver() const { return !all.policy.recoverMasterFilters.isEmpty(); }
 };
@@ -84,6 +90,7 @@ Cure orderRemedies(const std::vector<Subject> &subjects, const QHash<InstanceKey
 
 // durabilityrules.cpp
 Verdict syncBinlog(const Subject &s);
+Verdict binlogEngine(const Subject &s);
 Verdict flushLog(const Subject &s);
 Verdict relayLogRecovery(const Subject &s);
 Verdict binlogProgram(const Subject &s);
@@ -101,6 +108,7 @@ Verdict semiSyncWaitPoint(const Subject &s);
 Verdict semiSyncTimeout(const Subject &s);
 Verdict semiSyncStall(const Subject &s);
 Verdict semiSyncRestart(const Subject &s);
+Verdict semiSyncDelayed(const Subject &s);
 Verdict semiSyncRecovery(const Subject &s);
 
 // restartrules.cpp
@@ -137,6 +145,7 @@ Verdict failoverBrake(const Subject &s);
 
 // candidaterules.cpp
 Verdict version(const Subject &s);
+Verdict untestedVersion(const Subject &s);
 Verdict sqlMode(const Subject &s);
 Verdict timeZone(const Subject &s);
 Verdict characterSet(const Subject &s);

@@ -206,8 +206,9 @@ JobStep awaitRestart(Job job, const Server &server, const JobView &view)
     const ServerVersion &version = server.instance.version;
     job.plan.tasks[job.position()].versionAfter = version.text();
     if (const QString &expected = job.order.expectedVersion; !isOfVersion(version, expected))
-        return job.progress.mayRepeat ? restartServer(job, server, view)
-                                      : JobStep{failed(job, u"it runs %1, and not %2"_s.arg(version.text(), expected))};
+        return job.progress.mayRepeat
+            ? restartServer(job, server, view)
+            : JobStep{failed(job, u"%1 runs %2, and not %3"_s.arg(server.key().toString(), version.text(), expected))};
     if (std::is_gt(ServerVersion::compareMajor(version, ServerVersion::parse(job.progress.version))))
         job.upgradedTo = version.text();
     const ServerPtr source =

@@ -7,8 +7,17 @@
 
 namespace baton {
 
+/// A MariaDB semi-sync replica in strict mode applies events with its own server_id that its binlog lacks (MDEV-28609).
+static bool acceptsOwnEvents(const Instance &server)
+{
+    return server.version.isMariaDb() && server.version.isAtLeast(10, 6, 9) && server.gtidStrict
+        && server.semiSync.replicaEnabled && (!server.isReplica() || server.usesGtid());
+}
+
 Status checkHasOwnTransactions(const Server &server, const Instance &source)
 {
+    if (acceptsOwnEvents(server.instance))
+        return Done{};
     const Divergence missing = server.instance.readOnly ? missingOwnTransactions(server, source) : Divergence();
     if (missing.count == 0)
         return Done{};

@@ -138,7 +138,8 @@ struct Instance {
     QString versionComment;
     bool readOnly = false;
     bool superReadOnly = false;
-    bool offlineMode = false; ///< MySQL's offline_mode: only administrators can connect
+    bool hasInnoDbBinlog = false; ///< MariaDB's binlog_storage_engine
+    bool offlineMode = false;     ///< MySQL's offline_mode: only administrators can connect
     QString binlogFormat;
     QString binlogRowImage;
     bool logBin = false;

@@ -86,6 +86,12 @@ struct Dialect {
     HungMasterWords hung;
 };
 
+/// `replica` or `slave`, in the names of system variables.
+inline QLatin1StringView variableWord(const Dialect &dialect)
+{
+    return QLatin1StringView(QByteArrayView(dialect.words.skipCounter).contains("replica") ? "replica" : "slave");
+}
+
 /// Names of semi-sync's system variables and status variables, in lower case.
 struct SemiSyncWords {
     const char *masterEnabled, *replicaEnabled, *masterTimeout, *waitForCount;

@@ -77,7 +77,8 @@ struct Execution {
     std::optional<Duration> outage{}; ///< how long no client could write, where a master handed over
     /// Downtimes and names that the backend could not take. They have to be stored before the end of the plan is.
     QList<Decision> unstored{};
-    QStringList remarks{}; ///< no errors, but the operator has to know: killed sessions, events that run nowhere
+    QStringList remarks{}; ///< no errors, but the operator has to know: killed sessions
+    QString offEvents{};   ///< a remark on the scheduled events that are off on the new master
 };
 
 /// The stage of the plan's newest revision that a recorded step belongs to; -1 for a step of an earlier revision.

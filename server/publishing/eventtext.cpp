@@ -68,9 +68,9 @@ QString switchoverEndText(const QJsonObject &data)
     const QString server = data[u"server"].toString(), trouble = troubleText(data);
     if (!data[u"successful"].toBool())
         return u"The switchover from %1 failed.%2 Check that the cluster has a writable master."_s.arg(server, trouble);
-    return u"Switchover from %1 to %2.%3%4 %5"_s.arg(server, data[u"successor"].toString(), lossText(data), trouble,
-                                                     trouble.isEmpty() ? u"No action is needed."_s
-                                                                       : u"Check these servers."_s);
+    return u"Switchover from %1 to %2.%3%4 %5"_s.arg(
+        server, data[u"successor"].toString(), lossText(data), trouble,
+        trouble.isEmpty() ? u"Its record names any killed sessions and disabled events."_s : u"Check these servers."_s);
 }
 
 QString lostReplicaText(const QJsonObject &data)
@@ -90,8 +90,7 @@ QString alertEndText(const QJsonObject &data)
     const QString title = data[u"title"].toString();
     if (data.contains(u"silencedUntil"))
         return u"Silenced until %1 by a downtime: %2."_s.arg(data[u"silencedUntil"].toString(), title);
-    return data.contains(u"forgotten") ? u"Forgotten: %1. Baton no longer monitors that server."_s.arg(title)
-                                       : u"Resolved: %1."_s.arg(title);
+    return data.contains(u"forgotten") ? u"Forgotten: %1."_s.arg(title) : u"Resolved: %1."_s.arg(title);
 }
 
 QString jobEventText(const QJsonObject &data)

@@ -63,7 +63,7 @@ void lookAtSuccessor(ServerJobs &jobs, PlanDelegate &delegate, const Policy &pol
     if (const QString events = disabledEvents(jobs, successor); !events.isEmpty()) {
         delegate.note(events);
         if (!policy.movesEvents)
-            execution.remarks << events;
+            execution.offEvents = events + (events.endsWith(u'.') ? QString() : QStringLiteral("."));
     }
     const QString hanging = whyCommitsHang(jobs, successor);
     if (hanging.isEmpty())

@@ -64,12 +64,12 @@ void startWithShortTimeout(ServerJobs &jobs, const InstanceKey &replica)
 {
     (void)jobs.with<Done>(replica, 5s, [](ServerJob &job) -> Status {
         BATON_CHECK(job.look(Extent::Links));
-        const QString restore = QStringLiteral("SET GLOBAL slave_net_timeout = @baton_timeout");
-        BATON_CHECK(job.link.execute(QStringLiteral("SET @baton_timeout = @@GLOBAL.slave_net_timeout")));
+        const QString timeout = variableWord(dialectFor(job.instance.version)) + QStringLiteral("_net_timeout");
+        const QString restore = QStringLiteral("SET GLOBAL %1 = @baton_timeout").arg(timeout);
+        BATON_CHECK(job.link.execute(QStringLiteral("SET @baton_timeout = @@GLOBAL.") + timeout));
         // One request, so that the server restores the value even if Baton dies.
-        const Status started =
-            job.link.execute(QStringLiteral("SET GLOBAL slave_net_timeout = 1; %1; DO SLEEP(0.02); %2")
-                                 .arg(wordsFor(job.instance).startReceiver(), restore));
+        const Status started = job.link.execute(QStringLiteral("SET GLOBAL %1 = 1; %2; DO SLEEP(0.02); %3")
+                                                    .arg(timeout, wordsFor(job.instance).startReceiver(), restore));
         return started.ok() ? started : job.link.execute(restore);
     });
 }

@@ -399,7 +399,11 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     ChangeEnd end{Done{}, plan, false, {}, execution.errors, ended.recovery, execution.outage};
     if (execution.plan.successor != plan.successor) // a failover has chosen again
         end.plan = execution.plan;
-    end.remarks = execution.remarks + (saving.isEmpty() ? QStringList() : QStringList{saving});
+    end.offEvents = execution.offEvents;
+    end.remarks = execution.remarks + QStringList{execution.offEvents, saving};
+    if (plan.order.command == u"set-writeable") // it forces what Baton would refuse by itself
+        end.remarks << plan.warnings;
+    end.remarks.removeAll(QString());
     for (QString &remark : end.remarks) { // the API and the audit show the summary
         remark += remark.endsWith(u'.') ? QString() : QStringLiteral(".");
         end.plan.summary += u' ' + remark;

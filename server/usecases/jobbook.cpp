@@ -104,7 +104,10 @@ Result<Job> JobBook::preview(const JobOrder &order) const
             m_parts.previewChange({kSwitchAutoCommand.toString(), task->server, task->newMaster}).valueOr({});
         if (switchover.leavesDetached && order.kind == JobKind::RollingRestart)
             return cannotPlan(u"the job could not finish: "_s + switchover.warnings.join(u"; "));
-        plan.warnings = switchover.warnings + plan.warnings;
+        QStringList warnings = switchover.warnings;
+        for (QString &warning : warnings)
+            warning.prepend(order.switchesBack ? u"in the first switchover, "_s : QString());
+        plan.warnings = warnings + plan.warnings;
     }
     Job job{0, order, plan, isScheduled ? JobState::Scheduled : JobState::Running};
     job.created = job.progress.since = now;

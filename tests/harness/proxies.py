@@ -154,7 +154,7 @@ class HaProxyHolding(HaProxyOfManual):
         return super().settings() | {"HAProxyHoldTraffic": True}
 
     def sample(self, page: str = "switching.md") -> str:
-        return HaProxyOfManual.sample(self, "applications.md") + HaProxyOfManual.sample(self, page)
+        return HaProxyOfManual.sample(self).replace("  timeout connect 2s\n", "") + HaProxyOfManual.sample(self, page)
 
 
 class HaProxyReading(HaProxyHolding):

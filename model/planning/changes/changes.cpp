@@ -3,6 +3,7 @@
 #include "model/planning/changes/changes.h"
 
 #include "model/gtid/transactions.h"
+#include "model/planning/binlogengine.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
@@ -459,6 +460,11 @@ Result<Plan> planChange(const FleetSnapshot &known, const ChangeOrder &order, co
         planner->write({fleet, order, policy, server, fleet.keyOf(order.destination), planner->methods, writer}));
     if (command->destination == Destination::Implied && order.destination.isValid())
         BATON_CHECK(goesThere(plan, fleet.keyOf(order.destination)));
+    for (const InstanceKey &key : {server->key(), fleet.keyOf(order.destination)}) {
+        const ClusterPtr cluster = fleet.clusterOf(key);
+        if (cluster && (plan.isSwitch() || !plan.moves.isEmpty() || order.command == kRejoinCommand))
+            BATON_CHECK(checkBinlogsAreFiles(*cluster));
+    }
     writer.finish();
     plan.summary = sentence(plan);
     warn(fleet, plan);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/deadintermediate.h"
 
+#include "model/planning/binlogengine.h"
 #include "model/planning/changes/changewriter.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
@@ -205,6 +206,7 @@ QString summaryOf(const Plan &plan, const QMap<InstanceKey, QList<InstanceKey>> 
 Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &failed, const Policy &policy,
                                   PlanPhase phase, const FailoverTerms &terms)
 {
+    BATON_CHECK(checkBinlogsAreFiles(cluster));
     const ServerPtr server = cluster.find(failed);
     if (!server)
         return Error{ErrorCode::NotFound,

@@ -3,6 +3,7 @@
 #include "model/planning/failover/deadmaster.h"
 
 #include "model/analysis/facts.h"
+#include "model/planning/binlogengine.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
 #include "model/planning/failover/logservers.h"
@@ -457,6 +458,7 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
     // A co-master that takes writes already must take over, so that it stays the only writer.
     if (other && !terms.successor.isValid() && (policy.promoteOtherCoMaster || !other->instance.readOnly))
         terms.successor = other->key();
+    BATON_CHECK(checkBinlogsAreFiles(cluster));
     BATON_CHECK(notFenced(*server));
     BATON_CHECK(checkNotReplaced(cluster, *server));
     // The failover of a master that was writable, and that no other server had replaced, adds no writer.

@@ -6,6 +6,7 @@
 #include "model/planning/completehistory.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/groups.h"
+#include "model/topology/losslessness.h"
 
 #include <algorithm>
 #include <tuple>
@@ -185,7 +186,11 @@ void writeSemiSyncRestore(PlanWriter &writer, const Cluster &cluster, const Serv
         return !answersNow(*one).ok() || !one->instance.semiSync.replicaEnabled || link.ioThread == ThreadState::Stopped
             || link.sqlThread != ThreadState::Running;
     });
-    if (!master.observation.past.lostSemiSync || !semiSync.available || semiSync.masterEnabled
+    // Baton may not have seen the restart, because it was down itself or had forgotten the server.
+    constexpr qint64 kRecentSeconds = 3600;
+    const bool isPrepared = semiSync.waitsAfterSync && semiSync.masterTimeoutMs >= kLosslessTimeoutMs
+        && master.instance.readOnly && !master.instance.isReplica() && master.instance.uptimeSeconds < kRecentSeconds;
+    if (!(master.observation.past.lostSemiSync || isPrepared) || !semiSync.available || semiSync.masterEnabled
         || replicas.size() < needed)
         return;
     writer.stage(QStringLiteral("Keep semi-sync"));

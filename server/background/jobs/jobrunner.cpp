@@ -30,6 +30,8 @@ static QStringList leftUndoneBy(const JobStep &step, const ChangeEnd &end)
     if (!end.status.ok() || step.effect == JobEffect::Change)
         return {};
     QStringList sentences = end.remarks;
+    if (step.job.order.switchesBack && step.job.position() + 1 < step.job.plan.tasks.size())
+        sentences.removeAll(end.offEvents);
     for (const QString &error :
          step.job.order.kind == JobKind::Switchover || step.job.position() + 1 == step.job.plan.tasks.size()
              ? end.errors

@@ -82,8 +82,10 @@ void applyMetadata(const MetadataRules &rules, const CustomQueryResults &results
     const bool isTold = results.lagSeconds && !rules.queries.lag.isEmpty() && instance.isReplica();
     instance.lagSeconds = isTold ? results.lagSeconds : instance.replication.secondsBehindMaster;
     instance.replicationCredentialsAvailable = instance.replicationCredentialsAvailable || rules.hasCredentialsQuery;
+    // At its first probe a master is in no cluster yet, and it may die before the second one.
+    const QString name = clusterName.isEmpty() && !instance.isReplica() ? instance.key.toString() : clusterName;
     instance.suggestedClusterAlias =
-        suggestedAlias(rules, results, master, clusterName, override, instance.suggestedClusterAlias);
+        suggestedAlias(rules, results, master, name, override, instance.suggestedClusterAlias);
     server.observation.troubles = results.troubles;
     tellUnknownPlaces(rules, results, instance, server.observation.troubles);
     for (const QString &trouble : {describeSources(instance), describeLeftOver(instance)}) {

@@ -110,8 +110,11 @@ private:
         for (qsizetype row = 0; row < rows.size(); ++row) {
             const QString name = rows.text(u"Variable_name", row);
             const QString key = olderSpelling(name);
+            QString value = rows.text(u"Value", row);
+            if (key == u"read_only" && isOn(value.toUtf8())) // MariaDB 12 has stricter levels
+                value = u"ON"_s;
             if (name != key || !m_config.variables.contains(key)) // where both exist, the older one is deprecated
-                m_config.variables.insert(key, {name, rows.text(u"Value", row)});
+                m_config.variables.insert(key, {name, value});
         }
     }
 

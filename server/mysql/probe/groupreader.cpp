@@ -61,8 +61,8 @@ QString groupMembersQuestion(const Dialect &dialect)
 QString variablesQuestion(const Dialect &dialect)
 {
     if (groupMembersQuestion(dialect).isEmpty())
-        return QStringLiteral(
-            "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name = 'wsrep_gtid_mode'");
+        return QStringLiteral("SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN "
+                              "('wsrep_gtid_mode', 'binlog_storage_engine')");
     return QStringLiteral("SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN ('%1', "
                           "'%2', 'offline_mode')")
         .arg(QLatin1StringView(kGroupName), QLatin1StringView(kSinglePrimary));
@@ -85,6 +85,7 @@ QString variablesByName(const ResultSet &variables)
     add(kSinglePrimary);
     add("offline_mode");
     add("wsrep_gtid_mode");
+    add("binlog_storage_engine");
     return QStringLiteral("SELECT ") + (found.isEmpty() ? QStringLiteral("NULL") : found.join(QStringLiteral(", ")));
 }
 

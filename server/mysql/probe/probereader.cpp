@@ -151,6 +151,7 @@ Instance readAnswers(const ProbeScript &script, const QList<ResultSet> &sets, co
         case Section::SemiSync:
             readSemiSync(set, read);
             read.offlineMode = isOn(set.named("offline_mode").value_or(QByteArrayView()));
+            read.hasInnoDbBinlog = !set.named("binlog_storage_engine").value_or(QByteArrayView()).isEmpty();
             variables = &set;
             break;
         case Section::GroupMembers: readGroup(variables ? *variables : ResultSet(), set, read); break;

@@ -25,13 +25,11 @@ constexpr int kSlowFactsEvery = 12;
 constexpr auto kIdentity =
     "@@global.version AS version, @@global.version_comment AS version_comment, @@global.hostname AS hostname,"
     " @@global.report_host AS report_host, @@global.report_port AS report_port, @@global.port AS listen_port,"
-    " @@global.datadir AS data_directory, @@global.log_bin AS log_bin,"
-    " @@global.log_slave_updates AS log_replica_updates, CURRENT_USER() AS account, ";
+    " @@global.datadir AS data_directory, @@global.log_bin AS log_bin, CURRENT_USER() AS account, ";
 // One row that every supported server answers. CONVERT_TZ gives the time zone in which the server writes its error times.
-constexpr auto kVital =
-    "@@global.server_id AS server_id, @@global.read_only AS read_only, @@global.binlog_format AS binlog_format,"
-    " @@global.binlog_row_image AS binlog_row_image,"
-    " DATE_FORMAT(CONVERT_TZ(UTC_TIMESTAMP(), '+00:00', 'SYSTEM'), '%y%m%d %H:%i:%s') AS local_now";
+constexpr auto kVital = "@@global.server_id AS server_id, @@global.read_only AS read_only,"
+                        " @@global.binlog_row_image AS binlog_row_image,"
+                        " DATE_FORMAT(CONVERT_TZ(UTC_TIMESTAMP(), '+00:00', 'SYSTEM'), '%y%m%d %H:%i:%s') AS local_now";
 
 constexpr auto kStatus =
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('Uptime', 'Slave_received_heartbeats', 'Binlog_snapshot_file',"
@@ -46,14 +44,26 @@ struct Manner {
     bool versionKnown = true;
     bool introduced = true;
     bool watchesThreads = true;
+    bool hasBinlogFormat = true;
     QString variables{}; ///< see ProbeMemory
 };
 
 Manner mannerFor(const ProbeMemory &memory)
 {
     const bool listsVariables = memory.untilSlowFacts <= 0 || !(memory.introduced || memory.isRecalled);
-    return {dialectFor(memory.version), memory.version.flavor() != Flavor::Unknown, memory.introduced.has_value(),
-            memory.watchesThreads, listsVariables ? QString() : memory.variables};
+    return {dialectFor(memory.version),    memory.version.flavor() != Flavor::Unknown,
+            memory.introduced.has_value(), memory.watchesThreads,
+            memory.hasBinlogFormat,        listsVariables ? QString() : memory.variables};
+}
+
+/// The variables that MySQL has deprecated. They are asked only once the version is known.
+QString deprecatedColumns(const Manner &manner)
+{
+    const QString updates =
+        QStringLiteral(", @@global.log_%1_updates AS log_replica_updates").arg(variableWord(manner.dialect));
+    return (manner.introduced ? QString() : updates)
+        + (manner.hasBinlogFormat ? QStringLiteral(", @@global.binlog_format AS binlog_format")
+                                  : QStringLiteral(", 'ROW' AS binlog_format"));
 }
 
 QString vitalQuestion(const Manner &manner)
@@ -62,7 +72,8 @@ QString vitalQuestion(const Manner &manner)
         manner.versionKnown && !manner.introduced && QByteArrayView(manner.dialect.dumpers) != kDumpersOfProcessList;
     return QStringLiteral("SELECT ") + (manner.introduced ? QString() : QString::fromLatin1(kIdentity))
         + (asksThreads ? QStringLiteral("@@global.performance_schema AS performance_schema, ") : QString())
-        + QString::fromLatin1(kVital) + (manner.versionKnown ? QString::fromLatin1(manner.dialect.vital) : QString());
+        + QString::fromLatin1(kVital)
+        + (manner.versionKnown ? deprecatedColumns(manner) + QString::fromLatin1(manner.dialect.vital) : QString());
 }
 
 QString statementFor(Section section, const Manner &manner)
@@ -126,6 +137,15 @@ ProbeMemory afresh(const ProbeMemory &memory)
     fresh.questions = memory.questions;
     fresh.extent = memory.extent;
     return fresh;
+}
+
+void learnVitalRefusal(const Error &error, ProbeMemory &memory)
+{
+    constexpr int kUnknownVariable = 1193;
+    if (error.native == kUnknownVariable && memory.hasBinlogFormat && error.message.contains(u"binlog_format"))
+        memory.hasBinlogFormat = false;
+    else // its version was misread or has changed: start from what every server answers
+        memory = afresh(memory);
 }
 
 bool isWanted(Section section, const ProbeMemory &memory)
@@ -288,10 +308,10 @@ ProbeScript composeScript(const ProbeMemory &memory)
 
     // Servers are asked the same again and again: one text serves all of them.
     static std::mutex mutex;
-    static std::map<std::tuple<const Dialect *, bool, bool, bool, QString, quint32>, ProbeScript> composed;
+    static std::map<std::tuple<const Dialect *, bool, bool, bool, bool, QString, quint32>, ProbeScript> composed;
     const std::lock_guard lock(mutex);
     ProbeScript &script = composed[{&manner.dialect, manner.versionKnown, manner.introduced, manner.watchesThreads,
-                                    manner.variables, wanted}];
+                                    manner.hasBinlogFormat, manner.variables, wanted}];
     if (script.text.isEmpty())
         script = scriptOf(wanted, manner);
     return script;
@@ -314,9 +334,8 @@ ProbeResult probe(Session &session, ProbeMemory &memory, const Instance &before)
         const bool versionKnown = memory.version.flavor() != Flavor::Unknown;
         Answer answer = session.ask(script.text);
         if (answer.sets.isEmpty()) {
-            // A version whose vital question fails was misread or has changed: start from what every server answers.
             if (versionKnown && answer.error && isRefusal(answer.error->native)) {
-                memory = afresh(memory);
+                learnVitalRefusal(*answer.error, memory);
                 continue;
             }
             result.error = answer.error.value_or(Error{ErrorCode::Internal, QStringLiteral("no response"), 0});

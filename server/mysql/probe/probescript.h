@@ -45,9 +45,10 @@ struct ProbeMemory {
     /// When the connection was opened over which the server told `account` and what cannot change while it runs.
     std::optional<std::chrono::steady_clock::time_point> introduced;
     QString account;
-    bool watchesThreads = true; ///< performance_schema is on, and may be read
-    bool groups = false;        ///< it has the group plugin, so its members are asked for
-    bool isRecalled = false;    ///< learnt over another connection, see forAnotherConnection()
+    bool watchesThreads = true;  ///< performance_schema is on, and may be read
+    bool hasBinlogFormat = true; ///< a MySQL without that variable logs rows
+    bool groups = false;         ///< it has the group plugin, so its members are asked for
+    bool isRecalled = false;     ///< learnt over another connection, see forAnotherConnection()
     Extent extent = Extent::Whole;
     QString variables;        ///< variablesByName() of those that it has, as of the last slow facts; empty: not known
     QSet<int> refused;        ///< sections this server refuses (as int), asked again now and then

@@ -53,11 +53,12 @@ Replication channelFrom(const QJsonValue &json)
 auto extrasOf(const Server &server)
 {
     const Instance &instance = server.instance;
-    return std::tuple(
-        server.observation.origin, instance.group.offlineFrom, instance.group.isGalera, instance.group.hasOwnGtids,
-        instance.offlineMode, instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync,
-        server.observation.past, instance.replication.stall,
-        server.observation.address.isEmpty() ? LastSeen() : LastSeen::of(server), stoppedChannelsOf(instance));
+    return std::tuple(server.observation.origin, instance.group.offlineFrom, instance.group.isGalera,
+                      instance.group.hasOwnGtids, instance.offlineMode,
+                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, server.observation.past,
+                      instance.replication.stall,
+                      server.observation.address.isEmpty() ? LastSeen() : LastSeen::of(server),
+                      stoppedChannelsOf(instance), instance.hasInnoDbBinlog);
 }
 
 /// Empty when all have their defaults.
@@ -65,8 +66,8 @@ QString extrasText(const Server &server)
 {
     if (extrasOf(server) == extrasOf({}))
         return {};
-    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall, lastSeen, channels] =
-        extrasOf(server);
+    const auto [origin, offlineFrom, isGalera, hasOwnGtids, offlineMode, afterSync, past, stall, lastSeen, channels,
+                innoDbBinlog] = extrasOf(server);
     QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
                      {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
                      {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
@@ -75,6 +76,8 @@ QString extrasText(const Server &server)
                      {u"stall"_s, int(stall)},          {u"lostSemiSync"_s, past.lostSemiSync}};
     if (!lastSeen.address.isEmpty())
         json.insert(u"lastSeen", lastSeen.toJson());
+    if (innoDbBinlog)
+        json.insert(u"innoDbBinlog", true);
     if (!channels.isEmpty())
         json.insert(u"stoppedChannels", channels);
     return QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
@@ -122,6 +125,7 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         server.instance.group.offlineFrom = json[u"offlineFrom"].toString();
         server.instance.group.isGalera = json[u"galera"].toBool();
         server.instance.group.hasOwnGtids = json[u"ownGtids"].toBool();
+        server.instance.hasInnoDbBinlog = json[u"innoDbBinlog"].toBool();
         server.instance.offlineMode = json[u"offlineMode"].toBool();
         server.instance.semiSync.waitsAfterSync = json[u"afterSync"].toBool();
         server.instance.replication.stall = Stall(json[u"stall"].toInt());

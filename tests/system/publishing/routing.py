@@ -38,7 +38,7 @@ class RoutingReloaded(Published):
             for _ in range(count):
                 sessions.append(connect(self.proxy.address, LIMIT))
                 self.addCleanup(sessions[-1].close)
-            self.assertRegex(self.proxy.tell("show sess"), r"be=shop .*re?x=[89]h.*re?x=[89]h", "an idle session expires before wait_timeout")
+            self.assertRegex(self.proxy.tell("show sess"), r"be=shop .*re?x=[89]h.*re?x=[89]h", "idle sessions expire too soon")
             self.proxy.reload()
             self.await_published(self.sb.master)
         self.baton.get(SUBMIT, LIMIT)

@@ -37,10 +37,7 @@ def my_cnf(node) -> pathlib.Path:
     return pathlib.Path(node.folder) / "my.cnf"
 
 
-class AllClear(WithJobs, NewUser):
-    flavors = ("mariadb", "mariadb118", "mysql57", "mysql80", "mysql84", "mysql97")
-    lasts = 200
-
+class Advised(WithJobs, NewUser):
     def setUp(self) -> None:
         self.gtid = flavour(OPTIONS.flavor).family == "mariadb"
         super().setUp()
@@ -158,6 +155,11 @@ class AllClear(WithJobs, NewUser):
             node.sql(f"START {self.kind.replica_word} IO_THREAD")
         return killed
 
+
+class AllClear(Advised):
+    flavors = ("mariadb", "mariadb118", "mysql57", "mysql80", "mysql84", "mysql97")
+    lasts = 200
+
     def test_the_cluster_survives_restarts_switchovers_and_a_crash(self):
         self.set_up_as_told()
         if hook := self.rebuild_hook():
@@ -185,3 +187,17 @@ class AllClear(WithJobs, NewUser):
             old.fault("stop")
             old.fault("start")
             self.assertIs(self.assert_well(writer), successor)
+
+
+class AllClearWithoutRebuild(Advised):
+    flavors = ("mariadb", "mariadb118")
+
+    def test_a_mariadb_master_that_rolls_back_acknowledged_rows_at_its_start_gets_them_again(self):
+        self.set_up_as_told()
+        self.baton.start()
+        old = self.sb.master
+        with self.sb.writer(rate=200) as writer:
+            self.assert_well(writer)
+            writer.await_ack(old.fault("kill9"), LIMIT, other_than=old.name)
+            old.fault("start")
+            self.assertIsNot(self.assert_well(writer), old)

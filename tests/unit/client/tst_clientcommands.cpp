@@ -43,8 +43,8 @@ private Q_SLOTS:
         QTest::newRow("as typed") << u"search?s={I}"_s << u"search?s=%5B%3A%3A1%5D%3A3307"_s;
         QTest::newRow("what may be missing") << u"x/{c}/{l?}"_s << u"x/a%2Fb%20c"_s;
         QTest::newRow("the first that can be made") << u"c/{a}|i/{i}"_s << u"c/a%2Fb%20c"_s;
-        QTest::newRow("the one that can be made") << u"c/{t}|i/{d}"_s << u"i/db2/3306"_s;
-        QTest::newRow("a query that may be missing") << u"x/{d}?pattern={t?}"_s << u"x/db2/3306"_s;
+        QTest::newRow("the one that can be made") << u"c/{q}|i/{d}"_s << u"i/db2/3306"_s;
+        QTest::newRow("a query that may be missing") << u"x/{d}?pattern={q?}"_s << u"x/db2/3306"_s;
         QTest::newRow("a query that is there") << u"x/{d}?pattern={p?}"_s << u"x/db2/3306?pattern=db%5B23%5D"_s;
         QTest::newRow("two queries") << u"x/{i}?pattern={p?}&below={D?}"_s
                                      << u"x/%3A%3A1/3307?pattern=db%5B23%5D&below=db2%3A3306"_s;

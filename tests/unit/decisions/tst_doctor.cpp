@@ -126,6 +126,11 @@ const QList<Defect> kDefects{
     {"errant-transactions critical b", [](Patient &p) { p.is('b').gtidErrant = u"0-3-7"_s; }},
     {"missing-transactions critical a", [](Patient &p) { p.is('m').gtidExecuted = p.is('a').serverUuid + u":1-5"_s; }},
     {"replication-stalled critical a", [](Patient &p) { p.is('a').replication.stall = Stall::DiskFull; }},
+    {"no-candidate critical m; binlog-engine critical a", [](Patient &p) { p.is('a').hasInnoDbBinlog = true; p.set('a', "sync_binlog=0"); }},
+    {"untested-version info abm", [](Patient &p) { for (const char host : {'m', 'a', 'b'}) p.is(host).version = ServerVersion::parse(u"26.7.0"_s, u"MySQL"_s); }},
+    {"semi-sync-delayed warning b", [](Patient &p) { p.is('b').replication.sqlDelay = 60; p.config('b').users = {u"app"_s}; }},
+    {"semi-sync-recovery warning a", [](Patient &p) { p.config('a').startsAsReplica = true; }},
+    {"no-candidate critical m; replication-stopped critical ab", [](Patient &p) { p.is('a').replication.ioThread = p.is('b').replication.ioThread = ThreadState::Stopped; }},
     {"no-writer critical m", [](Patient &p) { p.is('m').readOnly = true; }},
     {"privileges critical a", [](Patient &p) { p.trial('a').missingRights = {u"GRANT RELOAD ON *.* TO o"_s}; }},
     {"login warning a", [](Patient &p) { p.trial('a').refusal = u"locked"_s; }},
@@ -136,7 +141,7 @@ const QList<Defect> kDefects{
     {"old-master-account warning m", [](Patient &p) { p.policy.credentialsQuery = u"q"_s; }},
     {"", [](Patient &p) { p.policy.credentialsQuery = u"q"_s; p.config('m').queryUser = u"repl"_s; }},
     {"old-master-account warning m", [](Patient &p) { for (const char host : {'m', 'a', 'b'}) p.config(host).accounts = {u"repl@a"_s, u"repl@b"_s}; }},
-    {"semi-sync-recovery warning a", [](Patient &p) { p.config('a').startsAsReplica = false; for (const char host : {'m', 'a', 'b'}) p.is(host).version = ServerVersion::parse(u"11.8.2"_s, u"MySQL"_s); }},
+    {"semi-sync-recovery warning a", [](Patient &p) { p.config('a').startsAsReplica = false; }},
     {"semi-sync-stall warning m", [](Patient &p) { p.startsWith('m', u"rpl_semi_sync_master_enabled"_s, u"ON"_s); }},
     {"master-restart warning m", [](Patient &p) { p.startsWith('a', u"read_only"_s, u"ON"_s); p.policy.recoverNonWriteableMaster = false; }},
     {"read-only-restart critical a", [](Patient &p) { p.startsWith('a', u"read_only"_s, u"OFF"_s); p.proxies = {{.name = u"p"_s, .followsReadOnly = true}}; }},
@@ -148,13 +153,13 @@ const QList<Defect> kDefects{
     {"proxy-drain info m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .keepsAfterInsert = true}}; }},
     {"proxy-drain warning m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .neverMultiplexes = true}}; }},
     {"", [](Patient &p) { p.set('a', "system_time_zone=CEST"); p.config('a').utcOffsets = p.config('m').utcOffsets = u"60,120"_s; }},
-    {"stored-account warning a", [](Patient &p) { p.is('a').replicationCredentialsAvailable = false; }},
-    {"replication-account critical a", [](Patient &p) { p.config('a').users = {u"app"_s}; }},
+    {"old-master-account warning m; stored-account warning a", [](Patient &p) { p.is('a').replicationCredentialsAvailable = false; }},
+    {"replication-account critical a; old-master-account warning m", [](Patient &p) { p.config('a').users = {u"app"_s}; }},
     {"accounts warning a", [](Patient &p) { p.config('a').users = {u"repl"_s}; }},
     {"accounts warning a", [](Patient &p) { p.config('m').accounts = {u"app@%"_s}; p.config('a').accounts = {u"app@x"_s}; }},
     {"replication-stopped warning a", [](Patient &p) { p.is('a').replication.sqlThread = ThreadState::Stopped; }},
-    {"semi-sync warning m", [](Patient &p) { p.is('m').semiSync.masterEnabled = false; }},
-    {"semi-sync warning m", [](Patient &p) { p.is('m').semiSync.masterEnabled = p.is('a').semiSync.replicaStatus = p.is('b').semiSync.replicaStatus = false; }},
+    {"semi-sync warning abm", [](Patient &p) { p.is('m').semiSync.masterEnabled = false; }},
+    {"semi-sync warning abm", [](Patient &p) { p.is('m').semiSync.masterEnabled = p.is('a').semiSync.replicaStatus = p.is('b').semiSync.replicaStatus = false; }},
     {"semi-sync critical m", [](Patient &p) { p.is('m').semiSync.masterStatus = false; }},
     {"semi-sync-replicas warning b", [](Patient &p) { p.is('m').semiSync.clients = 1; p.is('b').semiSync.replicaEnabled = false; }},
     {"semi-sync-replicas info m", [](Patient &p) { p.is('m').semiSync.waitForReplicaCount = 2; }},
@@ -170,7 +175,7 @@ const QList<Defect> kDefects{
     {"gtid warning a", [](Patient &p) { p.server('a').noGtid(4, 4); }},
     {"binlog warning a", [](Patient &p) { p.is('a').logReplicaUpdates = false; }},
     {"binlog-retention warning abm", [](Patient &p) { p.is('b').lagSeconds = 43'201; }},
-    {"binlog-retention critical abm", [](Patient &p) { p.is('b').replication.sqlDelay = 86'400; }},
+    {"binlog-retention critical abm", [](Patient &p) { p.is('b').replication.sqlDelay = 86'400; p.is('b').semiSync.replicaEnabled = p.is('b').semiSync.replicaStatus = false; }},
     {"binlog-readers warning m", [](Patient &p) { p.config('m').unidentifiedReaders = 1; }},
     {"filters warning m", [](Patient &p) { p.config('m').binlogFilters = u"binlog_do_db=x"_s; }},
     {"filters warning a", [](Patient &p) { p.is('a').replication.filters = u"Replicate_Do_DB=\"x\n"_s; }},
@@ -204,7 +209,8 @@ private Q_SLOTS:
             Patient p;
             defect.cause(p);
             QCOMPARE(outline(p.checks()), QString::fromLatin1(defect.results));
-            untested.removeAll(p.checks().value(0).rule);
+            for (const Check &check : p.checks())
+                untested.removeAll(check.rule);
         }
         QCOMPARE(untested, QStringList{u"detached"_s});
     }
@@ -217,6 +223,16 @@ private Q_SLOTS:
         p.is('m').readOnly = true;
         QCOMPARE(outline(p.checks()), u"detached critical m"_s);
         QVERIFY(p.checks().first().remedy.endsWith(u"baton -c rejoin -i m:3306"));
+    }
+
+    void aMasterThatHasLostTransactionsIsNotToldToAcceptWrites()
+    {
+        Patient p;
+        p.is('m').readOnly = true;
+        p.is('m').gtidExecuted = p.is('m').serverUuid + u":1-5"_s;
+        p.is('a').gtidExecuted = p.is('m').serverUuid + u":1-8"_s;
+        QVERIFY2(p.cure().steps.value(0).lines.value(0).contains(u"has lost transactions"),
+                 qPrintable(outline(p.checks())));
     }
 
     void theCureHasOneFragmentForAllAndTurnsSemiSyncOnLast()
@@ -233,6 +249,7 @@ private Q_SLOTS:
             for (const Cure::Step &step : steps) {
                 const QString lines = step.lines.join(u' ');
                 QVERIFY2(!lines.contains(u"master_enabled=ON") || step.stage == CureStage::SemiSync, qPrintable(lines));
+                QVERIFY2(!lines.contains(u"INSTALL") || step.stage == CureStage::Plugins, qPrintable(lines));
                 QVERIFY2(!lines.contains(u"read_only=OFF") || step.stage != CureStage::MyCnf, qPrintable(lines));
             }
         }
@@ -328,12 +345,16 @@ private Q_SLOTS:
             return outline(withoutRepeats(p.checks(), readiness.value_or(Readiness())));
         };
         const QRegularExpression said(
-            u"^(no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only|version w)"_s);
+            u"^(no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w)"_s);
         for (const Defect &defect : kDefects) {
             Patient p;
             defect.cause(p);
+            if (!p.rehearsal.servers.isEmpty()) // readiness gets another one here
+                continue;
             const QString all = outline(p.checks());
-            QCOMPARE(left(p), all.contains(said) ? QString() : all);
+            QStringList expected = all.split(u"; "_s);
+            expected.removeIf([&said](const QString &one) { return one.contains(said); });
+            QCOMPARE(left(p), expected.join(u"; "));
         }
         Patient p;
         p.policy.pseudoGtid.emplace();
@@ -341,7 +362,7 @@ private Q_SLOTS:
             p.server(host).noGtid(4, 4);
             p.set(host, "slave_preserve_commit_order=OFF");
         }
-        QCOMPARE(left(p), u"commit-order warning b; gtid info a; gtid info b"_s);
+        QCOMPARE(left(p), u"commit-order warning b; gtid info ab"_s);
     }
 };
 

@@ -135,7 +135,7 @@ private Q_SLOTS:
         shop.restartsAs = u"9.70.0"_s;
         shop.start();
         shop.run(200);
-        QCOMPARE(shop.job.status, u"it runs 9.70.0, and not 9.7"_s);
+        QCOMPARE(shop.job.status, u"c:3306 runs 9.70.0, and not 9.7"_s);
         QCOMPARE(shop.effects, QStringList{u"restart c"_s});
         shop.restartsAs = u"9.7.1"_s;
         shop.control(JobControl::Resume);

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/changes.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/failover/masterrepair.h"
 #include "tests/unit/decisions/planscenario.h"
@@ -101,6 +102,21 @@ private Q_SLOTS:
             QVERIFY(plan.ok());
             QCOMPARE(plan->stages.first().steps.last().kind == StepKind::EnableSemiSync, canAcknowledge);
         }
+    }
+
+    void nothingIsPromotedOrRepointedWithABinlogInInnoDb()
+    {
+        FleetBuilder fleet;
+        build(fleet);
+        fleet.find(c).server().instance.hasInnoDbBinlog = true;
+        refuses(planned(fleet), u"c:3306 keeps its binlog in InnoDB"_s);
+        fleet.find(m).server().observation = fleet.find(a).server().observation;
+        for (const QString &command : {u"relocate"_s, u"graceful-master-takeover-auto"_s}) {
+            const InstanceKey server = keyOf(command == u"relocate" ? b : m);
+            refuses(planChange(snapshotOf(fleet), {command, server, keyOf(a)}, Policy()),
+                    u"c:3306 keeps its binlog in InnoDB"_s);
+        }
+        QVERIFY(planChange(snapshotOf(fleet), {u"stop-replica"_s, keyOf(c)}, Policy()).ok());
     }
 
     void whoStaysReadOnly_data()

@@ -94,6 +94,15 @@ private Q_SLOTS:
         QTEST(server.instance.suggestedClusterAlias, "expected");
     }
 
+    void aMasterHasItsAliasFromItsFirstProbe()
+    {
+        MetadataRules rules;
+        rules.clusterNameToAlias = {{QStringLiteral("^db1:"), QStringLiteral("shop")}};
+        Server server = named(QStringLiteral("db1"));
+        applyMetadata(rules, {}, nullptr, {}, {}, server);
+        QCOMPARE(server.instance.suggestedClusterAlias, QStringLiteral("shop"));
+    }
+
     void anUnknownPlaceIsATroubleWhereABanComparesIt()
     {
         MetadataRules rules;
