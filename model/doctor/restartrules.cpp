@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // What a restart, or the return of an old master, would leave broken.
-#include "model/analysis/facts.h"
+#include "model/analysis/analyzer.h"
 #include "model/doctor/subject.h"
 #include "model/planning/completehistory.h"
 #include "model/readonlyrights.h"

@@ -61,7 +61,9 @@ bool isRenamedSinceProbe(const Cluster &cluster, const StoredNames &aliases)
     const Wall probed = cluster.master()->observation.lastSeenWall;
     return std::any_of(cluster.servers.cbegin(), cluster.servers.cend(), [&](const ServerPtr &server) {
         const auto stored = aliases.constFind(server->key().toString());
-        return stored != aliases.cend() && stored.key() != cluster.name && probed < stored->at + kStoredPrecision;
+        // A replica that was found before its master has had its own name as an alias for a moment.
+        return stored != aliases.cend() && stored.key() != cluster.name && stored.key() != stored->name
+            && probed < stored->at + kStoredPrecision;
     });
 }
 

@@ -103,7 +103,11 @@ void showCluster(const FoundCluster &found, const Dialog &dialog)
     for (const Error &failure : found.failures) {
         const QString remedy =
             u"Baton's account has not arrived there. Check that server's replication, lag and filters, and run baton init again."_s;
-        dialog.say(u"Warning: "_s + (isLoginDenied(failure) ? withRemedy(failure, remedy) : failure).message);
+        constexpr int kPluginNotLoaded = 1524; // MySQL 8.4 draws a plugin at random for an unknown account
+        dialog.say(
+            u"Warning: "_s
+            + (isLoginDenied(failure) || failure.native == kPluginNotLoaded ? withRemedy(failure, remedy) : failure)
+                  .message);
     }
 }
 

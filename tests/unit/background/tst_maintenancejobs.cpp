@@ -182,6 +182,23 @@ private Q_SLOTS:
         QCOMPARE(showProbeAt(node.clock.wall()).aliasOverride.value(QStringLiteral("m:3306")), shop);
     }
 
+    /// Its master may be dead, and never be probed again.
+    void aReplicaThatWasFoundFirstDoesNotHoldUpTheAlias()
+    {
+        Maintained node;
+        const QString r = QStringLiteral("r:3306"), shop = QStringLiteral("shop");
+        VERIFY_OK(node.name("cluster_alias", "alias", r, r, 0s));
+        FleetBuilder fleet;
+        fleet.master(QStringLiteral("m")).with([&](Server &server) {
+            server.instance.suggestedClusterAlias = shop;
+            server.observation.lastSeenWall = node.clock.wall();
+        });
+        fleet.replica(QStringLiteral("r"));
+        node.show(fleet);
+        node.maintenanceJobs.tick(true);
+        QCOMPARE(node.decisions.decisions(node.clock.wall()).clusterAlias.value(QStringLiteral("m:3306")), shop);
+    }
+
     /// The switchover may store the alias at any moment, and the cluster's name would overwrite it.
     void aPromotedServerWaitsForItsAlias()
     {
