@@ -98,7 +98,7 @@ Problems problemsOfVersions(const QList<ServerPtr> &replicas, const Server &succ
     Problems problems;
     for (const ServerPtr &replica : replicas) {
         if (!replica->instance.isBinlogServer()
-            && ServerVersion::compareMajor(successor.instance.version, replica->instance.version) < 0)
+            && std::is_lt(ServerVersion::compareMajor(successor.instance.version, replica->instance.version)))
             problems << warning(
                 u"version", replica->key(),
                 QStringLiteral(

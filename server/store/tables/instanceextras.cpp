@@ -131,7 +131,7 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
         server.instance.replication.stall = Stall(json[u"stall"].toInt());
         if (const QJsonObject last = json[u"lastSeen"].toObject(); !last.isEmpty())
             LastSeen::fromJson(last).applyTo(server);
-        for (const QJsonValue &channel : json[u"stoppedChannels"].toArray())
+        for (const QJsonValue channel : json[u"stoppedChannels"].toArray())
             server.instance.otherChannels << channelFrom(channel);
         server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool(),
                                    json[u"resumed"].toBool(), json[u"lostSemiSync"].toBool()};

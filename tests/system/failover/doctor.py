@@ -64,6 +64,7 @@ class Examined(Scenario):
         met = set()
 
         def is_cured():
+            self.sb.master.sql("FLUSH LOCAL BINARY LOGS")  # an idle master does not notice that an IO thread was restarted
             self.settle()
             found = self.problems()
             for check in found:
