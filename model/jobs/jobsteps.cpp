@@ -184,7 +184,7 @@ JobStep restartServer(Job job, const Server &server, const JobView &view)
 /// `8.4` stands for 8.4.2, but not for 8.40.
 bool isOfVersion(const ServerVersion &version, const QString &expected)
 {
-    const QString text = version.text();
+    const QString &text = version.text();
     return expected.isEmpty()
         || (text.startsWith(expected) && !text.mid(expected.size()).append(u'.').front().isDigit());
 }
