@@ -14,11 +14,15 @@ static void checkPasswords(const LinkOptions &link)
         link.accountResolver->check(link.accounts);
 }
 
+static auto asLeader(auto &part)
+{
+    return [&part](bool leads) { part.tick(leads); };
+}
+
 QList<BackgroundTask> Services::backgroundTasks()
 {
     using enum TaskNeed;
     const auto admitted = [this](auto &part) { return [this, &part](bool) { part.tick(admit); }; };
-    const auto asLeader = [](auto &part) { return [&part](bool leads) { part.tick(leads); }; };
     const auto noteFleet = [this](bool) {
         const FleetPtr fleet = watch.fleet();
         silentReplicas.tick(*fleet, clock.now());

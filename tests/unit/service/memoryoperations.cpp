@@ -99,8 +99,9 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
     m_mustLiftAgain = !marking().enableGlobalRecoveries(kOperator).ok();
     (void)marking().releaseFailoverBrake(kOperator, u"*"_s, *fleet);
     if (const InstanceKey marked{std::exchange(m_marked, {}), 3306}; marked.isValid()) {
-        if (const ServerPtr known = fleet->find(marked); !known || hasOwnDowntime(known->marks))
-            (void)marking().endDowntime(kOperator, marked);
+        const ServerPtr known = fleet->find(marked);
+        if ((!known || hasOwnDowntime(known->marks)) && !marking().endDowntime(kOperator, marked).ok() && known)
+            m_marked = marked.host; // the leader was deposed, and the operator tries again
         (void)marking().endMaintenance(kOperator, marked);
     }
     for (const Job &job : jobsIn(JobState::Paused))

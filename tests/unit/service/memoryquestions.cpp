@@ -194,7 +194,8 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
         alone = alone.intersected(m_lost);
     QStringList wrong;
     // Baton compares a replica with its source, so it cannot tell while that is away.
-    const bool canTell = !seen.away.contains(server.link.source.host) || !said.contains(u"FailingToConnect"_s);
+    const bool canTell =
+        !(seen.away + seen.hanging).contains(server.link.source.host) || !said.contains(u"FailingToConnect"_s);
     if (!alone.isEmpty() && canTell && !said.contains(u"errant"_s) && !said.contains(u"the new master lacks"_s)
         && !said.contains(kUnverifiedTag))
         wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
