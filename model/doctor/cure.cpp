@@ -3,6 +3,7 @@
 #include "model/doctor/cure.h"
 
 #include "model/json/jsonwriter.h"
+#include "model/json/wire.h"
 #include "model/text/printable.h"
 
 namespace baton {
@@ -83,20 +84,15 @@ QStringList cureLines(const Cure &cure)
 
 void writeCure(JsonWriter &out, const Cure &cure)
 {
-    const auto writeTexts = [&out](const char *name, const QStringList &texts) {
-        out.name(name);
-        out.beginArray();
-        for (const QString &text : texts)
-            out.text(text);
-        out.endArray();
-    };
     out.beginArray();
     for (const Cure::Step &step : cure.steps) {
         out.beginObject();
         out.text("action", wordsOf(step.stage).action);
         out.text("text", textOf(step));
-        writeTexts("servers", namesOf(step));
-        writeTexts("lines", step.lines);
+        out.name("servers");
+        writeTexts(out, namesOf(step));
+        out.name("lines");
+        writeTexts(out, step.lines);
         out.endObject();
     }
     out.endArray();

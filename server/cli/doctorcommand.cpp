@@ -4,6 +4,7 @@
 
 #include "model/json/jsonlist.h"
 #include "model/json/jsonwriter.h"
+#include "model/json/wire.h"
 #include "model/text/printable.h"
 #include "model/topology/clusternaming.h"
 #include "server/config/reading/draft.h"
@@ -166,22 +167,17 @@ QString remediesText(const Checkup &checkup)
 QString checkupJson(const Checkup &checkup, bool withRemedies)
 {
     JsonWriter out;
-    const auto texts = [&out](const char *name, const QStringList &list) {
-        out.name(name);
-        out.beginArray();
-        for (const QString &text : list)
-            out.text(text);
-        out.endArray();
-    };
     out.beginObject();
     out.text("status", checkup.status());
-    texts("silenced", checkup.silenced);
+    out.name("silenced");
+    writeTexts(out, checkup.silenced);
     out.name("clusters");
     out.beginArray();
     for (const auto &[cluster, checks] : checkup.clusters) {
         out.beginObject();
         out.text("cluster", cluster->name);
-        texts("servers", serverNamesOf(*cluster));
+        out.name("servers");
+        writeTexts(out, serverNamesOf(*cluster));
         out.name("checks");
         writeChecks(out, checks);
         if (withRemedies) {
