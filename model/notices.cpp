@@ -90,8 +90,13 @@ QList<Notice> ServerNotices::look(const FleetSnapshot &fleet, qint64 mostLag, Mo
                 notices << downtimeNotice(cluster, *server, wall);
             if (server->observation.contact == Contact::Never)
                 continue;
-            const QString trouble = troubleOfReader(cluster, *server, mostLag);
+            QString trouble = troubleOfReader(cluster, *server, mostLag);
             const Condition before = m_conditions.value(server->key());
+            // A dead master excuses an IO thread that does not run, but does not repair one that was reported before.
+            if (trouble.isEmpty() && before.trouble == u"not-replicating" && server != cluster.master()
+                && server->instance.replication.ioThread != ThreadState::Running
+                && told[server->key()].reads != ToldServer::Reads::Serves)
+                trouble = before.trouble;
             const bool lasts = before.since != kNever && before.trouble.isEmpty() == trouble.isEmpty();
             conditions.insert(server->key(), {trouble, lasts ? before.since : now});
         }

@@ -98,7 +98,13 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     }
     readiness.nobodyWrites =
         countFacts(cluster, *master, policy).nobodyWrites && checkNotReplaced(cluster, *master).ok();
-    readiness.blockers = obstaclesTo(deathOf(cluster, *master, policy, now), context, policy, now);
+    const Finding death = deathOf(cluster, *master, policy, now);
+    readiness.blockers = obstaclesTo(death, context, policy, now);
+    if (!death.facts.everSeen) {
+        const Phrases why = say("never-answered", {master->key().toString()}), remedy = say("check-name");
+        readiness.blockers << GateVerdict{Gate::EvidenceLacking, toText(why), toText(remedy),
+                                          Duration::zero(),      why,         remedy};
+    }
     for (const QString &why : rehearsal.hooks)
         readiness.blockers << nobodyCan(why);
     if (const auto failure = lastFailure(*master, attempts))

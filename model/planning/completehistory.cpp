@@ -49,8 +49,8 @@ Status checkHasSentTransactions(const Cluster &cluster, const Server &master)
         return Done{};
     return cannotPlan(
         QStringLiteral("%1 has lost transactions that it had sent to %2 (%3), as after a restore from an older copy. "
-                       "To keep them, stop %1 and promote a replica: force-master-failover -i %1. To go on without "
-                       "them, run set-writeable -i %1 and rebuild the replicas")
+                       "To keep them, stop %1; if no automatic failover follows, run force-master-failover -i %1. "
+                       "To go on without them, run set-writeable -i %1 and rebuild the replicas")
             .arg(master.key().toString(), ahead->key().toString(), most.gtids));
 }
 

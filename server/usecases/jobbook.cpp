@@ -35,6 +35,16 @@ qint64 otherActiveJob(const QList<Job> &jobs, const Job &job)
     return 0;
 }
 
+/// The refusal of a new job because of job `id`. `whileItRuns` has a place for the id.
+static Error busyWith(const QList<Job> &jobs, qint64 id, const QString &whileItRuns)
+{
+    const Job &other = *std::ranges::find(jobs, id, &Job::id);
+    if (!other.hasEnded())
+        return cannotPlan(whileItRuns.arg(id));
+    return cannotPlan(u"job %1 has ended, and has not yet put %2 back into service; try again in a moment"_s.arg(
+        QString::number(id), other.drained.toString()));
+}
+
 JobBook::JobBook(Parts parts, const JobRules &rules)
     : m_parts(std::move(parts))
     , m_rules(std::make_shared<const JobRules>(rules))
@@ -134,10 +144,10 @@ Result<Job> JobBook::submit(const JobOrder &order, const QString &confirmed)
     if (rules()->policy.noop)
         return cannotPlan(u"Baton runs with --noop and changes nothing"_s);
     if (const qint64 other = otherActiveJob(jobs, {0, order, {}}); other != 0 && order.at == Wall{})
-        return cannotPlan(u"job %1 is active in this cluster; wait for it, or run: abort-job -job %1"_s.arg(other));
+        return busyWith(jobs, other, u"job %1 is active in this cluster; wait for it, or run: abort-job -job %1"_s);
     BATON_TRY(job, Result<Job>(previewed));
     if (const qint64 other = otherActiveJob(jobs, job); other != 0 && order.at == Wall{})
-        return cannotPlan(u"job %1 is active on these servers; wait for it, or run: abort-job -job %1"_s.arg(other));
+        return busyWith(jobs, other, u"job %1 is active on these servers; wait for it, or run: abort-job -job %1"_s);
     if (!confirmed.isEmpty() && confirmed != job.plan.hash())
         return cannotPlan(u"the plan is no longer the confirmed one; see it again with -dry-run"_s);
     if (confirmed.isEmpty() && job.plan.lacksCandidate)

@@ -173,6 +173,10 @@ class HaProxyReading(HaProxyHolding):
         head = HaProxyOfManual.sample(self, page).split("  server ")[0].replace("bind :3307", f"bind {self.read_address}")
         lines = [f"  server db{number} {address}" for number, address in enumerate(self._servers)]
         if self.checks:
+            # `set server … fqdn` needs a resolver. This one never responds, so the addresses stay.
+            lines = [f"{line} resolvers silent" for line in lines]
+            lines += ["resolvers silent", f"  nameserver none {LOOPBACK}:{self._agent_port}",
+                      *(f"  hold {result} 1h" for result in ("timeout", "refused", "other"))]
             lines += ["backend asking", "  mode tcp", f"  default-server agent-check agent-addr {LOOPBACK} agent-port {self._agent_port}"]
             lines += [f'  server db{number} {address} agent-inter 100ms agent-send "shop {address} reader\\n"'
                       for number, address in enumerate(self._servers)]

@@ -3,6 +3,7 @@
 #include "model/planning/failover/stragglers.h"
 
 #include "model/gtid/divergence.h"
+#include "model/gtid/gtidset.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/topologywalk.h"
 
@@ -27,9 +28,19 @@ ServerPtr masterMissedBy(const FleetSnapshot &fleet, const Server &replica)
     return successor && successor->key() != replica.key() ? successor : nullptr;
 }
 
+/// The replica as it will be when it has applied its relay log, as far as MySQL's GTIDs tell.
+static Instance withRelayLogApplied(Instance replica)
+{
+    const auto applied = GtidSet::parse(replica.gtidExecuted);
+    const auto received = GtidSet::parse(replica.replication.retrievedGtid);
+    if (!replica.version.isMariaDb() && applied.ok() && received.ok())
+        replica.gtidExecuted = applied->united(*received).toString();
+    return replica;
+}
+
 Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
 {
-    const auto own = divergenceFrom({std::make_shared<const Server>(master)}, replica.instance);
+    const auto own = divergenceFrom({std::make_shared<const Server>(master)}, withRelayLogApplied(replica.instance));
     // MariaDB's positions do not name every transaction.
     const bool isProof = own && !replica.instance.version.isMariaDb();
     if (wasReplaced && !isProof)

@@ -11,7 +11,7 @@ namespace baton {
 /// moment, or that is cut off below an intermediate master that was lost with its master. Null for all other servers.
 ServerPtr masterMissedBy(const FleetSnapshot &fleet, const Server &replica);
 
-/// An error when `replica` has transactions that `master` lacks: MySQL would let it replicate all the same, and their data would stay
+/// An error when `replica` has received transactions that `master` lacks: MySQL would let it replicate all the same, and their data would stay
 /// different. Also an error when it `wasReplaced` as a master itself, and no GTIDs prove that it has nothing of its own since.
 Status mayFollow(const Server &replica, const Server &master, bool wasReplaced);
 

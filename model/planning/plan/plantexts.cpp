@@ -63,6 +63,12 @@ QStringList warningsOf(const Plan &plan, const FailoverCase &c)
                         "semi-sync stays off on %1: too few replicas that acknowledge would replicate from it")
                         .arg(successor);
     }
+    for (const InstanceKey &key : keysWith(plan, ReplicaFate::Lost)) {
+        if (const QString delay = lostDelayOf(key, c); !delay.isEmpty())
+            warnings << QStringLiteral("%1 is no longer delayed, because it had to apply its relay log. To delay it "
+                                       "again: delay-replication -i %1 -duration %2s")
+                            .arg(key.toString(), delay);
+    }
     warnings << feedsLeftToPeople(c);
     if (!c.policy.applyPromotion) {
         warnings << (c.donor ? QStringLiteral("%1 stays as it is, read-only and with no master configured "

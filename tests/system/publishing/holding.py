@@ -117,6 +117,30 @@ class HoldingInTrouble(Held):
         self.assertIn("traffic will not be held", self.command(AUTO, "-i", self.address("n2"), "-d", self.address("n1"), "-dry-run"))
 
 
+class HoldingAsTheManualSays(Held):
+    def test_a_client_waits_for_a_slot_longer_than_the_connect_timeout(self):
+        self.begin_published()
+        self.haproxy.tell("set maxconn server shop/master 1")
+        with concurrent.futures.ThreadPoolExecutor(1) as pool:
+            with connect(self.haproxy.address, LIMIT) as first:
+                second = pool.submit(connect, self.haproxy.address, LIMIT)
+                first.cursor().execute("SELECT SLEEP(1)")
+                self.assertFalse(second.done())
+            second.result().close()
+
+    def test_a_command_releases_the_traffic_of_a_dead_baton(self):
+        self.begin_published(PreFailoverProcesses=["sleep 20"])
+        self.switch_until_held()
+        self.baton.kill9()
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        self.waits_for_store = False
+        self.assertNotIn("ERROR", self.said(0, "submit-masters-to-kv-stores", "-alias", ALIAS).stderr)
+        for proxy in (self.haproxy, self.proxysql):
+            self.assertEqual(published(proxy), self.sb.master.address)
+        self.baton.start(PreFailoverProcesses=[])
+        self.await_published(self.sb.master)
+
+
 class HoldingWithRaft(Held, Grouped):
     def test_the_next_leader_releases_the_traffic(self):
         self.baton.settings["PreFailoverProcesses"] = ["sleep 20"]

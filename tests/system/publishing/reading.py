@@ -82,6 +82,14 @@ class Reading(Published):
         self.command("untag", "-i", self.address("n3"), "-tag", "baton-drained")
         self.await_readers("n2", "n3")
 
+    def test_a_reader_whose_name_was_set_through_the_socket_is_put_back(self):
+        self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(READERS)})
+        self.command("tag", "-i", self.address("n2"), "-tag", "baton-drained")
+        self.await_readers("n3")
+        self.assertIn("changed", self.haproxy.tell("set server shop_readers/db1 fqdn localhost"))
+        self.command("untag", "-i", self.address("n2"), "-tag", "baton-drained")
+        self.await_readers("n2", "n3")
+
     def test_the_lag_limit_and_the_fallback_are_those_of_the_configuration(self):
         self.begin_published(ProxySQLReaderHostgroups={ALIAS: str(READERS)}, ReaderMaxLagSeconds=2, ReaderFallback="best")
         self.await_readers("n2", "n3")

@@ -12,10 +12,11 @@ from harness.terminal import Terminal
 from sandbox import process
 
 from ..stage import same_everywhere
+from ..topology.trusting import Certified
 from .newuser import ADMIN_PASSWORD, NewUser, quoted
 
 
-class Initializing(NewUser):
+class InitUser(NewUser):
     def argv(self, *flags: str) -> list[str]:
         return [self.baton.binary, "init", "-config", str(self.baton.config), *flags]
 
@@ -46,6 +47,8 @@ class Initializing(NewUser):
                            for one in self.baton.get("clusters-info") or []} == set(clusters),
                   30, f"the service does not find {clusters}")
 
+
+class Initializing(InitUser):
     def test_from_a_replica_without_report_host_with_odd_names_and_twice(self):
         for node in self.sb.nodes:
             node.fault("stop")
@@ -164,3 +167,20 @@ class Initializing(NewUser):
         self.assertIn("Another cluster is named 'main'", self.init(1, master, *self.admin(), "-yes"))
         self.init(0, master, "-alias", "shop", "-auto-failover", "yes", "-yes")
         self.assert_service_finds(("main", 1, False), ("shop", 2, True))
+
+
+class InitializingWithTls(Certified, InitUser):
+    flavors = ("mysql80", "mysql84", "mysql97")  # MariaDB refuses a login without TLS as it does a wrong password
+
+    def test_certificates_that_cannot_be_verified_are_used_only_with_consent(self):
+        for node in self.sb.nodes:
+            node.sql("SET GLOBAL require_secure_transport = ON")
+        flags = [*self.admin(), "-alias", "shop", "-auto-failover", "yes"]
+        self.assertIn("MySQLTopologySSLSkipVerify", self.init(1, self.sb.master.address, *flags, "-yes"))
+        with Terminal(self.argv("-i", self.sb.master.address, *flags)) as terminal:
+            terminal.answer("without verifying", "yes")
+            terminal.answer("Run them", "yes")
+            terminal.answer("Write", "yes")
+            self.assertEqual(terminal.finish(), 0, terminal.screen)
+        self.assertIs(json.loads(self.baton.config.read_bytes())["MySQLTopologySSLSkipVerify"], True)
+        self.assert_service_finds(("shop", 3, True))

@@ -96,6 +96,23 @@ class WithoutAutocommit(Switcher):
             self.wait(lambda name=name: not self.sb.node(name).sql(open_here), 5, f"no transaction is open on {name}")
 
 
+class MovingEvents(Switcher):
+    nodes = 2
+    settings = {"MoveEventsToNewMaster": True}
+
+    def test_events_follow_a_switchover_there_and_back(self):
+        self.sb.master.sql("CREATE USER app@'%'; GRANT ALL ON test_baton.* TO app@'%'; "
+                           "CREATE DEFINER=app@'%' EVENT test_baton.cleanup ON SCHEDULE EVERY 1 HOUR DO DO 1")
+        self.sb.caught_up("n2", "n1")
+        self.baton.restart()
+        self.wait(lambda: "cleanup" in str(self.store("SELECT store_value FROM kv_store WHERE store_key LIKE 'baton/events/%'")), 20,
+                  "the enabled event is noted")
+        for old, new in (("n1", "n2"), ("n2", "n1")):
+            self.move(AUTO, old, new)
+            self.wait(lambda new=new: [node.name for node in self.sb.nodes if node.value(
+                "SELECT STATUS FROM information_schema.EVENTS") == "ENABLED"] == [new], 20, f"the event is enabled on {new} alone")
+
+
 class WaitingForTwo(Switcher):
     """Commits wait without a limit for acknowledgements from both other servers."""
 
@@ -116,6 +133,26 @@ class WaitingForTwo(Switcher):
                 writer.await_ack(time.monotonic(), 10, node=new)
         self.assertEqual(writer.lost("n1"), [])
         self.assert_complete()
+
+
+class RestartedMaster(Switcher):
+    semi_sync = True
+
+    def test_a_command_restores_semi_sync_before_the_writes_without_a_service(self):
+        master = self.sb.master
+        role = "source" if master.sql("SHOW VARIABLES LIKE 'rpl_semi_sync_source_enabled'") else "master"
+        self.baton.wait_stored()
+        self.baton.stop()
+        self.waits_for_store = False
+        master.fault("stop")
+        master.argv += ["--read-only", f"--loose-rpl-semi-sync-{role}-enabled=0", f"--loose-rpl-semi-sync-{role}-timeout=3600000",
+                        f"--loose-rpl-semi-sync-{role}-wait-point=AFTER_SYNC"]
+        master.fault("start")
+        self.assertEqual(master.value(f"SELECT @@rpl_semi_sync_{role}_enabled"), 0)
+        self.command("set-writeable", "-i", master.address)
+        self.assertTrue(servers.writeable(master))
+        self.assertEqual(master.value(f"SELECT @@rpl_semi_sync_{role}_enabled"), 1)
+        self.baton.start()
 
 
 class Refusing(Switcher):

@@ -65,6 +65,7 @@ private Q_SLOTS:
     void refusals();
     void aFailureTellsWhatWasTakenBack();
     void aSwitchTellsWhoCouldTakeOverAndHowLongItTook();
+    void whatIsLeftUndoneIsShown();
     void anAnswerThatNeverComes();
     void anotherNodeDoesNotTellHowItEnded();
 
@@ -346,6 +347,15 @@ void TstPlannedChange::aSwitchTellsWhoCouldTakeOverAndHowLongItTook()
     step(1, "set-read-only", "2026-01-01T00:00:00.100Z", "2026-01-01T00:00:00.101Z");
     step(2, "set-writeable", "2026-01-01T00:00:00.110Z", "2026-01-01T00:00:00.116Z");
     QTRY_COMPARE(change.measuredOutageMs().toInt(), 16);
+}
+
+void TstPlannedChange::whatIsLeftUndoneIsShown()
+{
+    PlannedChange &change = planned(planJson("x", words("a")));
+    say("200 OK\r\nWarning: 199 - \"2 sessions were killed.\"", answerJson("OK", "c moved", {}));
+    change.confirm();
+    QTRY_COMPARE(change.state(), int(ChangeState::Done));
+    QCOMPARE(change.remarks(), words("2 sessions were killed."));
 }
 
 void TstPlannedChange::anAnswerThatNeverComes()

@@ -227,6 +227,30 @@ private Q_SLOTS:
         QCOMPARE(node.alerts().mid(1), QStringList{u"resolved r:3306 unfit for reads"_s});
     }
 
+    void aChangedReasonIsSentAgain()
+    {
+        Site site;
+        ServerBuilder &replica = site.servers.replica(u"r"_s).fails();
+        Node node{site};
+        node.tick(20);
+        replica.with([](Server &server) { server.observation = ServerBuilder(u"r"_s, 2).server().observation; });
+        replica.threads(ThreadState::Running, ThreadState::Stopped);
+        node.tick(20);
+        QCOMPARE(node.alerts(), QStringList(2, u"firing r:3306 unfit for reads"_s));
+        QCOMPARE(site.webhook.events().last().value(u"data")[u"reason"].toString(), u"not-replicating"_s);
+    }
+
+    void aDeadMasterDoesNotResolveABrokenReplica()
+    {
+        Site site;
+        site.servers.replica(u"r"_s).threads(ThreadState::Stopped, ThreadState::Running);
+        Node node{site};
+        node.tick(20);
+        site.servers.find(u"m"_s).fails();
+        node.tick(40);
+        QCOMPARE(node.alerts(), QStringList{u"firing r:3306 unfit for reads"_s});
+    }
+
     void aPagerIsRemindedAndLosesAnEarlierQuorumAlert()
     {
         Site site;

@@ -74,6 +74,7 @@ private Q_SLOTS:
         };
         QVERIFY(may(tidy, false) && may(tidy, true));
         QVERIFY(!may(more, false) && !may(more, true));
+        QVERIFY(!may([](FleetBuilder &fleet) { fleet.find(c).gtids(upTo(90), upTo(101)); }, false));
         QVERIFY(may(onMariaDb, false) && !may(onMariaDb, true));
     }
 };

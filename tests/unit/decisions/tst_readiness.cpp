@@ -55,6 +55,18 @@ private Q_SLOTS:
                  qPrintable(toText(*told)));
     }
 
+    /// As after `forget` of a dead master: its replicas still name it.
+    void aMasterThatNeverRespondedIsNotReplaced()
+    {
+        Day day;
+        day.fleet.find(m).with([](Server &one) {
+            one.everSeen = false;
+            one.observation = {};
+        });
+        QVERIFY(!day.readiness()->ready());
+        QVERIFY(toText(*day.readiness()).contains(u"m:3306 has never responded"_s));
+    }
+
     void thatNobodyWritesNowIsSaidToo()
     {
         Day day;
