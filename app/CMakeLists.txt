@@ -28,6 +28,7 @@ baton_add_library(baton_console
 qt_add_qml_module(baton_console
   URI Baton
   VERSION 1.0
+  DEPENDENCIES QtQuick
   NO_PLUGIN
   RESOURCE_PREFIX /qt/qml
   OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/qml_modules/Baton)

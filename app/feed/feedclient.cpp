@@ -127,6 +127,10 @@ SessionError::Value FeedClient::causeOfEnd() const
         default: return SessionError::Lost;
         }
     }
+    // Since Qt 6.6, status 401 has texts of its own.
+    static const QRegularExpression kLogin(QStringLiteral("WWW-Authenticate|requires authentication"));
+    if (m_socket->errorString().contains(kLogin))
+        return SessionError::NotAuthorized;
     const QString status = kStatus.match(m_socket->errorString()).captured(1);
     if (!status.isEmpty())
         return status == u"401" ? SessionError::NotAuthorized

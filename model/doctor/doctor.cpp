@@ -75,6 +75,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"gtid", To::Replicas, Part::Variables, gtid, u"a replica does not use GTID", gtidMode},
     {u"binlog", To::AsyncWriters, Part::Variables, binlog, u"a candidate lacks log_bin or log_slave_updates"},
     {u"binlog-retention", To::All, Part::Variables, binlogRetention, u"binlogs expire within an hour, or within twice a replica's lag or delay"},
+    {u"server-name", To::All, Part::Neighbours, serverName, u"a server that may change its IP address is known by it"},
     {u"binlog-readers", To::All, Part::Neighbours, binlogReaders, u"a binlog reader was not found as a replica"},
     {u"commit-order", To::Replicas, Part::Variables, commitOrder, u"parallel workers commit out of order"},
     {u"relay-log-recovery", To::Replicas, Part::Variables, relayLogRecovery, u"relay_log_recovery is off"},

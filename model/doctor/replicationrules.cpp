@@ -5,6 +5,7 @@
 #include "model/planning/completehistory.h"
 #include "model/planning/switchover/heldtraffic.h"
 #include "model/topology/fedmasters.h"
+#include "model/topology/identity.h"
 #include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
@@ -50,6 +51,21 @@ Verdict noCandidate(const Subject &s)
             CheckSeverity::Critical};
     return Advice{QStringLiteral("Writes stop when this master fails: %1.").arg(reasons.join(u"; ")),
                   command(u"doctor remedies"_s, s.instance.key), CheckSeverity::Critical};
+}
+
+Verdict serverName(const Subject &s)
+{
+    const auto isName = [](const QString &host) { return !host.isEmpty() && !isIpAddress(host); };
+    const QString &host = s.instance.key.host;
+    const bool hasName = isName(s.instance.reportHost);
+    if (!isIpAddress(host) || isLoopback(host) || (!hasName && !isName(s.all.master.key.host)))
+        return {};
+    return Advice{
+        QStringLiteral("It is known by its IP address, to which a failover points the replicas. If the address "
+                       "changes, as that of a pod does, they stop replicating."),
+        QStringLiteral("Set report_host on each server to a name that all can resolve, and MySQLHostnameResolveMethod "
+                       "to @@report_host. If the addresses never change, silence this rule."),
+        hasName ? CheckSeverity::Warning : CheckSeverity::Info};
 }
 
 Verdict binlogReaders(const Subject &s)

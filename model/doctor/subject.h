@@ -124,6 +124,7 @@ Verdict nativePassword(const Subject &s);
 
 // replicationrules.cpp
 Verdict noCandidate(const Subject &s);
+Verdict serverName(const Subject &s);
 Verdict binlogReaders(const Subject &s);
 Verdict replicationStopped(const Subject &s);
 Verdict replicationStalled(const Subject &s);

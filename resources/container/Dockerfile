@@ -4,8 +4,9 @@
 # Baton's server and client. In the top directory of the repository:
 #   docker build -f resources/container/Dockerfile -t baton .
 ARG BASE=debian:12-slim
+ARG BUILD_BASE=${BASE}
 
-FROM ${BASE} AS build
+FROM ${BUILD_BASE} AS build
 # For libraft, if bookworm-backports is not on the base image's mirror.
 ARG BATON_DEBIAN_MIRROR
 WORKDIR /src
@@ -17,8 +18,12 @@ RUN ./dev package --archive \
  && install -m 755 resources/container/baton-health /baton/bin
 
 FROM ${BASE}
+LABEL org.opencontainers.image.title=Baton \
+      org.opencontainers.image.description="Automatic failover for MySQL and MariaDB replication" \
+      org.opencontainers.image.version=0.9.0 \
+      org.opencontainers.image.licenses=GPL-3.0-or-later
 # tini reaps what hooks leave behind. curl and jq serve the health check, hooks and the scripts of Kubernetes operators.
-# The paths with "orchestrator" are those of its own image.
+# The paths with "orchestrator" are those of its own image. Percona's operator fills in a copy of orc-topology.cnf.
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends ca-certificates curl jq tini \
  && rm -rf /var/lib/apt/lists/* /var/cache/apt/*.bin \
@@ -28,6 +33,7 @@ RUN apt-get update \
  && mkdir /etc/orchestrator /usr/local/orchestrator \
  && ln -s /etc/orchestrator /usr/local/orchestrator/conf \
  && ln -s /usr/bin/baton /usr/local/orchestrator/orchestrator \
+ && printf '[client]\nuser=\npassword=\n' >/etc/orchestrator/orc-topology.cnf \
  && echo '{"ListenAddress": ":3000", "RaftDataDir": "/var/lib/orchestrator"}' >/etc/orchestrator.conf.json
 COPY --from=build /baton /usr
 

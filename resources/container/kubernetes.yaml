@@ -9,9 +9,13 @@ metadata: {name: baton}
 data:
   orchestrator.conf.json: |
     {
-      "DiscoverySeeds": ["db1"],
+      "DiscoverySeeds": ["db-0.db.default"],
       "MySQLTopologyUser": "baton",
+      "MySQLHostnameResolveMethod": "@@report_host",
+      "DiscoverByShowSlaveHosts": true,
       "RecoverMasterClusterFilters": ["*"],
+      "RecoverNonWriteableMaster": true,
+      "RejoinOldMaster": true,
       "AuthenticationMethod": "multi",
       "HTTPAuthUser": "admin",
       "RaftEnabled": true,

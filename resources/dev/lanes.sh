@@ -8,8 +8,10 @@
 
 lanes_quick="lint unit contract compat qml packages"
 lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
+# These build Baton themselves, on another platform.
+lanes_elsewhere="debian13 arm64 docker kubernetes"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install image"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install image $lanes_elsewhere"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -38,8 +40,12 @@ cmd_test() {
   for lane in $chosen; do
     case " $lanes_all " in *" $lane "*) ;; *) die "there is no lane '$lane': $lanes_all" ;; esac
   done
-  prepare_lanes "$chosen"
-  build_lanes "$chosen"
+  if needs_dev_build "$chosen"; then
+    prepare_lanes "$chosen"
+    build_lanes "$chosen"
+  fi
+  seconds_to_build=$SECONDS
+  mkdir -p build/lanes
   keep_files_in_memory
   run_lanes "$chosen" $require
 }
@@ -74,6 +80,14 @@ lanes_of_sanitizer() {
     thread) echo unit-tsan ;;
     *) echo "sanitizer-$1" ;;
   esac
+}
+
+needs_dev_build() {
+  local lane
+  for lane in $1; do
+    [[ " $lanes_elsewhere " == *" $lane "* ]] || return 0
+  done
+  return 1
 }
 
 # Packages for the chosen lanes, all before the first build.
@@ -115,8 +129,6 @@ build_lanes() {
     [ ${#needs[@]} -eq 0 ] || lacks_clang "$lane" || build "${needs[@]}"
     [ "$lane" != raft-upgrade ] || build_previous
   done
-  seconds_to_build=$SECONDS
-  mkdir -p build/lanes
 }
 
 # Builds $previous_baton, unless it is there and still starts with this system's libraries, or the clone lacks its commit.
@@ -240,6 +252,10 @@ lane_web() { python_lane web; }
 lane_packages() { counted packages_of dev; }
 lane_install() { install_lane; }
 lane_image() { image_lane; }
+lane_debian13() { platform_lane packages.platforms.Debian13; }
+lane_arm64() { platform_lane packages.platforms.Arm64; }
+lane_docker() { container_lane packages.compose; }
+lane_kubernetes() { container_lane packages.kubernetes kubernetes; }
 lane_raft_upgrade() {
   if [ ! -x "$previous_baton" ]; then
     why="this clone lacks commit ${previous_commit:0:7}: git fetch --unshallow"

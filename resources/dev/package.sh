@@ -13,6 +13,7 @@ cmd_package() {
       prepare_packing server baton baton-launcher manuals
       pack_archive server
       return ;;
+    --image) pack_image; return ;;
     --preset=*) preset=${1#*=} ;;
     --preset) [ $# -eq 2 ] || die "--preset needs a name: release or dev"; preset=$2 ;;
     *) die "package does not know '$1'; see ./dev help" ;;
@@ -28,6 +29,7 @@ prepare_packing() {
   mkdir -p "build/packages/$1"
   # Packages install to /usr, whatever this folder was configured for.
   grep -q '^CMAKE_INSTALL_PREFIX:PATH=/usr$' "build/$1/CMakeCache.txt" || cmake -DCMAKE_INSTALL_PREFIX=/usr "build/$1" >&2
+  [ -z "${BATON_MAINTAINER:-}" ] || cmake -DBATON_MAINTAINER="$BATON_MAINTAINER" "build/$1" >&2
 }
 
 # pack PRESET: builds what is installed, makes the packages, and prints their files.
@@ -36,29 +38,45 @@ pack() {
   prepare_packing "$1" baton baton-console baton-launcher manuals
   said=$(cpack --config "build/$1/CPackConfig.cmake" -B "$folder" 2>&1) || die "cpack failed:"$'\n'"$said"
   archive=$(pack_archive "$1") || exit
-  said=$(rpmbuild -bb --define "_topdir $folder/rpm" --define "version $(package_version "$1")" --define "archive $archive" \
-    resources/packaging/baton.spec 2>&1) || die "rpmbuild failed:"$'\n'"$said"
+  said=$(rpmbuild -bb --define "_topdir $folder/rpm" --define "version $(package_version)" --define "archive $archive" \
+    --define "packager $(sed -n 's/^BATON_MAINTAINER:STRING=//p' "build/$1/CMakeCache.txt")" resources/packaging/baton.spec 2>&1) || die "rpmbuild failed:"$'\n'"$said"
   mv "$folder"/rpm/RPMS/*/*.rpm "$folder"
   rm -rf "$folder/_CPack_Packages" "$folder/rpm"
+  write_checksums "$folder"
   say "resources/docs/installation.md says how to install them"
   find "$folder" -type f | sort
 }
 
-# package_version PRESET: the same as that of the Debian packages (version.cmake).
+# The same as that of the Debian packages (version.cmake).
 package_version() {
   local commit
   commit=$(TZ=UTC git -c safe.directory='*' log -1 --date=format-local:%Y%m%d.%H%M%S --format=%cd.%h 2>/dev/null) || true
-  echo "$(sed -n 's/^CMAKE_PROJECT_VERSION:STATIC=//p' "build/$1/CMakeCache.txt")${commit:++$commit}"
+  echo "$(sed -nE 's/^project\(baton VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)${commit:++$commit}"
 }
 
 # pack_archive PRESET: makes the archive of what has been built, and prints its file.
 pack_archive() {
   local folder=$root/build/packages/$1 name
-  name=baton-$(package_version "$1")-linux-$(uname -m)
+  name=baton-$(package_version)-linux-$(uname -m)
   resources/packaging/archive.sh "build/$1" "$folder/$name" || die "the archive could not be made"
   tar -C "$folder" --owner=root --group=root --sort=name --remove-files -czf "$folder/$name.tar.gz" "$name" || die "tar failed"
   echo "$folder/$name.tar.gz"
 }
+
+# Builds the container image for this machine's processor with Docker, saves it for `docker load`, and prints the files.
+pack_image() {
+  local folder=$root/build/packages/image version
+  version=$(package_version)
+  docker build -f resources/container/Dockerfile -t "baton:${version%+*}" . >&2 || die "docker could not build the image; does its engine run?"
+  rm -rf "$folder"
+  mkdir -p "$folder"
+  docker save "baton:${version%+*}" | gzip >"$folder/baton-image-$version-linux-$(uname -m).tar.gz"
+  write_checksums "$folder"
+  find "$folder" -type f | sort
+}
+
+# write_checksums FOLDER
+write_checksums() { (cd "$1" && sha256sum baton* >SHA256SUMS); }
 
 # packages_of PRESET [--then FOLDER]: makes the packages, and tries them.
 packages_of() {
@@ -89,13 +107,41 @@ install_lane() {
   rm -rf "$clone"
 }
 
-# Builds the container image of the last commit, and runs it as the Compose file and the Kubernetes manifest say.
+# Builds the container image of the last commit on a bare base, without an engine, and runs it.
 image_lane() {
   if [ "$(id -u)" -ne 0 ]; then
     why='building and running the image need root'
   elif ! (need root image); then
     why='mmdebstrap or buildah cannot be had'
   else
-    counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m unittest --verbose packages.image
+    unittest_lane packages.image
   fi
 }
+
+# platform_lane TESTS: those that build and run Baton in a Debian of its own.
+platform_lane() {
+  if [ "$(id -u)" -ne 0 ]; then
+    why='a bare Debian needs root'
+  elif ! (need demo root); then
+    why='mmdebstrap cannot be had'
+  else
+    unittest_lane "$1"
+  fi
+}
+
+# container_lane TESTS GROUP...: the groups of packages are installed only if the host's Docker does not do.
+container_lane() {
+  local tests=$1
+  shift
+  need demo yaml
+  docker info >/dev/null 2>&1 || set -- "$@" root docker
+  if [ $# -gt 0 ] && [ "$(id -u)" -ne 0 ]; then
+    why='no Docker engine runs, or the lane needs a node of its own, which needs root'
+  elif [ $# -gt 0 ] && ! (need "$@"); then
+    why='the packages for containers cannot be had'
+  else
+    unittest_lane "$tests"
+  fi
+}
+
+unittest_lane() { counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m unittest --verbose "$@"; }

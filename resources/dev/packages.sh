@@ -24,7 +24,10 @@ packages_browser="chromium chromium-driver python3-selenium fonts-noto-cjk"
 packages_tidy="clang-tidy"
 packages_package="dpkg-dev file logrotate zsh rpm"
 packages_root="mmdebstrap debian-archive-keyring"
-packages_image="buildah docker-compose python3-yaml"
+packages_image="buildah"
+packages_yaml="python3-yaml"
+packages_docker="docker.io containerd runc iptables"
+packages_kubernetes="containerd runc iptables conntrack containernetworking-plugins"
 packages_clang="clang libclang-rt-dev lld"
 
 why_of() {
@@ -42,7 +45,8 @@ why_of() {
     browser) echo "to test the web page in a browser" ;;
     package) echo "to make Debian packages and the RPM" ;;
     root) echo "to try the packages on a bare Debian" ;;
-    image) echo "to build the container image, and to read the Compose file" ;;
+    image) echo "to build the container image" ;;
+    yaml | docker | kubernetes) echo "to run containers" ;;
     clang) echo "to build with sanitizers, and to make up input for what reads foreign text" ;;
     lint | tidy) echo "to check and format the sources" ;;
   esac

@@ -63,7 +63,10 @@ void LeaderProxy::tryAgain(const std::shared_ptr<Routed> &routed, const QString 
         return QTimer::singleShot(10ms, &m_connections, [this, routed] { attempt(routed); });
     if (!routed->writes)
         return routed->here();
-    routed->responder.answer(errorReply(u"Nothing was changed: %1"_s.arg(why)));
+    const QString refusal = u"Nothing was changed: %1"_s.arg(why);
+    // Percona's operator calls discover while the group begins, and waits only after this exact message.
+    const bool isDiscover = routed->request.head.path.contains("/api/discover/");
+    routed->responder.answer(isDiscover ? warned(errorReply(u"Unauthorized"_s), refusal) : errorReply(refusal));
 }
 
 void LeaderProxy::forward(const std::shared_ptr<Routed> &routed, const QString &leader, const QUrl &url)

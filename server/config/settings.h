@@ -56,6 +56,7 @@ struct Settings {
     QString raftDataDir;
     qint64 defaultRaftPort = 10008;
     QStringList raftNodes;
+    bool raftReplaceLostMajority = false;
     bool expectFailureAnalysisConcensus = true;
 
     // The MySQL backend

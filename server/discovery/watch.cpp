@@ -319,7 +319,11 @@ void Watch::drop(const InstanceKey &key)
 
 void Watch::handle(DiscoverRequest &request)
 {
-    const HostnameResolver::Found found = m_names.resolve(request.key, [this, request] { m_mail.post(request); });
+    HostnameResolver::Found found = m_names.resolve(request.key, [this, request] { m_mail.post(request); });
+    // The name of a Kubernetes service or a proxy leads to another server once the first one has died.
+    if (const ServerPtr led = m_servers.find(found.key);
+        led && led->observation.failingSince != kNever && m_names.addresses().contains(request.key))
+        found = {request.key, true};
     if (found.due)
         askAddress(request.key, found.key);
     if (!found.settled)

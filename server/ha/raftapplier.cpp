@@ -75,7 +75,7 @@ void RaftApplier::apply(const LogPosition &position, quint64 ticket, const QByte
         const auto outcome = persist<Outcome>([&] { return m_store.apply(position, entry); });
         if (!outcome)
             return;
-        m_hasGroupTables = true;
+        m_appliedGroup = position.group;
         settle(ticket, *outcome);
     });
 }

@@ -48,7 +48,9 @@ public:
     void settle(quint64 ticket, const Outcome &outcome);
 
     /// Whether the store has come to an entry of the group's log since the start.
-    bool hasGroupTables() const { return m_hasGroupTables; }
+    bool hasGroupTables() const { return m_appliedGroup != 0 && m_appliedGroup != m_leftGroup; }
+    /// Entries of that group no longer count for hasGroupTables().
+    void leave(quint64 group) { m_leftGroup = group; }
     /// Why the store does not follow the log; empty while it does.
     QString trouble() const;
 
@@ -57,7 +59,7 @@ private:
     std::optional<T> persist(const std::function<Result<T>()> &attempt);
 
     ReplicatedStore &m_store;
-    std::atomic<bool> m_hasGroupTables{false};
+    std::atomic<quint64> m_appliedGroup{0}, m_leftGroup{0};
     mutable std::mutex m_mutex; ///< guards what follows, but for the queue
     std::condition_variable m_stopAsked;
     bool m_isStopping = false;

@@ -24,6 +24,11 @@ constexpr quint64 kLeastFreeMiB = 16;
 const QString kFolderName = u"baton-raft"_s;
 const QString kIdentityFile = u"/identity.json"_s;
 
+quint64 newNodeId()
+{
+    return QRandomGenerator::system()->generate64() | 1;
+}
+
 Error unusable(const QString &path, const QString &why)
 {
     return {ErrorCode::Storage, u"RaftDataDir: %1 %2"_s.arg(path, why)};
@@ -48,7 +53,7 @@ Result<std::unique_ptr<RaftFolder>> RaftFolder::open(const QString &dataDir)
     BATON_CHECK(folder->readIdentity());
     if (folder->m_group == 0) {
         BATON_CHECK(folder->discardLog());
-        folder->m_id = QRandomGenerator::system()->generate64() | 1;
+        folder->m_id = newNodeId();
     }
     if (const QString segment = truncatedSegmentIn(path); !segment.isEmpty())
         return folder->unreadable(u"segment %1 is truncated"_s.arg(segment));
@@ -136,6 +141,18 @@ Status RaftFolder::prepareToReplace(quint64 group)
     m_replacedBy.clear();
     m_replaces << group;
     return writeIdentity();
+}
+
+Status RaftFolder::reset()
+{
+    // First, so that an interruption leaves no id with a part of its log.
+    if (!QFile::remove(m_path + kIdentityFile))
+        return unusable(m_path, u"cannot be emptied; make it writable for the user that runs Baton"_s);
+    m_group = 0;
+    m_replaces.clear();
+    m_replacedBy.clear();
+    m_id = newNodeId();
+    return discardLog();
 }
 
 Status RaftFolder::writeIdentity()

@@ -37,6 +37,8 @@ public:
     Status markReplacedBy(const QString &node);
     /// The next open() discards the log, and the node founds a group that replaces `group`.
     Status prepareToReplace(quint64 group);
+    /// Discards identity and log: the node is a new one.
+    Status reset();
 
 private:
     explicit RaftFolder(const QString &dataDir);

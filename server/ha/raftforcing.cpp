@@ -3,8 +3,6 @@
 #include "server/ha/raftforcing.h"
 
 #include "server/ha/raftengine.h"
-#include "server/ha/raftentries.h"
-#include "server/ha/raftfolder.h"
 #include "server/ha/raftnetwork.h"
 
 #include <QEventLoop>
@@ -20,33 +18,6 @@ struct LoadedLog {
     QList<IndexedEntry> entries;
     bool isReadable = true;
 };
-
-/// Includes the entries that this node does not know to be committed: the leader may have acknowledged them just before it died.
-Result<QList<IndexedEntry>> loadLog(const RaftFolder &folder)
-{
-    LoadedLog loaded;
-    if (folder.group() == 0)
-        return loaded.entries;
-    RaftEngineHost host{};
-    host.self = &loaded;
-    host.committed = [](void *self, uint64_t index, const char *bytes, size_t size) {
-        auto &log = *static_cast<LoadedLog *>(self);
-        const auto entry = unpackEntry({bytes, qsizetype(size)});
-        log.isReadable = log.isReadable && entry;
-        log.entries.append({index, entry.value_or(RaftEntry()).bytes});
-    };
-    host.restored = [](void *self, const char *bytes, size_t size) {
-        const auto entries = unpackSnapshot({bytes, qsizetype(size)});
-        *static_cast<LoadedLog *>(self) = {entries.value_or(QList<IndexedEntry>()), entries.has_value()};
-    };
-    RaftEngine *engine = raftEngineNew(host);
-    const QString error =
-        QString::fromUtf8(raftEngineReplay(engine, QFile::encodeName(folder.path()).constData(), folder.id()));
-    raftEngineClose(engine);
-    if (!error.isEmpty() || !loaded.isReadable)
-        return folder.unreadable(error.isEmpty() ? u"an entry has an unknown format"_s : error);
-    return loaded.entries;
-}
 
 /// The greetings of the named nodes that respond, by name.
 QMap<QString, Greeting> greetNodes(const RaftOptions &options, quint64 id)
@@ -85,6 +56,32 @@ Status checkIsBestSurvivor(const QMap<QString, Greeting> &others, quint64 group,
 }
 
 } // namespace
+
+Result<QList<IndexedEntry>> loadLog(const RaftFolder &folder)
+{
+    LoadedLog loaded;
+    if (folder.group() == 0)
+        return loaded.entries;
+    RaftEngineHost host{};
+    host.self = &loaded;
+    host.committed = [](void *self, uint64_t index, const char *bytes, size_t size) {
+        auto &log = *static_cast<LoadedLog *>(self);
+        const auto entry = unpackEntry({bytes, qsizetype(size)});
+        log.isReadable = log.isReadable && entry;
+        log.entries.append({index, entry.value_or(RaftEntry()).bytes});
+    };
+    host.restored = [](void *self, const char *bytes, size_t size) {
+        const auto entries = unpackSnapshot({bytes, qsizetype(size)});
+        *static_cast<LoadedLog *>(self) = {entries.value_or(QList<IndexedEntry>()), entries.has_value()};
+    };
+    RaftEngine *engine = raftEngineNew(host);
+    const QString error =
+        QString::fromUtf8(raftEngineReplay(engine, QFile::encodeName(folder.path()).constData(), folder.id()));
+    raftEngineClose(engine);
+    if (!error.isEmpty() || !loaded.isReadable)
+        return folder.unreadable(error.isEmpty() ? u"an entry has an unknown format"_s : error);
+    return loaded.entries;
+}
 
 Status forceNewGroup(const RaftOptions &options, Database &database)
 {

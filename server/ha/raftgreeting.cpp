@@ -33,6 +33,7 @@ QByteArray lineOf(const Greeting &greeting)
                            {u"group"_s, QString::number(greeting.group)},
                            {u"name"_s, greeting.name},
                            {u"url"_s, greeting.url},
+                           {u"bound"_s, greeting.boundAddress},
                            {u"host"_s, greeting.process.host},
                            {u"token"_s, greeting.process.token},
                            {u"mode"_s, greeting.process.mode},
@@ -71,6 +72,7 @@ Result<Greeting> greetingFrom(const QByteArray &line)
     greeting.group = text(u"group").toULongLong();
     greeting.name = text(u"name");
     greeting.url = text(u"url");
+    greeting.boundAddress = text(u"bound");
     greeting.time = fromMicroseconds(json[u"time"].toInteger());
     greeting.process = {text(u"host"),
                         text(u"token"),

@@ -12,10 +12,11 @@ namespace baton {
 /// What two raft nodes tell each other first on every connection, as one line of JSON each. Nodes also connect for this alone, every
 /// second.
 struct Greeting {
-    quint64 id = 0;    ///< random; new with each empty data directory
-    quint64 group = 0; ///< its founder's id; 0 while the node has no log
-    QString name;      ///< `host:port`, as the others reach it
-    QString url;       ///< of its HTTP API; empty without one
+    quint64 id = 0;       ///< random; new with each empty data directory
+    quint64 group = 0;    ///< its founder's id; 0 while the node has no log
+    QString name;         ///< `host:port`, as the others reach it
+    QString url;          ///< of its HTTP API; empty without one
+    QString boundAddress; ///< the IP address that its raft port listens on; empty for all
     Node process;
     StoreWeight weight;
     QList<quint64> heard; ///< the ids of all of its RaftNodes and its own, sorted; empty while one does not answer

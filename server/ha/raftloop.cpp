@@ -3,8 +3,10 @@
 #include "server/ha/raftloop.h"
 
 #include "server/core/log.h"
+#include "server/ha/raftforcing.h"
 
 #include <QSocketNotifier>
+#include <unistd.h>
 
 namespace baton {
 namespace {
@@ -63,6 +65,11 @@ RaftLoop::~RaftLoop()
 Status RaftLoop::start()
 {
     BATON_CHECK(m_network.listen(m_parts.options.bind));
+    // The others know this node by its entry in RaftNodes, which may not lead here yet.
+    for (const QString &name : std::as_const(m_roster.named)) {
+        if (!m_parts.options.nodes.contains(m_roster.advertise) && haveSameAddress(name, m_roster.advertise))
+            m_roster.reached.insert(m_roster.id, name);
+    }
     if (m_parts.folder.group() != 0 || m_roster.founds())
         BATON_CHECK(startEngine(m_parts.folder.group() != 0 ? m_parts.folder.group() : m_roster.id,
                                 m_parts.folder.group() == 0));
@@ -116,6 +123,35 @@ Status RaftLoop::startEngine(quint64 group, bool founds)
     return Done{};
 }
 
+/// Puts the whole log into the backend, and discards it. When all nodes are without a log, the one that had the longest founds a group.
+Status RaftLoop::leaveGroup()
+{
+    logWarning(
+        u"Half of the raft members or more have lost their logs. This node leaves the group, and a new one begins "
+        "with the newest backend (RaftReplaceLostMajority). Decisions that only those members had are lost."_s);
+    m_due.reset();
+    m_turn.stop();
+    raftEngineClose(std::exchange(m_engine, nullptr));
+    m_formerTerms += std::exchange(m_state, {}).term;
+    const LogPosition left{std::exchange(m_roster.group, 0), m_roster.id, 0};
+    m_roster.members.clear();
+    m_roster.replaces.clear();
+    m_snapshot.reset();
+    m_snapshotIndex = m_lastIndex = 0;
+    m_isLogStalled = false;
+    m_parts.applier.leave(left.group);
+    BATON_TRY(entries, loadLog(m_parts.folder));
+    for (const IndexedEntry &entry : std::as_const(entries)) {
+        m_parts.applier.apply({left.group, left.node, entry.index}, 0, entry.bytes);
+        m_roster.weight.index = entry.index;
+    }
+    BATON_CHECK(m_parts.folder.reset());
+    m_roster.id = m_parts.folder.id();
+    if (const QString name = m_roster.reached.take(left.node); !name.isEmpty())
+        m_roster.reached.insert(m_roster.id, name);
+    return Done{};
+}
+
 void RaftLoop::turn()
 {
     const int due = raftEngineTurn(m_engine);
@@ -145,7 +181,7 @@ void RaftLoop::publish()
     using Role = RaftStatus::Role;
     RaftStatus status;
     status.role = m_state.isLeader ? Role::Leader : m_state.isCandidate ? Role::Candidate : Role::Follower;
-    status.term = m_state.term;
+    status.term = m_formerTerms + m_state.term;
     status.name = m_roster.nameOf(m_roster.id);
     // The library names no leader while this node hands over.
     const quint64 leader = m_state.isLeader ? m_roster.id : m_state.leader;
@@ -269,6 +305,11 @@ void RaftLoop::keepUp()
         for (const QString &name : names)
             greet(name);
     }
+    if (m_parts.options.replacesLostMajority && m_state.leader == 0 && !m_state.isLeader && m_roster.hasLostMajority()
+        && m_parts.applier.trouble().isEmpty()) {
+        if (const Status left = leaveGroup(); !left.ok())
+            m_failure = left.error().message + u"; restart Baton when that is fixed"_s;
+    }
     if (!m_engine && m_failure.isEmpty() && m_roster.founds())
         (void)startEngine(m_roster.id, true); // the error is in m_failure
     checkLogProgress(now);
@@ -352,6 +393,8 @@ Greeting RaftLoop::greeting() const
 Greeting RaftLoop::answer(const RaftNetwork::Caller &caller)
 {
     const Greeting &other = caller.greeting;
+    if (other.group == 0 && caller.isCertified.value_or(true) && m_roster.toGreet().contains(other.name))
+        m_network.rememberAddress(caller);
     // A node that has just started is greeted at once, so that it is taken in without delay.
     if (const Greeting known = m_roster.heard.value(other.name);
         known.process.token != other.process.token && m_roster.toGreet().contains(other.name))
@@ -377,13 +420,18 @@ void RaftLoop::dial(quint64 call, quint64 member, const QString &name)
     Greeting own = greeting();
     own.streamTo = member;
     const QString known = m_roster.nameOf(member);
+    const auto isSameNode = [this, id = m_roster.id] { return m_engine && m_roster.id == id; }; // see leaveGroup()
     m_network.call(
         known.isEmpty() ? name : known, own,
-        [this, call](const Result<Greeting> &, int socket) {
+        [this, call, isSameNode](const Result<Greeting> &, int socket) {
+            if (!isSameNode())
+                return socket < 0 ? void() : void(::close(socket));
             raftEngineDialed(m_engine, call, socket);
             turnSoon();
         },
-        [this, member, name] {
+        [this, member, name, isSameNode] {
+            if (!isSameNode())
+                return;
             raftEngineNudge(m_engine, member, name.toUtf8().constData());
             turnSoon();
         });
@@ -442,7 +490,7 @@ Status RaftLoop::requested(const char *error)
 
 Status RaftLoop::propose(const RaftEntry &entry, quint64 term)
 {
-    if (!m_state.isLeader || m_state.term != term)
+    if (!m_state.isLeader || m_formerTerms + m_state.term != term)
         return Error{ErrorCode::Conflict, u"this node is no longer the raft leader"_s};
     const QByteArray packed = packEntry(entry);
     return requested(raftEnginePropose(m_engine, packed.constData(), size_t(packed.size())));

@@ -58,6 +58,7 @@ private:
     using Snapshot = QList<IndexedEntry>;
 
     Status startEngine(quint64 group, bool founds);
+    Status leaveGroup();
     void turnSoon() { m_turn.start(0); }
     void turn();
     void publish();
@@ -88,7 +89,8 @@ private:
     bool m_isLogStalled = false;
     RaftEngine *m_engine = nullptr; ///< once the node has a log
     RaftEngineState m_state{};
-    QString m_failure; ///< why the log could not be begun
+    quint64 m_formerTerms = 0; ///< the sum of the last terms of the groups that this process has left
+    QString m_failure;         ///< why the log could not be begun
     QSet<QString> m_calling;
     QHash<QString, Mono> m_invitedUntil;
     const Mono m_started;

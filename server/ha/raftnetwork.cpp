@@ -147,11 +147,21 @@ Result<QList<QHostAddress>> addressesOf(const QString &host)
     return addresses;
 }
 
+bool haveSameAddress(const QString &one, const QString &other)
+{
+    const InstanceKey first = InstanceKey::parse(one).valueOr({}), second = InstanceKey::parse(other).valueOr({});
+    if (first.port != second.port)
+        return false;
+    const QList<QHostAddress> addresses = addressesOf(first.host).valueOr({});
+    return !addresses.isEmpty() && addresses == addressesOf(second.host).valueOr({});
+}
+
 struct RaftNetwork::Call {
     InstanceKey address;
     Greeting greeting;
     Answered answered;
     std::function<void()> closed;
+    DirectAddress direct{}; ///< null unless it is tried, after the name's addresses
 };
 
 RaftNetwork::RaftNetwork(std::optional<QSslConfiguration> tls, Answering answering, Accepted accepted)
@@ -185,20 +195,47 @@ void RaftNetwork::call(const QString &name, const Greeting &greeting, Answered a
     const InstanceKey address = InstanceKey::parse(name).valueOr({});
     auto call = std::make_shared<Call>(Call{address, greeting, std::move(answered), std::move(closed)});
     call->greeting.called = name;
+    if (const QHostAddress bound = m_server->serverAddress();
+        !bound.isNull() && !bound.isEqual(QHostAddress::AnyIPv4, QHostAddress::TolerantConversion))
+        call->greeting.boundAddress = bound.toString();
     m_lookups.post([this, call = std::move(call), host = address.host]() mutable {
         m_resolved.post([this, call = std::move(call), found = addressesOf(host)] {
-            found.ok() ? connectTo(call, *found) : call->answered(found.error(), -1);
+            QList<QHostAddress> addresses = found.valueOr({});
+            if (const DirectAddress direct = m_direct.value(call->greeting.called);
+                direct.id != 0 && !addresses.contains(direct.address)) {
+                call->direct = direct;
+                addresses << direct.address;
+            }
+            addresses.isEmpty() ? call->answered(found.error(), -1) : connectTo(call, addresses);
         });
     });
 }
 
+void RaftNetwork::rememberAddress(const Caller &caller)
+{
+    m_direct.insert(caller.greeting.name, {caller.address, caller.greeting.id});
+}
+
+/// Accepts a response at a remembered address only from the node that gave it, and forgets the address when it is of no more use.
+void RaftNetwork::conclude(const Call &call, const QHostAddress &address, Result<Greeting> &answer)
+{
+    const bool isDirect = address == call.direct.address;
+    const DirectAddress known = m_direct.value(call.greeting.called);
+    if (isDirect && answer.ok() && answer->id != call.direct.id)
+        answer = Error{ErrorCode::Unreachable, u"another node responds at its last IP address"_s};
+    if (isDirect ? !answer.ok() && known.id == call.direct.id : answer.ok() && answer->id == known.id)
+        m_direct.remove(call.greeting.called);
+}
+
 void RaftNetwork::connectTo(const std::shared_ptr<Call> &call, QList<QHostAddress> addresses)
 {
-    const QString address = addresses.takeFirst().toString();
+    const QHostAddress tried = addresses.takeFirst();
+    const QString address = tried.toString();
     auto *socket = new QSslSocket(m_server.get());
     socket->setProxy(QNetworkProxy::NoProxy);
-    awaitLine(socket, [this, call, socket, addresses](const Result<QByteArray> &line) {
+    awaitLine(socket, [this, call, socket, tried, addresses](const Result<QByteArray> &line) {
         Result<Greeting> answer = line.ok() ? greetingFrom(*line) : line.error();
+        conclude(*call, tried, answer);
         if (answer.ok() && !answer->refusal.isEmpty())
             answer = Error{ErrorCode::Refused, answer->refusal};
         if (answer.ok() && call->greeting.streamTo != 0)
@@ -235,7 +272,8 @@ void RaftNetwork::answer(QSslSocket *socket, const QByteArray &line)
     const Result<Greeting> greeting = greetingFrom(line);
     if (!greeting.ok())
         return dismiss(socket);
-    Caller caller{*greeting, std::nullopt};
+    const QHostAddress bound(greeting->boundAddress);
+    Caller caller{*greeting, std::nullopt, bound.isNull() ? socket->peerAddress() : bound};
     if (m_tls && m_tls->peerVerifyMode() == QSslSocket::VerifyPeer)
         caller.isCertified = isFor(socket->peerCertificate(), greeting->name);
     const Greeting own = m_answering(caller);

@@ -25,6 +25,7 @@ public:
         Greeting greeting;
         /// Whether it has shown a certificate for the name that it gives; nothing where certificates are not checked.
         std::optional<bool> isCertified;
+        QHostAddress address; ///< where it listens, or else where it has called from
     };
     /// Makes the answer. Unless that has a refusal, a stream that the caller wants is passed to `accepted`, which takes over the socket.
     using Answering = std::function<Greeting(const Caller &)>;
@@ -41,9 +42,17 @@ public:
     void setTls(const QSslConfiguration &tls) { m_tls = tls; }
     /// Looks the name up anew, connects and greets. `answered` is called once, later. `closed` is called when a stream has ended.
     void call(const QString &name, const Greeting &greeting, Answered answered, std::function<void()> closed = {});
+    /// Calls to the caller's name try its own address last, until the name leads to it or that address no longer does. The name of a
+    /// Kubernetes service leads to a pod only when that is ready, and the next pod is deleted at that moment.
+    void rememberAddress(const Caller &caller);
 
 private:
     struct Call;
+    struct DirectAddress {
+        QHostAddress address;
+        quint64 id = 0;
+    };
+    void conclude(const Call &call, const QHostAddress &address, Result<Greeting> &answer);
     void connectTo(const std::shared_ptr<Call> &call, QList<QHostAddress> addresses);
     void welcome(qintptr descriptor);
     void answer(QSslSocket *socket, const QByteArray &line);
@@ -51,10 +60,14 @@ private:
     std::optional<QSslConfiguration> m_tls;
     const Answering m_answering;
     const Accepted m_accepted;
+    QHash<QString, DirectAddress> m_direct; ///< by name
     LoopQueue m_resolved{[](const std::function<void()> &work) { work(); }};
     WorkerPool m_lookups{8, "raft-names"};
     std::unique_ptr<QTcpServer> m_server; ///< the parent of all sockets
 };
+
+/// Whether two names, as `host:port`, have the same port and addresses. Blocks.
+bool haveSameAddress(const QString &one, const QString &other);
 
 /// The addresses of a host, without Qt's cache, which keeps them for a minute. Blocks.
 Result<QList<QHostAddress>> addressesOf(const QString &host);

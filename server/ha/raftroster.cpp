@@ -158,6 +158,20 @@ bool RaftRoster::hasEnoughVoters() const
     return !replaces.isEmpty() || 2 * voters > othersOf(*this).size() + 1;
 }
 
+bool RaftRoster::hasLostMajority() const
+{
+    for (const QString &name : toGreet()) {
+        const Greeting other = heard.value(name);
+        if (other.id == 0 || other.hasLeader || (other.group != 0 && other.group != group))
+            return false;
+    }
+    const auto voters = std::ranges::count_if(members, &RaftMember::votes);
+    const auto lost = std::ranges::count_if(members, [this](const RaftMember &one) {
+        return one.votes && one.id != id && heard.value(nameOf(one.id)).group == 0;
+    });
+    return lost > 0 && 2 * lost >= voters;
+}
+
 QString RaftRoster::whyNoQuorum() const
 {
     QStringList troubles;
@@ -175,6 +189,9 @@ QString RaftRoster::whyNoQuorum() const
         : group == 0        ? u"this node waits until the raft leader takes it in (RaftNodes there, or raft-add-peer)"_s
         : isLeftOut         ? u"this node is not a member of the raft group (raft-add-peer)"_s
         : members.isEmpty() ? u"this node is joining the raft group"_s
+        : hasLostMajority()
+        ? u"half of the members or more have lost their raft logs, so no leader can be elected. Stop the "
+          "node with the longest log and run raft-force-new-group there, or set RaftReplaceLostMajority"_s
         : !hasEnoughVoters() ? u"half of RaftNodes or more are not members of the raft group"_s
                              : u"no raft leader is elected among the %1 members"_s.arg(members.size());
     return troubles.isEmpty() ? what : u"%1; %2"_s.arg(what, troubles.join(u"; "));

@@ -58,6 +58,9 @@ struct RaftRoster {
     std::optional<MemberChange> nextChange() const;
     /// Whether the voters are a majority of the named nodes, too. Until then a decision would be on too few disks.
     bool hasEnoughVoters() const;
+    /// Whether the group can never elect a leader again: all nodes respond, and nodes without a log have the names of half of the voters
+    /// or more.
+    bool hasLostMajority() const;
     /// For a node that knows no leader, or leads too few: what is missing.
     QString whyNoQuorum() const;
 };

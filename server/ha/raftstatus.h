@@ -18,6 +18,7 @@ struct RaftOptions {
     int defaultPort = 10008;
     QString url; ///< of this node's HTTP API; empty without one. `http://:3000` gets the raft name's host
     std::optional<QSslConfiguration> tls; ///< for both ends of a connection
+    bool replacesLostMajority = false;    ///< RaftReplaceLostMajority
     Duration electionTimeout = 1s;
     /// Many, because the library may crash when a snapshot arrives while one is taken: a node that was away gets entries instead.
     int trailingEntries = 8192;
@@ -28,7 +29,7 @@ struct RaftOptions {
 struct RaftStatus {
     enum class Role { Follower, Candidate, Leader };
     Role role = Role::Follower;
-    quint64 term = 0;
+    quint64 term = 0; ///< never repeats in one process, even in another group
     QString name;
     QString leader;    ///< its name; empty while none is known
     QString leaderUrl; ///< empty, too, until it has answered a greeting

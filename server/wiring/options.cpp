@@ -240,6 +240,7 @@ Result<RaftOptions> raftOptions(const Settings &settings, bool listens)
 {
     RaftOptions options;
     options.dataDir = settings.raftDataDir;
+    options.replacesLostMajority = settings.raftReplaceLostMajority;
     options.defaultPort = int(settings.defaultRaftPort);
     const auto address = [&](const QString &key, const QString &text) -> Result<InstanceKey> {
         const auto parsed = InstanceKey::parse(text, options.defaultPort);

@@ -46,6 +46,11 @@ class Checkers(unittest.TestCase):
         self.assertEqual(self.problems(checkers.shellcheck, "hook", '#!/bin/sh\nls "$1"\n'), "")
         self.assertIn("SC2086", self.problems(checkers.shellcheck, "hook", "#!/bin/sh\nls $1\n"))
 
+    def test_actionlint(self):
+        workflow = "on: push\njobs:\n  test:\n    runs-on: ubuntu-24.04\n    steps: [{run: ./dev test}]\n"
+        self.assertEqual(self.problems(checkers.actionlint, ".github/workflows/a.yml", workflow), "")
+        self.assertIn("stepz", self.problems(checkers.actionlint, ".github/workflows/a.yml", workflow.replace("steps", "stepz")))
+
     def test_eslint(self):
         self.assertEqual(self.problems(javascript.eslint, "a.js", "document.body.textContent = 'a';\n"), "")
         self.assertIn("no-restricted-properties", self.problems(javascript.eslint, "a.js", "document.body.innerHTML = 'a';\n"))

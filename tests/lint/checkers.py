@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""ruff, shellcheck and qmllint. The exit code decides, so a checker that aborts is a failure."""
+"""ruff, shellcheck, actionlint and qmllint. The exit code decides, so a checker that aborts is a failure."""
 
 import pathlib
 import re
@@ -14,6 +14,7 @@ from .newfiles import Unavailable
 from .sources import ROOT, Problem, Source
 
 RUFF_VERSION = "0.16.9"
+ACTIONLINT_VERSION = "1.7.12"
 
 
 def find_program(*names: str) -> str:
@@ -34,24 +35,29 @@ def _check_each(argv: list[str], sources: list[Source], root: pathlib.Path) -> l
     return [problem for source in sources for problem in run_checker([*argv, source.path], source.path, root)]
 
 
-def _find_ruff() -> str:
-    """Debian 12 has no ruff. Takes the pinned one from conda-forge, or else the one on the PATH."""
-    target = cache_root() / f"ruff-{RUFF_VERSION}"
+def pinned_program(name: str, version: str) -> str:
+    """For a program that Debian lacks. Takes that version from conda-forge, or else the program on the PATH."""
+    target = cache_root() / f"{name}-{version}"
     try:
-        fetch_conda.fetch(target, f"ruff={RUFF_VERSION}", lambda _: None)
+        fetch_conda.fetch(target, f"{name}={version}", lambda _: None)
     except CannotBeHad as error:
-        if not shutil.which("ruff"):
-            raise Unavailable(f"ruff is not installed, and {error}") from error
-    return find_program(str(target / "root/bin/ruff"), "ruff")
+        if not shutil.which(name):
+            raise Unavailable(f"{name} is not installed, and {error}") from error
+    return find_program(str(target / "root/bin" / name), name)
 
 
 def ruff(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
-    argv = [_find_ruff(), "check", "--no-cache", "--output-format=concise", f"--config={ROOT / '.ruff.toml'}"]
+    argv = [pinned_program("ruff", RUFF_VERSION), "check", "--no-cache", "--output-format=concise", f"--config={ROOT / '.ruff.toml'}"]
     return _check_each(argv, [source for source in sources if source.suffix == ".py" or re.match(r"#!.*python", source.text)], root)
 
 
 def shellcheck(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
     return _check_each([find_program("shellcheck"), "--format=gcc"], [source for source in sources if source.is_shell], root)
+
+
+def actionlint(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
+    workflows = [source for source in sources if source.path.startswith(".github/workflows/")]
+    return _check_each([pinned_program("actionlint", ACTIONLINT_VERSION)], workflows, root)
 
 
 def qmllint(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:

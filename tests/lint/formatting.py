@@ -6,6 +6,7 @@ import re
 import shutil
 import subprocess
 
+from .checkers import pinned_program
 from .newfiles import Unavailable
 from .sources import ROOT, Problem, Source
 
@@ -15,11 +16,14 @@ FORMAT_VERSION = 14
 
 def formatter() -> str:
     """clang-format of the right version."""
+    def fits(name: str) -> bool:
+        said = subprocess.run([name, "--version"], capture_output=True, text=True, check=False).stdout if shutil.which(name) else ""
+        return bool(re.search(rf"\bversion {FORMAT_VERSION}\.", said))
     for name in (f"clang-format-{FORMAT_VERSION}", "clang-format"):
-        if shutil.which(name):
-            said = subprocess.run([name, "--version"], capture_output=True, text=True, check=False).stdout
-            if re.search(rf"\bversion {FORMAT_VERSION}\.", said):
-                return name
+        if fits(name):
+            return name
+    if fits(fetched := pinned_program("clang-format", str(FORMAT_VERSION))):
+        return fetched
     raise Unavailable(f"clang-format {FORMAT_VERSION} is not installed")
 
 

@@ -9,7 +9,7 @@ import re
 import subprocess
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-TEXT_SUFFIXES = {".c", ".cpp", ".h", ".py", ".sh", ".cmake", ".txt", ".md", ".json", ".qml", ".js", ".tsv", ".sql", ".supp", ".ts", ""}
+TEXT_SUFFIXES = {".c", ".cpp", ".h", ".py", ".sh", ".cmake", ".txt", ".md", ".json", ".qml", ".js", ".tsv", ".sql", ".supp", ".ts", ".yml", ""}
 CODE_SUFFIXES = {".cpp", ".h", ".py", ".sh", ".cmake", ".qml", ".js"}
 
 
@@ -55,26 +55,26 @@ class Problem:
         return f"{self.path}:{self.line}: {self.text}" if self.line else f"{self.path}: {self.text}"
 
 
-def _paths(root: pathlib.Path) -> list[str]:
+def paths(root: pathlib.Path) -> list[str]:
     """The files that git knows or would take. In a source archive, all files outside build directories and caches."""
     if (root / ".git").exists():
         # The clone may belong to another user than the one that runs this (a container, sudo).
         listed = subprocess.run(["git", "-c", "safe.directory=*", "ls-files", "-z", "--cached", "--others",
                                  "--exclude-standard"], cwd=root, capture_output=True, text=True, check=True).stdout
         return [name for name in listed.split("\0") if name]
-    paths = []
+    found = []
     for directory, children, names in os.walk(root):
         here = pathlib.Path(directory)
         children[:] = [child for child in children if here / child != root / "build" and child not in ("__pycache__", ".ccache")
                        and not (here / child / "CMakeCache.txt").exists()]
-        paths += [(here / name).relative_to(root).as_posix() for name in names]
-    return paths
+        found += [(here / name).relative_to(root).as_posix() for name in names]
+    return found
 
 
 def repository(root: pathlib.Path = ROOT) -> list[Source]:
     """Every text file of the project."""
     found = []
-    for name in sorted(_paths(root)):
+    for name in sorted(paths(root)):
         path = root / name
         if path.suffix not in TEXT_SUFFIXES or not path.is_file() or path.is_symlink() or path.name == "LICENSE":
             continue

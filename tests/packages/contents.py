@@ -9,6 +9,7 @@ import itertools
 import json
 import os
 import pathlib
+import re
 import subprocess
 import tempfile
 import unittest
@@ -102,7 +103,7 @@ class Contents(unittest.TestCase):
             maintainer = _said("dpkg-deb", "--field", str(package(name)), "Maintainer").strip()
             self.assertRegex(maintainer, r"^[^<>]+ <[^@ ]+@[\w-]+(\.[\w-]+)+>$")
             changes = _said("gzip", "-dc", str(unpacked(name) / f"usr/share/doc/{name}/changelog.gz"))
-            self.assertIn(f"\n -- {maintainer}  ", changes)
+            self.assertRegex(changes, rf"\n -- {re.escape(maintainer)}  \w+, \d+ \w+ \d+ ")
 
     def test_samples_are_installed_with_their_execute_bits_whatever_the_umask_was(self):
         with tempfile.TemporaryDirectory() as name:

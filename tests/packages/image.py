@@ -1,28 +1,20 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The container image, built by buildah on a base from mmdebstrap; and the Compose file and the Kubernetes manifest, run from it."""
+"""The container image, built by buildah on a bare base from mmdebstrap, and run without an engine."""
 
 import atexit
-import contextlib
 import functools
 import json
 import pathlib
 import re
 import shutil
-import signal
 import subprocess
 import tempfile
 import unittest
 
-import pymysql
-import yaml
-
-from harness import wire
-from sandbox import programs
-
 from .containers import Container, Site
 from .root import Root, run
-from .shop import FILES, SERVERS, Shop
+from .shop import FILES
 
 # As in Debian's slim image: no documentation, and no usrmerge, which needs all of Perl.
 # The last hook is for the essential packages, which are unpacked before dpkg runs.
@@ -110,108 +102,3 @@ class Alone(unittest.TestCase):
         (config / "health.curlrc").write_text("user = dba:secret\n", encoding="utf-8")
         site.wait_for(lambda: image().health(baton).returncode == 0, "it is healthy")
         self.assertTrue((site.folder / "baton-volume/orc.db").exists())
-
-
-class Compose(unittest.TestCase):
-    def test_the_application_follows_a_failover_and_the_old_master_returns_as_a_replica(self):
-        services = yaml.safe_load(run(["docker-compose", "--file", str(FILES / "compose.yaml"), "config"]))["services"]
-        self.assertEqual({name: services[name]["environment"] for name in SERVERS}, SERVERS)
-        build = services["baton"]["build"]
-        self.assertEqual(pathlib.Path(build["context"], build["dockerfile"]), FILES / "Dockerfile")
-        self.site = site = Site(self, [*services, "spare"])
-
-        # Compose starts the services in any order. The worst is Baton first, when no name resolves.
-        baton = image().start(site, "baton", "baton", environment=services["baton"]["environment"])
-        site.wait_for(lambda: image().health(baton).returncode == 0, "Baton is healthy")
-        programs.fetch("haproxy", print)
-        site.name("haproxy", "haproxy")
-        Container(site, "haproxy", "haproxy", [*programs.argv("haproxy"), "-db", "-f", str(FILES / "haproxy.cfg")])
-        shop = Shop(site)
-        shop.wait_ready(baton.api)
-        self.assertEqual(baton.api.raw("/web/clusters")[0], 200)
-        self.assertEqual(self.write("CREATE TABLE orders (id INT PRIMARY KEY)"), "db1")
-
-        shop.stop("db1", signal.SIGTERM)
-        master = shop.wait_master()
-        self.assertEqual(self.write("INSERT INTO orders VALUES (1)"), master)
-
-        shop.start("db1", "spare")
-        self.assertEqual(shop.wait_master(), master)
-        site.wait_for(lambda: shop.sql("db1", "SELECT id FROM shop.orders"), "the old master catches up")
-
-    def write(self, statement: str) -> str:
-        """Runs it through HAProxy as the application, and returns the server that ran it."""
-        def connect() -> pymysql.Connection | None:
-            connection = pymysql.connect(user="shop", password="shop", database="shop", autocommit=True, defer_connect=True)
-            with contextlib.suppress(OSError, pymysql.OperationalError):
-                connection.connect(wire.connect("127.0.0.1", 3306, 60, self.site.network.namespace("haproxy")))
-                return connection
-        with self.site.wait_for(connect, "HAProxy leads to a server") as connection, connection.cursor() as cursor:
-            cursor.execute(statement)
-            cursor.execute("SELECT @@hostname")
-            return cursor.fetchone()[0]
-
-
-class Kubernetes(unittest.TestCase):
-    def setUp(self) -> None:
-        found = list(yaml.safe_load_all((FILES / "kubernetes.yaml").read_bytes()))
-        objects = {(one["kind"], one["metadata"]["name"]): one for one in found}
-        self.stateful_set = objects["StatefulSet", "baton"]["spec"]
-        self.container, = self.stateful_set["template"]["spec"]["containers"]
-        headless = objects["Service", self.stateful_set["serviceName"]]["spec"]
-        self.assertEqual((headless["clusterIP"], headless["publishNotReadyAddresses"]), ("None", True))
-        self.addresses = [f"pod{number}" for number in range(7)]
-        self.site = Site(self, [*SERVERS, *self.addresses])
-        secrets = {"mysql-password": "baton\n", "http-password": "secret\n"}
-        for volume, files in (("config", objects["ConfigMap", "baton"]["data"]), ("secrets", secrets)):
-            for name, text in files.items():
-                (self.site.directory(volume) / name).write_text(text, encoding="utf-8")
-        self.pods: dict[str, Container] = {}
-
-    def test_pods_return_under_other_addresses_and_fail_over(self):
-        shop = Shop(self.site)
-        names = [f"baton-{number}" for number in range(self.stateful_set["replicas"])]
-        self.start(names[0])
-        self.site.wait_for(lambda: self.probe(names[0], "livenessProbe"), "a pod without a quorum is alive")
-        self.assertFalse(self.probe(names[0], "readinessProbe"))
-        for name in names[1:]:
-            self.start(name)
-        self.wait_ready()
-        self.site.wait_for(lambda: self.client(names[0], "topology", "-i", "db1").stdout.count(",ok,") == len(SERVERS), "discovery")
-        self.assertEqual(self.client(names[1], "tag", "-i", "db2", "-tag", "kept=yes").returncode, 0)
-
-        # One pod dies, and then all are replaced at once.
-        self.pods[names[0]].stop(signal.SIGKILL)
-        self.start(names[0])
-        self.wait_ready()
-        self.assertEqual([self.pods[name].stop() for name in names], [0] * len(names))
-        for name in names:
-            self.start(name)
-        self.wait_ready()
-
-        master = shop.fail_over()
-        for name in names:
-            self.site.wait_for(lambda name=name: self.client(name, "which-cluster-master", "-i", master).stdout == f"{master}:3306\n",
-                               f"{name} knows the new master")
-            self.assertEqual(self.client(name, "tags", "-i", "db2").stdout, "kept=yes\n")
-
-    def start(self, name: str) -> None:
-        """Starts the pod as the manifest says, under an address that no pod has had."""
-        address = self.addresses.pop()
-        self.site.name(f"{name}.{self.stateful_set['serviceName']}", address)
-        environment = {one["name"]: one.get("value", name).replace("$(POD_NAME)", name) for one in self.container["env"]}
-        mounts = {one["mountPath"]: self.site.folder / one["name"] if one.get("readOnly") else
-                  self.site.directory(f"{name}-{one['name']}", 1001) for one in self.container["volumeMounts"]}
-        self.pods[name] = image().start(self.site, address, name, environment=environment, mounts=mounts)
-
-    def probe(self, name: str, kind: str) -> bool:
-        request = self.container[kind]["httpGet"]
-        headers = [f"-H{one['name']}: {one['value']}" for one in request["httpHeaders"]]
-        url = f"http://{name}.{self.stateful_set['serviceName']}:{request['port']}{request['path']}"
-        return self.pods[name].run("curl", "--fail", "--max-time", "60", *headers, url).returncode == 0
-
-    def wait_ready(self) -> None:
-        self.site.wait_for(lambda: all(self.probe(name, "readinessProbe") for name in self.pods), "all pods are ready")
-
-    def client(self, name: str, *words: str) -> subprocess.CompletedProcess:
-        return self.pods[name].run("orchestrator-client", "-b", "admin:secret", "-c", *words)

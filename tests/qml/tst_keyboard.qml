@@ -48,7 +48,9 @@ Item {
             }
             function test_focusIsVisible() {
                 openDemo()
+                win.requestActivate() // the test runner's own window may have the focus
                 find("search").forceActiveFocus(Qt.TabFocusReason)
+                waitUntil(() => win.activeFocusItem !== null)
                 for (let i = 0; i < 6; ++i) {
                     const item = win.activeFocusItem
                     const rings = []

@@ -27,7 +27,7 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec, ed25519, rsa
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
-NOW = datetime.datetime.utcnow().replace(microsecond=0)
+NOW = datetime.datetime.now(datetime.UTC).replace(microsecond=0, tzinfo=None)
 DAY = datetime.timedelta(days=1)
 PASSPHRASE = "open sesame"
 
@@ -43,7 +43,10 @@ class Maker:
     def __init__(self, folder: pathlib.Path, file: str) -> None:
         self.folder, self.name = folder, name(f"test authority {file}")
         self.key = self.new_key(file)
-        self.write(file, self.signed(self.builder(self.name, self.key).add_extension(
+        # Python 3.13 refuses an authority without key usage, and certificates without key identifiers.
+        usage = x509.KeyUsage(digital_signature=True, content_commitment=False, key_encipherment=False, data_encipherment=False,
+                              key_agreement=False, key_cert_sign=True, crl_sign=True, encipher_only=False, decipher_only=False)
+        self.write(file, self.signed(self.builder(self.name, self.key).add_extension(usage, critical=True).add_extension(
             x509.BasicConstraints(ca=True, path_length=None), critical=True)))
 
     def write(self, file: str, certificate: x509.Certificate) -> None:
@@ -62,7 +65,9 @@ class Maker:
 
     def builder(self, subject: x509.Name, key, begins=NOW - DAY, ends=NOW + 2 * DAY) -> x509.CertificateBuilder:
         return (x509.CertificateBuilder().subject_name(subject).issuer_name(self.name).public_key(key.public_key())
-                .serial_number(x509.random_serial_number()).not_valid_before(begins).not_valid_after(ends))
+                .serial_number(x509.random_serial_number()).not_valid_before(begins).not_valid_after(ends)
+                .add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
+                .add_extension(x509.AuthorityKeyIdentifier.from_issuer_public_key(self.key.public_key()), critical=False))
 
     def signed(self, builder: x509.CertificateBuilder) -> x509.Certificate:
         return builder.sign(self.key, hashes.SHA256())

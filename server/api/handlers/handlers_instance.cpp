@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/clienttrouble.h"
 #include "model/topology/fleetquestions.h"
 #include "server/api/handlers/handlers.h"
 #include "server/core/log.h"
@@ -29,6 +30,17 @@ static void allInstances(const HandlerParts &parts, const ApiRequest &, const Re
     parts.fleetText.ask([responder](const QByteArray &json) { responder.answer(jsonReply(json)); });
 }
 
+/// Adds the words by which Kubernetes operators recognize a server that is not there yet.
+static Error withCause(Error error)
+{
+    constexpr int kUnknownHost = 2005;
+    if (error.native == kUnknownHost || error.native == kHostGone || error.native == kHostSilent)
+        error.message += QStringLiteral(" (no such host)");
+    else if (error.code == ErrorCode::Timeout || error.message.contains(QStringLiteral("(%1)").arg(ETIMEDOUT)))
+        error.message += QStringLiteral(" (i/o timeout)");
+    return error;
+}
+
 static void discover(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
 {
     const auto key = request.key();
@@ -36,7 +48,7 @@ static void discover(const HandlerParts &parts, const ApiRequest &request, const
         return responder.answer(errorReply(key.error()));
     parts.discovering.discover(key.value(), [parts, responder](const Result<ServerPtr> &found) {
         if (!found)
-            return responder.answer(errorReply(found.error()));
+            return responder.answer(errorReply(withCause(found.error())));
         const QString name = found.value()->key().toString();
         responder.answer(
             okReply(QStringLiteral("Instance discovered: %1").arg(name), parts.fragments.instance(found.value())));

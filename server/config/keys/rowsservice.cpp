@@ -53,6 +53,9 @@ const QList<SettingRow> &serviceSettingRows()
          SettingUse::AtStart},
         {u"RaftNodes", &Settings::raftNodes, u"The nodes of the raft group; none, or only this one: a group of one",
          SettingUse::AtStart},
+        {u"RaftReplaceLostMajority", &Settings::raftReplaceLostMajority,
+         u"Begin a new raft group when all nodes respond and most have lost their logs; the last decisions may be lost",
+         SettingUse::AtStart},
         {u"ExpectFailureAnalysisConcensus", &Settings::expectFailureAnalysisConcensus,
          u"Accepted for old files; has no effect", SettingUse::NoEffect},
         // The MySQL backend

@@ -13,6 +13,8 @@ import ipaddress
 import json
 import pathlib
 import random
+import re
+import shutil
 import ssl
 import subprocess
 import tempfile
@@ -110,6 +112,26 @@ class Operated(Trio):
         self.await_members([first, second])
         self.assert_tags(["kept"])
 
+    def test_a_new_pod_joins_before_its_service_leads_to_it(self):
+        pods = self.deploy("percona")
+        hosts = pods[0].hosts
+        ready = hosts.read_text()
+        for pod in pods:
+            pod.start()
+        self.await_members(pods)
+        for number in (2, 1, 0):
+            # An address at which nothing listens, as that of a service without a ready pod.
+            unready = re.sub(rf"\.\d+( orc-{number}\.shop\.)", r".99\1", ready)
+            with open(hosts, "r+b", buffering=0) as file:
+                file.write(unready.ljust(len(ready) + 9).encode())
+            pods[number].stop()
+            shutil.rmtree(pods[number].folder / "baton-raft")
+            wipe(pods[number], log=False)
+            self.await_probe(pods[number].start(), "raft-health")
+        with open(hosts, "r+b", buffering=0) as file:
+            file.write(ready.ljust(len(ready) + 9).encode())
+        self.assert_tags(["through-0", "through-1", "through-2"])
+
     def test_bitpokes_single_pod_has_no_raft_nodes_and_becomes_three(self):
         first, *later = pods = self.deploy("bitpoke")
         names = first.settings["RaftNodes"]
@@ -151,6 +173,33 @@ class Rolling(Trio):
             replace(self.group.others(leader)[0])
             replace(leader)
         self.assert_tags(["kept"])
+
+
+class LosingTheMajority(Trio):
+    def replace(self, nodes: list[Baton]) -> None:
+        for node in nodes:
+            node.kill9()
+        for node in nodes:
+            wipe(node)
+            node.start()
+
+    def test_the_survivor_says_what_to_do(self):
+        leader = self.group.start()
+        self.replace(self.group.others(leader))
+        self.await_why(leader, "run raft-force-new-group there, or set RaftReplaceLostMajority")
+
+    def test_a_setting_lets_the_survivor_begin_a_new_group(self):
+        for node in self.group.nodes:
+            node.settings["RaftReplaceLostMajority"] = True
+        leader = self.group.start()
+        names = []
+        for survivor_leads in (True, False, True):
+            names.append(f"t{len(names)}")
+            self.tag(leader, names[-1])
+            self.assert_tags(names)
+            self.replace(self.group.others(leader if survivor_leads else self.group.others(leader)[0]))
+            leader = self.group.whole()
+            self.assert_tags(names)
 
 
 class Forwarding(Trio):

@@ -295,10 +295,10 @@ private Q_SLOTS:
             options.access.user = options.access.password = QStringLiteral("ann");
         });
         Reader stranger(fixture.service->port());
-        QVERIFY(RawClient::spin([&] { return stranger.socket.error() != QAbstractSocket::UnknownSocketError; }));
+        QVERIFY(RawClient::spin([&] { return stranger.socket.state() == QAbstractSocket::UnconnectedState; }));
         QVERIFY(stranger.messages.isEmpty());
         Reader otherSite(fixture.service->port(), {}, QStringLiteral("http://evil"));
-        QVERIFY(RawClient::spin([&] { return otherSite.socket.error() != QAbstractSocket::UnknownSocketError; }));
+        QVERIFY(RawClient::spin([&] { return otherSite.socket.state() == QAbstractSocket::UnconnectedState; }));
         QVERIFY(otherSite.messages.isEmpty());
         Reader guest(fixture.service->port(), {}, {}, "ann:ann");
         QCOMPARE(guest.type(0), QStringLiteral("hello"));

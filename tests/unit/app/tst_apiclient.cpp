@@ -115,7 +115,7 @@ private Q_SLOTS:
         const ApiAnswer answer = ask(service, ApiMethod::Post, u"/dba"_s);
         QCOMPARE(answer.details[u"Hostname"].toString(), u"db1"_s);
         QVERIFY2(service.request.startsWith("POST /dba/api/tag/a%2Fb HTTP/1.1\r\n"), service.request.constData());
-        QVERIFY(service.request.contains("Authorization: Basic " + QByteArray("ann:s3cret").toBase64()));
+        QCOMPARE(service.asked().last().headers.value("authorization"), "Basic " + QByteArray("ann:s3cret").toBase64());
         service.request.clear();
         ask(service, ApiMethod::Get);
         QVERIFY2(service.request.startsWith("GET /api/tag/a%2Fb HTTP/1.1\r\n"), service.request.constData());

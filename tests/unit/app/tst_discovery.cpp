@@ -85,7 +85,7 @@ void TstDiscovery::asksForWhatWasTyped()
     QTRY_COMPARE(discovery().state(), int(DiscoveryState::Found));
     QVERIFY2(service.request.contains("POST /dba/api/discover/db1.example.com/3307 HTTP/1.1"),
              service.request.constData());
-    QVERIFY(service.request.contains("Authorization: Basic " + QByteArray("ann:s3cret").toBase64()));
+    QCOMPARE(service.asked().last().headers.value("authorization"), "Basic " + QByteArray("ann:s3cret").toBase64());
 }
 
 void TstDiscovery::nobodyToAsk()

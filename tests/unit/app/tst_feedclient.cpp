@@ -242,6 +242,8 @@ void TstFeedClient::refusals_data()
         return QByteArray("HTTP/1.1 ") + status + "\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
     };
     QTest::newRow("401") << http("401 Unauthorized") << int(SessionError::NotAuthorized) << false;
+    QTest::newRow("401 with a challenge") << http("401 Unauthorized\r\nWWW-Authenticate: Basic realm=\"Baton\"")
+                                          << int(SessionError::NotAuthorized) << false;
     QTest::newRow("403") << http("403 Forbidden") << int(SessionError::Forbidden) << false;
     QTest::newRow("404") << http("404 Not Found") << int(SessionError::NotBaton) << false;
     QTest::newRow("200") << http("200 OK") << int(SessionError::NotBaton) << false;

@@ -71,6 +71,17 @@ struct Patient {
         return cureOf(
             {cluster, configs, policy, {}, fleetSize, problemsWithoutMarks(cluster, policy, rehearsal), proxies});
     }
+    /// A replica like `b` that is known by its IP address.
+    void addByAddress(const QString &reportHost)
+    {
+        const Instance like = is('b');
+        Instance &added = fleet.replica(u"10.0.0.7"_s).server().instance;
+        added.semiSync = like.semiSync;
+        added.replication.user = like.replication.user;
+        added.replicationCredentialsAvailable = true;
+        added.reportHost = reportHost;
+        configs.insert(added.key, configs.value(like.key));
+    }
     ServerTrial &trial(char host) { return rehearsal.servers[is(host).key]; }
     void startsWith(char host, const QString &name, const QString &value)
     {
@@ -176,6 +187,8 @@ const QList<Defect> kDefects{
     {"binlog warning a", [](Patient &p) { p.is('a').logReplicaUpdates = false; }},
     {"binlog-retention warning abm", [](Patient &p) { p.is('b').lagSeconds = 43'201; }},
     {"binlog-retention critical abm", [](Patient &p) { p.is('b').replication.sqlDelay = 86'400; p.is('b').semiSync.replicaEnabled = p.is('b').semiSync.replicaStatus = false; }},
+    {"server-name info 10.0.0.7", [](Patient &p) { p.addByAddress({}); }},
+    {"server-name warning 10.0.0.7", [](Patient &p) { p.addByAddress(u"db-2.db"_s); }},
     {"binlog-readers warning m", [](Patient &p) { p.config('m').unidentifiedReaders = 1; }},
     {"filters warning m", [](Patient &p) { p.config('m').binlogFilters = u"binlog_do_db=x"_s; }},
     {"filters warning a", [](Patient &p) { p.is('a').replication.filters = u"Replicate_Do_DB=\"x\n"_s; }},

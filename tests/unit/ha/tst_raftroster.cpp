@@ -121,6 +121,22 @@ private Q_SLOTS:
         QVERIFY(roster.nextChange() == (MemberChange{Kind::Promote, 9, u"a"_s}));
     }
 
+    void theMajorityIsLostOnlyWhenAllRespondAndMostHaveNoLog()
+    {
+        RaftRoster roster = whole();
+        roster.note(u"a"_s, greetingOf(4, 0));
+        QVERIFY(!roster.hasLostMajority());
+        roster.note(u"b"_s, kSilent);
+        QVERIFY(!roster.hasLostMajority());
+        roster.note(u"b"_s, greetingOf(5, 5));
+        QVERIFY(!roster.hasLostMajority());
+        roster.note(u"b"_s, greetingOf(5, 0));
+        QVERIFY(roster.hasLostMajority());
+        QVERIFY(roster.whyNoQuorum().contains(u"raft-force-new-group"));
+        roster.named << u"d"_s;
+        QVERIFY(!roster.hasLostMajority());
+    }
+
     void aNodeThatWasRemovedReturnsOnlyWhenItIsInvited()
     {
         RaftRoster roster = whole();
