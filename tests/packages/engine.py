@@ -146,7 +146,9 @@ def _make_base_images(own: Node) -> None:
 def _build_baton(own: Node) -> None:
     """The build stage begins with the compiler cache of the last run."""
     own.output("docker image inspect localhost/builder || docker tag localhost/packages localhost/builder")
-    build = "docker build -f resources/container/Dockerfile --build-arg BUILD_BASE=localhost/builder"
-    own.output(f"{build} --target build -t localhost/built . && {build} -t baton . && docker tag baton container-baton")
+    sources = shlex.quote(str(own.folder / "sources.tar"))  # the same for both builds, even if somebody edits meanwhile
+    build = f"docker build - <{sources} -f resources/container/Dockerfile --build-arg BUILD_BASE=localhost/builder"
+    own.output(f"tar --exclude=./build -cf {sources} . && {build} --target build -t localhost/built && {build} -t baton")
+    own.output(f"rm {sources} && docker tag baton container-baton")  # the name that Compose gives it
     own.output("docker build -t localhost/builder - && docker rmi localhost/built && docker image prune --force",
                f"FROM localhost/packages\nCOPY --from=localhost/built {_CCACHE} {_CCACHE}\n")

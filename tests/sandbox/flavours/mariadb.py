@@ -35,6 +35,10 @@ class MariaDb(Flavour):
     def layout_options(self) -> list[str]:
         return ["--innodb-log-file-size=8M", "--innodb-data-file-path=ibdata1:12M:autoextend"]
 
+    def template_options(self) -> list[str]:
+        # Another size makes each server begin a new redo log. With this one, MariaDB 11.8.9 fails its crash recovery in /dev/shm.
+        return [*super().template_options(), "--innodb-log-file-size=4M"]
+
     def small_options(self) -> list[str]:
         return [*super().small_options(), "--aria-pagecache-buffer-size=1M", "--performance-schema=0"]
 
