@@ -302,9 +302,9 @@ QString ReplicationWords::skipOne() const
 
 QString ReplicationWords::setReadOnly(bool withSuper) const
 {
-    // Setting super_read_only sets read_only with it.
-    return withSuper && m_dialect.superReadOnly ? QStringLiteral("SET GLOBAL super_read_only = ON")
-                                                : QStringLiteral("SET GLOBAL read_only = ON");
+    // super_read_only sets read_only only when it changes. It is on alone after an init_file has switched read_only off.
+    const QString plain = QStringLiteral("SET GLOBAL read_only = ON");
+    return withSuper && m_dialect.superReadOnly ? QStringLiteral("SET GLOBAL super_read_only = ON; ") + plain : plain;
 }
 
 QString ReplicationWords::setWriteable() const

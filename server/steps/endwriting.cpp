@@ -18,18 +18,20 @@ constexpr Duration kMoment = 20ms;
 QString readOnlyIf(const Instance &demoted, bool withSuper, int patienceSeconds)
 {
     const bool super = (withSuper && dialectFor(demoted.version).superReadOnly) || closesToAll(demoted.version);
-    const QString variable = super ? QStringLiteral("super_read_only") : QStringLiteral("read_only");
-    const QString wanted = demoted.serverId == 0
-        ? QStringLiteral("1")
-        // Both values as words: where the variable is an enumeration (MariaDB 12), numbers are refused beside them.
-        : QStringLiteral(
-              "IF(@@GLOBAL.server_id = %1, 'ON', IF(@@GLOBAL.%2 IN ('0', '1'), ELT(@@GLOBAL.%2 + 1, 'OFF', 'ON'),"
-              " @@GLOBAL.%2))")
-              .arg(demoted.serverId)
-              .arg(variable);
-    return QStringLiteral("SET SESSION lock_wait_timeout = %1; SET GLOBAL %2 = %3")
-        .arg(patienceSeconds)
-        .arg(variable, wanted);
+    const auto set = [&demoted](const QString &variable) {
+        const QString wanted = demoted.serverId == 0
+            ? QStringLiteral("1")
+            // Both values as words: where the variable is an enumeration (MariaDB 12), numbers are refused beside them.
+            : QStringLiteral(
+                  "IF(@@GLOBAL.server_id = %1, 'ON', IF(@@GLOBAL.%2 IN ('0', '1'), ELT(@@GLOBAL.%2 + 1, 'OFF', 'ON'),"
+                  " @@GLOBAL.%2))")
+                  .arg(demoted.serverId)
+                  .arg(variable);
+        return QStringLiteral("; SET GLOBAL %1 = %2").arg(variable, wanted);
+    };
+    // Both, for the reason that ReplicationWords::setReadOnly() gives.
+    return QStringLiteral("SET SESSION lock_wait_timeout = %1").arg(patienceSeconds)
+        + (super ? set(QStringLiteral("super_read_only")) : QString()) + set(QStringLiteral("read_only"));
 }
 
 /// Switches semi-sync off for a moment, because a session that was ended goes on waiting for its

@@ -8,6 +8,7 @@ import pathlib
 import shlex
 import tempfile
 import unittest
+import uuid
 from collections.abc import Callable
 from typing import Any
 
@@ -55,8 +56,8 @@ class BesideMySql(unittest.TestCase):
             self.node = cluster()
         self.addCleanup(self.kubectl, "delete statefulsets,pods,pvc,pv,secrets,configmaps,services,networkpolicies,pdb "
                                       "--field-selector metadata.name!=kubernetes --grace-period=1")
-        for number in range(8):
-            self.add_volume(f"{self._testMethodName[5:20].replace('_', '-')}{number}")
+        for _ in range(8):
+            self.add_volume(f"volume-{uuid.uuid4()}")
         folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
         authority = certificates.Maker(folder, "ca")
         authority.write("tls", authority.signed(authority.builder(certificates.name("shop"), authority.new_key("tls"))))
@@ -86,9 +87,11 @@ class BesideMySql(unittest.TestCase):
         try:
             return process.wait_until(condition, engine.LIMIT, what, 1)
         except SandboxError as error:
-            state = self.node.attempt("kubectl get pods -o wide; for pod in $(kubectl get pods -o name); do "
-                                      "echo $pod; kubectl logs --tail=25 $pod || true; done")
-            raise SandboxError(f"{error}\n{state.stdout}") from None
+            raise SandboxError(f"{error}\n{self.logs()}") from None
+
+    def logs(self) -> str:
+        return self.node.attempt("kubectl get pods -o wide; for pod in $(kubectl get pods -o name); do "
+                                 "echo $pod; kubectl logs --tail=30 $pod || true; done").stdout
 
     def await_rollout(self, name: str) -> None:
         self.wait(lambda: self.node.attempt(f"kubectl rollout status --timeout=20s statefulset/{name}").returncode == 0, f"{name} is ready")
@@ -120,7 +123,8 @@ class BesideMySql(unittest.TestCase):
 
     def call(self, pod: str, path: str) -> dict:
         response = self.api(pod, path)
-        self.assertEqual(response["Code"], "OK", f"{path}: {response['Message']}")
+        if response["Code"] != "OK":
+            self.fail(f"{path}: {response['Message']}\n{self.logs()}")
         return response
 
     def await_known_by_name(self, pod: str) -> None:

@@ -32,7 +32,7 @@ void readVital(const ResultSet &set, Instance &to)
         readIdentity(set, to);
     to.serverId = quint32(set.number(u"server_id"));
     to.readOnly = set.flag(u"read_only");
-    to.superReadOnly = set.flag(u"super_read_only");
+    to.superReadOnly = to.readOnly && set.flag(u"super_read_only"); // alone it has no effect
     set.update(to.binlogFormat, u"binlog_format");
     set.update(to.binlogRowImage, u"binlog_row_image");
     set.update(to.serverUuid, u"server_uuid");

@@ -155,6 +155,35 @@ class RestartedMaster(Switcher):
         self.baton.start()
 
 
+class SuperReadOnlyAlone(Switcher):
+    """MySQL accepts writes with super_read_only on, if an init_file has switched read_only off."""
+
+    flavors = ("mysql80", "mysql84", "mysql97")
+    begins = False
+
+    def setUp(self) -> None:
+        super().setUp()
+        master, script = self.sb.master, self.sb.folder / "init.sql"
+        script.write_text("SET GLOBAL read_only = OFF;\n", encoding="utf-8")
+        master.fault("stop")
+        master.argv += ["--super-read-only", f"--init-file={script}"]
+        master.fault("start")
+        self.assertEqual(master.sql("SELECT @@read_only AS plain, @@super_read_only AS super"), [{"plain": 0, "super": 1}])
+        self.assert_master("n1")
+        self.begin()
+
+    def test_the_old_master_becomes_read_only_in_a_switchover(self):
+        self.move(AUTO, "n1", "n2")
+        self.assertFalse(servers.writeable(self.sb.node("n1")))
+        self.assert_master("n2")
+
+    def test_the_old_master_is_fenced_when_it_returns(self):
+        self.sb.fault("n1", "kill9")
+        self.baton.wait_recovered("n1")
+        self.sb.fault("n1", "start")
+        self.wait(lambda: not servers.writeable(self.sb.node("n1")), 20, "the old master is read-only")
+
+
 class Refusing(Switcher):
     options = ("--default-time-zone=-05:00",)  # not the system's time zone, in which InnoDB tells when a transaction began
 

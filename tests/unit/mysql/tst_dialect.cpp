@@ -202,7 +202,8 @@ private Q_SLOTS:
             "SET GLOBAL read_only = ON", "SET GLOBAL read_only = ON", "SET GLOBAL read_only = ON");
         row(
             "read-only for everybody, where that exists", [](const ReplicationWords &w) { return w.setReadOnly(true); },
-            "SET GLOBAL read_only = ON", "SET GLOBAL read_only = ON", "SET GLOBAL super_read_only = ON");
+            "SET GLOBAL read_only = ON", "SET GLOBAL read_only = ON",
+            "SET GLOBAL super_read_only = ON; SET GLOBAL read_only = ON");
         row(
             "writeable", [](const ReplicationWords &w) { return w.setWriteable(); }, "SET GLOBAL read_only = OFF",
             "SET GLOBAL read_only = OFF", "SET GLOBAL read_only = OFF");
@@ -301,7 +302,7 @@ private Q_SLOTS:
     void superReadOnlyCameWith578()
     {
         QCOMPARE(ReplicationWords(version(QStringLiteral("5.7.8"))).setReadOnly(true),
-                 QStringLiteral("SET GLOBAL super_read_only = ON"));
+                 QStringLiteral("SET GLOBAL super_read_only = ON; SET GLOBAL read_only = ON"));
     }
 
     void mariaDbGtid_data()
