@@ -169,6 +169,8 @@ class SuperReadOnlyAlone(Switcher):
         master.argv += ["--super-read-only", f"--init-file={script}"]
         master.fault("start")
         self.assertEqual(master.sql("SELECT @@read_only AS plain, @@super_read_only AS super"), [{"plain": 0, "super": 1}])
+        for node in self.sb.nodes[1:]:
+            node.sql(f"STOP {self.kind.replica_word}; START {self.kind.replica_word}")
         self.assert_master("n1")
         self.begin()
 
