@@ -17,15 +17,17 @@ namespace {
 
 constexpr Duration kAskBudget = 3s;
 
-Error noAccount(const InstanceKey &key, const QString &why)
+Error noAccount(const Instance &source, const QString &why)
 {
-    return {
-        ErrorCode::Conflict,
-        QStringLiteral(
-            "%1 does not report by which account it replicates%2. Run baton init with an administrator, set ReplicationCredentialsQuery, or run on the new replica: "
-            "CHANGE MASTER TO MASTER_HOST='//none', MASTER_USER='…', MASTER_PASSWORD='…' (Baton replaces //none)")
-            .arg(key.toString(), why),
-        0};
+    const bool saysSource = source.version.isMySqlFamily() && source.version.isAtLeast(8, 0, 23);
+    const QString statement = saysSource
+        ? QStringLiteral("CHANGE REPLICATION SOURCE TO SOURCE_HOST='//none', SOURCE_USER='…', SOURCE_PASSWORD='…'")
+        : QStringLiteral("CHANGE MASTER TO MASTER_HOST='//none', MASTER_USER='…', MASTER_PASSWORD='…'");
+    return {ErrorCode::Conflict,
+            QStringLiteral("%1 does not report by which account it replicates%2. Run baton init with an administrator, "
+                           "set ReplicationCredentialsQuery, or run on the new replica: %3 (Baton replaces //none)")
+                .arg(source.key.toString(), why, statement),
+            0};
 }
 
 /// The file's account need not exist in every cluster.
@@ -41,18 +43,17 @@ Result<QStringList> accountOf(ServerJob &job, const Policy &policy)
     const QString &query = policy.credentialsQuery;
     if (query.isEmpty() && !policy.replicationUser.isEmpty() && !lacksUser(job, policy.replicationUser))
         return QStringList{policy.replicationUser, policy.replicationPassword, {}, {}, {}};
-    const InstanceKey &key = job.instance.key;
     if (query.isEmpty() && job.instance.version.isMariaDb())
-        return noAccount(key, QStringLiteral(": MariaDB keeps it in a file"));
+        return noAccount(job.instance, QStringLiteral(": MariaDB keeps it in a file"));
     const Answer answer = job.link.ask(query.isEmpty() ? accountQuestion(job.instance) : query);
     if (answer.error)
-        return noAccount(key, QStringLiteral(" (%1)").arg(answer.error->message));
+        return noAccount(job.instance, QStringLiteral(" (%1)").arg(answer.error->message));
     if (answer.sets.isEmpty() || answer.sets.first().isEmpty())
-        return noAccount(key, {});
+        return noAccount(job.instance, {});
     QStringList account;
     for (qsizetype column = 0; column < 5; ++column)
         account << answer.sets.first().at(0, column).value_or(QString());
-    return account.first().isEmpty() ? Result<QStringList>(noAccount(key, {})) : account;
+    return account.first().isEmpty() ? Result<QStringList>(noAccount(job.instance, {})) : account;
 }
 
 LinkSettings settingsOf(const QStringList &account)

@@ -24,6 +24,7 @@ class Checkers(unittest.TestCase):
         self.write("build/dev/compile_commands.json", json.dumps(commands))
 
     def write(self, path, text):
+        (self.root / path).parent.mkdir(parents=True, exist_ok=True)
         (self.root / path).write_text(text, encoding="utf-8")
         return Source(path, text)
 

@@ -111,13 +111,19 @@ Status checkBudget(const FailoverCase &c)
     const bool hasLogs = c.terms.lessons.askedForLogs.value(c.successor->key());
     if (c.policy.mostLostTransactions > 0 || !semiSync.masterEnabled || hasLogs)
         return Done{};
-    QStringList away;
+    QStringList away, restarted;
     for (const ServerPtr &replica : c.replicas) {
         if (replica->instance.semiSync.replicaEnabled && !isReachable(*replica))
             away << replica->key().toString();
+        else if (replica->instance.semiSync.replicaEnabled && mayHaveDiscardedRelayLog(*replica, *c.failed))
+            restarted << replica->key().toString();
     }
-    if (away.size() < std::max(1, semiSync.waitForReplicaCount))
+    if (away.size() + restarted.size() < std::max(1, semiSync.waitForReplicaCount))
         return Done{};
+    if (!restarted.isEmpty())
+        return cannotPlan(QStringLiteral("what %1 acknowledged last may have been lost in the restart of %2 "
+                                         "(MaxLostTransactions is 0). Bring the master back. %3")
+                              .arg(c.failed->key().toString(), restarted.join(QStringLiteral(", ")), remedy));
     return cannotPlan(QStringLiteral("what %1 acknowledged last may be on replicas only that do not respond: %2 "
                                      "(MaxLostTransactions is 0). Bring one back. %3")
                           .arg(c.failed->key().toString(), away.join(QStringLiteral(", ")), remedy));

@@ -41,6 +41,13 @@ LossEstimate LossEstimate::between(const Server &master, const Received &success
     return more;
 }
 
+bool mayHaveDiscardedRelayLog(const Server &replica, const Server &master)
+{
+    // Uptime comes in whole seconds.
+    const Wall started = replica.observation.lastSeenWall - std::chrono::seconds(replica.instance.uptimeSeconds + 1);
+    return master.observation.lastSeenWall != Wall{} && started > master.observation.lastSeenWall;
+}
+
 QString whyLossIsUnknown(const Server &master, const Cluster &now, const Cluster &before)
 {
     const QString name = master.key().toString();
@@ -58,6 +65,9 @@ QString whyLossIsUnknown(const Server &master, const Cluster &now, const Cluster
             continue;
         if (!replica->observation.valid())
             return QStringLiteral("the last transactions may be only on %1, a semi-sync replica that is unreachable")
+                .arg(replica->key().toString());
+        if (mayHaveDiscardedRelayLog(*replica, master))
+            return QStringLiteral("%1, a semi-sync replica, has restarted and may have discarded its relay log")
                 .arg(replica->key().toString());
         // Without connected replicas a master may stop waiting (rpl_semi_sync_master_wait_no_slave).
         const ServerPtr earlier = before.find(replica->key());

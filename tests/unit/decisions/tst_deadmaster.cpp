@@ -184,6 +184,29 @@ private Q_SLOTS:
         QVERIFY(planned(fleet, policy).ok());
     }
 
+    void aReplicaThatHasRestartedMayHaveLostWhatItAcknowledged()
+    {
+        FleetBuilder fleet;
+        build(fleet);
+        const Wall died = Wall{} + 1000h;
+        fleet.find(m).with([died](Server &one) {
+            one.instance.semiSync.masterEnabled = one.instance.semiSync.masterStatus = true;
+            one.instance.semiSync.masterTimeoutMs = 3'600'000;
+            one.observation.lastSeenWall = died;
+        });
+        Policy policy;
+        policy.mostLostTransactions = 0;
+        for (const qint64 uptime : {61, 10}) {
+            fleet.find(a).with([died, uptime](Server &one) {
+                one.instance.semiSync.replicaEnabled = true;
+                one.instance.uptimeSeconds = uptime;
+                one.observation.lastSeenWall = died + 60s;
+            });
+            QCOMPARE(planned(fleet)->unknownLoss->contains(u"has restarted"), uptime == 10);
+            QCOMPARE(planned(fleet, policy).ok(), uptime != 10);
+        }
+    }
+
     void theWholePlan()
     {
         FleetBuilder fleet;

@@ -9,6 +9,8 @@
 
 #include <QDir>
 #include <QRandomGenerator>
+#include <sys/syscall.h>
+#include <unistd.h>
 
 using namespace baton;
 using namespace baton::test;
@@ -121,6 +123,12 @@ class TstRaftGroup : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void initTestCase()
+    {
+        if (::syscall(SYS_io_setup, 0, nullptr) != 0 && errno == ENOSYS)
+            QSKIP("libraft needs the kernel's asynchronous I/O, which qemu-user lacks");
+    }
+
     void aNodeThatJoinsAfterTheLogWasCutGetsASnapshot()
     {
         Trio trio;
