@@ -29,7 +29,8 @@ PKG_CONFIG=aarch64-linux-gnu-pkg-config cmake --preset dev -B build/arm64 -DBATO
   -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_CROSSCOMPILING_EMULATOR=qemu-aarch64 \
   -DCMAKE_C_COMPILER=aarch64-linux-gnu-gcc -DCMAKE_CXX_COMPILER=aarch64-linux-gnu-g++
 cmake --build build/arm64 -j "$(nproc)" --target baton tests_unit
-QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 -L '^unit$' --output-on-failure -j "$(nproc)"
+# Emulation is about ten times slower.
+QTEST_FUNCTION_TIMEOUT=1200000 QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 -L '^unit$' --output-on-failure -j "$(nproc)"
 
 printf '#!/bin/sh\nexec qemu-aarch64 %s "$@"\n' "$root/build/arm64/bin/baton" >build/arm64/baton
 chmod +x build/arm64/baton

@@ -4,6 +4,7 @@
 
 from urllib.parse import quote
 
+from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from selenium.webdriver.common.keys import Keys
 from selenium.webdriver.support.select import Select
 from system import stage
@@ -57,7 +58,8 @@ class InBrowser(stage.Scenario):
 
 class Jobs(InBrowser):
     def configured(self):
-        return super().configured() | {"RestartServerProcesses": ["false"]}
+        return super().configured() | {"RestartServerProcesses": ["false"],
+                                       "ReplicationCredentialsQuery": f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'"}
 
     def test_a_rolling_restart_is_resumed_and_aborted(self):
         self.baton.api(f"rolling-restart/{self.baton.address('n1')}")
