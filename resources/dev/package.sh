@@ -39,7 +39,8 @@ pack() {
   said=$(cpack --config "build/$1/CPackConfig.cmake" -B "$folder" 2>&1) || die "cpack failed:"$'\n'"$said"
   archive=$(pack_archive "$1") || exit
   said=$(rpmbuild -bb --define "_topdir $folder/rpm" --define "version $(package_version)" --define "archive $archive" \
-    --define "packager $(sed -n 's/^BATON_MAINTAINER:STRING=//p' "build/$1/CMakeCache.txt")" resources/packaging/baton.spec 2>&1) || die "rpmbuild failed:"$'\n'"$said"
+    --define "packager $(sed -n 's/^BATON_MAINTAINER:STRING=//p' "build/$1/CMakeCache.txt")" \
+    resources/packaging/baton.spec 2>&1) || die "rpmbuild failed:"$'\n'"$said"
   mv "$folder"/rpm/RPMS/*/*.rpm "$folder"
   rm -rf "$folder/_CPack_Packages" "$folder/rpm"
   write_checksums "$folder"

@@ -33,17 +33,16 @@ class Shop:
             self.start(name)
         site.wait_for(lambda: all(admin.answers(self._socket(name)) for name in SERVERS), "the servers start")
 
-    def start(self, name: str, member: str | None = None) -> None:
-        """With `member`, the server gets that one's address."""
-        self.site.name(name, member or name)
-        self.servers[name] = Container(self.site, member or name, name, ["bash", str(FILES / "start-mysql"), *self._options],
+    def start(self, name: str) -> None:
+        self.site.name(name, name)
+        self.servers[name] = Container(self.site, name, name, ["bash", str(FILES / "start-mysql"), *self._options],
                                        directory=str(self.site.directory(name)),
                                        environment=SERVERS[name] | {"PATH": f"{self._programs}:{PATH}"})
 
-    def stop(self, name: str, number: int = signal.SIGKILL) -> None:
+    def stop(self, name: str) -> None:
         """The name of a stopped container does not resolve. It goes first, so that replicas see only an unknown host."""
         self.site.name(name, None)
-        self.servers.pop(name).stop(number)
+        self.servers.pop(name).stop(signal.SIGKILL)
 
     def sql(self, name: str, text: str) -> list[dict]:
         return admin.query(self._socket(name), text)

@@ -92,7 +92,7 @@ def two_dead(test) -> None:
         test.sb.fault("n2", "start")
         # Only an operator can know that it had applied its relay log before it died.
         test.wait_finding("n1", lambda one: "in the restart of" in one["evidence"]["gate"]["why"], "the possible loss is refused", 30)
-        test.baton.api(f"recover/{test.baton.address('n1')}")
+        test.baton.api(f"recover/{test.sb.node('n1').host}/{test.sb.node('n1').port}")
         taken_over(test)
     else:
         taken_over(test)
