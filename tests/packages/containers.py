@@ -11,7 +11,7 @@ import subprocess
 import tempfile
 import unittest
 
-from harness.api import Api, ApiError
+from harness.api import ApiError
 from sandbox import SandboxError, process
 from sandbox.network import Network
 
@@ -66,7 +66,6 @@ class Container:
                  user: tuple[int, int] = (0, 0), directory: str = "/", environment: dict[str, str] | None = None,
                  mounts: dict[str, pathlib.Path] | None = None, read_only: bool = False) -> None:
         self.log = site.folder / f"{hostname}.log"
-        self.api = Api("127.0.0.1", 3000, site.network.namespace(member))
         self._user = user
         self._environment = ["env", "-i", *(f"{name}={value}" for name, value in ({"PATH": PATH} | (environment or {})).items())]
         steps = [["hostname", hostname]]

@@ -60,4 +60,8 @@ class SelfContained(unittest.TestCase):
         self.assertEqual(required, {"/bin/sh", "/usr/sbin/useradd"})
         self.assertNotIn(".so", run([*query, "--provides"]))
         version = run([*query, "--queryformat=%{VERSION}"])
-        self.assertEqual([path.name for path in OPTIONS.folder.iterdir() if version not in path.name], [])
+        self.assertEqual([path.name for path in OPTIONS.folder.iterdir() if version not in path.name], ["SHA256SUMS"])
+
+    def test_each_package_has_its_checksum(self):
+        checked = run(["env", f"--chdir={OPTIONS.folder}", "sha256sum", "--check", "SHA256SUMS"])
+        self.assertEqual(len(checked.splitlines()), len(list(OPTIONS.folder.glob("baton*"))))

@@ -6,7 +6,6 @@ import pathlib
 import shlex
 import signal
 
-from harness.api import Api
 from sandbox import admin
 from sandbox.flavours import flavour
 
@@ -46,13 +45,6 @@ class Shop:
 
     def sql(self, name: str, text: str) -> list[dict]:
         return admin.query(self._socket(name), text)
-
-    def wait_ready(self, api: Api) -> None:
-        """Waits until Baton sees all servers replicate."""
-        def replicating() -> bool:
-            found = api.get("all-instances") or []
-            return sum(one["IsLastCheckValid"] and one["ReplicationIOThreadRuning"] for one in found) == 2 and len(found) == len(SERVERS)
-        self.site.wait_for(replicating, "Baton discovers the servers")
 
     def wait_master(self) -> str:
         """Waits until one running server is writable and the others replicate from it; returns its name."""
