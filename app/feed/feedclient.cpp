@@ -127,7 +127,7 @@ SessionError::Value FeedClient::causeOfEnd() const
         default: return SessionError::Lost;
         }
     }
-    // Since Qt 6.6, status 401 has texts of its own.
+    // Unlike Qt 6.4, Qt 6.8 does not name status 401 by its number.
     static const QRegularExpression kLogin(QStringLiteral("WWW-Authenticate|requires authentication"));
     if (m_socket->errorString().contains(kLogin))
         return SessionError::NotAuthorized;

@@ -23,14 +23,15 @@ for package in "${wanted[@]}" "${demo[@]}"; do
   installed "$package" && continue
   dpkg --add-architecture arm64
   install_packages "${wanted[@]}" "${demo[@]}"
+  break
 done
 
 PKG_CONFIG=aarch64-linux-gnu-pkg-config cmake --preset dev -B build/arm64 -DBATON_CONSOLE=OFF -DCMAKE_{C,CXX}_COMPILER_LAUNCHER=ccache \
   -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_CROSSCOMPILING_EMULATOR=qemu-aarch64 \
   -DCMAKE_C_COMPILER=aarch64-linux-gnu-gcc -DCMAKE_CXX_COMPILER=aarch64-linux-gnu-g++
 cmake --build build/arm64 -j "$(nproc)" --target baton tests_unit
-# Emulation is about ten times slower.
-QTEST_FUNCTION_TIMEOUT=1200000 QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 -L '^unit$' --output-on-failure -j "$(nproc)"
+# Emulation is about ten times slower. The summary of ./dev test takes the skipped tests from the verbose output.
+QTEST_FUNCTION_TIMEOUT=1200000 QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 -L '^unit$' --verbose -j "$(nproc)"
 
 printf '#!/bin/sh\nexec qemu-aarch64 %s "$@"\n' "$root/build/arm64/bin/baton" >build/arm64/baton
 chmod +x build/arm64/baton

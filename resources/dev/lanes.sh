@@ -251,9 +251,9 @@ lane_web() { python_lane web; }
 # What is in the packages does not depend on how it was optimised.
 lane_packages() { counted packages_of dev; }
 lane_install() { install_lane; }
-lane_image() { image_lane; }
-lane_debian13() { platform_lane packages.platforms.Debian13; }
-lane_arm64() { platform_lane packages.platforms.Arm64; }
+lane_image() { platform_lane packages.image image; }
+lane_debian13() { platform_lane packages.platforms.Debian13 demo; }
+lane_arm64() { platform_lane packages.platforms.Arm64 demo; }
 lane_docker() { container_lane packages.compose; }
 lane_kubernetes() { container_lane packages.kubernetes kubernetes; }
 lane_raft_upgrade() {

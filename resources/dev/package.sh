@@ -108,23 +108,12 @@ install_lane() {
   rm -rf "$clone"
 }
 
-# Builds the container image of the last commit on a bare base, without an engine, and runs it.
-image_lane() {
-  if [ "$(id -u)" -ne 0 ]; then
-    why='building and running the image need root'
-  elif ! (need root image); then
-    why='mmdebstrap or buildah cannot be had'
-  else
-    unittest_lane packages.image
-  fi
-}
-
-# platform_lane TESTS: those that build and run Baton in a Debian of its own.
+# platform_lane TESTS GROUP...: tests that build and run Baton in a Debian of its own, with more groups of packages.
 platform_lane() {
   if [ "$(id -u)" -ne 0 ]; then
     why='a bare Debian needs root'
-  elif ! (need demo root); then
-    why='mmdebstrap cannot be had'
+  elif ! (need root "${@:2}"); then
+    why='the packages that it needs cannot be had'
   else
     unittest_lane "$1"
   fi
@@ -145,4 +134,8 @@ container_lane() {
   fi
 }
 
-unittest_lane() { counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m unittest --verbose "$@"; }
+# unittest_lane TESTS: a lane whose tests were all skipped could not run; it has not failed.
+unittest_lane() {
+  counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m unittest --verbose "$1"
+  [ $((passed + failed)) -gt 0 ] || why=$(sed -n 's/^skipped [^ ]*: //p' "$log" | head -n 1)
+}

@@ -19,10 +19,9 @@ constexpr Duration kAskBudget = 3s;
 
 Error noAccount(const Instance &source, const QString &why)
 {
-    const bool saysSource = source.version.isMySqlFamily() && source.version.isAtLeast(8, 0, 23);
-    const QString statement = saysSource
-        ? QStringLiteral("CHANGE REPLICATION SOURCE TO SOURCE_HOST='//none', SOURCE_USER='…', SOURCE_PASSWORD='…'")
-        : QStringLiteral("CHANGE MASTER TO MASTER_HOST='//none', MASTER_USER='…', MASTER_PASSWORD='…'");
+    const ChangeWords &change = dialectFor(source.version).change;
+    const QString statement = QStringLiteral("%1 %2_HOST='//none', %2_USER='…', %2_PASSWORD='…'")
+                                  .arg(QLatin1StringView(change.statement), QLatin1StringView(change.side));
     return {ErrorCode::Conflict,
             QStringLiteral("%1 does not report by which account it replicates%2. Run baton init with an administrator, "
                            "set ReplicationCredentialsQuery, or run on the new replica: %3 (Baton replaces //none)")

@@ -52,7 +52,7 @@ class BesideMySql(unittest.TestCase):
     """Begins with a master and two replicas. Whatever a test has created is deleted after it."""
 
     def setUp(self) -> None:
-        with engine.skipped_if_missing():
+        with engine.skipped_if_missing(self):
             self.node = cluster()
         self.addCleanup(self.kubectl, "delete statefulsets,pods,pvc,pv,secrets,configmaps,services,networkpolicies,pdb "
                                       "--field-selector metadata.name!=kubernetes --grace-period=1")

@@ -22,7 +22,7 @@ def manual_commands(heading: str) -> list[str]:
 
 class InDocker(unittest.TestCase):
     def setUp(self) -> None:
-        with engine.skipped_if_missing():
+        with engine.skipped_if_missing(self):
             self.host = engine.docker()
 
     def wait(self, condition, what: str):

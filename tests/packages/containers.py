@@ -11,7 +11,6 @@ import subprocess
 import tempfile
 import unittest
 
-from harness.api import ApiError
 from sandbox import SandboxError, process
 from sandbox.network import Network
 
@@ -48,12 +47,9 @@ class Site:
         return path
 
     def wait_for(self, condition, what: str):
-        """Polls until the condition holds. A service that does not respond yet counts as a condition that does not hold."""
-        def holds():
-            with contextlib.suppress(ApiError):
-                return condition()
+        """Polls until the condition holds; the error has the ends of the containers' logs."""
         try:
-            return process.wait_until(holds, 180, what, pause=0.1)
+            return process.wait_until(condition, 180, what, pause=0.1)
         except SandboxError as error:
             logs = dict.fromkeys(one.log for one in self.containers)
             raise SandboxError("\n".join([str(error), *(f"--- {log.name}\n{process.tail(log)}" for log in logs)])) from None

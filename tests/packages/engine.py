@@ -58,6 +58,7 @@ class Node(Host):
         ending.callback(self._end)
         process.wait_until(lambda: (self.folder / "ready").exists() or self._parent.poll() is not None, LIMIT, "the node starts")
         if self._parent.poll() is not None:
+            ending.close()  # the next test tries again, and needs the lock
             raise CannotBeHad("the namespaces for a node cannot be made here")
         children = pathlib.Path(f"/proc/{self._parent.pid}/task/{self._parent.pid}/children")
         (self.folder / "pid").write_text(children.read_text(encoding="ascii").strip(), encoding="ascii")
@@ -78,10 +79,11 @@ class Node(Host):
 
 
 @contextlib.contextmanager
-def skipped_if_missing() -> Iterator[None]:
+def skipped_if_missing(test: unittest.TestCase) -> Iterator[None]:
     try:
         yield
     except CannotBeHad as error:
+        print(f"\nskipped {test.id()}: {error}")  # for the summary of ./dev test
         raise unittest.SkipTest(str(error)) from error
 
 
