@@ -137,5 +137,5 @@ container_lane() {
 # unittest_lane TESTS: a lane whose tests were all skipped could not run; it has not failed.
 unittest_lane() {
   counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m unittest --verbose "$1"
-  [ $((passed + failed)) -gt 0 ] || why=$(sed -n 's/^skipped [^ ]*: //p' "$log" | head -n 1)
+  [ $((passed + failed)) -gt 0 ] || why=$(sed -n 's/^skipped [^ ]*: //p' "$log" | head -n 1) skipped=0
 }

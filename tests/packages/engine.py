@@ -83,7 +83,7 @@ def skipped_if_missing(test: unittest.TestCase) -> Iterator[None]:
     try:
         yield
     except CannotBeHad as error:
-        print(f"\nskipped {test.id()}: {error}")  # for the summary of ./dev test
+        print(f"\nskipped {test.id()}: {error}", end="\n... ")  # a line for the summary of ./dev test
         raise unittest.SkipTest(str(error)) from error
 
 
