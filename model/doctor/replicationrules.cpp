@@ -58,10 +58,11 @@ Verdict serverName(const Subject &s)
     const auto isName = [](const QString &host) { return !host.isEmpty() && !isIpAddress(host); };
     const QString &host = s.instance.key.host;
     const bool hasName = isName(s.instance.reportHost);
-    if (!isIpAddress(host) || isLoopback(host) || (!hasName && !isName(s.all.master.key.host)))
+    const bool isByAddress = s.config.isFoundByAddress || (isIpAddress(host) && !isLoopback(host));
+    if (!isByAddress || (!hasName && !isName(s.all.master.key.host)))
         return {};
     return Advice{
-        QStringLiteral("It is known by its IP address, to which a failover points the replicas. If the address "
+        QStringLiteral("Baton knows it by its IP address, to which a failover points the replicas. If the address "
                        "changes, as that of a pod does, they stop replicating."),
         QStringLiteral("Set report_host on each server to a name that all can resolve, and MySQLHostnameResolveMethod "
                        "to @@report_host. If the addresses never change, silence this rule."),

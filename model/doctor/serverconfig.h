@@ -42,7 +42,8 @@ struct ServerConfig {
     std::optional<bool> startsAsReplica;              ///< MariaDB's init_rpl_role
     QString queryUser;                                ///< the user that ReplicationCredentialsQuery returns
     QStringList memoryTables, nativePasswordAccounts; ///< those that the login may see; only the command reads them
-    qsizetype unidentifiedReaders = 0;                ///< binlog readers that were not found as replicas
+    bool isFoundByAddress = false;     ///< the service would know it by its IP address, whatever the doctor calls it
+    qsizetype unidentifiedReaders = 0; ///< binlog readers that were not found as replicas
     Statements statements;
     QMap<ConfigPart, Failure> failures;
 

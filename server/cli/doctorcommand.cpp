@@ -230,6 +230,8 @@ Result<Settings> doctorSettings(const Arguments &arguments)
         settings.mySqlTopologyUser = arguments.user;
         settings.mySqlTopologyPassword = qEnvironmentVariable("MYSQL_PWD");
         settings.serverAccounts.clear();
+        // Without a configuration, nothing is known of how a service would find the replicas.
+        settings.discoverByShowSlaveHosts |= arguments.config.isEmpty();
     }
     if (settings.mySqlTopologyUser.isEmpty() && settings.serverAccounts.isEmpty())
         return Error{

@@ -8,6 +8,7 @@
 #include "server/config/settings.h"
 #include "server/core/workerpool.h"
 #include "server/discovery/fleetstate.h"
+#include "server/discovery/names/hostnameresolver.h"
 #include "server/discovery/probes/observing.h"
 #include "server/mysql/probe/configreader.h"
 #include "server/mysql/probe/probesession.h"
@@ -35,6 +36,8 @@ public:
         , m_clock(clock)
         , m_accounts(settings.accountResolver)
         , m_asksMaxScale(!settings.skipMaxScaleCheck)
+        , m_asksForReplicas(settings.discoverByShowSlaveHosts)
+        , m_naming(parseServerNaming(settings.mySqlHostnameResolveMethod))
         , m_ignored(hostAndPortFilters(settings.discoveryIgnoreHostnameFilters))
         , m_ignoredReplicas(m_ignored + hostAndPortFilters(settings.discoveryIgnoreReplicaHostnameFilters))
         , m_ignoredMasters(m_ignored + hostAndPortFilters(settings.discoveryIgnoreMasterHostnameFilters))
@@ -77,6 +80,17 @@ private:
         return state.commit().fleet;
     }
 
+    /// Whether the service finds this replica in its source's process list, and cannot use the name that it gives itself.
+    bool isFoundByAddress(const Server &server) const
+    {
+        const Instance &is = server.instance;
+        const QString &address = server.observation.address;
+        if (m_asksForReplicas || !is.isReplica() || address.isEmpty() || isLoopback(address))
+            return false;
+        const QString name = chosenName(m_naming, is);
+        return name.isEmpty() || !lookUpAddresses(name).ok();
+    }
+
     Surveyed read(const InstanceKey &address) const
     {
         const std::unique_ptr<Session> session = m_connect(address);
@@ -93,6 +107,7 @@ private:
         if (const auto *link = dynamic_cast<const ProbeSession *>(session.get()))
             one.server.observation.address = link->lastAddress();
         one.config = readServerConfig(*session, one.server.instance, m_request);
+        one.config.isFoundByAddress = isFoundByAddress(one.server);
         one.trial = m_trial(*session, one.server.instance);
         for (const Section section : {Section::Replicas, Section::GroupMembers}) {
             if (memory.refused.contains(int(section)))
@@ -236,6 +251,8 @@ private:
     const Clock &m_clock;
     const std::shared_ptr<AccountResolver> m_accounts; ///< may be null
     const bool m_asksMaxScale;
+    const bool m_asksForReplicas; ///< the service does; the survey always does
+    const ServerNaming m_naming;
     const QList<QRegularExpression> m_ignored, m_ignoredReplicas, m_ignoredMasters;
     QMap<InstanceKey, Surveyed> m_found;    ///< by the first address at which each server was met
     QHash<InstanceKey, InstanceKey> m_keys; ///< for each address that was tried, its key in m_found

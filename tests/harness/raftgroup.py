@@ -152,3 +152,12 @@ def wipe(node: Baton, log: bool = True, store: bool = True) -> None:
         shutil.rmtree(pathlib.Path(node.settings["RaftDataDir"]))
     for path in node.store.parent.glob(f"{node.store.name}*") if store else ():
         path.unlink()
+
+
+def replace(nodes: list[Baton]) -> None:
+    """Kills them all, and starts them with empty disks."""
+    for node in nodes:
+        node.kill9()
+    for node in nodes:
+        wipe(node)
+        node.start()

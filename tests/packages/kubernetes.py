@@ -120,6 +120,15 @@ class Percona(BesideMySql):
         self.call(self.pods[0], "discover/shop-mysql/3306")
         self.call(self.pods[0], f"forget/{master}/3306")
 
+        # The operator removes a member before it scales down, and adds one when it scales up.
+        peers = self.api(self.pods[0], "raft-peers")
+        follower = next(peer for peer in peers if peer != self.api(self.pods[0], "raft-leader"))
+        asked = next(pod for pod in self.pods if not follower.startswith(pod))
+        for change, count in (("remove", 2), ("add", 3)):
+            self.wait(lambda change=change, count=count: self.api(asked, f"raft-{change}-peer/{follower}")
+                      and len(self.api(asked, "raft-peers") or []) == count, f"raft-{change}-peer")
+        self.assert_data_is_kept()
+
         self.kubectl("set env statefulset/shop-orc BATON_RAFT_REPLACE_LOST_MAJORITY=true")
         self.assert_data_is_kept()
         self.kubectl(f"delete pod {self.pods[1]} {self.pods[2]}")

@@ -5,6 +5,7 @@
 #include "tests/support/virtualtime.h"
 
 #include <csignal>
+#include <map>
 
 namespace baton::test {
 
@@ -41,6 +42,18 @@ QStringList backends()
     return list;
 }
 
+/// Qt Test leaves its handlers of fatal signals installed. In the next class they would call themselves for ever, and write gigabytes.
+int runClass(QObject *test, int argc, char **argv)
+{
+    std::map<int, struct sigaction> before;
+    for (const int number : {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGTERM, SIGINT})
+        sigaction(number, nullptr, &before[number]);
+    const int failed = QTest::qExec(test, argc, argv);
+    for (const auto &[number, action] : before)
+        sigaction(number, &action, nullptr);
+    return failed;
+}
+
 void announce(const QString &backend)
 {
     const QString name = backend.isEmpty() ? QStringLiteral("sqlite") : backend.section(QLatin1Char('#'), 1);
@@ -61,11 +74,6 @@ int main(int argc, char **argv)
     sigemptyset(&pipes);
     sigaddset(&pipes, SIGPIPE);
     pthread_sigmask(SIG_BLOCK, &pipes, nullptr);
-    // After an exception that no test catches, Qt Test's handler of SIGABRT would call itself for ever, and write gigabytes.
-    static const std::terminate_handler tell = std::set_terminate([] {
-        std::signal(SIGABRT, SIG_DFL);
-        tell();
-    });
     QCoreApplication app(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("baton-test"));
     const QStringList wanted = qEnvironmentVariable("BATON_TEST_CLASS").split(u',', Qt::SkipEmptyParts);
@@ -92,7 +100,7 @@ int main(int argc, char **argv)
             if (!wanted.isEmpty() && !wanted.contains(QString::fromLatin1(test->metaObject()->className())))
                 continue;
             ++ran;
-            failed += QTest::qExec(test.get(), argc, argv) == 0 ? 0 : 1;
+            failed += runClass(test.get(), argc, argv) == 0 ? 0 : 1;
         }
     }
     return ran > 0 && failed == 0 ? 0 : 1;

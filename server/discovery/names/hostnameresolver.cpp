@@ -34,6 +34,16 @@ ServerNaming parseServerNaming(const QString &text)
     return ServerNaming::Given;
 }
 
+QString chosenName(ServerNaming naming, const Instance &server)
+{
+    switch (naming) {
+    case ServerNaming::Given: break;
+    case ServerNaming::Hostname: return server.reportedHost;
+    case ServerNaming::ReportHost: return server.reportHost;
+    }
+    return {};
+}
+
 HostnameResolver::HostnameResolver(const Clock &clock, NameOptions options, Comparison compare, NameLookUp names,
                                    AddressLookUp addresses)
     : m_clock(clock)
@@ -263,12 +273,7 @@ QList<ResolvedName> HostnameResolver::takeLearned()
 QString HostnameResolver::chosenName(const Instance &answer) const
 {
     const std::lock_guard lock(m_mutex);
-    switch (m_options.naming) {
-    case ServerNaming::Given: return {};
-    case ServerNaming::Hostname: return answer.reportedHost;
-    case ServerNaming::ReportHost: return answer.reportHost;
-    }
-    return {};
+    return baton::chosenName(m_options.naming, answer);
 }
 
 HostnameResolver::OwnName HostnameResolver::ownName(const InstanceKey &asked, const Instance &answer,

@@ -19,6 +19,8 @@ namespace baton {
 enum class ServerNaming { Given, Hostname, ReportHost };
 /// `none` and what is not known: as given; `default`, `hostname`, `@@hostname`; `report_host`, `@@report_host`.
 ServerNaming parseServerNaming(const QString &text);
+/// Empty if the server keeps the name that it was found under.
+QString chosenName(ServerNaming naming, const Instance &server);
 
 struct NameOptions {
     LookupMethod lookup = LookupMethod::Default;

@@ -97,7 +97,9 @@ void noteWitness(const Server &before, const AttemptTimes &times, Server &after)
 
     noteIoError(before, times, after);
 
-    if (compared && receivedSomething(was, now))
+    // A restart changes the read position too, by relay log recovery.
+    if (compared && receivedSomething(was, now)
+        && (now.ioThread == ThreadState::Running || !hasRestarted(before, times, after.instance)))
         seen.receivedLast = before.observation.lastComplete;
 
     if (now.ioThread != ThreadState::Running)

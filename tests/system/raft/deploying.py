@@ -22,7 +22,7 @@ import tempfile
 from cryptography import x509
 from harness import Baton
 from harness.baton import free_port
-from harness.raftgroup import name_of, stored, wipe
+from harness.raftgroup import name_of, replace, stored, wipe
 from sandbox import TooLate, process
 from support import certificates
 
@@ -159,7 +159,7 @@ class Operated(Trio):
 
 class Rolling(Trio):
     def test_the_leader_may_lose_its_disk_as_soon_as_a_node_with_a_new_one_is_healthy(self):
-        def replace(node: Baton) -> None:
+        def restart_empty(node: Baton) -> None:
             node.stop()
             wipe(node)
             node.start()
@@ -170,22 +170,15 @@ class Rolling(Trio):
         self.tag(self.group.start(), "kept")
         for _ in range(5):
             leader = self.group.whole()
-            replace(self.group.others(leader)[0])
-            replace(leader)
+            restart_empty(self.group.others(leader)[0])
+            restart_empty(leader)
         self.assert_tags(["kept"])
 
 
 class LosingTheMajority(Trio):
-    def replace(self, nodes: list[Baton]) -> None:
-        for node in nodes:
-            node.kill9()
-        for node in nodes:
-            wipe(node)
-            node.start()
-
     def test_the_survivor_says_what_to_do(self):
         leader = self.group.start()
-        self.replace(self.group.others(leader))
+        replace(self.group.others(leader))
         self.await_why(leader, "run raft-force-new-group there, or set RaftReplaceLostMajority")
 
     def test_a_setting_lets_the_survivor_begin_a_new_group(self):
@@ -197,9 +190,35 @@ class LosingTheMajority(Trio):
             names.append(f"t{len(names)}")
             self.tag(leader, names[-1])
             self.assert_tags(names)
-            self.replace(self.group.others(leader if survivor_leads else self.group.others(leader)[0]))
+            replace(self.group.others(leader if survivor_leads else self.group.others(leader)[0]))
             leader = self.group.whole()
             self.assert_tags(names)
+
+    def test_a_survivor_that_is_killed_as_it_discards_its_log_keeps_the_data(self):
+        for node in self.group.nodes:
+            node.settings["RaftReplaceLostMajority"] = True
+        survivor = self.group.start()
+        self.tag(survivor, "kept")
+        self.assert_tags(["kept"])
+        replace(self.group.others(survivor))
+        process.wait_until(lambda: "This node leaves the group" in survivor.log_text(), 60, "it keeps its log", 0.001)
+        survivor.kill9()
+        self.group.start()
+        self.assert_tags(["kept"])
+
+
+class LosingThreeOfFive(Trio):
+    size = 5
+
+    def test_the_two_survivors_begin_one_group(self):
+        for node in self.group.nodes:
+            node.settings["RaftReplaceLostMajority"] = True
+        leader = self.group.start()
+        self.tag(leader, "kept")
+        self.assert_tags(["kept"])
+        replace(self.group.others(leader)[:3])
+        self.group.whole(60)
+        self.assert_tags(["kept"])
 
 
 class Forwarding(Trio):

@@ -9,13 +9,14 @@ import sqlite3
 import threading
 
 from harness import ApiError, Baton, RaftGroup
-from harness.raftgroup import stored, wipe
+from harness.raftgroup import replace, stored, wipe
 from sandbox import process
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 
 from .. import servers
 from ..backend.keeping import DATABASE, Kept
 from ..failover.killing import Failover
+from ..failover.splitbrain import PausedInHook
 from ..stage import OPTIONS
 
 
@@ -152,6 +153,39 @@ class Electing(Grouped):
             self.sb.fault(server.name, "start")
         self.await_all_watching()
         self.ends_otherwise = "recoveries are switched off"
+
+
+class TwoGroups(PausedInHook, Grouped):
+    """The risk of RaftReplaceLostMajority. Two nodes cannot have one address here, so the nodes that are cut off have other names."""
+
+    begins = False
+    ends_otherwise = "two groups have worked on the replicas at once"
+
+    def begin(self, **overrides) -> None:
+        self.baton.settings |= overrides | {"RaftReplaceLostMajority": True}
+        super().begin()
+
+    def test_groups_that_prefer_different_replicas_promote_one(self):
+        self.begin_with_hooks()
+        cut_off = RaftGroup(self.sb, self.program(), self.baton.settings | {"SQLite3DataFile": None}, ("ctl",) * 2)
+        self.addCleanup(cut_off.close)
+        for node in cut_off.nodes:
+            node.settings |= self.backend_of(node, 0)
+        former = cut_off.start()
+        former.discover("n1")
+        former.wait_discovered("n1", self.nodes)
+        former.api(f"register-candidate/{self.url('n3')}/prefer")
+        replace(self.group.others(self.baton))
+        self.baton = self.group.whole(60)
+        self.baton.api(f"register-candidate/{self.url('n2')}/prefer")
+        self.await_all_watching()
+        self.sb.fault("n1", "kill9")
+        with self.during_hook():
+            self.wait(lambda: self.baton.recoveries() and former.recoveries(), process.HANG_LIMIT, "not both begin")
+        for leader in (self.baton, former):
+            leader.wait_recovered("n1", process.HANG_LIMIT)
+        self.wait(lambda: any(map(servers.writeable, self.sb.nodes[1:])), process.HANG_LIMIT, "neither promotes")
+        self.holds_for(2, lambda: sum(map(servers.writeable, self.sb.nodes[1:])) == 1, "split brain")
 
 
 class ElectingAnyMoment(Grouped):

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Servers have host names and addresses of their own. Addresses change, and DNS forgets names, keeps old records, or hangs."""
 
+import json
 import subprocess
 
 from harness import nameserver
@@ -121,6 +122,36 @@ class SilentWithoutName(Named):
         self.cut_off("n1")
         self.holds_for(12, lambda: not self.baton.recoveries(), "it was replaced before the wait had ended")
         self.successor()
+
+
+class RestartedWithoutName(Named):
+    settings = Named.settings | {"SilentMasterWaitMilliseconds": 0}
+
+    def test_replicas_that_restart_after_the_loss_still_confirm_it(self):
+        self.ends_otherwise = "n1 stays cut off"
+        self.baton.api("disable-global-recoveries")
+        self.dns.forget(self.sb.master.host)
+        self.cut_off("n1")
+        self.wait(lambda: self.baton.finding("n1"), 40, "the master is missed")
+        for node in self.sb.nodes[1:]:
+            self.sb.fault(node.name, "stop")
+            self.sb.fault(node.name, "start")
+        self.baton.api("enable-global-recoveries")
+        self.successor()
+
+
+class ByAddress(Named):
+    same_everywhere = True
+
+    def test_doctor_warns_of_replicas_that_the_service_would_know_by_address(self):
+        def warned(method: str) -> list[str]:
+            self.baton.settings["MySQLHostnameResolveMethod"] = method
+            argv = [self.baton.binary, "doctor", "-json", "-config", str(self.baton.write_config()), "-i", self.sb.master.address]
+            done = subprocess.run(self.sb.argv_in("ctl", argv), capture_output=True, text=True, timeout=process.HANG_LIMIT, check=False)
+            return [server for one in json.loads(done.stdout)["clusters"][0]["checks"] if one["rule"] == "server-name"
+                    for server in one["servers"]]
+        self.assertEqual(warned("@@report_host"), [])
+        self.assertEqual(warned("none"), [node.address for node in self.sb.nodes[1:]])
 
 
 class ShortNames(Named):

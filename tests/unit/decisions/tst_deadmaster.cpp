@@ -230,7 +230,8 @@ private Q_SLOTS:
                      QStringLiteral("Final hooks?: run-hooks PostFailoverProcesses"),
                  }));
         QCOMPARE(fatesOf(*plan), QStringLiteral("a promoted, b reattached, c lost"));
-        QCOMPARE(plan->summary, QStringLiteral("Promote a:3306 in place of m:3306; replicas repointed: 1, lost: 1."));
+        QCOMPARE(plan->summary,
+                 QStringLiteral("Promote a:3306 in place of m:3306; replicas repointed: 1, replicas lost: 1."));
         QVERIFY(plan->replicas.last().why.contains(QStringLiteral("does not respond")));
         int id = 0;
         for (const Stage &stage : plan->stages) {

@@ -248,6 +248,20 @@ private Q_SLOTS:
                  "something came after the look before was asked for");
     }
 
+    void aPositionThatARestartHasChangedIsNoSignOfTheMaster()
+    {
+        const auto shows = [](qint64 uptime, qint64 position) {
+            return [=](Instance &instance) {
+                receiver(kTrying, 2005)(instance);
+                instance.uptimeSeconds = uptime;
+                instance.replication.read = {QStringLiteral("bin.000001"), position};
+            };
+        };
+        Replica r;
+        QVERIFY(r.shows(shows(100, 500)).shows(shows(1, 4)).seen().receivedLast == kNever);
+        QVERIFY(r.shows(shows(2, 600)).seen().receivedLast == at(2s));
+    }
+
     void whatIsStoppedIsDatedOnce()
     {
         Replica r;
