@@ -51,6 +51,8 @@ enum class OperationId {
     DebugVars,
     DeregisterHostnameUnresolve,
     Destinations,
+    OldMasters,
+    PlanRuns,
     DetachReplica,
     DisableGlobalRecoveries,
     Curves,

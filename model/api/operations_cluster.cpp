@@ -44,6 +44,10 @@ std::vector<Operation> clusterRows()
          {"/api/v2/destinations/:host/:port"},
          {{"replicas", "1: for all its replicas together"}}, Packing::Bare, "[PossibleMaster]",
          "The servers that a server could be put below, each with the method, or with what is in the way"},
+        {OperationId::OldMasters, "old-masters", Right::Read, Where::Leader, {"/api/v2/old-masters"}, {}, Packing::Bare,
+         "[OldMaster]", "Replaced masters that have not rejoined, each with its cluster"},
+        {OperationId::PlanRuns, "plan-runs", Right::Read, Where::Leader, {"/api/v2/plan/:hash"}, {}, Packing::Bare,
+         "[PlanRun]", "The latest runs of a plan, with their steps so far"},
     };
 }
 // clang-format on

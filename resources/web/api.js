@@ -5,18 +5,26 @@
 import { t } from './i18n.js';
 
 const TIMEOUT_MS = 10_000;
+const CHANGE_TIMEOUT_MS = 130_000; // the service responds with 504 after two minutes
 const PAUSE_MS = 2_000;
 const LONGEST_PAUSE_MS = 7_000;
 const CHARACTERS_PER_MS = 1_000; // large responses are requested less often
 export const STALE_AFTER_MS = 15_000;
 
 /** The service itself has responded with an error. */
-export class ServiceError extends Error {}
+export class ServiceError extends Error {
+  /** @param {string} message @param {number} [status] @param {unknown} [details] */
+  constructor(message, status = 0, details = undefined) {
+    super(message);
+    this.status = status;
+    this.details = details;
+  }
+}
 
-/** @param {string} url @param {string} [method] @returns {Promise<{value: unknown, size: number}>} */
+/** @param {string} url @param {string} [method] @returns {Promise<Reply>} */
 export async function request(url, method = 'GET') {
   const abort = new AbortController();
-  setTimeout(() => abort.abort(), TIMEOUT_MS);
+  setTimeout(() => abort.abort(), method === 'GET' ? TIMEOUT_MS : CHANGE_TIMEOUT_MS);
   let response, text, body;
   try {
     response = await fetch(url, { method, cache: 'no-store', redirect: 'manual', signal: abort.signal });
@@ -30,9 +38,14 @@ export async function request(url, method = 'GET') {
   } catch {
     body = undefined; // a proxy's error page or login form
   }
-  if (body?.Code === 'ERROR') throw new ServiceError(body.Message);
+  if (body?.Code === 'ERROR') throw new ServiceError(body.Message, response.status, body.Details);
   if (!response.ok || body === undefined) throw new Error(t('Unexpected response (HTTP %1).', response.status));
-  return { value: (body?.Code === 'OK' ? body.Details : body) ?? [], size: text.length }; // some empty lists are null
+  return {
+    value: (body?.Code === 'OK' ? body.Details : body) ?? [], // some empty lists are null
+    size: text.length,
+    message: body?.Message,
+    warning: response.headers.get('Warning')?.split('"')[1],
+  };
 }
 
 /** @typedef {{value?: unknown, error?: string, loadedAt: number, endedAt: number, pause: number, busy: boolean, used: boolean}} Entry */
@@ -68,6 +81,11 @@ export class Poller {
   stalest() {
     return [...this.entries.values()].filter(entry => entry.used && entry.value !== undefined && !this.isFresh(entry))
       .sort((a, b) => a.loadedAt - b.loadedAt)[0];
+  }
+
+  /** Whether all that the last view showed is still current. */
+  isCurrent() {
+    return [...this.entries.values()].every(entry => entry.value === undefined || this.isFresh(entry));
   }
 
   /** Drops what was not read since the last call, and requests what is due. */

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The views of the present: all clusters, problems, one cluster, its pools, search.
 import { h } from './dom.js';
-import { readFleet } from './fleet.js';
+import { oldMasters, readFleet } from './fleet.js';
 import { LEVELS, address, clusterTitle, verdict } from './health.js';
 import { t } from './i18n.js';
 import { jobsSection } from './jobs.js';
@@ -11,13 +11,10 @@ import { findingList, levelText, readinessList } from './problems.js';
 import { unacknowledged } from './records.js';
 import { path } from './routes.js';
 import { serverCard, serverDetails, topology } from './servers.js';
+import { clusterControls, fleetButtons } from './switches.js';
 
 /** @param {ClusterState} state */
-function clusterLink({ cluster, servers }) {
-  // The name of a replaced master leads to its successor, so a lone server is linked as a server.
-  const lone = cluster.CountInstances === 1 && servers[0]?.Key;
-  return link(clusterTitle(cluster), lone ? path('cluster/instance', lone.Hostname, lone.Port) : path('cluster', cluster.ClusterName));
-}
+const clusterLink = ({ cluster }) => link(clusterTitle(cluster), path('cluster', cluster.ClusterName));
 
 /** @param {ClusterState & {verdicts: Verdict[]}} state */
 function clusterCard(state) {
@@ -29,7 +26,7 @@ function clusterCard(state) {
   ]);
 }
 
-const noClusters = () => notice('unknown', t('Baton monitors no servers. Add one: baton -c discover -i HOST:PORT'));
+const noClusters = () => notice('unknown', t('Baton monitors no servers yet.'));
 
 /** @param {Context} context @returns {Child[]} */
 export function clustersView(context) {
@@ -39,7 +36,7 @@ export function clustersView(context) {
     return count > 0 && badge(verdict(level, `${levelText(level)} ${count}`));
   });
   return [
-    h('h1', t('Clusters')),
+    h('div.head', [h('h1', t('Clusters')), fleetButtons(context)]),
     h('div.row', counts),
     failed && pending(failed),
     clusters.value?.length === 0 && noClusters(),
@@ -67,48 +64,49 @@ export function problemsView(context) {
 /**
  * A cluster is named after its master. A page that is open during a failover, and the link in an alert,
  * must show the new master's cluster and not the old master alone.
- * @param {Context} context @param {string} name @param {string[]} former
- * @returns {{servers: Resource<Instance[]>, former: string[]}}
+ * @param {Context} context
+ * @returns {{servers: Resource<Instance[]>, former?: string}}
  */
-function followCluster(context, name, former) {
-  /** @type {Resource<Instance[]>} */
-  const servers = context.read(path('cluster', name));
-  if (servers.value?.length !== 1 || former.includes(name)) return { servers, former };
-  /** @type {Recovery[]} */
-  const recoveries = context.read(path('audit-recovery/cluster', name)).value ?? [];
-  const successor = recoveries.find(one => one.IsSuccessful && address(one.AnalysisEntry.AnalyzedInstanceKey) === name)?.SuccessorKey;
-  const isReplaced = successor?.Hostname && (!servers.value[0].IsLastCheckValid || servers.value[0].ReadOnly);
-  return isReplaced ? followCluster(context, address(successor), [...former, name]) : { servers, former };
+function readServers(context) {
+  const { cluster, alias, host, port } = context.route.args;
+  const asked = host ? `${host}:${port}` : cluster;
+  const replaced = oldMasters(context).find(one => address(one.key) === asked);
+  if (replaced) return { servers: context.read(path('cluster', replaced.cluster)), former: asked };
+  if (cluster) return { servers: context.read(path('cluster', cluster)) };
+  return { servers: context.read(alias ? path('cluster/alias', alias) : path('cluster/instance', host, port)) };
 }
 
 /** @param {Context} context @returns {Child[]} */
 export function clusterView(context) {
   const { cluster, alias, host, port } = context.route.args;
   const { states, complete, failed } = readFleet(context);
-  /** @type {ReturnType<typeof followCluster>} */
-  const { servers, former } = cluster ? followCluster(context, cluster, [])
-    : { servers: context.read(alias ? path('cluster/alias', alias) : path('cluster/instance', host, port)), former: [] };
+  const { servers, former } = readServers(context);
   const selected = host ? { Hostname: host, Port: Number(port) } : undefined;
   if (!servers.value?.length) return [h('h1', selected ? address(selected) : cluster ?? alias), servers.value ? note(t('Nothing found.')) : pending(servers)];
   const name = servers.value[0].ClusterName;
   const state = states.find(one => one.cluster.ClusterName === name);
-  const title = state ? clusterTitle(state.cluster) : name;
+  const info = state?.cluster ?? { ClusterName: name, ClusterAlias: '', CountInstances: servers.value.length };
+  const title = clusterTitle(info);
   const members = new Set(servers.value.map(server => address(server.Key)));
+  /** @type {Instance[]} */
+  const detached = oldMasters(context).filter(one => one.cluster === name && !members.has(address(one.key)))
+    .flatMap(({ key }) => context.read(path('instance', key.Hostname, key.Port)).value ?? []);
   return [
     h('div.head.title', [h('h1', title), state && servers.fresh && badge(state.verdicts[0])]),
     failed && pending(failed),
-    former.length > 0 && notice('info', t('%1 was replaced by %2.', former[0], name)),
+    former && notice('info', t('%1 was replaced by %2.', former, name)),
     selected && section(address(selected), serverDetails(context, selected)),
     state && state.findings.length > 0 && section(t('Problems'), findingList(context, state.findings)),
+    clusterControls(context, info),
+    section(t('Topology'), topology(context, info, [...servers.value, ...detached], Boolean(state) && complete && servers.fresh, state?.findings ?? [])),
     h('div.columns', [
-      section(t('Topology'), topology(context, servers.value, Boolean(state) && complete && servers.fresh, state?.findings ?? [])),
+      section(t('Readiness'), state ? readinessList(context, state) : notice('unknown', t('Readiness unknown'))),
       h('div', [
         unacknowledged(context, one => [one.AnalysisEntry.AnalyzedInstanceKey, one.SuccessorKey].some(key => key && members.has(address(key)))),
         jobsSection(context, name),
-        section(t('Readiness'), state ? readinessList(context, state) : notice('unknown', t('Readiness unknown'))),
-        h('div.row', link(t('Recoveries'), title === name ? 'audit-recovery' : path('audit-recovery/alias', title))),
       ]),
     ]),
+    h('div.row', link(t('Recoveries'), title === name ? 'audit-recovery' : path('audit-recovery/alias', title))),
   ];
 }
 

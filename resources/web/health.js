@@ -15,9 +15,14 @@ export const address = key => `${key.Hostname}:${key.Port}`;
 /** @param {Cluster} cluster */
 export const clusterTitle = cluster => cluster.ClusterAlias || cluster.ClusterName;
 /** @param {Instance} server */
-export const isReplica = server => !['', '_'].includes(server.MasterKey.Hostname);
+export const isReplica = server => !['', '_', '//none'].includes(server.MasterKey.Hostname);
 /** @param {Instance} server */
 export const isCurrent = server => server.IsLastCheckValid && server.IsRecentlyChecked;
+/**
+ * Baton sets this downtime itself: no operator has accepted the loss.
+ * @param {Instance} server
+ */
+export const isLost = server => server.IsDowntimed && server.DowntimeReason === 'lost-in-recovery';
 /** @param {Level} level @param {string} text @returns {Verdict} */
 export const verdict = (level, text) => ({ level, text });
 
@@ -44,8 +49,7 @@ function faultOf(server) {
 export function serverVerdict(server, fresh) {
   const fault = faultOf(server);
   if (!server.IsDowntimed) return fault ?? (fresh ? verdict('ok', t('OK')) : verdict('unknown', t('Unknown')));
-  // Baton sets this downtime itself: no operator has accepted the loss.
-  if (server.DowntimeReason === 'lost-in-recovery') return verdict('warning', t('Lost in recovery'));
+  if (isLost(server)) return verdict('warning', t('Lost in recovery'));
   return verdict('info', fault ? `${t('In downtime')} · ${fault.text}` : t('In downtime'));
 }
 
@@ -61,8 +65,20 @@ export function findingVerdict({ analysis }) {
   return verdict(noWriter || analysis.IsActionableRecovery || /^(Dead|Unreachable|All|Locked)/.test(code) ? 'critical' : 'warning', text);
 }
 
+/**
+ * Readiness is about a master that might die. This is what is true instead when it does not respond.
+ * @param {Finding[]} findings @param {Readiness} readiness
+ */
+export function outageVerdict(findings, { master }) {
+  const down = findings.find(({ analysis }) => address(analysis.AnalyzedInstanceKey) === address(master) && /^(Dead|Unreachable)/.test(analysis.Analysis));
+  const isRecovering = down?.analysis.IsActionableRecovery && ['open', 'recovery-in-progress'].includes(down.evidence.gate?.gate ?? '');
+  return down && verdict('warning', isRecovering ? t('Failover in progress') : t('The master is unreachable'));
+}
+
 /** @param {ClusterState} state @returns {Verdict[]} */
-function readinessVerdicts({ readiness, isGroup, complete, fromStandby }) {
+function readinessVerdicts({ readiness, findings, isGroup, complete, fromStandby }) {
+  const outages = readiness.flatMap(one => outageVerdict(findings, one) ?? []);
+  if (outages.length) return outages;
   if (!readiness.length) return isGroup ? [] : [verdict('unknown', t('Readiness unknown'))];
   if (readiness.some(one => !one.ready)) return [verdict('warning', t('Not ready for failover'))];
   const checks = readiness.flatMap(one => one.checks ?? []);

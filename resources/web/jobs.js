@@ -3,17 +3,18 @@
 // The rolling restarts and scheduled switchovers of a cluster.
 import { h } from './dom.js';
 import { verdict } from './health.js';
-import { parseTime, t, timeText } from './i18n.js';
-import { actionButton, badge, note, section } from './parts.js';
+import { parseTime, serviceText, t, timeText } from './i18n.js';
+import { actionButton, badge, note, notice, section } from './parts.js';
 import { path } from './routes.js';
 
 /** @param {Job} job */
 const isOpen = job => ['scheduled', 'running', 'paused'].includes(job.state);
 
 /** @param {Job} job */
-const stateVerdict = ({ state }) => ({
+const stateVerdict = ({ state, leftUndone }) => ({
   scheduled: verdict('info', t('scheduled')), running: verdict('info', t('running')), paused: verdict('warning', t('paused')),
-  done: verdict('ok', t('done')), aborted: verdict('warning', t('aborted')), dropped: verdict('warning', t('dropped')),
+  done: leftUndone?.length ? verdict('warning', t('partly done')) : verdict('ok', t('done')),
+  aborted: verdict('warning', t('aborted')), dropped: verdict('warning', t('dropped')),
 })[state] ?? verdict('unknown', state);
 
 /** @param {Job} job */
@@ -21,20 +22,35 @@ const phaseText = ({ phase }) => ({
   draining: t('draining'), drained: t('draining'), restarting: t('restarting'), 'catching-up': t('catching up'), switching: t('running'),
 })[phase] ?? t('checking');
 
+/** @param {Job} job */
+const stopText = job => (job.stop === 'abort' ? t('Aborts after this task.') : t('Pauses after this task.'));
+
+/** @param {Job['tasks'][0]} task */
+const taskText = task => (task.newMaster ? t('Switchover to %1', task.newMaster) : t('Restart %1', task.server));
+
+/** @param {Job} job @returns {Child[]} */
+export const jobPreview = job => [
+  ...job.warnings.map(warning => notice('warning', serviceText(warning))),
+  job.lacksCandidate && notice('warning', t('While a server restarts, no replica could take over from the master.')),
+  h('ol', job.tasks.map(task => h('li', taskText(task)))),
+];
+
 /** @param {Context} context @param {Job} job */
 function jobCard(context, job) {
   const subject = job.kind === 'switchover' ? t('Switchover %1', job.id) : t('Rolling restart %1', job.id);
   const isUnderWay = isOpen(job) && job.state !== 'scheduled';
   const current = isUnderWay && job.tasks.find(task => !task.ended);
-  /** @param {Action['kind']} kind */
+  /** @param {string} kind */
   const button = kind => actionButton(context, { kind, subject, target: [job.id] });
   return h('div.card', [
     h('div.head', [h('strong', subject), badge(stateVerdict(job))]),
     job.state === 'scheduled' && note(timeText(parseTime(job.at))),
-    note(job.stop ? t('Stops after this task.') : job.status),
+    note(job.stop ? stopText(job) : job.status),
+    job.state === 'paused' && job.hookOutput && h('code', job.hookOutput),
+    h('div', job.leftUndone?.map(text => notice('warning', serviceText(text)))),
     h('ol', job.tasks.map(task => h('li', [
-      task.newMaster ? t('Switchover to %1', task.newMaster) : t('Restart %1', task.server),
-      task.ended ? ` · ${t('done')}` : task === current && ` · ${phaseText(job)}`,
+      taskText(task),
+      task.ended ? ` · ${t('done')}` : task === current && ` · ${job.state === 'paused' ? t('paused') : phaseText(job)}`,
     ]))),
     h('div.row', [
       isUnderWay && job.kind !== 'switchover' && button(job.state === 'paused' || job.stop ? 'resume-job' : 'pause-job'),

@@ -1,9 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Connects the page to the browser: history, events, timers, preferences.
-import { openDialog } from './actions.js';
 import { Poller, request } from './api.js';
+import { Dialog } from './dialog.js';
 import { byId, h, patch } from './dom.js';
+import { watchDragging } from './drag.js';
 import { chooseLanguage, setLanguage, t } from './i18n.js';
 import { renderPage } from './page.js';
 import { parseRoute } from './routes.js';
@@ -13,8 +14,10 @@ const api = new URL('../api/', location.origin + base).href; // fetch() refuses 
 const search = /** @type {HTMLInputElement} */ (byId('search'));
 const languages = /** @type {HTMLSelectElement} */ (byId('language'));
 const poller = new Poller(path => request(api + path), drawSoon, Date.now);
+const dialog = new Dialog((path, method) => request(api + path, method), () => poller.refresh());
 let showAll = false;
-let user = '';
+/** @type {Action | undefined} */
+let dragged;
 let timer = 0;
 
 /** Responses that arrive together are drawn together. */
@@ -38,16 +41,18 @@ function keepingFocus(update) {
 
 function draw() {
   try {
-    const page = renderPage(poller, parseRoute(location.pathname.slice(base.length), location.search), showAll);
-    user = page.user;
+    const page = renderPage(poller, parseRoute(location.pathname.slice(base.length), location.search), showAll, dragged);
+    Object.assign(dialog, { user: page.user, mayAct: page.mayAct });
     keepingFocus(() => Object.entries(page.regions).forEach(([id, children]) => patch(byId(id), children)));
     document.body.classList.toggle('stale', page.stale);
     document.title = `${document.querySelector('h1')?.textContent} · Baton`;
   } catch (error) {
+    dialog.mayAct = false;
     // The previous picture must not stay as if it were current.
     for (const id of ['main', 'connection']) patch(byId(id), []);
     patch(byId('alert'), [h('p', t('This view cannot be shown (%1). Reload the page.', String(error)))]);
   }
+  dialog.draw();
   if (!document.hidden) poller.poll();
 }
 
@@ -64,8 +69,10 @@ function navigate(href) {
 function onClick(event) {
   const target = /** @type {Element} */ (event.target).closest('a, button');
   const action = target?.getAttribute('data-action');
-  if (action) {
-    openDialog(JSON.parse(action), user, path => request(api + path, 'POST').finally(() => poller.refresh()));
+  if (target && event.detail > 1 && target.closest('dialog')) {
+    event.preventDefault(); // the second click of a double click may hit a button that the first has brought up
+  } else if (action) {
+    dialog.open(JSON.parse(action));
   } else if (target?.hasAttribute('data-show-all')) {
     showAll = true;
     draw();
@@ -107,10 +114,14 @@ async function applyLanguage(choice) {
   }
 }
 
+watchDragging(move => {
+  dragged = move;
+  draw();
+}, move => dialog.open(move));
 document.addEventListener('click', onClick);
 document.addEventListener('visibilitychange', draw);
 document.addEventListener('keydown', event => {
-  if (event.key !== '/' || event.target instanceof HTMLInputElement) return;
+  if (event.key !== '/' || dialog.shown || event.target instanceof HTMLInputElement) return;
   event.preventDefault();
   search.focus();
   search.select();

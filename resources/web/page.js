@@ -7,18 +7,20 @@ import { verdict } from './health.js';
 import { t, timeText } from './i18n.js';
 import { badge, facts, link, note, notice, pending } from './parts.js';
 import { auditView, detectionsView, recoveriesView, recoveryView } from './records.js';
+import { fleetBanners, fleetButtons } from './switches.js';
 
 /** @param {NodeHealth} health */
 const leaderOf = health => health.ActiveNode?.Hostname && (health.RaftLeader || health.ActiveNode.Hostname);
 
 /** @param {Context} context @returns {Child[]} */
-function statusView({ read }) {
+function statusView(context) {
   /** @type {Resource<NodeHealth>} */
-  const health = read('health');
+  const health = context.read('health');
   return [
     h('h1', t('Status')),
     health.value ? h('div.card', facts([[t('Node'), health.value.Hostname], [t('Leader'), leaderOf(health.value)]])) : pending(health),
-    note(t('Add servers with baton-console or baton -c discover. Agents and seeds are managed through the API.')),
+    fleetButtons(context),
+    note(t('Agents and seeds are managed through the API.')),
     h('div.row', link('OpenAPI', '../api/openapi.json')),
   ];
 }
@@ -49,14 +51,19 @@ function nodeNotice(health, { node: { failedMembers } }) {
 
 /**
  * `regions` are keyed by element id.
- * @param {import('./api.js').Poller} poller @param {Route} route @param {boolean} showAll
+ * @param {import('./api.js').Poller} poller @param {Route} route @param {boolean} showAll @param {Action} [dragged]
  */
-export function renderPage(poller, route, showAll) {
+export function renderPage(poller, route, showAll, dragged) {
   const health = /** @type {Resource<NodeHealth>} */ (poller.read('health'));
   const caller = /** @type {Resource<Caller>} */ (poller.read('v2/caller'));
   const trusted = health.fresh && Boolean(health.value && leaderOf(health.value));
   const fromStandby = Boolean(health.value && !health.value.IsActiveNode && !health.value.RaftLeader);
-  const main = VIEWS[route.view]({ route, read: path => poller.read(path), trusted, fromStandby, mayWrite: caller.value?.mayWrite === true, showAll });
+  const mayWrite = caller.value?.mayWrite === true;
+  const mayAct = mayWrite && trusted && poller.isCurrent();
+  /** @type {Context} */
+  const context = { route, read: path => poller.read(path), trusted, fromStandby, mayWrite, mayAct, showAll, dragged };
+  const main = VIEWS[route.view](context);
+  const banners = fleetBanners(context);
   const stale = poller.stalest();
   const error = health.error ?? caller.error ?? stale?.error;
   const connection = trusted ? verdict('info', t('Live')) : verdict('unknown', t('Unknown'));
@@ -65,12 +72,11 @@ export function renderPage(poller, route, showAll) {
     navigation: navigation(route),
     connection: [badge(stale ? verdict('critical', t('Stale')) : connection)],
     alert: [(stale || error) && h('p', [stale && h('strong', t('Stale: last updated %1.', timeText(stale.loadedAt))), ' ', error])],
-    notices: [health.fresh && health.value && caller.value && nodeNotice(health.value, caller.value)],
+    notices: [health.fresh && health.value && caller.value && nodeNotice(health.value, caller.value), ...banners],
     about: [
       caller.value?.mayWrite === false && note(t('You have read-only access.')),
-      note(t('For failover, switchover and all other changes, use baton-console or the command line.')),
       link(t('Status'), 'status'),
     ],
   };
-  return { regions, stale: Boolean(stale), user: caller.value?.user ?? '' };
+  return { regions, stale: Boolean(stale), mayAct, user: caller.value?.user ?? '' };
 }

@@ -4,6 +4,7 @@
 import { h } from './dom.js';
 import { address } from './health.js';
 import { serviceText, t } from './i18n.js';
+import { operationOf } from './operations.js';
 import { path } from './routes.js';
 
 export const ROW_LIMIT = 100;
@@ -43,11 +44,10 @@ export function list(context, items, render) {
   return h('div', [h('ul.list', shown.map(item => h('li', render(item)))), showAllButton(context, items.length)]);
 }
 
-/** @param {Action['kind']} kind */
-export const actionTitle = kind => ({
-  acknowledge: t('Acknowledge'), 'begin-downtime': t('Begin downtime'), 'end-downtime': t('End downtime'),
-  'pause-job': t('Pause'), 'resume-job': t('Resume'), 'abort-job': t('Abort'),
-})[kind];
-
-/** @param {Context} context @param {Action} action */
-export const actionButton = (context, action) => context.mayWrite && h('button', actionTitle(action.kind), { 'data-action': JSON.stringify(action) });
+/**
+ * Absent for a read-only user, and disabled while the data are stale.
+ * @param {Context} context @param {Action} action @param {Record<string, string>} [attributes]
+ */
+export function actionButton({ mayWrite, mayAct }, action, text = operationOf(action.kind).title, attributes = {}) {
+  return mayWrite && h('button', text, { 'data-action': JSON.stringify(action), 'aria-disabled': String(!mayAct), ...attributes });
+}

@@ -2,29 +2,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The views of the past: recoveries, failure detections, the audit.
 import { h } from './dom.js';
-import { address, clusterTitle, recoveryVerdict, verdict } from './health.js';
-import { durationText, serviceText, stepText, t, timeText } from './i18n.js';
+import { address, clusterTitle, recoveryVerdict } from './health.js';
+import { serviceText, t, timeText } from './i18n.js';
 import { actionButton, badge, link, list, note, notice, pending, section, serverLink } from './parts.js';
+import { planNotices, stateBadge, stepCard } from './plans.js';
 import { pageOf, path } from './routes.js';
 
 const PAGE_SIZE = 20; // as the API pages
 const UNACKNOWLEDGED_SHOWN = 3;
 
 /** @param {Recovery} recovery */
-const titleOf = ({ AnalysisEntry: entry }) => `${clusterTitle(entry.ClusterDetails)} · ${entry.Analysis}`;
+const titleOf = ({ AnalysisEntry: entry }, occasion = entry.Analysis) => `${clusterTitle(entry.ClusterDetails)} · ${occasion}`;
+
+/**
+ * The record of a switchover says DeadMaster, as orchestrator's does. Baton acknowledges it as planned when it ends.
+ * @param {Context} context @param {Recovery} recovery
+ */
+function isSwitchover({ read }, recovery) {
+  if (recovery.RecoveryEndTimestamp) return recovery.Acknowledged && recovery.AcknowledgedComment === 'planned';
+  return Boolean(read(path('v2/recovery', recovery.UID)).value?.plan?.command?.startsWith('graceful-'));
+}
 
 /** @param {Context} context @param {Recovery} recovery */
 function recoveryCard(context, recovery) {
   const judged = recoveryVerdict(recovery);
+  const title = titleOf(recovery, isSwitchover(context, recovery) ? t('Switchover') : undefined);
   const successor = recovery.IsSuccessful && recovery.SuccessorKey?.Hostname ? [' → ', serverLink(recovery.SuccessorKey)] : [];
   return h(`div.card.${judged.level}`, [
-    h('div.head', [link(titleOf(recovery), path('audit-recovery/uid', recovery.UID)), badge(judged)]),
+    h('div.head', [link(title, path('audit-recovery/uid', recovery.UID)), badge(judged)]),
     h('p', [serverLink(recovery.AnalysisEntry.AnalyzedInstanceKey), ...successor]),
     note(timeText(recovery.RecoveryStartTimestamp)),
     recovery.LostReplicas.length > 0 && h('p', t('Lost replicas: %1', recovery.LostReplicas.map(address).join(', '))),
     h('div', recovery.AllErrors?.map(error => error && h('code', serviceText(error)))),
     recovery.Acknowledged ? note(t('Acknowledged by %1: %2', recovery.AcknowledgedBy, recovery.AcknowledgedComment))
-      : recovery.RecoveryEndTimestamp && actionButton(context, { kind: 'acknowledge', subject: titleOf(recovery), target: [recovery.UID] }),
+      : recovery.RecoveryEndTimestamp && actionButton(context, { kind: 'acknowledge', subject: title, target: [recovery.UID] }),
   ]);
 }
 
@@ -70,29 +81,6 @@ export const recoveriesView = context => [h('h1', t('Recoveries')), ...pagedReco
 /** @param {Context} context */
 export const detectionsView = context => [h('h1', t('Failure detections')), ...pagedRecords(context, 'audit-failure-detection', detectionCard)];
 
-/** @param {string} state of a step or a plan */
-function stateBadge(state) {
-  /** @type {Record<string, Verdict>} */
-  const states = {
-    planned: verdict('unknown', t('Planned')),
-    open: verdict('warning', t('Running')),
-    started: verdict('warning', t('Running')),
-    done: verdict('info', t('Done')),
-    'partly done': verdict('warning', t('Succeeded with problems')),
-    failed: verdict('critical', t('Failed')),
-    undone: verdict('warning', t('Rolled back')),
-    skipped: verdict('unknown', t('Skipped')),
-  };
-  return badge(states[state] ?? verdict('unknown', state));
-}
-
-/** @param {Step} step */
-const stepCard = step => h('div.card.step', [
-  h('div.head', [h('strong', stepText(step.kind, step.target ? address(step.target) : '', step.other ? address(step.other) : '')), stateBadge(step.state)]),
-  h('p', serviceText(step.why)),
-  note([step.hooks, serviceText(step.outcome), step.tookUs && durationText(step.tookUs / 1_000)].filter(Boolean).join(' · ')),
-]);
-
 /** @param {Context} context @returns {Child[]} */
 export function recoveryView(context) {
   const heading = h('h1', t('Recovery'));
@@ -111,9 +99,7 @@ export function recoveryView(context) {
   return [
     heading,
     recoveryCard(context, recovery),
-    plan && plan.knownLoss > 0 && notice('critical', t('Transactions missing on the candidate: %1', plan.knownLoss)),
-    plan?.unknownLoss && notice('warning', t('Data loss cannot be ruled out: %1', serviceText(plan.unknownLoss))),
-    list(context, plan?.warnings ?? [], warning => notice('warning', serviceText(warning))),
+    h('div', plan ? planNotices(plan) : []),
     steps.length > 0 && section(t('Steps'), list(context, steps, stepCard)),
     section(t('Log'), list(context, log, line => h('div', [note(timeText(line.AuditAt)), h('code', line.Message)]))),
   ];

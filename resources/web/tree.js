@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-import { address, compareNames, isReplica, serverVerdict, worstFirst } from './health.js';
+import { address, compareNames, isLost, isReplica, serverVerdict, worstFirst } from './health.js';
 
 /** @typedef {{server: Instance, name: string, level: Level, parent?: Branch, children: Branch[]}} Branch */
 
@@ -17,7 +17,7 @@ function sortBranches(branches) {
 }
 
 /**
- * The roots of the topology. Every server occurs once; a replication loop is cut above a writable member, if it has one.
+ * The roots of the topology. Every server occurs once, and an old master comes last; a replication loop is cut above a writable member, if it has one.
  * @param {Instance[]} servers @returns {Branch[]}
  */
 export function buildTree(servers) {
@@ -33,5 +33,5 @@ export function buildTree(servers) {
     branch.parent = parent;
     parent.children.push(branch);
   }
-  return sortBranches(branches.filter(branch => !branch.parent));
+  return sortBranches(branches.filter(branch => !branch.parent)).sort((a, b) => Number(isLost(a.server)) - Number(isLost(b.server)));
 }

@@ -3,6 +3,7 @@
 // The fields of the API's responses that the page reads, and the types that its modules share.
 
 interface Key { Hostname: string; Port: number }
+interface Coordinates { LogFile: string; LogPos: number }
 interface Instance {
   Key: Key; MasterKey: Key; InstanceAlias: string; ClusterName: string; DataCenter: string; Version: string;
   ReadOnly: boolean; IsCoMaster: boolean; Replicas: Key[]; Problems: string[]; PromotionRule: string;
@@ -10,11 +11,17 @@ interface Instance {
   ReplicationIOThreadState: number; ReplicationSQLThreadState: number; LastIOError: string; LastSQLError: string;
   ReplicationLagSeconds: { Int64: number; Valid: boolean }; SQLDelay: number; GtidErrant: string;
   IsDowntimed: boolean; DowntimeOwner: string; DowntimeReason: string; DowntimeEndTimestamp: string;
+  LogBinEnabled: boolean; Binlog_format: string; ExecutedGtidSet: string; GtidPurged: string;
+  SelfBinlogCoordinates: Coordinates; ReadBinlogCoordinates: Coordinates; ExecBinlogCoordinates: Coordinates;
+  SemiSyncMasterEnabled: boolean; SemiSyncMasterStatus: boolean; SemiSyncMasterClients: number; SemiSyncMasterWaitForReplicaCount: number;
+  SemiSyncReplicaEnabled: boolean; SemiSyncReplicaStatus: boolean;
   ReplicationGroupName: string; ReplicationGroupMemberRole: string; ReplicationGroupPrimaryInstanceKey: Key;
 }
 interface Server {
   instance: Instance; observation: { error: string }; marks: { tags: Record<string, string> };
-  details: { channels?: { name: string; master: Key; ioThreadState: number; sqlThreadState: number }[] };
+  details: {
+    gtidCurrentPos?: string; gtidReceived?: string; channels?: { name: string; master: Key; ioThreadState: number; sqlThreadState: number }[];
+  };
 }
 interface Cluster { ClusterName: string; ClusterAlias: string; CountInstances: number }
 interface Phrase { code: string; args: string[] }
@@ -22,7 +29,7 @@ interface Reason { why: string; remedy: string; whySaid?: Phrase[]; remedySaid?:
 interface Gate extends Reason { gate: string }
 interface Analysis {
   AnalyzedInstanceKey: Key; ClusterDetails: Cluster; Analysis: string; Description: string;
-  StructureAnalysis: string[] | null; IsDowntimed: boolean; IsActionableRecovery: boolean;
+  StructureAnalysis: string[] | null; IsDowntimed: boolean; IsActionableRecovery: boolean; IsMaster: boolean;
 }
 interface Finding { analysis: Analysis; evidence: Reason & { gate: Gate | null } }
 interface Check { rule: string; severity: Level; servers: string[]; consequence: string; remedy: string }
@@ -37,15 +44,30 @@ interface Recovery {
   LostReplicas: Key[]; AllErrors: string[] | null; RecoveryStartTimestamp: string; RecoveryEndTimestamp: string;
   Acknowledged: boolean; AcknowledgedBy: string; AcknowledgedComment: string; RelatedRecoveryId: number;
 }
-interface Step { kind: string; target: Key | null; other: Key | null; hooks: string; why: string; state: string; tookUs: number; outcome: string }
+interface PlanKey { host: string; port: number }
+/** As planned, or with its state as reported. */
+interface Step {
+  id: number; kind: string; target: Key | PlanKey | null; other: Key | PlanKey | null; hooks: string; why: string;
+  state?: string; tookUs?: number; outcome?: string;
+}
+interface Plan {
+  hash: string; summary: string; stages: { pointOfNoReturn: boolean; steps: Step[] }[]; warnings: string[];
+  knownLoss: number; unknownLoss?: string; outageMicroseconds?: number; failed: PlanKey | null; moves?: { server: PlanKey }[];
+}
+interface PlanRun { uid: string; ended: boolean; plan: Plan; steps: Step[] }
+interface Destination { key: Key; possible: boolean; why: string; operation: string[] }
+interface OldMaster { key: Key; cluster: string }
+interface Pause { cluster: string; owner: string; reason: string; end: string | null }
+interface Brake { engaged: boolean; waiting: string[] }
 interface Dossier {
-  recovery: Recovery; plan: { knownLoss: number; unknownLoss?: string; warnings: string[] } | null;
+  recovery: Recovery; plan: Plan | null;
   steps: Step[]; audit: { Id: number; AuditAt: string; Message: string }[];
 }
 interface AuditEntry { at: string; what: string; server: string; others: string[]; text: string; by: string; outcome: string }
 interface Audit { acts: AuditEntry[]; hasMarks: boolean; isWhole: boolean }
 interface Job {
   id: number; kind: string; state: string; stop: string; phase: string; status: string; at: string;
+  hash: string; warnings: string[]; lacksCandidate: boolean; leftUndone?: string[]; hookOutput: string;
   tasks: { server: string; newMaster: string; ended: string }[];
 }
 interface Caller { user: string; mayWrite: boolean; node: { failedMembers?: { name: string }[] } }
@@ -56,7 +78,16 @@ interface Verdict { level: Level; text: string }
 /** `servers` has those with a problem or a downtime. `complete`: all sources are loaded and current. */
 interface ClusterState { cluster: Cluster; servers: Instance[]; findings: Finding[]; readiness: Readiness[]; isGroup: boolean; complete: boolean; fromStandby: boolean }
 interface Route { view: string; args: Record<string, string> }
-interface Action { kind: 'acknowledge' | 'begin-downtime' | 'end-downtime' | `${'pause' | 'resume' | 'abort'}-job`; subject: string; target: (string | number)[] }
+/** `kinds` are the entries of a menu; `onto` is the server on which another was dropped. */
+interface Action { kind: string; subject: string; target: (string | number)[]; cluster?: Cluster; kinds?: string[]; onto?: string }
+interface Field { name: string; label: string; value?: string; options?: [string, string][] }
+interface Operation {
+  title: string; note?: string; fields?: Field[]; path?: (action: Action, values: Record<string, string>) => string;
+  preview?: 'plan' | 'job'; isForced?: boolean; opposite?: string;
+  /** The user picks one of the service's destinations, which are asked for with this query. */
+  destinations?: string;
+}
+interface Reply { value: any; size: number; message?: string; warning?: string }
 /** `value` is the last good response; `error` is about the last request. */
 interface Resource<T> { value?: T; error?: string; fresh: boolean }
 /** What a view is computed from. */
@@ -68,7 +99,10 @@ interface Context {
   /** The node shares its backend with the leader. Only the leader tests privileges and hooks for readiness. */
   fromStandby: boolean;
   mayWrite: boolean;
+  /** The user may write, and the data are current. */
+  mayAct: boolean;
   showAll: boolean;
+  dragged?: Action;
 }
 interface Markup { tag: string; attributes: Record<string, string>; children: (Markup | string)[] }
 type Child = Markup | string | false | null | undefined;

@@ -34,6 +34,7 @@ baton_add_library(baton_api
     listenertls.cpp
     format/openapi.cpp
     format/prometheustext.cpp
+    feed/planboard.cpp
     feed/recoveryboard.cpp
     reply.cpp
     router.cpp

@@ -4,6 +4,7 @@
 
 #include "server/api/edge/httpedge.h"
 #include "server/api/feed/feedsource.h"
+#include "server/api/feed/planboard.h"
 #include "server/api/feed/recoveryboard.h"
 #include "server/api/handlers/handlers.h"
 #include "server/api/leaderproxy.h"
@@ -35,6 +36,8 @@ struct HttpService::Parts {
         bindAll({clusters, instances, analysing, discovering, recovering, changing, recoveries, ports.fleet, ports.node,
                  fragments, fleetText, [this]() -> const WireContext & { return present(); }, ports.marking, work,
                  slowWork, ports, options, Router::normalisedPrefix(options.urlPrefix)});
+        api.bind(OperationId::PlanRuns,
+                 atOnce([this](const ApiRequest &request) { return jsonReply(plans.runsOf(request.value("hash"))); }));
         api.completeNamesFrom([this] { return ports.fleet.fleet(); });
         feed.onEvent([this](const Event &event) { return follow(event); });
         if (ports.raft)
@@ -66,6 +69,7 @@ struct HttpService::Parts {
     bool follow(const Event &event)
     {
         board.take(event);
+        plans.take(event);
         if (std::holds_alternative<event::InstanceRemoved>(event))
             fragments.prune(*ports.fleet.fleet());
         if (std::holds_alternative<event::ChangeEnded>(event))
@@ -136,6 +140,7 @@ struct HttpService::Parts {
     Fragments fragments{[this]() -> const WireContext & { return present(); }};
     FleetText fleetText{ports.fleet, [this]() -> const WireContext & { return present(); }};
     RecoveryBoard board;
+    PlanBoard plans;
     FeedMessages messages{ports.fleet, ports.node, clusters,
                           board,       fragments,  [this]() -> const WireContext & { return present(); }};
     // The epoch is the start in microseconds of wall time: no earlier process can have the same one.

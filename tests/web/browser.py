@@ -14,6 +14,8 @@ from selenium.webdriver.common.keys import Keys
 SCREENSHOTS = pathlib.Path(__file__).resolve().parents[2] / "build/web-screenshots"
 FLAGS = ("--headless", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-sync",
          "--disable-component-update", "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--accept-lang=en")
+FOCUSED = """const one = document.querySelector('a:focus, button:focus:not([aria-disabled="true"])');
+             return one?.ariaLabel ?? one?.textContent ?? ''"""
 
 
 class Browser:
@@ -57,11 +59,27 @@ class Browser:
     def press(self, text: str) -> None:
         """Reaches the link or button with Tab, and presses Enter."""
         def focused() -> bool:
-            self.type(Keys.TAB)
-            return any(text in found for found in self.texts("a:focus, button:focus"))
-        self.see("a, button", text)
+            for _ in range(10):
+                self.type(Keys.TAB)
+                if text in self.driver.execute_script(FOCUSED):
+                    return True
+            return False
         self.wait(focused, f"Tab does not reach {text}")
         self.type(Keys.ENTER)
+
+    def drag(self, name: str, onto: str, hint: str) -> None:
+        """Moves one server's card onto another's with the mouse, and drops it when that shows the hint."""
+        def card(server: str):
+            return self.driver.find_element("xpath", f"//*[@data-move][div/a[text()='{server}']]")
+        self.see("[data-move]", name)
+        self.driver.execute_script("arguments[0].scrollIntoView({block: 'center'})", card(name))
+        webdriver.ActionChains(self.driver).click_and_hold(card(name)).move_by_offset(10, 10).move_to_element(card(onto)).perform()
+        self.see("[data-move]:hover", onto, hint)
+        self.screenshot("dragging")
+        webdriver.ActionChains(self.driver).release().perform()
+
+    def double_click(self, selector: str) -> None:
+        webdriver.ActionChains(self.driver).double_click(self.driver.find_element("css selector", selector)).perform()
 
     def errors(self) -> list[str]:
         """Exceptions and violations of the Content-Security-Policy since the last call."""

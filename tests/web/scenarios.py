@@ -61,10 +61,12 @@ class Jobs(InBrowser):
         return super().configured() | {"RestartServerProcesses": ["false"],
                                        "ReplicationCredentialsQuery": f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'"}
 
-    def test_a_rolling_restart_is_resumed_and_aborted(self):
-        self.baton.api(f"rolling-restart/{self.baton.address('n1')}")
+    def test_a_rolling_restart_is_started_resumed_and_aborted(self):
         self.open(f"cluster/instance/{self.key('n1')}")
-        self.page.see(".card", "Rolling restart 1", "paused", "exit code 1", "restarting", "Switchover to")
+        self.page.press("Rolling restart")
+        self.page.see("dialog ol", f"Restart {self.baton.address('n2')}", "Switchover to")
+        self.page.press("Rolling restart")
+        self.page.see(".card", "Rolling restart 1", "paused", "exit code 1", "Switchover to")
         self.page.screenshot("job")
         for button, audited in (("Resume", "asks to resume"), ("Abort", "asks to abort")):
             self.page.press(button)
@@ -102,6 +104,7 @@ class Page(InBrowser):
         page.emulate(scheme="light")
         page.press("shop · DeadMaster")
         page.see(".step", self.settled().address, "Done")
+        self.assertEqual(page.texts(".step .critical"), [])
         page.screenshot("recovery")
         self.acknowledge()
         page.see("main", "Acknowledged by", HTML)
@@ -169,7 +172,7 @@ class Page(InBrowser):
         self.open("cluster/alias/shop")
         self.page.see(".tree li li:first-child", HTML, "Unreachable")
         self.page.screenshot("many-servers")
-        self.page.driver.find_element("css selector", ".tree button").send_keys(Keys.ENTER)
+        self.page.driver.find_element("css selector", "[data-show-all]").send_keys(Keys.ENTER)
         self.assertEqual((len(self.page.texts(".tree .card")), self.page.texts("img")), (2000, []))
         self.page.driver.execute_script("document.querySelector('a[href*=\"/db7/\"]').focus()")
         servers[1501]["ReplicationSQLThreadState"] = 0
@@ -186,9 +189,12 @@ class Access(InBrowser):
     def assert_reads_only(self, site):
         self.site = f"{site}/ha/db"
         self.open(f"cluster/instance/{self.key('n2')}")
-        self.page.see("footer", "read-only access", "baton-console")
+        self.page.see("footer", "read-only access")
         self.page.see(".details", "Replica")
-        self.assertEqual(self.page.texts("button"), [])
+        self.assertEqual(self.page.texts("button, [data-move]"), [])
+        self.assertEqual(self.page.driver.execute_async_script(
+            "fetch(arguments[0], {method: 'POST'}).then(response => response.json()).then(arguments[1])",
+            f"http://{site.split('@')[-1]}/ha/db/api/stop-replica/{self.key('n2')}")["Message"][:12], "Unauthorized")
 
     def test_every_authentication_method_below_a_prefix(self):
         direct = self.site

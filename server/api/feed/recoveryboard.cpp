@@ -6,6 +6,17 @@
 
 namespace baton {
 
+void putStep(QList<StepRecord> &steps, const StepRecord &record)
+{
+    const auto at = std::ranges::find_if(steps, [&step = record.step](const StepRecord &each) {
+        return each.step.id == step.id && each.step.kind == step.kind && each.step.target == step.target;
+    });
+    if (at == steps.end())
+        steps.append(record);
+    else
+        *at = record;
+}
+
 RecoveryDossier *RecoveryBoard::find(const QString &uid)
 {
     const auto found = std::find_if(m_list.begin(), m_list.end(),
@@ -33,18 +44,8 @@ void RecoveryBoard::take(const Event &event)
         if (RecoveryDossier *known = find(planned->uid))
             known->plan = planned->plan;
     } else if (const auto *step = std::get_if<event::RecoveryStep>(&event)) {
-        RecoveryDossier *known = find(step->step.recoveryUid);
-        if (known == nullptr)
-            return;
-        const auto same = [&step](const StepRecord &each) {
-            return each.step.id == step->step.step.id && each.step.kind == step->step.step.kind
-                && each.step.target == step->step.step.target;
-        };
-        const auto at = std::find_if(known->steps.begin(), known->steps.end(), same);
-        if (at == known->steps.end())
-            known->steps.append(step->step);
-        else
-            *at = step->step;
+        if (RecoveryDossier *known = find(step->step.recoveryUid))
+            putStep(known->steps, step->step);
     } else if (const auto *changed = std::get_if<event::RecoveryChanged>(&event)) {
         if (RecoveryDossier *known = find(changed->recovery.uid))
             known->recovery = changed->recovery;

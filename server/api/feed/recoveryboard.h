@@ -9,6 +9,9 @@
 
 namespace baton {
 
+/// Appends the record, or replaces an earlier one of the same step.
+void putStep(QList<StepRecord> &steps, const StepRecord &record);
+
 /// The recoveries that are under way or ended lately, for the feed's snapshots: seeded from the record, then kept up by
 /// events. Main thread.
 class RecoveryBoard

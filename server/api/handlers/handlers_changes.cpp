@@ -154,6 +154,20 @@ HttpReply destinations(const HandlerParts &parts, const ApiRequest &request)
     return jsonReply(jsonList(destinationsOf(*fleet, *key, replicas, parts.ports.policy), writePlace));
 }
 
+HttpReply oldMasters(const FleetSnapshot &fleet)
+{
+    QList<ClusterPtr> alone = fleet.clusters.values();
+    alone.removeIf([](const ClusterPtr &cluster) { return cluster->successorCluster.isEmpty() || !cluster->master(); });
+    std::ranges::sort(alone, {}, &Cluster::name);
+    return jsonReply(jsonList(alone, [](JsonWriter &out, const ClusterPtr &cluster) {
+        out.beginObject();
+        out.name("key");
+        write(out, cluster->master()->key());
+        out.text("cluster", cluster->successorCluster);
+        out.endObject();
+    }));
+}
+
 } // namespace
 
 bool wantsPlan(const ApiRequest &request)
@@ -174,6 +188,7 @@ void bindChangeHandlers(Api &api, const HandlerParts &parts)
             api.bind(command.route.id,
                      [parts, &command](const ApiRequest &r, const Responder &to) { change(parts, r, to, command); });
     }
+    api.bind(OperationId::OldMasters, atOnce([parts](const ApiRequest &) { return oldMasters(*parts.fleet.fleet()); }));
     api.bind(OperationId::Destinations, atOnce([parts](const ApiRequest &r) { return destinations(parts, r); }));
 }
 

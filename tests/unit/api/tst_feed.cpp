@@ -152,6 +152,30 @@ private Q_SLOTS:
         QCOMPARE(late.at(1)[u"recoveries"][0][u"recovery"][u"UID"].toString(), switched.uid);
     }
 
+    void theStepsOfAPlanCanBePolled()
+    {
+        ServiceFixture fixture;
+        Plan plan;
+        plan.stages = {Stage{}};
+        plan.stages[0].steps = {Step{}};
+        const QByteArray path = "/api/v2/plan/" + plan.hash().toLatin1();
+        EventSink &events = fixture.service->events();
+        StepRecord step;
+        step.recoveryUid = QStringLiteral("change:2");
+        events.publish(event::ChangeBegun{QStringLiteral("change:1"), plan});
+        events.publish(event::ChangeEnded{QStringLiteral("change:1"), plan, true, false, {}});
+        events.publish(event::ChangeBegun{step.recoveryUid, plan});
+        for (const StepState state : {StepState::Started, StepState::Done}) {
+            step.state = state;
+            events.publish(event::RecoveryStep{step});
+            const QJsonValue runs = fixture.json(path);
+            QCOMPARE(runs[0][u"steps"].toArray().size(), 1);
+            QCOMPARE(runs[0][u"steps"][0][u"state"].toString(), toString(state));
+            QVERIFY(!runs[0][u"ended"].toBool() && runs[1][u"ended"].toBool());
+        }
+        QCOMPARE(fixture.get("/api/v2/plan/other").body.trimmed(), "[]");
+    }
+
     /// `baton -c` and other nodes cause no events in this process.
     void reportsTheSwitchoverOfAnotherProcess()
     {

@@ -10,6 +10,7 @@ export const seeded = seed => limit => (seed = (seed * 48271) % 2147483647) % li
 export const key = host => ({ Hostname: host, Port: host ? 3306 : 0 });
 /** @param {string} host @returns {Cluster} */
 export const cluster = host => ({ ClusterName: `${host}:3306`, ClusterAlias: host, CountInstances: 2 });
+const position = { LogFile: 'bin.000001', LogPos: 4 };
 
 /** @param {string} host @param {string} master @param {Partial<Instance>} [changes] @returns {Instance} */
 export const server = (host, master, changes) => ({
@@ -19,6 +20,10 @@ export const server = (host, master, changes) => ({
   ReplicationIOThreadState: 1, ReplicationSQLThreadState: 1, LastIOError: '""', LastSQLError: '""',
   ReplicationLagSeconds: { Int64: 0, Valid: true }, SQLDelay: 0, GtidErrant: '',
   IsDowntimed: false, DowntimeOwner: '', DowntimeReason: '', DowntimeEndTimestamp: '',
+  LogBinEnabled: true, Binlog_format: 'ROW', ExecutedGtidSet: '', GtidPurged: '',
+  SelfBinlogCoordinates: position, ReadBinlogCoordinates: position, ExecBinlogCoordinates: position,
+  SemiSyncMasterEnabled: false, SemiSyncMasterStatus: false, SemiSyncMasterClients: 0, SemiSyncMasterWaitForReplicaCount: 0,
+  SemiSyncReplicaEnabled: false, SemiSyncReplicaStatus: false,
   ReplicationGroupName: '', ReplicationGroupMemberRole: '', ReplicationGroupPrimaryInstanceKey: key(''), ...changes,
 });
 
@@ -32,7 +37,7 @@ export const readiness = (host, changes) => ({
 export const finding = (host, code, changes) => ({
   analysis: {
     AnalyzedInstanceKey: key(host), ClusterDetails: cluster(host), Analysis: code, Description: '', StructureAnalysis: null,
-    IsDowntimed: false, IsActionableRecovery: false, ...changes,
+    IsDowntimed: false, IsActionableRecovery: false, IsMaster: true, ...changes,
   },
   evidence: { gate: null, why: '', remedy: '' },
 });

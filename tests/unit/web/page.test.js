@@ -9,7 +9,7 @@ import { renderPage } from '../../../resources/web/page.js';
 import { parseRoute } from '../../../resources/web/routes.js';
 import { serverCard } from '../../../resources/web/servers.js';
 import { buildTree } from '../../../resources/web/tree.js';
-import { cluster, finding, key, readiness, seeded, server } from './fixtures.js';
+import { cluster, finding, readiness, seeded, server } from './fixtures.js';
 
 const GREEN = /"class":"[^"]*\bok"/;
 const HANGS = new Promise(() => {});
@@ -108,14 +108,36 @@ test('the results of doctor are shown with their remedies', async () => {
   assert.match(await open('clusters-analysis', { 'v2/readiness': [readiness('a', { checks: [check] })] }).run(), /Loses writes.*sync-binlog: a:3306.*SET GLOBAL/);
 });
 
-test('the name of a replaced master leads to its successor, unless it takes writes', async () => {
-  /** @param {boolean} up */
-  const shown = up => open('cluster/old:3306', {
-    'cluster/old:3306': [server('old', '', { IsLastCheckValid: up })],
-    'audit-recovery/cluster/old:3306': [{ IsSuccessful: true, AnalysisEntry: finding('old', 'DeadMaster').analysis, SuccessorKey: key('a') }],
-  }).run();
-  assert.match(await shown(false), /old:3306 was replaced by a:3306/);
-  assert.doesNotMatch(await shown(true), /a:3306/);
+test('an old master is shown with its cluster, which is not OK until it has rejoined', async () => {
+  const old = server('old', '', { ReadOnly: true, IsDowntimed: true, DowntimeReason: 'lost-in-recovery' });
+  const after = {
+    'clusters-info': [cluster('a'), cluster('old')], 'downtimed': [old], 'instance/old/3306': old,
+    'v2/old-masters': [{ key: old.Key, cluster: 'a:3306' }],
+  };
+  assert.match(await open('cluster/old:3306', after).run(), /old:3306 was replaced by a:3306.*b:3306.*old:3306.*Rejoin/);
+  const list = await open('clusters', after).run();
+  assert.deepEqual(list.match(/(?<=cluster\/)\w+/g), ['a']);
+  assert.doesNotMatch(list, GREEN);
+});
+
+test('a cluster whose master is dead is not called ready, and offers the failover', async () => {
+  /** @param {string} gate */
+  function shown(gate) {
+    const dead = finding('a', 'DeadMaster', { IsActionableRecovery: true });
+    dead.evidence.gate = { gate, why: '', remedy: '' };
+    return open('cluster/a:3306', { 'v2/findings': [dead] }).run();
+  }
+  assert.match(await shown('recovery-in-progress'), /Failover in progress/);
+  assert.doesNotMatch(await shown('recovery-in-progress'), /Ready for|"Recover"/);
+  assert.match(await shown('filtered-out'), /"Recover".*"Force failover".*The master is unreachable/);
+});
+
+test('a read-only user gets no control, and stale data disable all', async () => {
+  assert.doesNotMatch(await open('cluster/a:3306', { 'v2/caller': { mayWrite: false, node: {} } }).run(), /data-action|data-move/);
+  const page = open('cluster/a:3306');
+  assert.match(await page.run(), /"aria-disabled":"false".*data-move/);
+  page.responses['cluster/a:3306'] = new Error('down');
+  assert.doesNotMatch(await page.run(), /"aria-disabled":"false"|data-move/);
 });
 
 test('each state of a server has its level', () => {

@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import test from 'node:test';
 import { runInNewContext } from 'node:vm';
-import { actionPath } from '../../../resources/web/actions.js';
 import { chooseLanguage, parseTime, phraseText, serviceText, setLanguage, stepText, t } from '../../../resources/web/i18n.js';
+import { actionPath } from '../../../resources/web/operations.js';
 import { parseRoute, path } from '../../../resources/web/routes.js';
 import { seeded } from './fixtures.js';
 

@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One change, from its preview to its result. It knows nothing of the document.
+import { ServiceError } from './api.js';
+import { address, clusterTitle } from './health.js';
+import { t } from './i18n.js';
+import { actionPath, operationOf } from './operations.js';
+import { path } from './routes.js';
+
+/** @typedef {'menu' | 'form' | 'loading' | 'destinations' | 'ready' | 'refused' | 'running' | 'unknown' | 'done' | 'failed' | 'closed'} Phase */
+
+/** @param {unknown} error */
+const messageOf = error => /** @type {Error} */ (error).message;
+/** @param {unknown} error */
+const hasNoResult = error => !(error instanceof ServiceError) || error.status === 504;
+const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
+
+/** @param {Action} action @param {Destination} destination @returns {Action} */
+export const moveTo = (action, { operation: [kind, ...target] }) => ({ kind, target, subject: action.subject, cluster: action.cluster });
+
+export class Change {
+  /** @param {Action} action @param {(path: string, method?: string) => Promise<Reply>} send @param {() => void} onChange */
+  constructor(action, send, onChange) {
+    this.action = action;
+    this.send = send;
+    this.onChange = onChange;
+    /** @type {Phase} */
+    this.phase = 'loading';
+    this.message = '';
+    this.warning = '';
+    /** A request that changes something is under way. */
+    this.isBusy = false;
+    /** @type {Destination[]} */
+    this.destinations = [];
+    /** @type {Plan | Job | undefined} */
+    this.preview = undefined;
+    /** @type {PlanRun | undefined} */
+    this.run = undefined;
+    /** @type {Action | undefined} */
+    this.undo = undefined;
+    /** @type {string[]} The UIDs of earlier runs of the same plan. */
+    this.earlier = [];
+    this.requestId = '';
+  }
+
+  get operation() {
+    return operationOf(this.action.kind);
+  }
+
+  /** What the user must type to confirm; empty for nothing. */
+  get nameToType() {
+    return this.operation.isForced && this.action.cluster ? clusterTitle(this.action.cluster) : '';
+  }
+
+  /** @param {Phase} phase */
+  enter(phase, message = '') {
+    Object.assign(this, { phase, message });
+    this.onChange();
+  }
+
+  /** @returns {Promise<void>} */
+  async begin() {
+    const { destinations, preview } = this.operation;
+    if (this.action.kind === 'menu') return this.enter('menu');
+    if (destinations === undefined && !preview) return this.enter('form');
+    try {
+      if (destinations !== undefined) return await this.findDestinations(destinations);
+      await this.show((await this.send(`${actionPath(this.action, {})}?plan=1`, 'POST')).value);
+    } catch (error) {
+      this.enter('refused', messageOf(error));
+    }
+  }
+
+  /** @param {string} query */
+  async findDestinations(query) {
+    this.destinations = (await this.send(path('v2/destinations', ...this.action.target) + query)).value;
+    if (!this.action.onto) return this.enter('destinations');
+    const found = this.destinations.find(one => address(one.key) === this.action.onto);
+    if (!found?.possible) return this.enter('refused', found?.why ?? t('%1 cannot be its master.', this.action.onto));
+    this.action = moveTo(this.action, found);
+    return this.begin();
+  }
+
+  /** @returns {Promise<PlanRun[]>} */
+  async runs() {
+    if (this.operation.preview !== 'plan') return [];
+    return this.send(path('v2/plan', this.preview?.hash ?? '')).then(reply => reply.value, () => []);
+  }
+
+  /** @param {Plan | Job} preview */
+  async show(preview, message = '') {
+    Object.assign(this, { preview, run: undefined, requestId: newRequestId() });
+    this.earlier = (await this.runs()).map(run => run.uid);
+    this.enter('ready', message);
+  }
+
+  /** Asks how far the confirmed plan has got. */
+  async follow() {
+    const run = (await this.runs()).find(one => !this.earlier.includes(one.uid));
+    if (run && !this.run?.ended) this.run = run; // responses may overtake each other
+    this.onChange();
+  }
+
+  /**
+   * Does nothing unless the change waits for it, so a second click is harmless.
+   * @param {Record<string, string>} values those of the form
+   */
+  async confirm(values) {
+    if (this.isBusy || !['form', 'ready', 'unknown'].includes(this.phase)) return;
+    if (this.phase === 'ready' && this.nameToType && values.name?.trim() !== this.nameToType) {
+      return this.enter('ready', t('Type %1 to confirm.', this.nameToType));
+    }
+    this.isBusy = true;
+    await (this.phase === 'form' ? this.submit(values) : this.carryOut());
+    this.isBusy = false;
+    this.onChange();
+  }
+
+  /** @param {Record<string, string>} values */
+  async submit(values) {
+    const target = actionPath(this.action, values);
+    if (!target) return this.enter('form', t('Fill in every field with words.'));
+    this.enter('form');
+    try {
+      const { message = '', warning = '' } = await this.send(target, 'POST');
+      this.warning = warning;
+      this.enter(warning ? 'done' : 'closed', message);
+    } catch (error) {
+      this.enter('form', hasNoResult(error) ? t('No response from Baton. The change may have been made: check before you retry.') : messageOf(error));
+    }
+  }
+
+  async carryOut() {
+    this.enter('running');
+    try {
+      const { message = '' } = await this.send(`${actionPath(this.action, {})}?confirm=${this.preview?.hash}&id=${this.requestId}`, 'POST');
+      if (this.operation.preview === 'job') return this.enter('closed');
+      await Promise.all([this.follow(), this.findUndo()]);
+      this.enter('done', message);
+    } catch (error) {
+      const { status, details } = /** @type {ServiceError} */ (error);
+      if (status === 409 && details) return this.show(/** @type {Plan} */ (details), t('The topology has changed, and nothing was done. This is the new plan.'));
+      await this.follow();
+      if (hasNoResult(error)) this.enter('unknown', t('No response from Baton. Repeat the request to get its result; it is not carried out twice.'));
+      else this.enter('failed', messageOf(error));
+    }
+  }
+
+  async findUndo() {
+    const { opposite } = this.operation;
+    const { failed, moves, stages } = /** @type {Plan} */ (this.preview);
+    if (opposite && stages.length) this.undo = { ...this.action, kind: opposite };
+    if (this.action.kind === 'undo' || !moves?.length) return;
+    const { host, port } = failed ?? moves[0].server;
+    const undo = { ...this.action, kind: 'undo', target: [host, port] };
+    this.undo = await this.send(`${actionPath(undo, {})}?plan=1`, 'POST').then(() => undo, () => undefined);
+  }
+}

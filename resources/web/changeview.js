@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Markup of the dialog, in each phase of a change.
+import { moveTo } from './change.js';
+import { h } from './dom.js';
+import { address } from './health.js';
+import { durationText, serviceText, t } from './i18n.js';
+import { jobPreview } from './jobs.js';
+import { operationOf } from './operations.js';
+import { note, notice, pending } from './parts.js';
+import { planNotices, planSteps } from './plans.js';
+
+/** @typedef {import('./change.js').Change} Change */
+
+/** @param {Action} action @param {string} text */
+function choice(action, text) {
+  return h(operationOf(action.kind).isForced ? 'button.danger' : 'button', text, { type: 'button', 'data-action': JSON.stringify(action) });
+}
+
+/** @param {Field} field @param {string} user */
+function fieldView({ name, label, options, value }, user) {
+  if (options) return h('label', [label, h('select', options.map(([option, text]) => h('option', text, { value: option })), { name })]);
+  const initial = name === 'owner' ? user : value ?? '';
+  return h('label', [label, h('input', [], { name, value: initial, required: '', maxlength: '128', autocomplete: 'off', autocapitalize: 'off' })]);
+}
+
+/** @param {Action} action @param {Destination} destination */
+function destinationView(action, destination) {
+  const name = address(destination.key);
+  if (!destination.possible) return note(`${name}: ${serviceText(destination.why)}`);
+  const move = moveTo(action, destination);
+  return choice(move, `${name} · ${operationOf(move.kind).title}`);
+}
+
+/** @param {Change} change @returns {Child[]} */
+function previewView({ preview, run, phase }) {
+  if (!preview) return [];
+  if ('tasks' in preview) return jobPreview(preview);
+  const steps = planSteps(run?.plan ?? preview, run?.steps ?? []);
+  if (phase !== 'ready') return [...phase === 'done' ? planNotices({ ...run?.plan ?? preview, warnings: [] }) : [], steps];
+  return [
+    h('p', serviceText(preview.summary)),
+    preview.outageMicroseconds ? note(t('Writes stop for about %1.', durationText(preview.outageMicroseconds / 1_000))) : '',
+    ...planNotices(preview),
+    steps,
+  ];
+}
+
+/** @param {Change} change @param {string} user @returns {Child[]} */
+function bodyOf(change, user) {
+  const { action, operation, destinations } = change;
+  switch (change.phase) {
+    case 'loading': return [pending({ fresh: false })];
+    case 'menu': return [h('div.choices', action.kinds?.map(kind => choice({ ...action, kind, kinds: undefined }, operationOf(kind).title)))];
+    case 'destinations': return [h('div.choices', [...destinations].sort((a, b) => Number(b.possible) - Number(a.possible))
+      .map(one => destinationView(action, one))), !destinations.length && note(t('Nothing found.'))];
+    case 'form': return [operation.note && note(operation.note), ...(operation.fields ?? []).map(field => fieldView(field, user))];
+    default: return previewView(change);
+  }
+}
+
+/** @param {Change} change */
+function resultOf({ phase, message, warning }) {
+  if (phase === 'running') return notice('info', t('Running'));
+  if (phase !== 'done') return message && notice(phase === 'ready' ? 'warning' : 'critical', serviceText(message));
+  const isClean = !warning && !message.includes(' But: ');
+  return notice(isClean ? 'info' : 'warning', `${isClean ? t('Done') : t('Succeeded with problems')}: ${serviceText(message)} ${serviceText(warning)}`);
+}
+
+/** @param {Change} change @param {string} user @param {boolean} mayAct false while the page's data are stale */
+export function changeView(change, user, mayAct) {
+  const { phase, operation, isBusy, nameToType, undo } = change;
+  const awaitsConfirmation = phase === 'form' || phase === 'ready';
+  return h('form', [
+    h('h2', operation.title, { tabindex: '-1' }),
+    h('strong', change.action.subject),
+    h('div.body', bodyOf(change, user)),
+    phase === 'ready' && nameToType && fieldView({ name: 'name', label: t('Type %1 to confirm.', nameToType) }, user),
+    h('div', [resultOf(change), awaitsConfirmation && !mayAct && notice('critical', t('The data are stale, so nothing can be changed.'))], { role: 'alert' }),
+    h('div.row', [
+      h('button', awaitsConfirmation ? t('Cancel') : t('Close'), { type: 'reset' }),
+      awaitsConfirmation && h(operation.isForced ? 'button.primary.danger' : 'button.primary', operation.title, { 'aria-disabled': String(isBusy || !mayAct) }),
+      phase === 'unknown' && h('button.primary', t('Repeat the request')),
+      phase === 'done' && undo && choice(undo, t('Undo')),
+    ]),
+  ]);
+}

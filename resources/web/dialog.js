@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The one dialog through which the page changes anything.
+import { Change } from './change.js';
+import { changeView } from './changeview.js';
+import { patch } from './dom.js';
+
+const FOLLOW_EVERY_MS = 400;
+
+export class Dialog {
+  /** @param {Change['send']} send @param {() => void} onSent after each request for a change */
+  constructor(send, onSent) {
+    this.send = send;
+    this.onSent = onSent;
+    this.user = '';
+    this.mayAct = false;
+    /** @type {{change: Change, element: HTMLDialogElement, drawn: string} | undefined} */
+    this.shown = undefined;
+  }
+
+  /** @param {Action} action */
+  open(action) {
+    if (!this.mayAct || this.shown?.change.isBusy) return;
+    this.close();
+    const element = document.body.appendChild(document.createElement('dialog'));
+    const change = new Change(action, this.send, () => this.draw());
+    this.shown = { change, element, drawn: '' };
+    element.addEventListener('submit', event => this.submit(event, change));
+    // A change that runs goes on in the service.
+    for (const type of ['reset', 'cancel', 'close']) element.addEventListener(type, () => this.shown?.element === element && this.close());
+    element.showModal();
+    this.draw();
+    change.begin();
+  }
+
+  close() {
+    this.shown?.element.close(); // returns the focus
+    this.shown?.element.remove();
+    this.shown = undefined;
+  }
+
+  /** @param {SubmitEvent} event @param {Change} change */
+  async submit(event, change) {
+    event.preventDefault();
+    if (!this.mayAct && change.phase !== 'unknown') return;
+    const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
+    const timer = setInterval(() => change.follow(), FOLLOW_EVERY_MS);
+    await change.confirm(Object.fromEntries([...form].map(([name, value]) => [name, String(value)])));
+    clearInterval(timer);
+    this.onSent();
+  }
+
+  draw() {
+    if (!this.shown) return;
+    const { change, element, drawn } = this.shown;
+    if (change.phase === 'closed') return this.close();
+    const view = `${change.phase} ${change.preview?.hash}`;
+    if (view !== drawn) element.replaceChildren();
+    element.setAttribute('aria-label', change.operation.title);
+    patch(element, [changeView(change, this.user, this.mayAct)]);
+    this.shown.drawn = view;
+    // Not a button: a key that is still held must confirm nothing.
+    if (view !== drawn) (element.querySelector('input') ?? element.querySelector('h2'))?.focus();
+  }
+}

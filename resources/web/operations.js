@@ -1,0 +1,131 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the page can ask the service to do. Whether an operation is possible is for the service to say.
+import { THREAD, address, isLost, isReplica } from './health.js';
+import { t } from './i18n.js';
+import { path } from './routes.js';
+
+/** @param {Record<string, string>} values */
+const query = values => `?${Object.entries(values).map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`;
+/** @returns {Field} */
+const reason = () => ({ name: 'reason', label: t('Reason') });
+/** @returns {Field} */
+const owner = () => ({ name: 'owner', label: t('Owner') });
+/** @param {[string, string][]} more @returns {Field} */
+const duration = (...more) => ({
+  name: 'duration',
+  label: t('Duration'),
+  options: [['1h', t('%1 h', 1)], ['4h', t('%1 h', 4)], ['12h', t('%1 h', 12)], ['24h', t('%1 h', 24)], ['10m', t('%1 min', 10)], ...more],
+});
+/** @param {string} endpoint @returns {Operation['path']} */
+const toThisServer = endpoint => ({ cluster, target }) => path(endpoint, cluster?.ClusterName ?? '', ...target);
+
+/**
+ * By kind, which is also the endpoint unless there is a `path`.
+ * @type {Record<string, () => Operation>}
+ */
+const OPERATIONS = {
+  'menu': () => ({ title: t('Operations') }),
+  'move': () => ({ title: t('Move below another server'), destinations: '' }),
+  'move-replicas': () => ({ title: t('Move its replicas'), destinations: '?replicas=1' }),
+  'relocate': () => ({ title: t('Relocate'), preview: 'plan' }),
+  'relocate-replicas': () => ({ title: t('Move its replicas'), preview: 'plan' }),
+  'make-co-master': () => ({ title: t('Make co-master'), preview: 'plan' }),
+  'graceful-master-takeover-auto': () => ({ title: t('Switchover'), preview: 'plan' }),
+  'switchover-to': () => ({ title: t('Switchover to this server'), preview: 'plan', path: toThisServer('graceful-master-takeover-auto') }),
+  'recover': () => ({ title: t('Recover'), preview: 'plan' }),
+  'force-master-failover': () => ({ title: t('Force failover'), preview: 'plan', isForced: true }),
+  'force-master-takeover': () => ({
+    title: t('Force failover to this server'), preview: 'plan', isForced: true, path: toThisServer('force-master-takeover'),
+  }),
+  'rejoin': () => ({ title: t('Rejoin'), preview: 'plan' }),
+  'undo': () => ({ title: t('Undo the last move'), preview: 'plan' }),
+  'start-replica': () => ({ title: t('Start replication'), preview: 'plan', opposite: 'stop-replica' }),
+  'stop-replica': () => ({ title: t('Stop replication'), preview: 'plan', opposite: 'start-replica' }),
+  'set-read-only': () => ({ title: t('Make read-only'), preview: 'plan', opposite: 'set-writeable' }),
+  'set-writeable': () => ({ title: t('Make writable'), preview: 'plan', opposite: 'set-read-only' }),
+  'rolling-restart': () => ({ title: t('Rolling restart'), preview: 'job' }),
+  'pause-job': () => ({ title: t('Pause'), note: t('The job finishes its current task, and then waits until you resume it.') }),
+  'resume-job': () => ({ title: t('Resume') }),
+  'abort-job': () => ({ title: t('Abort'), note: t('The job finishes its current task, and cannot be resumed.') }),
+  'acknowledge': () => ({
+    title: t('Acknowledge'),
+    note: t('If this recovery blocks the next automatic failover, that block ends.'),
+    fields: [{ name: 'comment', label: t('Comment') }],
+    path: ({ target }, values) => path('ack-recovery/uid', ...target) + query(values),
+  }),
+  'begin-downtime': () => ({
+    title: t('Begin downtime'),
+    note: t('Baton does not fail over a server in downtime, and takes it out of the published readers.'),
+    fields: [reason(), owner(), duration()],
+    path: ({ kind, target }, values) => path(kind, ...target, values.owner, values.reason, values.duration),
+  }),
+  'end-downtime': () => ({ title: t('End downtime'), note: t('If this server is down, a failover may start at once.') }),
+  'begin-maintenance': () => ({
+    title: t('Begin maintenance'),
+    note: t('This locks the server against other operations for ten minutes.'),
+    fields: [reason(), owner()],
+    path: ({ kind, target }, values) => path(kind, ...target, values.owner, values.reason),
+  }),
+  'end-maintenance': () => ({ title: t('End maintenance') }),
+  'register-candidate': () => ({
+    title: t('Set the promotion rule'),
+    note: t('The rule expires after CandidateInstanceExpireMinutes, which is one hour by default.'),
+    fields: [{ name: 'rule', label: t('Promotion rule'), options: ['prefer', 'neutral', 'prefer_not', 'must_not'].map(rule => [rule, rule]) }],
+    path: ({ kind, target }, values) => path(kind, ...target, values.rule),
+  }),
+  'discover': () => ({
+    title: t('Discover a server'),
+    fields: [{ name: 'host', label: t('Host') }, { name: 'port', label: t('Port'), value: '3306' }],
+    path: ({ kind }, values) => path(kind, values.host.trim(), values.port.trim()),
+  }),
+  'forget': () => ({ title: t('Forget'), note: t('Baton stops monitoring the server. If it still replicates, Baton finds it again.') }),
+  'pause-failover': () => ({
+    title: t('Pause failover'),
+    note: t('Baton does not replace a dead master of this cluster while failover is paused.'),
+    fields: [reason(), owner(), duration(['0', t('Until it is resumed')])],
+    path: ({ kind, target }, values) => path(kind, ...target) + query({ ...values, duration: values.duration.replace(/^0$/, '') }),
+  }),
+  'resume-failover': () => ({ title: t('Resume failover'), note: t('If a master is down, a failover may start at once.') }),
+  'disable-global-recoveries': () => ({ title: t('Disable all recoveries'), note: t('Baton then replaces no dead master in any cluster.') }),
+  'enable-global-recoveries': () => ({ title: t('Enable recoveries'), note: t('If a master is down, a failover may start at once.') }),
+  'release-failover-brake': () => ({ title: t('Release the brake'), note: t('If a master is down, a failover may start at once.') }),
+};
+
+/** @param {string} kind @returns {Operation} */
+export const operationOf = kind => OPERATIONS[kind]?.() ?? { title: kind, preview: 'plan' };
+
+/**
+ * Undefined unless the values are usable.
+ * @param {Action} action @param {Record<string, string>} values
+ */
+export function actionPath(action, values) {
+  // Browsers resolve "." and ".." in a path, even encoded, which would shift the other values.
+  if (Object.values(values).some(value => /^\.{0,2}$/.test(value.trim()))) return undefined;
+  return operationOf(action.kind).path?.(action, values) ?? path(action.kind, ...action.target);
+}
+
+/** @param {string} kind @param {Key} key @param {Cluster} [cluster] @returns {Action} */
+export const serverAction = (kind, key, cluster) => ({ kind, subject: address(key), target: [key.Hostname, key.Port], cluster });
+
+/**
+ * The kinds that a server's menu lists.
+ * @param {Instance} server @param {boolean} inMaintenance
+ */
+export function menuOf(server, inMaintenance) {
+  const threads = [server.ReplicationIOThreadState, server.ReplicationSQLThreadState];
+  const asReplica = ['move', 'switchover-to', threads.some(one => one !== THREAD.running) && 'start-replica',
+    threads.some(one => one > THREAD.stopped) && 'stop-replica', 'undo'];
+  const asMaster = isLost(server) ? [] : ['graceful-master-takeover-auto'];
+  return [
+    isLost(server) ? 'rejoin' : !server.IsLastCheckValid && server.Replicas.length > 0 && 'recover',
+    ...isReplica(server) ? asReplica : asMaster,
+    server.Replicas.length > 0 && 'move-replicas',
+    server.ReadOnly ? 'set-writeable' : 'set-read-only',
+    server.IsDowntimed ? 'end-downtime' : 'begin-downtime',
+    inMaintenance ? 'end-maintenance' : 'begin-maintenance',
+    'register-candidate',
+    'forget',
+    !isLost(server) && (isReplica(server) ? 'force-master-takeover' : 'force-master-failover'),
+  ].flatMap(kind => kind || []);
+}
