@@ -5,7 +5,7 @@
 # URL from qrc:/qt/qml/Baton/Ui/Main.qml (Qt 6.4 has no loadFromModule).
 set(CMAKE_AUTOMOC ON)
 set(singletons texts/Acts.qml texts/Findings.qml texts/Format.qml theme/Icons.qml theme/Navigation.qml texts/Phrases.qml texts/Plans.qml
-  texts/StateSentence.qml theme/Theme.qml texts/Words.qml)
+  texts/Jobs.qml components/shell/ServiceState.qml texts/StateSentence.qml theme/Theme.qml texts/Words.qml)
 set(files
   Main.qml Workbench.qml
   theme/Tokens.qml
@@ -35,7 +35,8 @@ set(files
   components/topology/ReturnedBanner.qml components/shell/SavedNote.qml components/dialogs/SessionsDialog.qml components/topology/ViewButton.qml
   components/plan/LossRow.qml components/plan/PlanTrial.qml
   components/shell/Notices.qml components/inspector/JobsPart.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
-  pages/AuditPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
+  components/dialogs/AbortDialog.qml components/dialogs/BrakeDialog.qml components/dialogs/JobDialog.qml components/dialogs/PauseDialog.qml
+  pages/AuditPage.qml pages/JobsPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml
   pages/Inspector.qml pages/RecoveriesPage.qml pages/ServerInspector.qml pages/TopologyCanvas.qml pages/TopologyPage.qml)
 # The folders are for the reader: in the module all files lie side by side, so that they see each other.

@@ -64,6 +64,22 @@ FocusScope {
             BButton { objectName: "switchOn"; text: qsTr("Enable…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "recoverySwitch" }
         }
         BBanner {
+            objectName: "brakeBanner"
+            Layout.fillWidth: true
+            visible: ServiceState.isBraked
+            severity: "critical"
+            iconName: "gate"
+            text: qsTr("The failover brake is engaged: no failover starts until you release it.")
+            BButton { objectName: "releaseBrake"; text: qsTr("Release…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "brake" }
+        }
+        BBanner {
+            objectName: "jobBanner"
+            Layout.fillWidth: true
+            visible: ServiceState.pausedJobs.length > 0 && !["jobs", "problems"].includes(Navigation.page)
+            text: qsTr("Paused jobs: %1").arg(ServiceState.pausedJobs.map(job => job.cluster + " · " + Jobs.title(job)).join(", "))
+            BButton { objectName: "showJobs"; text: qsTr("Show"); onClicked: Navigation.page = "jobs" }
+        }
+        BBanner {
             objectName: "nodeBanner"
             Layout.fillWidth: true
             visible: Session.state === SessionState.Live && !Session.nodeHealthy
@@ -100,7 +116,7 @@ FocusScope {
                 // These are made when they are looked at: they ask the service, or follow every server.
                 Loader {
                     id: otherPage
-                    source: ({ problems: "ProblemsPage.qml", audit: "AuditPage.qml", nodes: "NodesPage.qml" })[Navigation.page] ?? ""
+                    source: ({ problems: "ProblemsPage.qml", audit: "AuditPage.qml", nodes: "NodesPage.qml", jobs: "JobsPage.qml" })[Navigation.page] ?? ""
                     onLoaded: {
                         item.focus = true
                         forceActiveFocus()
@@ -110,7 +126,7 @@ FocusScope {
             Item {
                 Layout.fillHeight: true
                 Layout.preferredWidth: Math.max(280, Math.min(360, bench.width / 4.5))
-                visible: plan.open || !(["problems", "audit", "nodes"].includes(Navigation.page) || Navigation.page === "topology" && Navigation.travels)
+                visible: plan.open || !(["problems", "audit", "nodes", "jobs"].includes(Navigation.page) || Navigation.page === "topology" && Navigation.travels)
                 Inspector { objectName: "inspector"; anchors.fill: parent; visible: !sheet.visible }
                 PlanSheet { id: sheet; anchors.fill: parent; change: plan; onClosed: bench.focusPage() }
             }
@@ -126,6 +142,11 @@ FocusScope {
     PurgeDialog {}
     AcknowledgeDialog {}
     RecoverySwitchDialog {}
+    JobDialog { name: "rolling-restart" }
+    JobDialog { name: "schedule-switchover" }
+    AbortDialog {}
+    PauseDialog {}
+    BrakeDialog {}
     Connections {
         target: Navigation
         function onPageChanged() { bench.focusPage() }

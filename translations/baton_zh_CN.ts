@@ -2,13 +2,28 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_CN" sourcelanguage="en">
     <context>
+        <name>AbortDialog</name>
+        <message>
+            <source>Abort: %1</source>
+            <translation>中止：%1</translation>
+        </message>
+        <message>
+            <source>An aborted job cannot be resumed. A task that is running is finished first, and nothing is rolled back.</source>
+            <translation>中止的任务无法继续。正在执行的步骤会先完成，不会回滚任何操作。</translation>
+        </message>
+        <message>
+            <source>Abort the job</source>
+            <translation>中止任务</translation>
+        </message>
+    </context>
+    <context>
         <name>AcknowledgeDialog</name>
         <message>
             <source>Acknowledge the recovery of %1</source>
             <translation>确认 %1 的切换记录</translation>
         </message>
         <message>
-            <source>This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
+            <source>This recovery can block the cluster&apos;s next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
             <translation>在确认或超过 RecoveryPeriodBlockSeconds 之前，本次切换可能阻止该集群的下一次故障切换。</translation>
         </message>
         <message>
@@ -166,6 +181,33 @@
         <message>
             <source>Details</source>
             <translation>详情</translation>
+        </message>
+    </context>
+    <context>
+        <name>BrakeDialog</name>
+        <message>
+            <source>Release the failover brake</source>
+            <translation>解除故障切换熔断</translation>
+        </message>
+        <message>
+            <source>Many masters failed within a short time, so the network may be the cause. Check it first.</source>
+            <translation>短时间内有多个主库故障，原因可能在网络。请先检查网络。</translation>
+        </message>
+        <message>
+            <source>These clusters have a failed master, and fail over as soon as they are released:</source>
+            <translation>以下集群的主库已故障，解除后将立即切换：</translation>
+        </message>
+        <message>
+            <source>No cluster has a failed master now.</source>
+            <translation>目前没有集群的主库故障。</translation>
+        </message>
+        <message>
+            <source>Release %1</source>
+            <translation>为 %1 解除</translation>
+        </message>
+        <message>
+            <source>Release all clusters</source>
+            <translation>为所有集群解除</translation>
         </message>
     </context>
     <context>
@@ -357,6 +399,34 @@
             <source>none</source>
             <translation>无</translation>
         </message>
+        <message>
+            <source>paused</source>
+            <translation>已暂停</translation>
+        </message>
+        <message>
+            <source>braked</source>
+            <translation>已熔断</translation>
+        </message>
+        <message>
+            <source>disabled</source>
+            <translation>已禁用</translation>
+        </message>
+        <message>
+            <source>Rolling restart…</source>
+            <translation>滚动重启…</translation>
+        </message>
+        <message>
+            <source>Schedule switchover…</source>
+            <translation>预约计划内切换…</translation>
+        </message>
+        <message>
+            <source>Pause failover…</source>
+            <translation>暂停故障切换…</translation>
+        </message>
+        <message>
+            <source>Resume failover…</source>
+            <translation>恢复故障切换…</translation>
+        </message>
     </context>
     <context>
         <name>ClusterSwitch</name>
@@ -524,6 +594,30 @@
         <message>
             <source>Select a replica.</source>
             <translation>请选择一个从库。</translation>
+        </message>
+        <message>
+            <source>Rolling restart…</source>
+            <translation>滚动重启…</translation>
+        </message>
+        <message>
+            <source>Schedule switchover…</source>
+            <translation>预约计划内切换…</translation>
+        </message>
+        <message>
+            <source>Pause failover…</source>
+            <translation>暂停故障切换…</translation>
+        </message>
+        <message>
+            <source>Resume failover…</source>
+            <translation>恢复故障切换…</translation>
+        </message>
+        <message>
+            <source>Release the failover brake…</source>
+            <translation>解除故障切换熔断…</translation>
+        </message>
+        <message>
+            <source>The failover brake is not engaged.</source>
+            <translation>故障切换未熔断。</translation>
         </message>
     </context>
     <context>
@@ -933,7 +1027,7 @@
             <translation>有从库缺少事务，且无法通过复制补齐。</translation>
         </message>
         <message>
-            <source>This master's cluster alias is already used by another cluster.</source>
+            <source>This master&apos;s cluster alias is already used by another cluster.</source>
             <translation>此主库的集群别名已被另一个集群使用。</translation>
         </message>
         <message>
@@ -1116,18 +1210,77 @@
         </message>
     </context>
     <context>
-        <name>JobsPart</name>
+        <name>JobDialog</name>
+        <message>
+            <source>Rolling restart of %1</source>
+            <translation>滚动重启 %1</translation>
+        </message>
+        <message>
+            <source>Schedule a switchover of %1</source>
+            <translation>预约 %1 的计划内切换</translation>
+        </message>
+        <message>
+            <source>Start time</source>
+            <translation>开始时间</translation>
+        </message>
+        <message>
+            <source>Enter +2h, or a local time such as 2027-01-31 02:00. To choose the new master, select a replica before you open this dialog.</source>
+            <translation>输入 +2h，或本地时间，如 2027-01-31 02:00。如需指定新主库，请先选中一个从库再打开此对话框。</translation>
+        </message>
+        <message>
+            <source>Switch back to the present master at the end</source>
+            <translation>结束时切回当前主库</translation>
+        </message>
+        <message>
+            <source>Plan</source>
+            <translation>方案</translation>
+        </message>
+        <message>
+            <source>Starts at %1, and is planned again then.</source>
+            <translation>将于 %1 开始，届时重新生成方案。</translation>
+        </message>
+        <message>
+            <source>Starts now.</source>
+            <translation>立即开始。</translation>
+        </message>
+        <message>
+            <source>While a server restarts, no replica could take over from the master.</source>
+            <translation>服务器重启期间，没有从库能接替主库。</translation>
+        </message>
+        <message>
+            <source>Schedule</source>
+            <translation>预约</translation>
+        </message>
+        <message>
+            <source>Start now</source>
+            <translation>立即开始</translation>
+        </message>
+    </context>
+    <context>
+        <name>Jobs</name>
+        <message>
+            <source>Switchover %1</source>
+            <translation>计划内切换 %1</translation>
+        </message>
+        <message>
+            <source>Rolling restart %1</source>
+            <translation>滚动重启 %1</translation>
+        </message>
         <message>
             <source>scheduled</source>
             <translation>已计划</translation>
         </message>
         <message>
             <source>running</source>
-            <translation>运行中</translation>
+            <translation>进行中</translation>
         </message>
         <message>
             <source>paused</source>
             <translation>已暂停</translation>
+        </message>
+        <message>
+            <source>partly done</source>
+            <translation>部分完成</translation>
         </message>
         <message>
             <source>done</source>
@@ -1140,6 +1293,14 @@
         <message>
             <source>dropped</source>
             <translation>已放弃</translation>
+        </message>
+        <message>
+            <source>Aborts after this task.</source>
+            <translation>完成当前步骤后中止。</translation>
+        </message>
+        <message>
+            <source>Pauses after this task.</source>
+            <translation>完成当前步骤后暂停。</translation>
         </message>
         <message>
             <source>draining</source>
@@ -1165,21 +1326,19 @@
             <source>Switchover to %1</source>
             <translation>计划内切换到 %1</translation>
         </message>
+    </context>
+    <context>
+        <name>JobsPage</name>
+        <message>
+            <source>There are no jobs. Open a cluster to start a rolling restart or to schedule a switchover.</source>
+            <translation>没有任务。打开一个集群即可发起滚动重启或预约计划内切换。</translation>
+        </message>
+    </context>
+    <context>
+        <name>JobsPart</name>
         <message>
             <source>Maintenance jobs</source>
             <translation>维护任务</translation>
-        </message>
-        <message>
-            <source>Switchover %1</source>
-            <translation>计划内切换 %1</translation>
-        </message>
-        <message>
-            <source>Rolling restart %1</source>
-            <translation>滚动重启 %1</translation>
-        </message>
-        <message>
-            <source>Stops after this task.</source>
-            <translation>将在此步骤后停止。</translation>
         </message>
         <message>
             <source>Resume</source>
@@ -1190,8 +1349,8 @@
             <translation>暂停</translation>
         </message>
         <message>
-            <source>Abort</source>
-            <translation>中止</translation>
+            <source>Abort…</source>
+            <translation>中止…</translation>
         </message>
     </context>
     <context>
@@ -1239,7 +1398,7 @@
             <translation>无响应：可以连接，但查询超时</translation>
         </message>
         <message>
-            <source>up, but refuses Baton's login</source>
+            <source>up, but refuses Baton&apos;s login</source>
             <translation>存活，但拒绝 Baton 访问</translation>
         </message>
         <message>
@@ -1501,6 +1660,41 @@
         </message>
     </context>
     <context>
+        <name>PauseDialog</name>
+        <message>
+            <source>Resume the failover of %1?</source>
+            <translation>恢复 %1 的故障切换？</translation>
+        </message>
+        <message>
+            <source>Pause the failover of %1</source>
+            <translation>暂停 %1 的故障切换</translation>
+        </message>
+        <message>
+            <source>A master that is down now may be failed over immediately.</source>
+            <translation>当前宕机的主库可能立即被切换。</translation>
+        </message>
+        <message>
+            <source>Baton still detects and reports failures, but does not replace a dead master of this cluster until the pause ends.</source>
+            <translation>Baton 仍会检测并报告故障，但在暂停结束前不会替换此集群宕机的主库。</translation>
+        </message>
+        <message>
+            <source>Owner</source>
+            <translation>负责人</translation>
+        </message>
+        <message>
+            <source>Reason</source>
+            <translation>原因</translation>
+        </message>
+        <message>
+            <source>Resume</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+    </context>
+    <context>
         <name>Phrases</name>
         <message>
             <source>The old master %1 was made writable again manually. Baton does not change that.</source>
@@ -1627,7 +1821,7 @@
             <translation>请在该服务器上将 rpl_semi_sync_master_enabled（rpl_semi_sync_source_enabled）设为 0；主库需要它，从库不需要。</translation>
         </message>
         <message>
-            <source>To use it as the master again, make the new master read-only, then end the old master's downtime.</source>
+            <source>To use it as the master again, make the new master read-only, then end the old master&apos;s downtime.</source>
             <translation>如需让它重新成为主库，请先将新主库设为只读，再结束旧主库的维护窗口。</translation>
         </message>
         <message>
@@ -1707,8 +1901,8 @@
             <translation>执行 resume-failover -alias %1，或强制切换。</translation>
         </message>
         <message>
-            <source>Check the network, then run release-failover-brake -alias %1, or -alias '*' for all clusters.</source>
-            <translation>请检查网络，然后执行 release-failover-brake -alias %1；-alias '*' 表示所有集群。</translation>
+            <source>Check the network, then run release-failover-brake -alias %1, or -alias &apos;*&apos; for all clusters.</source>
+            <translation>请检查网络，然后执行 release-failover-brake -alias %1；-alias &apos;*&apos; 表示所有集群。</translation>
         </message>
         <message>
             <source>Add the cluster to %1, or recover it once: recover -i %2</source>
@@ -1719,7 +1913,7 @@
             <translation>确认上一次切换，或强制执行本次切换。</translation>
         </message>
         <message>
-            <source>Restore Baton's access to the server.</source>
+            <source>Restore Baton&apos;s access to the server.</source>
             <translation>请重新允许 Baton 登录。</translation>
         </message>
         <message>
@@ -1727,7 +1921,7 @@
             <translation>请恢复 Baton 与 %1 之间的连接。</translation>
         </message>
         <message>
-            <source>Check Baton's own network first.</source>
+            <source>Check Baton&apos;s own network first.</source>
             <translation>请先检查 Baton 自身的网络。</translation>
         </message>
         <message>
@@ -1735,11 +1929,11 @@
             <translation>结束某个从库的维护窗口，或强制故障切换。</translation>
         </message>
         <message>
-            <source>Check the host name and Baton's privileges.</source>
+            <source>Check the host name and Baton&apos;s privileges.</source>
             <translation>请检查主机名和 Baton 的权限。</translation>
         </message>
         <message>
-            <source>Start its replication, restore Baton's access, or put it into downtime.</source>
+            <source>Start its replication, restore Baton&apos;s access, or put it into downtime.</source>
             <translation>启动其复制（或允许 Baton 登录），或将其设为维护窗口。</translation>
         </message>
         <message>
@@ -1763,7 +1957,7 @@
             <translation>需要再次探测 %1。</translation>
         </message>
         <message>
-            <source>The last probe of %1 predates Baton's start, suspension or clock jump %2 ago.</source>
+            <source>The last probe of %1 predates Baton&apos;s start, suspension or clock jump %2 ago.</source>
             <translation>%1 的上次探测早于 %2 前 Baton 的启动、暂停或时钟跳变。</translation>
         </message>
         <message>
@@ -1877,7 +2071,7 @@
     <context>
         <name>PlanFooter</name>
         <message>
-            <source>Writes will stop. Type the cluster's name to continue: %1</source>
+            <source>Writes will stop. Type the cluster&apos;s name to continue: %1</source>
             <translation>写入将中断。要继续，请输入集群名称：%1</translation>
         </message>
         <message>
@@ -1909,7 +2103,7 @@
             <translation>关闭</translation>
         </message>
         <message>
-            <source>This deletes data permanently. Type the server's name to continue: %1</source>
+            <source>This deletes data permanently. Type the server&apos;s name to continue: %1</source>
             <translation>这会永久删除数据。输入服务器名称以继续：%1</translation>
         </message>
     </context>
@@ -1975,7 +2169,7 @@
             <translation>失败。是否已有变更请查看审计。</translation>
         </message>
         <message>
-            <source>Result unknown: the connection was lost. Waiting for the leader's record…</source>
+            <source>Result unknown: the connection was lost. Waiting for the leader&apos;s record…</source>
             <translation>结果未知：连接已断开。正在等待 Leader 的记录…</translation>
         </message>
         <message>
@@ -2798,10 +2992,6 @@
     <context>
         <name>ReturnedBanner</name>
         <message>
-            <source>The old master %1 is back. No errant transactions compared with %2.</source>
-            <translation>旧主库 %1 已重新上线，与 %2 相比没有异常事务。</translation>
-        </message>
-        <message>
             <source>The old master %1 is back.</source>
             <translation>旧主库 %1 已重新上线。</translation>
         </message>
@@ -2812,6 +3002,14 @@
         <message>
             <source>Rebuild…</source>
             <translation>重建…</translation>
+        </message>
+        <message>
+            <source>The old master %1 does not replicate.</source>
+            <translation>旧主库 %1 未在复制。</translation>
+        </message>
+        <message>
+            <source>No errant transactions compared with %1.</source>
+            <translation>与 %1 相比没有异常事务。</translation>
         </message>
     </context>
     <context>
@@ -2907,6 +3105,13 @@
         </message>
     </context>
     <context>
+        <name>ServerMarks</name>
+        <message>
+            <source>reader</source>
+            <translation>读库</translation>
+        </message>
+    </context>
+    <context>
         <name>ServerMarksList</name>
         <message>
             <source>Notices</source>
@@ -2985,6 +3190,10 @@
             <source>Suppressed during the downtime</source>
             <translation>维护窗口期间屏蔽的告警和切换</translation>
         </message>
+        <message>
+            <source>These published readers get no more reads: %1</source>
+            <translation>以下已发布的读库将不再接收读请求：%1</translation>
+        </message>
     </context>
     <context>
         <name>SpanChoice</name>
@@ -3048,7 +3257,7 @@
             <translation>服务器可以连接，但无响应；最近响应：%1。</translation>
         </message>
         <message>
-            <source>The server is up, but refuses Baton's login.</source>
+            <source>The server is up, but refuses Baton&apos;s login.</source>
             <translation>服务器仍在运行，但拒绝 Baton 登录。</translation>
         </message>
         <message>
@@ -3373,6 +3582,18 @@
             <source>the group elects its own primaries</source>
             <translation>复制组自行选举主节点</translation>
         </message>
+        <message>
+            <source>Automatic failover is paused (%1: %2).</source>
+            <translation>自动切换已暂停（%1：%2）。</translation>
+        </message>
+        <message>
+            <source>Ends %1.</source>
+            <translation>%1 结束。</translation>
+        </message>
+        <message>
+            <source>Resume…</source>
+            <translation>恢复…</translation>
+        </message>
     </context>
     <context>
         <name>Unrecovered</name>
@@ -3645,19 +3866,19 @@
             <translation>禁止提升</translation>
         </message>
         <message>
-            <source>'%1' is not a valid address. Enter host:port or a URL.</source>
+            <source>&apos;%1&apos; is not a valid address. Enter host:port or a URL.</source>
             <translation>“%1”不是有效地址。请输入 主机:端口 或 URL。</translation>
         </message>
         <message>
-            <source>Cannot resolve the host of '%1'.</source>
+            <source>Cannot resolve the host of &apos;%1&apos;.</source>
             <translation>无法解析“%1”的主机名。</translation>
         </message>
         <message>
-            <source>Connection to '%1' refused. Is the service running?</source>
+            <source>Connection to &apos;%1&apos; refused. Is the service running?</source>
             <translation>连接“%1”被拒绝。服务是否已启动？</translation>
         </message>
         <message>
-            <source>Connection to '%1' timed out.</source>
+            <source>Connection to &apos;%1&apos; timed out.</source>
             <translation>连接“%1”超时。</translation>
         </message>
         <message>
@@ -3669,7 +3890,7 @@
             <translation>该用户无权读取此服务。</translation>
         </message>
         <message>
-            <source>'%1' is not a Baton service.</source>
+            <source>&apos;%1&apos; is not a Baton service.</source>
             <translation>“%1”有响应，但不是 Baton 服务。</translation>
         </message>
         <message>
@@ -3701,7 +3922,7 @@
             <translation>已找到 %1，将自动发现其主库和从库。</translation>
         </message>
         <message>
-            <source>'%1' is not a valid server address. Enter host or host:port.</source>
+            <source>&apos;%1&apos; is not a valid server address. Enter host or host:port.</source>
             <translation>“%1”不是有效的服务器地址。请输入 host 或 host:port。</translation>
         </message>
         <message>
@@ -3836,6 +4057,14 @@
             <source>IO thread stopped</source>
             <translation>IO 线程已停止</translation>
         </message>
+        <message>
+            <source>Jobs</source>
+            <translation>任务</translation>
+        </message>
+        <message>
+            <source>A maintenance job is paused</source>
+            <translation>有维护任务已暂停</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
@@ -3878,6 +4107,22 @@
         <message>
             <source>Raft nodes that are down or unhealthy: %1</source>
             <translation>已停止或状态异常的 raft 节点：%1</translation>
+        </message>
+        <message>
+            <source>The failover brake is engaged: no failover starts until you release it.</source>
+            <translation>故障切换已熔断：解除之前不会开始任何切换。</translation>
+        </message>
+        <message>
+            <source>Release…</source>
+            <translation>解除…</translation>
+        </message>
+        <message>
+            <source>Paused jobs: %1</source>
+            <translation>已暂停的任务：%1</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>查看</translation>
         </message>
     </context>
 </TS>

@@ -2,13 +2,28 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="zh_TW" sourcelanguage="en">
     <context>
+        <name>AbortDialog</name>
+        <message>
+            <source>Abort: %1</source>
+            <translation>中止：%1</translation>
+        </message>
+        <message>
+            <source>An aborted job cannot be resumed. A task that is running is finished first, and nothing is rolled back.</source>
+            <translation>中止的工作無法繼續。正在執行的步驟會先完成，不會回復任何操作。</translation>
+        </message>
+        <message>
+            <source>Abort the job</source>
+            <translation>中止工作</translation>
+        </message>
+    </context>
+    <context>
         <name>AcknowledgeDialog</name>
         <message>
             <source>Acknowledge the recovery of %1</source>
             <translation>確認 %1 的切換紀錄</translation>
         </message>
         <message>
-            <source>This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
+            <source>This recovery can block the cluster&apos;s next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
             <translation>在確認或超過 RecoveryPeriodBlockSeconds 之前，本次切換可能阻止該叢集的下一次容錯移轉。</translation>
         </message>
         <message>
@@ -166,6 +181,33 @@
         <message>
             <source>Details</source>
             <translation>詳細資料</translation>
+        </message>
+    </context>
+    <context>
+        <name>BrakeDialog</name>
+        <message>
+            <source>Release the failover brake</source>
+            <translation>解除容錯移轉熔斷</translation>
+        </message>
+        <message>
+            <source>Many masters failed within a short time, so the network may be the cause. Check it first.</source>
+            <translation>短時間內有多個主節點故障，原因可能在網路。請先檢查網路。</translation>
+        </message>
+        <message>
+            <source>These clusters have a failed master, and fail over as soon as they are released:</source>
+            <translation>以下叢集的主節點已故障，解除後將立即移轉：</translation>
+        </message>
+        <message>
+            <source>No cluster has a failed master now.</source>
+            <translation>目前沒有叢集的主節點故障。</translation>
+        </message>
+        <message>
+            <source>Release %1</source>
+            <translation>為 %1 解除</translation>
+        </message>
+        <message>
+            <source>Release all clusters</source>
+            <translation>為所有叢集解除</translation>
         </message>
     </context>
     <context>
@@ -357,6 +399,34 @@
             <source>none</source>
             <translation>無</translation>
         </message>
+        <message>
+            <source>paused</source>
+            <translation>已暫停</translation>
+        </message>
+        <message>
+            <source>braked</source>
+            <translation>已熔斷</translation>
+        </message>
+        <message>
+            <source>disabled</source>
+            <translation>已停用</translation>
+        </message>
+        <message>
+            <source>Rolling restart…</source>
+            <translation>滾動重新啟動…</translation>
+        </message>
+        <message>
+            <source>Schedule switchover…</source>
+            <translation>排程計畫性切換…</translation>
+        </message>
+        <message>
+            <source>Pause failover…</source>
+            <translation>暫停容錯移轉…</translation>
+        </message>
+        <message>
+            <source>Resume failover…</source>
+            <translation>恢復容錯移轉…</translation>
+        </message>
     </context>
     <context>
         <name>ClusterSwitch</name>
@@ -524,6 +594,30 @@
         <message>
             <source>Select a replica.</source>
             <translation>請選取一個副本。</translation>
+        </message>
+        <message>
+            <source>Rolling restart…</source>
+            <translation>滾動重新啟動…</translation>
+        </message>
+        <message>
+            <source>Schedule switchover…</source>
+            <translation>排程計畫性切換…</translation>
+        </message>
+        <message>
+            <source>Pause failover…</source>
+            <translation>暫停容錯移轉…</translation>
+        </message>
+        <message>
+            <source>Resume failover…</source>
+            <translation>恢復容錯移轉…</translation>
+        </message>
+        <message>
+            <source>Release the failover brake…</source>
+            <translation>解除容錯移轉熔斷…</translation>
+        </message>
+        <message>
+            <source>The failover brake is not engaged.</source>
+            <translation>容錯移轉未熔斷。</translation>
         </message>
     </context>
     <context>
@@ -933,7 +1027,7 @@
             <translation>有副本缺少交易，且無法透過複寫補齊。</translation>
         </message>
         <message>
-            <source>This master's cluster alias is already used by another cluster.</source>
+            <source>This master&apos;s cluster alias is already used by another cluster.</source>
             <translation>此主節點的叢集別名已被另一個叢集使用。</translation>
         </message>
         <message>
@@ -1116,18 +1210,77 @@
         </message>
     </context>
     <context>
-        <name>JobsPart</name>
+        <name>JobDialog</name>
+        <message>
+            <source>Rolling restart of %1</source>
+            <translation>滾動重新啟動 %1</translation>
+        </message>
+        <message>
+            <source>Schedule a switchover of %1</source>
+            <translation>排程 %1 的計畫性切換</translation>
+        </message>
+        <message>
+            <source>Start time</source>
+            <translation>開始時間</translation>
+        </message>
+        <message>
+            <source>Enter +2h, or a local time such as 2027-01-31 02:00. To choose the new master, select a replica before you open this dialog.</source>
+            <translation>輸入 +2h，或本地時間，如 2027-01-31 02:00。如需指定新主節點，請先選取一個副本再開啟此對話方塊。</translation>
+        </message>
+        <message>
+            <source>Switch back to the present master at the end</source>
+            <translation>結束時切回目前的主節點</translation>
+        </message>
+        <message>
+            <source>Plan</source>
+            <translation>計畫</translation>
+        </message>
+        <message>
+            <source>Starts at %1, and is planned again then.</source>
+            <translation>將於 %1 開始，屆時重新產生計畫。</translation>
+        </message>
+        <message>
+            <source>Starts now.</source>
+            <translation>立即開始。</translation>
+        </message>
+        <message>
+            <source>While a server restarts, no replica could take over from the master.</source>
+            <translation>伺服器重新啟動期間，沒有副本能接替主節點。</translation>
+        </message>
+        <message>
+            <source>Schedule</source>
+            <translation>排程</translation>
+        </message>
+        <message>
+            <source>Start now</source>
+            <translation>立即開始</translation>
+        </message>
+    </context>
+    <context>
+        <name>Jobs</name>
+        <message>
+            <source>Switchover %1</source>
+            <translation>計畫性切換 %1</translation>
+        </message>
+        <message>
+            <source>Rolling restart %1</source>
+            <translation>滾動重新啟動 %1</translation>
+        </message>
         <message>
             <source>scheduled</source>
             <translation>已排程</translation>
         </message>
         <message>
             <source>running</source>
-            <translation>執行中</translation>
+            <translation>進行中</translation>
         </message>
         <message>
             <source>paused</source>
             <translation>已暫停</translation>
+        </message>
+        <message>
+            <source>partly done</source>
+            <translation>部分完成</translation>
         </message>
         <message>
             <source>done</source>
@@ -1140,6 +1293,14 @@
         <message>
             <source>dropped</source>
             <translation>已放棄</translation>
+        </message>
+        <message>
+            <source>Aborts after this task.</source>
+            <translation>完成目前步驟後中止。</translation>
+        </message>
+        <message>
+            <source>Pauses after this task.</source>
+            <translation>完成目前步驟後暫停。</translation>
         </message>
         <message>
             <source>draining</source>
@@ -1165,21 +1326,19 @@
             <source>Switchover to %1</source>
             <translation>計畫性切換至 %1</translation>
         </message>
+    </context>
+    <context>
+        <name>JobsPage</name>
+        <message>
+            <source>There are no jobs. Open a cluster to start a rolling restart or to schedule a switchover.</source>
+            <translation>沒有工作。開啟一個叢集即可開始滾動重新啟動或排程計畫性切換。</translation>
+        </message>
+    </context>
+    <context>
+        <name>JobsPart</name>
         <message>
             <source>Maintenance jobs</source>
             <translation>維護工作</translation>
-        </message>
-        <message>
-            <source>Switchover %1</source>
-            <translation>計畫性切換 %1</translation>
-        </message>
-        <message>
-            <source>Rolling restart %1</source>
-            <translation>滾動重新啟動 %1</translation>
-        </message>
-        <message>
-            <source>Stops after this task.</source>
-            <translation>將在此步驟後停止。</translation>
         </message>
         <message>
             <source>Resume</source>
@@ -1190,8 +1349,8 @@
             <translation>暫停</translation>
         </message>
         <message>
-            <source>Abort</source>
-            <translation>中止</translation>
+            <source>Abort…</source>
+            <translation>中止…</translation>
         </message>
     </context>
     <context>
@@ -1239,7 +1398,7 @@
             <translation>無回應：可以連線，但查詢逾時</translation>
         </message>
         <message>
-            <source>up, but refuses Baton's login</source>
+            <source>up, but refuses Baton&apos;s login</source>
             <translation>存活，但拒絕 Baton 存取</translation>
         </message>
         <message>
@@ -1501,6 +1660,41 @@
         </message>
     </context>
     <context>
+        <name>PauseDialog</name>
+        <message>
+            <source>Resume the failover of %1?</source>
+            <translation>恢復 %1 的容錯移轉？</translation>
+        </message>
+        <message>
+            <source>Pause the failover of %1</source>
+            <translation>暫停 %1 的容錯移轉</translation>
+        </message>
+        <message>
+            <source>A master that is down now may be failed over immediately.</source>
+            <translation>目前故障的主節點可能立即被移轉。</translation>
+        </message>
+        <message>
+            <source>Baton still detects and reports failures, but does not replace a dead master of this cluster until the pause ends.</source>
+            <translation>Baton 仍會偵測並回報故障，但在暫停結束前不會替換此叢集故障的主節點。</translation>
+        </message>
+        <message>
+            <source>Owner</source>
+            <translation>負責人</translation>
+        </message>
+        <message>
+            <source>Reason</source>
+            <translation>原因</translation>
+        </message>
+        <message>
+            <source>Resume</source>
+            <translation>繼續</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暫停</translation>
+        </message>
+    </context>
+    <context>
         <name>Phrases</name>
         <message>
             <source>The old master %1 was made writable again manually. Baton does not change that.</source>
@@ -1627,7 +1821,7 @@
             <translation>請在該伺服器上將 rpl_semi_sync_master_enabled（rpl_semi_sync_source_enabled）設為 0；主節點需要它，副本不需要。</translation>
         </message>
         <message>
-            <source>To use it as the master again, make the new master read-only, then end the old master's downtime.</source>
+            <source>To use it as the master again, make the new master read-only, then end the old master&apos;s downtime.</source>
             <translation>如需讓它重新成為主節點，請先將新主節點設為唯讀，再結束舊主節點的維護時段。</translation>
         </message>
         <message>
@@ -1707,8 +1901,8 @@
             <translation>執行 resume-failover -alias %1，或強制切換。</translation>
         </message>
         <message>
-            <source>Check the network, then run release-failover-brake -alias %1, or -alias '*' for all clusters.</source>
-            <translation>請檢查網路，然後執行 release-failover-brake -alias %1；-alias '*' 表示所有叢集。</translation>
+            <source>Check the network, then run release-failover-brake -alias %1, or -alias &apos;*&apos; for all clusters.</source>
+            <translation>請檢查網路，然後執行 release-failover-brake -alias %1；-alias &apos;*&apos; 表示所有叢集。</translation>
         </message>
         <message>
             <source>Add the cluster to %1, or recover it once: recover -i %2</source>
@@ -1719,7 +1913,7 @@
             <translation>確認上一次切換，或強制執行本次切換。</translation>
         </message>
         <message>
-            <source>Restore Baton's access to the server.</source>
+            <source>Restore Baton&apos;s access to the server.</source>
             <translation>請重新允許 Baton 登入。</translation>
         </message>
         <message>
@@ -1727,7 +1921,7 @@
             <translation>請恢復 Baton 與 %1 之間的連線。</translation>
         </message>
         <message>
-            <source>Check Baton's own network first.</source>
+            <source>Check Baton&apos;s own network first.</source>
             <translation>請先檢查 Baton 自身的網路。</translation>
         </message>
         <message>
@@ -1735,11 +1929,11 @@
             <translation>結束某個副本的維護時段，或強制容錯移轉。</translation>
         </message>
         <message>
-            <source>Check the host name and Baton's privileges.</source>
+            <source>Check the host name and Baton&apos;s privileges.</source>
             <translation>請檢查主機名稱和 Baton 的權限。</translation>
         </message>
         <message>
-            <source>Start its replication, restore Baton's access, or put it into downtime.</source>
+            <source>Start its replication, restore Baton&apos;s access, or put it into downtime.</source>
             <translation>啟動其複寫（或允許 Baton 登入），或將其設為維護時段。</translation>
         </message>
         <message>
@@ -1763,7 +1957,7 @@
             <translation>需要再次探測 %1。</translation>
         </message>
         <message>
-            <source>The last probe of %1 predates Baton's start, suspension or clock jump %2 ago.</source>
+            <source>The last probe of %1 predates Baton&apos;s start, suspension or clock jump %2 ago.</source>
             <translation>%1 的上次探測早於 %2 前 Baton 的啟動、暫停或時鐘跳變。</translation>
         </message>
         <message>
@@ -1877,7 +2071,7 @@
     <context>
         <name>PlanFooter</name>
         <message>
-            <source>Writes will stop. Type the cluster's name to continue: %1</source>
+            <source>Writes will stop. Type the cluster&apos;s name to continue: %1</source>
             <translation>寫入將中斷。若要繼續，請輸入叢集名稱：%1</translation>
         </message>
         <message>
@@ -1909,7 +2103,7 @@
             <translation>關閉</translation>
         </message>
         <message>
-            <source>This deletes data permanently. Type the server's name to continue: %1</source>
+            <source>This deletes data permanently. Type the server&apos;s name to continue: %1</source>
             <translation>這會永久刪除資料。輸入伺服器名稱以繼續：%1</translation>
         </message>
     </context>
@@ -1975,7 +2169,7 @@
             <translation>失敗。是否已有變更請檢視稽核。</translation>
         </message>
         <message>
-            <source>Result unknown: the connection was lost. Waiting for the leader's record…</source>
+            <source>Result unknown: the connection was lost. Waiting for the leader&apos;s record…</source>
             <translation>結果未知：連線已斷開。正在等待 Leader 的記錄…</translation>
         </message>
         <message>
@@ -2798,10 +2992,6 @@
     <context>
         <name>ReturnedBanner</name>
         <message>
-            <source>The old master %1 is back. No errant transactions compared with %2.</source>
-            <translation>舊主節點 %1 已重新上線，與 %2 相比沒有異常交易。</translation>
-        </message>
-        <message>
             <source>The old master %1 is back.</source>
             <translation>舊主節點 %1 已重新上線。</translation>
         </message>
@@ -2812,6 +3002,14 @@
         <message>
             <source>Rebuild…</source>
             <translation>重建…</translation>
+        </message>
+        <message>
+            <source>The old master %1 does not replicate.</source>
+            <translation>舊主節點 %1 未在複寫。</translation>
+        </message>
+        <message>
+            <source>No errant transactions compared with %1.</source>
+            <translation>與 %1 相比沒有異常交易。</translation>
         </message>
     </context>
     <context>
@@ -2907,6 +3105,13 @@
         </message>
     </context>
     <context>
+        <name>ServerMarks</name>
+        <message>
+            <source>reader</source>
+            <translation>讀取節點</translation>
+        </message>
+    </context>
+    <context>
         <name>ServerMarksList</name>
         <message>
             <source>Notices</source>
@@ -2985,6 +3190,10 @@
             <source>Suppressed during the downtime</source>
             <translation>維護時段期間抑制的警示和切換</translation>
         </message>
+        <message>
+            <source>These published readers get no more reads: %1</source>
+            <translation>以下已發布的讀取節點將不再接收讀取請求：%1</translation>
+        </message>
     </context>
     <context>
         <name>SpanChoice</name>
@@ -3048,7 +3257,7 @@
             <translation>伺服器可以連線，但無回應；最近回應：%1。</translation>
         </message>
         <message>
-            <source>The server is up, but refuses Baton's login.</source>
+            <source>The server is up, but refuses Baton&apos;s login.</source>
             <translation>伺服器仍在運作，但拒絕 Baton 登入。</translation>
         </message>
         <message>
@@ -3373,6 +3582,18 @@
             <source>the group elects its own primaries</source>
             <translation>複寫群組自行選舉主節點</translation>
         </message>
+        <message>
+            <source>Automatic failover is paused (%1: %2).</source>
+            <translation>自動移轉已暫停（%1：%2）。</translation>
+        </message>
+        <message>
+            <source>Ends %1.</source>
+            <translation>%1 結束。</translation>
+        </message>
+        <message>
+            <source>Resume…</source>
+            <translation>恢復…</translation>
+        </message>
     </context>
     <context>
         <name>Unrecovered</name>
@@ -3645,19 +3866,19 @@
             <translation>禁止提升</translation>
         </message>
         <message>
-            <source>'%1' is not a valid address. Enter host:port or a URL.</source>
+            <source>&apos;%1&apos; is not a valid address. Enter host:port or a URL.</source>
             <translation>「%1」不是有效的位址。請輸入 主機:連接埠 或 URL。</translation>
         </message>
         <message>
-            <source>Cannot resolve the host of '%1'.</source>
+            <source>Cannot resolve the host of &apos;%1&apos;.</source>
             <translation>無法解析「%1」的主機名稱。</translation>
         </message>
         <message>
-            <source>Connection to '%1' refused. Is the service running?</source>
+            <source>Connection to &apos;%1&apos; refused. Is the service running?</source>
             <translation>連線「%1」被拒絕。服務是否已啟動？</translation>
         </message>
         <message>
-            <source>Connection to '%1' timed out.</source>
+            <source>Connection to &apos;%1&apos; timed out.</source>
             <translation>連線「%1」逾時。</translation>
         </message>
         <message>
@@ -3669,7 +3890,7 @@
             <translation>此使用者無權讀取此服務。</translation>
         </message>
         <message>
-            <source>'%1' is not a Baton service.</source>
+            <source>&apos;%1&apos; is not a Baton service.</source>
             <translation>「%1」有回應，但不是 Baton 服務。</translation>
         </message>
         <message>
@@ -3701,7 +3922,7 @@
             <translation>已找到 %1，將自動探索其主節點和副本。</translation>
         </message>
         <message>
-            <source>'%1' is not a valid server address. Enter host or host:port.</source>
+            <source>&apos;%1&apos; is not a valid server address. Enter host or host:port.</source>
             <translation>「%1」不是有效的伺服器位址。請輸入 host 或 host:port。</translation>
         </message>
         <message>
@@ -3836,6 +4057,14 @@
             <source>IO thread stopped</source>
             <translation>IO 執行緒已停止</translation>
         </message>
+        <message>
+            <source>Jobs</source>
+            <translation>工作</translation>
+        </message>
+        <message>
+            <source>A maintenance job is paused</source>
+            <translation>有維護工作已暫停</translation>
+        </message>
     </context>
     <context>
         <name>Workbench</name>
@@ -3878,6 +4107,22 @@
         <message>
             <source>Raft nodes that are down or unhealthy: %1</source>
             <translation>已停止或狀態異常的 raft 節點：%1</translation>
+        </message>
+        <message>
+            <source>The failover brake is engaged: no failover starts until you release it.</source>
+            <translation>容錯移轉已熔斷：解除之前不會開始任何移轉。</translation>
+        </message>
+        <message>
+            <source>Release…</source>
+            <translation>解除…</translation>
+        </message>
+        <message>
+            <source>Paused jobs: %1</source>
+            <translation>已暫停的工作：%1</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>檢視</translation>
         </message>
     </context>
 </TS>

@@ -127,6 +127,14 @@ ApiClient::ApiClient(QNetworkAccessManager &network, FeedTarget service, std::ch
 {
 }
 
+ApiTerms termsOf(const QVariantMap &query)
+{
+    ApiTerms terms;
+    for (const auto &[name, value] : query.asKeyValueRange())
+        terms.query << std::pair(name, value.toString());
+    return terms;
+}
+
 static QUrl withQuery(QUrl url, const QList<std::pair<QString, QString>> &parameters)
 {
     QUrlQuery query;

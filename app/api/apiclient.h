@@ -7,6 +7,7 @@
 #include <QJsonValue>
 #include <QNetworkReply>
 #include <QPointer>
+#include <QVariantMap>
 
 class QNetworkAccessManager;
 
@@ -37,6 +38,8 @@ struct ApiTerms {
     /// Replaces the client's own patience, for requests that are answered only when something has ended.
     std::optional<std::chrono::milliseconds> patience;
 };
+/// A query that QML gives as an object.
+ApiTerms termsOf(const QVariantMap &query);
 
 /// A request under way. Destroying or replacing it cancels the request: its answer is not delivered.
 class ApiCall

@@ -9,7 +9,7 @@ namespace baton {
 
 /// A list that the feed does not tell: it is read from a route, again and again while it is `active`. Its one role, `row`, is an object.
 /// Rows keep their identity, so a view keeps its place and its focus. Properties: app/README.md.
-class PolledModel : public StoreModel
+class PolledModel : public baton::StoreModel
 {
     Q_OBJECT
     Q_PROPERTY(bool active READ isActive WRITE setActive NOTIFY activeChanged)

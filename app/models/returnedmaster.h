@@ -14,6 +14,7 @@ class ReturnedMaster : public QObject, public QQmlParserStatus, public StoreList
     QML_ELEMENT
     Q_PROPERTY(QString cluster MEMBER m_cluster NOTIFY clusterChanged)
     Q_PROPERTY(QString key MEMBER m_key NOTIFY keyChanged)
+    Q_PROPERTY(bool wasSwitchover MEMBER m_wasSwitchover NOTIFY keyChanged)
 
 public:
     ReturnedMaster()
@@ -32,6 +33,7 @@ private:
     void refresh(const Changes &changes) override;
 
     QString m_cluster, m_key;
+    bool m_wasSwitchover = false;
 };
 
 } // namespace baton

@@ -10,6 +10,7 @@
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QQmlEngine>
+#include <algorithm>
 
 namespace baton {
 
@@ -91,33 +92,59 @@ PolledModel::Rows PoolsModel::read(const QJsonValue &told)
     return rows;
 }
 
+ServiceValue::ServiceValue() : PolledModel(3s)
+{
+    connect(this, &ServiceValue::requestChanged, this, [this] {
+        QStringList parts = m_path;
+        for (const auto &[name, value] : termsOf(m_query).query)
+            parts << name << value;
+        setSubject(parts.join(u'\n'));
+    });
+}
+
+PolledModel::Question ServiceValue::question() const
+{
+    return {m_path, m_query.contains(u"plan"_s) ? ApiMethod::Post : ApiMethod::Get, termsOf(m_query)};
+}
+
+PolledModel::Rows ServiceValue::read(const QJsonValue &told)
+{
+    const QVariant value = told.isUndefined() ? QVariant::fromValue(nullptr) : told.toVariant();
+    if (std::exchange(m_value, value) != value)
+        Q_EMIT valueChanged();
+    return {};
+}
+
 PolledModel::Question JobsModel::question() const
 {
-    return {subject().isEmpty() ? QStringList() : QStringList{u"v2"_s, u"jobs"_s, subject()}};
+    if (subject().isEmpty())
+        return {};
+    return {QStringList{u"v2"_s, u"jobs"_s} + (subject() == u"*" ? QStringList() : QStringList(subject()))};
 }
 
 PolledModel::Rows JobsModel::read(const QJsonValue &told)
 {
     Rows rows;
-    int ended = 0;
+    QHash<QString, int> ended;
     for (const QJsonValue &job : told.toArray()) {
         const bool isOpen = QStringList{u"scheduled"_s, u"running"_s, u"paused"_s}.contains(job[u"state"].toString());
-        if (!isOpen && ++ended > 1)
+        if (!isOpen && ++ended[subject() == u"*" ? job[u"cluster"].toString() : QString()] > 1)
             continue;
         rows << job.toObject().toVariantMap();
         rows.last().insert({{u"id"_s, QString::number(job[u"id"].toInteger())},
                             {u"isOpen"_s, isOpen},
                             {u"atMs"_s, timeOf(job[u"at"])}});
     }
+    std::ranges::stable_partition(rows, [](const QVariantMap &row) { return row[u"isOpen"_s].toBool(); });
     return rows;
 }
 
-void JobsModel::control(const QString &verb, const QString &id)
+void JobsModel::control(const QString &operation, const QString &id)
 {
     const ApiClient *api = apiFor(*this);
     if (!api)
         return;
-    m_control = api->ask(ApiMethod::Post, {verb + u"-job"_s, id}, [this](const ApiAnswer &answer) {
+    m_control = api->ask(ApiMethod::Post, {operation, id}, [this](const ApiAnswer &answer) {
         m_controlError = answer.outcome == ApiOutcome::Done ? QString() : answer.message;
         Q_EMIT controlErrorChanged();
         askSoon();

@@ -68,8 +68,33 @@ private:
     Rows read(const QJsonValue &told) override;
 };
 
-/// The open jobs of the cluster `subject`, and the one that has ended last.
-class JobsModel : public PolledModel
+/// The response of one endpoint, as `value`. It has no rows.
+class ServiceValue : public baton::PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+    Q_PROPERTY(QStringList path MEMBER m_path NOTIFY requestChanged)
+    Q_PROPERTY(QVariantMap query MEMBER m_query NOTIFY requestChanged)
+    Q_PROPERTY(QVariant value MEMBER m_value NOTIFY valueChanged)
+
+public:
+    ServiceValue();
+
+Q_SIGNALS:
+    void requestChanged();
+    void valueChanged();
+
+private:
+    Question question() const override;
+    Rows read(const QJsonValue &told) override;
+
+    QStringList m_path;
+    QVariantMap m_query;
+    QVariant m_value = QVariant::fromValue(nullptr);
+};
+
+/// The open jobs of the cluster `subject`, and the one that has ended last. With `*`, those of each cluster.
+class JobsModel : public baton::PolledModel
 {
     Q_OBJECT
     QML_ELEMENT
@@ -77,8 +102,8 @@ class JobsModel : public PolledModel
 
 public:
     JobsModel() : PolledModel(2s) {}
-    /// `verb`: pause, resume or abort.
-    Q_INVOKABLE void control(const QString &verb, const QString &id);
+    /// `operation`: pause-job or resume-job.
+    Q_INVOKABLE void control(const QString &operation, const QString &id);
 
 Q_SIGNALS:
     void controlErrorChanged();

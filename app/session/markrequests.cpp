@@ -54,6 +54,12 @@ void MarkRequests::setAlias(const QString &cluster, const QString &alias)
         {{{QStringLiteral("alias"), alias.trimmed()}}, {}});
 }
 
+void MarkRequests::request(const QStringList &path, const QVariantMap &query)
+{
+    ask(
+        {InstanceKey()}, [path](const InstanceKey &) { return path; }, termsOf(query));
+}
+
 void MarkRequests::refresh(const Changes &)
 {
     QSet<QString> rules;

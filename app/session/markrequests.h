@@ -7,7 +7,7 @@
 namespace baton {
 
 /// Sets marks of servers other than downtimes and tags. Properties: app/README.md.
-class MarkRequests : public ServerRequests
+class MarkRequests : public baton::ServerRequests
 {
     Q_OBJECT
     QML_ELEMENT
@@ -32,6 +32,8 @@ public:
     Q_INVOKABLE void switchRecoveries(bool on);
     /// An empty alias withdraws the one that an operator gave. `keys` do not matter.
     Q_INVOKABLE void setAlias(const QString &cluster, const QString &alias);
+    /// Any request that is about no single server; `path` follows `/api/`.
+    Q_INVOKABLE void request(const QStringList &path, const QVariantMap &query);
 
 Q_SIGNALS:
     void refreshed();

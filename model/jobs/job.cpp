@@ -165,6 +165,11 @@ QString jobText(const Job &job)
 
 } // namespace
 
+QString authorText(const QString &user)
+{
+    return user == u"orchestrator" ? u"an operator"_s : user;
+}
+
 QString toString(JobKind kind)
 {
     return enumWord(kJobKinds, kind);

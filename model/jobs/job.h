@@ -22,6 +22,9 @@ enum class TaskPhase { Checking, Draining, Drained, Restarting, CatchingUp, Swit
 QString toString(JobKind kind);
 QString toString(JobState state);
 
+/// How texts name a user. A service without authentication calls every user "orchestrator".
+QString authorText(const QString &user);
+
 /// What an operator asks for.
 struct JobOrder {
     JobKind kind = JobKind::RollingRestart;

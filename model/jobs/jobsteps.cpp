@@ -379,10 +379,11 @@ Result<Job> afterControl(Job job, JobControl control, const QString &by, Wall no
     const bool isRunning = job.state == JobState::Running;
     if (control == JobControl::Abort && !job.hasEnded()) {
         if (!isRunning)
-            return stopped(job, JobState::Aborted, u"by %1"_s.arg(by));
+            return stopped(job, JobState::Aborted, u"by %1"_s.arg(authorText(by)));
         // A switchover has a time limit of its own, and the job must tell what became of it.
         if (job.stop == JobStop::Abort && claimedServer(job).isValid())
-            return stopped(job, JobState::Aborted, u"by %1, without waiting for %2"_s.arg(by, job.drained.toString()));
+            return stopped(job, JobState::Aborted,
+                           u"by %1, without waiting for %2"_s.arg(authorText(by), job.drained.toString()));
         job.stop = JobStop::Abort;
         return job;
     }

@@ -13,6 +13,12 @@ Column {
     property string cluster
     readonly property QtObject facts: finder.current
 
+    function failoverText(isAutomatic) {
+        const gates = Array.from(facts.readiness?.blockers ?? []).map(blocker => blocker.gate)
+        return !isAutomatic ? qsTr("manual") : ServiceState.pauseOf(cluster) !== null ? qsTr("paused")
+             : gates.includes("failover-brake") ? qsTr("braked") : Session.recoveriesDisabled ? qsTr("disabled") : qsTr("automatic")
+    }
+
     objectName: "clusterInspector"
     spacing: Theme.wide
 
@@ -39,7 +45,20 @@ Column {
         text: qsTr("Show topology")
         onClicked: Navigation.openCluster(view.cluster)
     }
-    JobsPart { width: parent.width; cluster: view.cluster; active: view.visible && Session.state === SessionState.Live }
+    Flow {
+        width: parent.width
+        spacing: Theme.gap
+        visible: Session.mayWrite
+        BButton { objectName: "rollingRestart"; small: true; text: qsTr("Rolling restart…"); onClicked: Navigation.dialog = "rolling-restart" }
+        BButton { objectName: "scheduleSwitchover"; small: true; text: qsTr("Schedule switchover…"); onClicked: Navigation.dialog = "schedule-switchover" }
+        BButton {
+            objectName: "pauseFailover"
+            small: true
+            text: ServiceState.pauseOf(view.cluster) === null ? qsTr("Pause failover…") : qsTr("Resume failover…")
+            onClicked: Navigation.dialog = "pause"
+        }
+    }
+    JobsPart { width: parent.width; jobs: JobsModel { subject: view.cluster; active: view.visible && Session.state === SessionState.Live } }
     InspectorPart {
         width: parent.width
         title: qsTr("Status")
@@ -56,12 +75,13 @@ Column {
         FactRow {
             width: parent.width
             name: qsTr("Master failover")
-            value: view.facts === null ? "" : view.facts.recoversMaster ? qsTr("automatic") : qsTr("manual")
+            objectName: "masterFailover"
+            value: view.facts === null ? "" : view.failoverText(view.facts.recoversMaster)
         }
         FactRow {
             width: parent.width
             name: qsTr("Intermediate master failover")
-            value: view.facts === null ? "" : view.facts.recoversIntermediate ? qsTr("automatic") : qsTr("manual")
+            value: view.facts === null ? "" : view.failoverText(view.facts.recoversIntermediate)
         }
     }
     InspectorPart {

@@ -88,7 +88,11 @@ FocusScope {
             activeFocusOnTab: true
             clusters: clusters
             onCurrentItemChanged: tellNavigation()
-            onActiveFocusChanged: tellNavigation()
+            onActiveFocusChanged: {
+                if (activeFocus)
+                    currentIndex = clusters.indexOf(Navigation.cluster) // it may have been opened elsewhere
+                tellNavigation()
+            }
             onOpened: item => Navigation.openCluster(item.name)
             onPicked: item => {
                 forceActiveFocus()

@@ -28,6 +28,7 @@ FocusScope {
             ChoiceButton { id: centerChoice; objectName: "filterCenter"; all: qsTr("All data centres"); choices: problems.dataCenters }
             ChoiceButton { id: ownerChoice; objectName: "filterOwner"; all: qsTr("Any downtime owner"); choices: problems.owners }
         }
+        JobsPart { Layout.fillWidth: true; jobs: ServiceState.jobs; onlyPaused: true }
         Remark {
             Layout.fillWidth: true
             text: problems.count > 0 ? "" : page.filtered ? qsTr("No problem matches the filters.") : qsTr("No server has a problem.")

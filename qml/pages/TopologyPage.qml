@@ -78,6 +78,16 @@ FocusScope {
                 onClicked: page.change.previewOn(page.facts.findingKey, "force-master-failover")
             }
         }
+        BBanner {
+            readonly property var pause: ServiceState.pauseOf(Navigation.cluster)
+            objectName: "pauseBanner"
+            Layout.fillWidth: true
+            visible: pause !== null && !Navigation.travels
+            iconName: "gate"
+            text: pause === null ? "" : qsTr("Automatic failover is paused (%1: %2).").arg(pause.owner).arg(pause.reason)
+                + (pause.end ? " " + qsTr("Ends %1.").arg(Format.moment(Date.parse(pause.end))) : "")
+            BButton { objectName: "resumeFailover"; text: qsTr("Resume…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "pause" }
+        }
         ReturnedBanner { Layout.fillWidth: true; change: page.change; successorKey: page.facts?.masterKey ?? "" }
         SavedNote { Layout.fillWidth: true; Layout.margins: Theme.gap; files: view.files }
         Loader {

@@ -13,6 +13,7 @@ QtObject {
         case "problems": return qsTr("Problems")
         case "recoveries": return qsTr("Recoveries")
         case "audit": return qsTr("Audit")
+        case "jobs": return qsTr("Jobs")
         default: return qsTr("Nodes")
         }
     }
@@ -133,7 +134,8 @@ QtObject {
     /// Why something may be wrong though no server has a problem; empty when all is well.
     function doubt() {
         return Session.state !== SessionState.Live ? qsTr("Connection to Baton lost")
-             : Session.nodeHealthy && Session.failedNodes.length === 0 ? obstacle(Session.obstacle) : qsTr("Baton is unhealthy")
+             : !Session.nodeHealthy || Session.failedNodes.length > 0 ? qsTr("Baton is unhealthy")
+             : obstacle(Session.obstacle) || (ServiceState.pausedJobs.length > 0 ? qsTr("A maintenance job is paused") : "")
     }
     function problem(value) {
         switch (value) {

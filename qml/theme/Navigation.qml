@@ -8,7 +8,8 @@ import Baton
 QtObject {
     readonly property var pages: [{ name: "clusters", iconName: "clusters" }, { name: "topology", iconName: "topology" },
                                   { name: "problems", iconName: "problem" }, { name: "recoveries", iconName: "recovery" },
-                                  { name: "audit", iconName: "audit" }, { name: "nodes", iconName: "server" }]
+                                  { name: "audit", iconName: "audit" }, { name: "nodes", iconName: "server" },
+                                  { name: "jobs", iconName: "maintenance" }]
     property string page: "clusters"
     property bool travels: false ///< the topology page shows the past
     property bool showsCenters: false ///< the drawing marks each server with the colour of its data centre
@@ -18,6 +19,7 @@ QtObject {
     property string selectedKey ///< the server that the inspector shows; changing it clears `otherKeys`
     property var otherKeys: []  ///< the other selected servers
     property var recovery: ({ uid: "", failedKey: "" }) ///< the recovery that a dialog is about
+    property var job: null      ///< the job that a dialog is about
     property string dialog      ///< the name of the open dialog; empty for none
     property bool untilTomorrow: false ///< the downtime dialog opens filled in
     readonly property var selection: selectedKey === "" ? [] : [selectedKey].concat(otherKeys)
@@ -36,6 +38,10 @@ QtObject {
     function acknowledge(uid, failedKey) {
         recovery = { uid: uid, failedKey: failedKey }
         dialog = "acknowledge"
+    }
+    function abort(row) {
+        job = row
+        dialog = "abort"
     }
     /// Leaves any dialog for the plan of a change, or for the dialog that finds its value.
     function act(key, verb, value) {

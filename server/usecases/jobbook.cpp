@@ -179,7 +179,7 @@ Result<Job> JobBook::control(qint64 id, JobControl control, const QString &by)
     const QString verb = control == JobControl::Pause ? u"pause"_s
         : control == JobControl::Resume               ? u"resume"_s
                                                       : u"abort"_s;
-    audit(job, job.plan.master, u"Job %1: %2 asks to %3 it."_s.arg(QString::number(id), by, verb));
+    audit(job, job.plan.master, u"Job %1: %2 asks to %3 it."_s.arg(QString::number(id), authorText(by), verb));
     return job;
 }
 
@@ -215,7 +215,7 @@ Result<Job> JobBook::store(const QString &key, Job job)
         m_held.set(std::make_shared<const QList<Job>>(newestFirst(m_rows.values())));
     if (hasNewState)
         audit(job, job.plan.master,
-              publicJson(job)[u"line"].toString() + (isNew ? u". By "_s + job.order.by : QString()));
+              publicJson(job)[u"line"].toString() + (isNew ? u". By "_s + authorText(job.order.by) : QString()));
     return job;
 }
 

@@ -11,7 +11,8 @@ QtObject {
     required property Window window
     property Workbench workbench
     readonly property var names: ["connect", "clusters", "topology", "trouble", "server", "chips", "dots", "pair", "wide", "move", "plan", "switch", "ring", "downtime", "tending", "unrecovered", "recoveries", "takeover",
-                                  "problems", "audit", "nodes", "sessions", "purge", "travel", "promotion", "tags", "maintenance", "forget", "acknowledge", "recoverySwitch"]
+                                  "problems", "audit", "nodes", "sessions", "purge", "travel", "promotion", "tags", "maintenance", "forget", "acknowledge", "recoverySwitch",
+                                  "rolling-restart", "pause"]
     /// Shows the connect page although the demonstration is running.
     readonly property Binding connecting: Binding { property: "visible"; value: true; when: false }
     property real stands: -1 ///< the moment of the demonstration, in milliseconds from its beginning
@@ -75,6 +76,8 @@ QtObject {
         case "maintenance":
         case "forget":
         case "recoverySwitch":
+        case "rolling-restart":
+        case "pause":
         case "sessions":
         case "purge":
         case "tending":

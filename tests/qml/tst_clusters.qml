@@ -44,8 +44,8 @@ Item {
             }
             function test_arrowsChooseAndEnterOpens() {
                 openDemo()
-                find("clusterList").currentIndex = 0
                 find("clusterList").forceActiveFocus()
+                find("clusterList").currentIndex = 0
                 keyClick(Qt.Key_Down)
                 const second = find("clusterList").currentItem
                 compare(second.index, 1)

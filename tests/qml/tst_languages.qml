@@ -109,7 +109,8 @@ Item {
                 for (const language of ["en", "zh_CN", "zh_TW", "pseudo"])
                     for (const page of ["connect", "clusters", "topology", "server", "problems", "legend", "stale", "menu", "downtime", "refused", "move", "plan", "ring",
                                         "promotion", "tags", "maintenance", "forget", "tending",
-                                        "acknowledge", "recoverySwitch", "takeover", "problemsPage", "audit", "nodes", "sessions", "purge", "travel"])
+                                        "acknowledge", "recoverySwitch", "takeover", "problemsPage", "audit", "nodes", "sessions", "purge", "travel",
+                                        "rolling-restart", "schedule-switchover", "pause", "brake"])
                         for (const size of language === "pseudo" ? [[1024, 640], [2560, 1440]] : [[1024, 640]])
                             found.push({ tag: [language, page, size.join("x")].join(" "), language: language, page: page, size: size })
                 return found

@@ -40,7 +40,7 @@ Item {
             }
             function test_anOldMasterThatIsBack_data() {
                 return [{ tag: "may follow", said: answer("OK", ""), button: "letFollow", verb: "rejoin", text: "No errant transactions compared with db-07." },
-                        { tag: "has more", said: answer("ERROR", "It has 3 more."), button: "copyAnew", verb: "rebuild", text: "It has 3 more." }]
+                        { tag: "has more", said: answer("ERROR", "It has 3 more: rebuild -i db"), button: "copyAnew", verb: "rebuild", text: "It has 3 more: rebuild -i db" }]
             }
             function test_anOldMasterThatIsBack(row) {
                 serve(master)

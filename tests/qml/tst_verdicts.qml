@@ -135,10 +135,23 @@ Item {
                 tellServer("b", "b")
                 waitUntil(() => find("lagNow") === null)
             }
+            function test_anOldMasterThatLacksOnlyAnAccountIsOfferedTheRejoin() {
+                serve(master)
+                Bench.playOn(20000)
+                Bench.answerTo("/rejoin/", answer("ERROR", "It has no account."))
+                tellServer("db-03.shop.example", "db-03.shop.example", { ReadOnly: true }, { marks: lost })
+                Navigation.openServer(master)
+                shows("returnedBanner", "It has no account.")
+                compare(find("returnedBanner").note, "")
+                compare(find("copyAnew"), null)
+                tellServer("db-03.shop.example", "db-03.shop.example", { ReadOnly: true, UsingMariaDBGTID: true, MasterKey: keyOf("//none") }, { marks: lost })
+                Bench.answerTo("/rejoin/", answer("OK", "Rejoin it.", {}))
+                waitUntil(() => find("letFollow") !== null)
+            }
             function test_aRebuildThatWouldBeRefusedIsNotOffered() {
                 serve(master)
                 Bench.playOn(20000)
-                Bench.answerTo("/rejoin/", answer("ERROR", "It has 3 more."))
+                Bench.answerTo("/rejoin/", answer("ERROR", "It has 3 more: rebuild -i db"))
                 Bench.answerTo("/rebuild/", answer("ERROR", "No hook copies it."))
                 tellServer("db-03.shop.example", "db-03.shop.example", { ReadOnly: true }, { marks: lost })
                 Navigation.openServer(master)

@@ -61,7 +61,8 @@ QList<PossibleMaster> destinationsOf(const FleetSnapshot &fleet, const InstanceK
     const QList<ServerPtr> replicas = fleet.replicasOf(moved->key());
     QList<PossibleMaster> places;
     // A replaced master is no member of its successor's cluster.
-    const ServerPtr successor = itsReplicas || moved->instance.isReplica() ? nullptr : successorOf(fleet, server);
+    const bool hasSource = moved->instance.isReplica() && !moved->instance.replication.master.isDetached();
+    const ServerPtr successor = itsReplicas || hasSource ? nullptr : successorOf(fleet, server);
     if (successor && successor->clusterName != moved->clusterName) {
         const ChangeOrder following{kRejoinCommand.toString(), server, successor->key()};
         const Result<Plan> plan = planChange(fleet, following, policy);

@@ -46,7 +46,8 @@ Rectangle {
     }
     BText {
         anchors { left: name.left; right: parent.right; rightMargin: Theme.pad; top: name.bottom; topMargin: 2 }
-        text: tile.cluster.told !== "" ? tile.cluster.told : tile.obstacle !== "" ? tile.obstacle
+        text: [Obstacle.Paused, Obstacle.Braked].includes(tile.cluster.obstacle) ? Words.obstacle(tile.cluster.obstacle)
+            : tile.cluster.told !== "" ? tile.cluster.told : tile.obstacle !== "" ? tile.obstacle
             : [qsTr("%n server(s)", "", tile.cluster.serverCount), tile.cluster.masterTitle, tile.byHand ? qsTr("manual") : ""]
                   .filter(part => part !== "").join(" · ")
         cuts: true

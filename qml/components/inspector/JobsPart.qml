@@ -5,75 +5,50 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// The rolling restarts and scheduled switchovers of a cluster.
-// In Qt 6.4, qmllint does not find the base class of JobsModel, which is in a namespace.
-InspectorPart { // qmllint disable
+/// Rolling restarts and scheduled switchovers, with their controls.
+InspectorPart {
     id: part
 
-    property alias cluster: jobs.subject
-    property alias active: jobs.active
-
-    function stateText(state: string): string {
-        switch (state) {
-        case "scheduled": return qsTr("scheduled")
-        case "running": return qsTr("running")
-        case "paused": return qsTr("paused")
-        case "done": return qsTr("done")
-        case "aborted": return qsTr("aborted")
-        case "dropped": return qsTr("dropped")
-        default: return state
-        }
-    }
-    function phaseText(phase: string): string {
-        switch (phase) {
-        case "draining":
-        case "drained": return qsTr("draining")
-        case "restarting": return qsTr("restarting")
-        case "catching-up": return qsTr("catching up")
-        case "switching": return qsTr("running")
-        default: return qsTr("checking")
-        }
-    }
-    function tasksText(job: var): string {
-        const tasks = Array.from(job.tasks)
-        const current = job.isOpen && job.state !== "scheduled" ? tasks.findIndex(task => task.ended === "") : -1
-        return tasks.map((task, index) => {
-            const what = task.newMaster === "" ? qsTr("Restart %1").arg(Session.titleOf(task.server))
-                                               : qsTr("Switchover to %1").arg(Session.titleOf(task.newMaster))
-            const how = task.ended !== "" ? qsTr("done") : index === current ? phaseText(job.phase) : ""
-            return (index + 1) + ". " + what + (how === "" ? "" : " · " + how)
-        }).join("\n")
-    }
+    required property var jobs ///< a JobsModel
+    property bool onlyPaused: false
 
     objectName: "jobs"
     title: qsTr("Maintenance jobs")
-    visible: jobs.count > 0 // qmllint disable
+    visible: onlyPaused ? ServiceState.pausedJobs.length > 0 : jobs.count > 0
 
-    JobsModel { id: jobs } // qmllint disable
     Repeater {
-        model: jobs
+        model: part.jobs
         delegate: Column {
             id: job
             required property var row
+
             objectName: "job:" + row.id
             width: part.width
             spacing: Theme.unit
-
+            visible: !part.onlyPaused || row.state === "paused"
             BText {
                 width: job.width
-                text: [job.row.kind === "switchover" ? qsTr("Switchover %1").arg(job.row.id) : qsTr("Rolling restart %1").arg(job.row.id),
-                       part.stateText(job.row.state)].concat(job.row.state === "scheduled" ? [Format.dateTime(job.row.atMs)] : []).join(" · ")
+                text: [part.jobs.subject === "*" ? job.row.cluster : "", Jobs.title(job.row), Jobs.stateText(job.row),
+                       job.row.state === "scheduled" ? Format.dateTime(job.row.atMs) : ""].filter(text => text).join(" · ")
                 font.bold: true
                 wrapMode: Text.Wrap
             }
             BText {
                 width: job.width
                 visible: text !== ""
-                text: job.row.stop !== "" ? qsTr("Stops after this task.") : job.row.status
+                text: Jobs.statusText(job.row)
                 color: job.row.state === "running" ? Theme.color.muted : Theme.color.warning
                 wrapMode: Text.Wrap
             }
-            BText { width: job.width; text: part.tasksText(job.row); color: Theme.color.muted; wrapMode: Text.Wrap }
+            BText {
+                width: job.width
+                visible: text !== ""
+                text: job.row.state === "paused" ? (job.row.hookOutput ?? "").trim() : ""
+                code: true
+                font.pixelSize: Theme.small
+                wrapMode: Text.Wrap
+            }
+            BText { width: job.width; text: Jobs.tasksText(job.row); color: Theme.color.muted; wrapMode: Text.Wrap }
             Flow {
                 width: job.width
                 spacing: Theme.gap
@@ -84,17 +59,17 @@ InspectorPart { // qmllint disable
                     visible: job.row.state !== "scheduled" && job.row.kind !== "switchover"
                     small: true
                     text: resumes ? qsTr("Resume") : qsTr("Pause")
-                    onClicked: jobs.control(resumes ? "resume" : "pause", job.row.id)
+                    onClicked: part.jobs.control(resumes ? "resume-job" : "pause-job", job.row.id)
                 }
                 BButton {
                     objectName: "abort:" + job.row.id
                     enabled: job.row.stop !== "abort"
                     small: true
-                    text: qsTr("Abort")
-                    onClicked: jobs.control("abort", job.row.id)
+                    text: qsTr("Abort…")
+                    onClicked: Navigation.abort(job.row)
                 }
             }
         }
     }
-    BText { width: part.width; visible: text !== ""; text: jobs.controlError; color: Theme.color.critical; wrapMode: Text.Wrap }
+    BText { width: part.width; visible: text !== ""; text: part.jobs.controlError; color: Theme.color.critical; wrapMode: Text.Wrap }
 }

@@ -25,6 +25,14 @@ Column {
             text: part.sentence(modelData.what).arg(modelData.title)
         }
     }
+    MarkRow {
+        readonly property var readers: Array.from(part.downtiming.keys).filter(key => ServiceState.readers.has(key))
+        objectName: "readersTakenOut"
+        width: part.width
+        iconName: "link"
+        ink: Theme.color.warning
+        text: readers.length === 0 ? "" : qsTr("These published readers get no more reads: %1").arg(readers.map(key => Session.titleOf(key)).join(", "))
+    }
     ListView {
         id: problems
         objectName: "silencedProblems"

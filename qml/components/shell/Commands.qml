@@ -32,9 +32,13 @@ QtObject {
         .map(verb => ({ name: "act:" + verb, verb: verb, single: true, iconName: "server", words: verb }))
     readonly property var pageWords: ({ recoveries: "failover switchover 故障切换 容錯移轉", problems: "lag errant gtid 延迟 延遲", nodes: "raft leader settings" })
     readonly property var others: Navigation.pages.map((page, at) => ({ name: "page:" + page.name, iconName: page.iconName, key: "Ctrl+" + (at + 1), words: page.name + " " + (pageWords[page.name] ?? ""), reads: true }))
-        .concat([{ name: "travel", iconName: "delayed", words: "topology history time travel", reads: true },
-                 { name: "lag", iconName: "lagging", words: "replication lag seconds_behind_master", reads: true },
+        .concat([{ name: "travel", iconName: "delayed", words: "topology history time travel", reads: true, ofCluster: true },
+                 { name: "lag", iconName: "lagging", words: "replication lag seconds_behind_master", reads: true, ofCluster: true },
                  { name: "recoverySwitch", iconName: "gate", words: "disable-global-recoveries enable-global-recoveries failover" },
+                 { name: "rolling-restart", iconName: "maintenance", words: "rolling-restart upgrade job", ofCluster: true },
+                 { name: "schedule-switchover", iconName: "delayed", words: "schedule-switchover job", ofCluster: true },
+                 { name: "pause", iconName: "gate", words: "pause-failover resume-failover", ofCluster: true },
+                 { name: "brake", iconName: "gate", words: "release-failover-brake" },
                  { name: "window", iconName: "window", key: "Ctrl+N", words: "window connect", reads: true },
                  { name: "theme", iconName: "moon", key: "Ctrl+D", words: "theme", reads: true }])
     readonly property ServerDetails server: ServerDetails { key: Navigation.selectedKey }
@@ -57,6 +61,10 @@ QtObject {
         case "copy": return qsTr("Copy name")
         case "travel": return qsTr("Topology history")
         case "recoverySwitch": return qsTr("Enable or disable automatic failover…")
+        case "rolling-restart": return qsTr("Rolling restart…")
+        case "schedule-switchover": return qsTr("Schedule switchover…")
+        case "pause": return ServiceState.pauseOf(Navigation.cluster) === null ? qsTr("Pause failover…") : qsTr("Resume failover…")
+        case "brake": return qsTr("Release the failover brake…")
         case "window": return qsTr("New window")
         case "theme": return qsTr("Dark or light theme")
         case "lag": return qsTr("Go to the replica with the highest lag")
@@ -72,8 +80,10 @@ QtObject {
     function whyNot(command) {
         if (!Session.mayWrite && !command.reads)
             return Words.readOnly()
-        if (["travel", "lag"].includes(command.name) && Navigation.cluster === "")
+        if (command.ofCluster && Navigation.cluster === "")
             return qsTr("Open a cluster first.")
+        if (command.name === "brake" && !ServiceState.isBraked)
+            return qsTr("The failover brake is not engaged.")
         if (others.some(one => one.name === command.name))
             return command.name === "lag" && mostLagging() === "" ? qsTr("No replica reports its lag.") : ""
         if (Navigation.page !== "topology" || Navigation.travels || Navigation.selectedKey === "")

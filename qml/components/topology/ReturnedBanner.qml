@@ -16,13 +16,14 @@ BBanner {
     objectName: "returnedBanner"
     visible: returned.key !== ""
     iconName: "lost"
-    text: rejoin.possible ? qsTr("The old master %1 is back. No errant transactions compared with %2.").arg(oldTitle).arg(newTitle)
-                          : [qsTr("The old master %1 is back.").arg(oldTitle), Phrases.said(rejoin.whyNot)].filter(part => part !== "").join(" ")
+    text: [(returned.wasSwitchover ? qsTr("The old master %1 does not replicate.") : qsTr("The old master %1 is back.")).arg(oldTitle),
+           rejoin.possible ? qsTr("No errant transactions compared with %1.").arg(newTitle) : Phrases.said(rejoin.whyNot)]
+        .filter(part => part !== "").join(" ")
     note: Phrases.said(rebuild.whyNot)
 
     ReturnedMaster { id: returned; cluster: Navigation.cluster }
     PlanTrial { id: rejoin; verb: "rejoin"; key: banner.visible ? returned.key : "" }
-    PlanTrial { id: rebuild; verb: "rebuild"; key: rejoin.whyNot !== "" ? rejoin.key : "" }
+    PlanTrial { id: rebuild; verb: "rebuild"; key: rejoin.whyNot.includes("rebuild -i") ? rejoin.key : "" } // only where the service advises it
     BButton {
         objectName: "letFollow"
         visible: rejoin.possible

@@ -58,6 +58,7 @@ Rectangle {
             anchors { right: parent.right; verticalCenter: name.verticalCenter }
             downtimed: card.node.downtimed
             timeLeft: Format.left(card.node.downtimeEndMs)
+            isReader: !Navigation.travels && ServiceState.readers.has(card.node.key)
             maintenance: card.node.maintenance
             lostInRecovery: card.node.lostInRecovery
             errantCount: card.node.errantCount

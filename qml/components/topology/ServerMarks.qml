@@ -16,9 +16,11 @@ Row {
     required property int role
     required property Tokens tokens
     property string timeLeft ///< of the downtime; left out where there is no room
+    property bool isReader: false ///< it is a published reader
     property int size: 13
 
     spacing: Theme.unit
+    BText { objectName: "readerMark"; text: qsTr("reader"); visible: marks.isReader; font.pixelSize: Theme.small; color: marks.tokens.muted }
     Icon { name: marks.errantCount > 0 ? "errant" : ""; size: marks.size; weight: 1.8; color: marks.tokens.warning; visible: name !== "" }
     Icon {
         name: marks.readOnly && Words.isTopRole(marks.role) ? "readOnly" : ""

@@ -192,6 +192,13 @@ private Q_SLOTS:
         QCOMPARE(places.size(), 1);
         QCOMPARE(places.first().order.toString(), u"rejoin -i m:3306 -d a:3306"_s);
 
+        const auto withAccount = [](FleetBuilder &built) {
+            Replication &link = built.find(m).server().instance.replication;
+            link.master = {u"//none"_s, 3306};
+            link.gtidUse = GtidUse::MySql;
+        };
+        QCOMPARE(destinationsOf(fleet(withAccount), keyOf(m), false, {}).value(0).order.command, u"rejoin"_s);
+
         const auto ahead = [](FleetBuilder &built) { built.find(m).gtids(upTo(1000)); };
         const PossibleMaster refused = destinationsOf(fleet(ahead), keyOf(m), false, {}).first();
         QVERIFY(refused.method == MoveMethod::None);

@@ -1,0 +1,60 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+import QtQuick
+import Baton
+import Baton.Ui
+
+/// Pauses the automatic failover of the open cluster, or resumes it.
+ServerDialog {
+    id: dialog
+
+    property string cluster
+    property bool resumes: false ///< fixed when it opens, so that the button keeps its meaning
+    readonly property bool ready: resumes || (owner.text.trim() !== "" && reason.text.trim() !== "" && span.endMs !== null)
+    readonly property Downtiming spans: Downtiming {}
+
+    function submit(): void {
+        if (!ready || requests.asking)
+            return
+        if (resumes)
+            return requests.request(["resume-failover", cluster], {})
+        Preferences.owner = owner.text.trim()
+        const duration = spans.isOpen(span.endMs) ? "" : Math.ceil((span.endMs - Session.nowMs) / 1000) + "s"
+        requests.request(["pause-failover", cluster], { owner: owner.text.trim(), reason: reason.text.trim(), duration: duration })
+    }
+
+    name: "pause"
+    keys: []
+    title: (resumes ? qsTr("Resume the failover of %1?") : qsTr("Pause the failover of %1")).arg(Session.aliasOf(cluster))
+    first: resumes ? null : reason
+    asker: MarkRequests { id: requests }
+    onBegun: {
+        cluster = Navigation.cluster
+        resumes = ServiceState.pauseOf(cluster) !== null
+        owner.text = Words.owner()
+        reason.text = ""
+        span.reset()
+    }
+
+    BText {
+        width: parent.width
+        text: dialog.resumes ? qsTr("A master that is down now may be failed over immediately.")
+                             : qsTr("Baton still detects and reports failures, but does not replace a dead master of this cluster until the pause ends.")
+        wrapMode: Text.Wrap
+    }
+    Column {
+        width: parent.width
+        spacing: Theme.gap
+        visible: !dialog.resumes
+        LabelledField { id: owner; objectName: "pauseOwner"; width: parent.width; label: qsTr("Owner"); onAccepted: dialog.submit() }
+        LabelledField { id: reason; objectName: "pauseReason"; width: parent.width; label: qsTr("Reason"); onAccepted: dialog.submit() }
+        SpanChoice { id: span; width: parent.width; indent: reason.indent; downtiming: dialog.spans; onAccepted: dialog.submit() }
+    }
+    buttons: BButton {
+        objectName: "pauseSure"
+        text: dialog.resumes ? qsTr("Resume") : qsTr("Pause")
+        primary: true
+        enabled: dialog.ready && !requests.asking
+        onClicked: dialog.submit()
+    }
+}

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+pragma Singleton
+import QtQml
+import Baton
+import Baton.Ui
+
+/// What the feed does not report: jobs, pauses, the failover brake and the published readers.
+QtObject {
+    id: service
+
+    readonly property bool isLive: Session.state === SessionState.Live
+    readonly property var jobs: JobsModel {
+        subject: service.isLive ? "*" : ""
+        active: service.isLive
+        onAnswerChanged: service.pausedJobs = Array.from(rows()).filter(job => job.state === "paused")
+    }
+    property var pausedJobs: []
+    readonly property var pauses: ServiceValue { path: service.isLive ? ["v2", "failover-pauses"] : []; active: service.isLive }
+    readonly property var brake: ServiceValue { path: service.isLive ? ["v2", "failover-brake"] : []; active: service.isLive }
+    readonly property var published: ServiceValue {
+        path: service.isLive ? ["v2", "masters"] : []
+        active: service.isLive && Navigation.page === "topology"
+    }
+    readonly property bool isBraked: brake.value?.engaged ?? false
+    /// The keys of all published readers.
+    readonly property var readers: {
+        const keys = new Set()
+        for (const entry of published.value?.masters ?? []) {
+            for (const reader of entry.readers ?? [])
+                keys.add(reader.host + ":" + reader.port)
+        }
+        return keys
+    }
+
+    /// Null while the cluster's failover is not paused.
+    function pauseOf(cluster: string): var {
+        return Array.from(pauses.value ?? []).find(pause => pause.cluster === cluster) ?? null
+    }
+}
