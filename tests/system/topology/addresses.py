@@ -130,12 +130,16 @@ class RestartedWithoutName(Named):
     def test_replicas_that_restart_after_the_loss_still_confirm_it(self):
         self.ends_otherwise = "n1 stays cut off"
         self.baton.api("disable-global-recoveries")
+        self.sb.master.sql("CREATE DATABASE received")
         self.dns.forget(self.sb.master.host)
         self.cut_off("n1")
         self.wait(lambda: self.baton.finding("n1"), 40, "the master is missed")
         for node in self.sb.nodes[1:]:
             self.sb.fault(node.name, "stop")
+            node.argv.append("--relay-log-recovery=1")
             self.sb.fault(node.name, "start")
+        self.wait(lambda: ["Unknown MySQL server host" in one["LastIOError"]
+                           for one in map(self.baton.instance, ("n2", "n3"))] == [True, True], 40, "Baton sees the restarted replicas")
         self.baton.api("enable-global-recoveries")
         self.successor()
 
