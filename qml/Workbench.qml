@@ -26,6 +26,7 @@ FocusScope {
     }
 
     PlannedChange { id: plan }
+    ClusterLoader { subject: Navigation.cluster; active: Session.state === SessionState.Live }
     Commands { id: actions; canvas: topology.canvas; change: plan }
     Rectangle { anchors.fill: parent; color: Theme.color.window }
     ColumnLayout {

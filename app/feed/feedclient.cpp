@@ -87,8 +87,10 @@ void FeedClient::open(bool resume)
             ended();
     });
     QUrl url = m_target.url;
+    QUrlQuery query{{QStringLiteral("summary"), QStringLiteral("1")}};
     if (const QString since = resume ? m_resumeFrom() : QString(); !since.isEmpty())
-        url.setQuery(QUrlQuery({{QStringLiteral("since"), since}}));
+        query.addQueryItem(QStringLiteral("since"), since);
+    url.setQuery(query);
     QNetworkRequest request(url);
     if (!m_target.user.isEmpty())
         request.setRawHeader("Authorization", basicAuthorization(m_target));

@@ -91,6 +91,8 @@ void ClustersModel::refresh(const Changes &changes)
 
 bool ClustersModel::matches(const ClusterSummary &cluster) const
 {
+    if (m_only)
+        return cluster.name == *m_only || (cluster.alias == *m_only && !m_all.contains(*m_only));
     if (m_unready && (cluster.obstacle == ui::Obstacle::None || cluster.obstacle == ui::Obstacle::SwitchedOff))
         return false;
     const QStringList words = m_filter.split(u' ', Qt::SkipEmptyParts);
@@ -142,6 +144,14 @@ void ClustersModel::setUnready(bool unready)
         return;
     m_unready = unready;
     Q_EMIT unreadyChanged();
+    showFiltered();
+}
+
+void ClustersModel::setOnly(const QString &cluster)
+{
+    if (std::exchange(m_only, cluster) == cluster)
+        return;
+    Q_EMIT onlyChanged();
     showFiltered();
 }
 

@@ -14,6 +14,7 @@ class ClustersModel : public StoreModel
     QML_ELEMENT
     Q_PROPERTY(QString filter READ filter WRITE setFilter NOTIFY filterChanged)
     Q_PROPERTY(bool unready READ unready WRITE setUnready NOTIFY unreadyChanged)
+    Q_PROPERTY(QString only READ only WRITE setOnly NOTIFY onlyChanged)
     Q_PROPERTY(int total READ total NOTIFY totalChanged)
 
 public:
@@ -27,6 +28,9 @@ public:
     /// Whether only clusters with an obstacle of their own are listed.
     bool unready() const { return m_unready; }
     void setUnready(bool unready);
+    /// Once set, only the cluster with that name, or else that alias, is listed.
+    QString only() const { return m_only.value_or(QString()); }
+    void setOnly(const QString &cluster);
     int total() const { return int(m_all.size()); }
     /// -1 when the cluster is unknown or filtered out.
     Q_INVOKABLE int indexOf(const QString &name) const;
@@ -34,6 +38,7 @@ public:
 Q_SIGNALS:
     void filterChanged();
     void unreadyChanged();
+    void onlyChanged();
     void totalChanged();
 
 protected:
@@ -43,6 +48,7 @@ private:
     bool matches(const ClusterSummary &cluster) const;
     void showFiltered();
 
+    std::optional<QString> m_only;
     QString m_filter;
     bool m_unready = false;
     QHash<QString, ClusterSummary> m_all;

@@ -92,6 +92,21 @@ PolledModel::Rows PoolsModel::read(const QJsonValue &told)
     return rows;
 }
 
+PolledModel::Question ClusterLoader::question() const
+{
+    const auto isBrief = [this](const InstanceKey &key) { return fleet().find(key)->isBrief; };
+    if (!fleet().readiness.value(subject()).isBrief && std::ranges::none_of(fleet().members.value(subject()), isBrief))
+        return {};
+    return {{u"v2"_s, u"feed"_s, u"cluster"_s, subject()}};
+}
+
+PolledModel::Rows ClusterLoader::read(const QJsonValue &told)
+{
+    if (told.isObject())
+        store()->takeDetails(told.toObject());
+    return {};
+}
+
 ServiceValue::ServiceValue() : PolledModel(3s)
 {
     connect(this, &ServiceValue::requestChanged, this, [this] {

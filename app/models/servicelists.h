@@ -68,6 +68,20 @@ private:
     Rows read(const QJsonValue &told) override;
 };
 
+/// Has the store completed with what the feed's summary has left out of the cluster `subject`. It has no rows.
+class ClusterLoader : public baton::PolledModel
+{
+    Q_OBJECT
+    QML_ELEMENT
+
+public:
+    ClusterLoader() : PolledModel(2s) {}
+
+private:
+    Question question() const override;
+    Rows read(const QJsonValue &told) override;
+};
+
 /// The response of one endpoint, as `value`. It has no rows.
 class ServiceValue : public baton::PolledModel
 {

@@ -32,6 +32,7 @@ struct KnownServer {
     qint64 latencyUs = 0;
     MaybeMs downtimeEnd;
     bool isFormerMaster = false; ///< only set for the past, which has no downtimes to tell that
+    bool isBrief = false;        ///< healthy, and known only from a summary: its name, its source and its lag
     QList<ui::Problem::Value> problems;
     QList<double> lagHistory; ///< of the latest answers, seconds, -1 for unknown; at most kLagSamples
 
@@ -53,6 +54,7 @@ struct KnownReadiness {
     qint64 expectedMs = 0, worstMs = 0;
     QVariantList blockers; ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
     QVariantList checks;   ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
+    bool isBrief = false;  ///< known only from a summary, without `checks`
     bool operator==(const KnownReadiness &) const = default;
 };
 

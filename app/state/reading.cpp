@@ -123,6 +123,28 @@ KnownServerPtr FeedReader::server(const QJsonObject &json) const
     return std::make_shared<const KnownServer>(std::move(known));
 }
 
+KnownServerPtr FeedReader::healthyServer(const QJsonArray &row) const
+{
+    KnownServer known;
+    known.isBrief = known.server.everSeen = true;
+    known.contact = Contact::Answered;
+    known.answered = now;
+    Instance &instance = known.server.instance;
+    instance.key = {row[0].toString(), row[1].toInt()};
+    if (Replication &link = instance.replication; !row[2].toString().isEmpty()) {
+        link.master = {row[2].toString(), row[3].toInt()};
+        link.ioThread = link.sqlThread = ThreadState::Running;
+        link.gtidUse = GtidUse::MySql; // makes it count as a replica
+        instance.readOnly = true;
+    }
+    if (row[4].isDouble())
+        instance.lagSeconds = row[4].toInteger();
+    instance.alias = row[5].toString();
+    instance.dataCenter = row[6].toString();
+    known.server.clusterName = row[7].toString();
+    return instance.key.isValid() ? std::make_shared<const KnownServer>(std::move(known)) : nullptr;
+}
+
 void FeedReader::readDowntime(KnownServer &known, const QJsonValue &downtime) const
 {
     known.server.marks.downtime.reset();
@@ -169,7 +191,8 @@ KnownReadiness FeedReader::readiness(const QJsonObject &json) const
             json[u"expectedOutageMs"].toInteger(),
             json[u"worstOutageMs"].toInteger(),
             json[u"blockers"].toArray().toVariantList(),
-            json[u"checks"].toArray().toVariantList()};
+            json[u"checks"].toArray().toVariantList(),
+            json.contains(u"briefChecks")};
 }
 
 static void readEvidence(KnownFinding &finding, const QJsonObject &evidence, LocalMs now)

@@ -18,6 +18,8 @@ struct FeedReader {
 
     /// Null without a usable key.
     KnownServerPtr server(const QJsonObject &json) const;
+    /// A row of a summary's `healthy`; null without a key.
+    KnownServerPtr healthyServer(const QJsonArray &row) const;
     /// `known` with another downtime, or with none.
     KnownServerPtr withDowntime(const KnownServer &known, const QJsonValue &downtime) const;
     /// `known` with everything that operators decided about it.

@@ -186,6 +186,10 @@ Changes StateWriter::takeSnapshot(const QJsonObject &message)
         if (const KnownServerPtr server = m_reader.server(item.toObject()))
             put(server);
     }
+    for (const QJsonValue item : message[u"healthy"].toArray()) {
+        if (const KnownServerPtr server = m_reader.healthyServer(item.toArray()))
+            put(server);
+    }
     for (const QJsonValue item : message[u"clusters"].toArray()) {
         const KnownCluster cluster = m_reader.cluster(item.toObject());
         m_state.clusters.insert(cluster.name, cluster);
@@ -201,6 +205,21 @@ Changes StateWriter::takeSnapshot(const QJsonObject &message)
     Changes all;
     all.everything = true;
     return all;
+}
+
+Changes StateWriter::takeDetails(const QJsonObject &details)
+{
+    for (const QJsonValue item : details[u"instances"].toArray()) {
+        const KnownServerPtr server = m_reader.server(item.toObject());
+        if (const KnownServerPtr known = server ? m_state.find(server->key()) : nullptr; known && known->isBrief)
+            put(server);
+    }
+    const QJsonObject readiness = details[u"readiness"].toObject();
+    if (const QString cluster = readiness[u"cluster"].toString(); m_state.readiness.value(cluster).isBrief) {
+        m_state.readiness.insert(cluster, m_reader.readiness(readiness));
+        m_changes.clusters << cluster;
+    }
+    return m_changes;
 }
 
 bool StateWriter::takeServer(const QString &kind, const QJsonObject &message)

@@ -13,6 +13,8 @@ public:
     StateWriter(FleetState &state, LocalMs now) : m_state(state), m_reader{now, state.clockAhead} {}
 
     Changes takeSnapshot(const QJsonObject &message);
+    /// Replaces what is known only from a summary. What the feed has reported since may be newer, and stays.
+    Changes takeDetails(const QJsonObject &details);
     /// Empty when the change lacks the thing that it is about.
     std::optional<Changes> takeChange(const QJsonObject &message);
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/state/store.h"
 
+#include "app/state/statewriter.h"
+
 namespace baton {
 
 Store::Store(WallMs now) : m_now(std::move(now))
@@ -17,6 +19,11 @@ Applied Store::take(const QByteArray &message)
     Applied applied = applyMessage(m_state, message, m_now());
     note(applied.changes);
     return applied;
+}
+
+void Store::takeDetails(const QJsonObject &details)
+{
+    note(StateWriter(m_state, m_now()).takeDetails(details));
 }
 
 void Store::clear()

@@ -5,6 +5,7 @@
 #include "app/state/digest.h"
 #include "app/state/reducer.h"
 
+#include <QJsonObject>
 #include <QObject>
 #include <QTimer>
 #include <functional>
@@ -31,6 +32,8 @@ public:
 
     /// Applies a message; models hear of it within a frame.
     Applied take(const QByteArray &message);
+    /// Completes a cluster that is known from a summary.
+    void takeDetails(const QJsonObject &details);
     /// Puts another state in its place, and tells the models at once.
     void replace(FleetState state);
     /// Forgets everything.

@@ -145,7 +145,7 @@ std::vector<CommandSection> commandRows() // NOLINT(readability-function-size): 
         {"readiness", "", Reads, "Failover readiness: candidate, expected outage and blockers",
          "All clusters by default. Exit code 1 if one is not ready.",
          {PerInstance, "-i -alias"}, {"v2/readiness/{c?}", Print::Readiness},
-         {{Id::Readiness, "", Read, Leader, {"/api/v2/readiness", "/api/v2/readiness/:clusterHint"}, {}, Bare, "[Readiness]",
+         {{Id::Readiness, "", Read, Leader, {"/api/v2/readiness", "/api/v2/readiness/:clusterHint"}, {{"summary", "1: without the texts of the checks"}}, Bare, "[Readiness]",
            "What would happen in each cluster if its master died now"}}},
         {"explain", "", Reads, "Why a server (-i) or a cluster (-alias) is, or is not, being recovered",
          "Prints problems, evidence, blockers and history; more and fresher with --api.",

@@ -51,6 +51,7 @@ enum class OperationId {
     DebugVars,
     DeregisterHostnameUnresolve,
     Destinations,
+    FeedCluster,
     OldMasters,
     PlanRuns,
     DetachReplica,

@@ -20,7 +20,7 @@ export function readFleet(context) {
   const problems = /** @type {Resource<Instance[]>} */ (read('problems'));
   const downtimed = /** @type {Resource<Instance[]>} */ (read('downtimed'));
   const findings = /** @type {Resource<Finding[]>} */ (read('v2/findings'));
-  const readiness = /** @type {Resource<Readiness[]>} */ (read('v2/readiness'));
+  const readiness = /** @type {Resource<Readiness[]>} */ (read(context.route.view === 'problems' ? 'v2/readiness' : 'v2/readiness?summary=1'));
   const sources = [problems, downtimed, findings, readiness];
   const complete = trusted && clusters.fresh && sources.every(source => source.fresh);
   /** @type {Map<string, ClusterState>} */

@@ -81,7 +81,7 @@ function readinessVerdicts({ readiness, findings, isGroup, complete, fromStandby
   if (outages.length) return outages;
   if (!readiness.length) return isGroup ? [] : [verdict('unknown', t('Readiness unknown'))];
   if (readiness.some(one => !one.ready)) return [verdict('warning', t('Not ready for failover'))];
-  const checks = readiness.flatMap(one => one.checks ?? []);
+  const checks = readiness.flatMap(one => one.checks ?? one.briefChecks ?? []);
   if (checks.some(check => check.severity !== 'info') || readiness.some(one => one.warnings.length)) {
     return [verdict('warning', complete && !fromStandby ? t('Ready, with warnings') : t('Warning'))];
   }

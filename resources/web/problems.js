@@ -6,6 +6,7 @@ import { address, findingVerdict, outageVerdict, verdict, worstFirst } from './h
 import { durationText, phraseText, serviceText, t } from './i18n.js';
 import { serverAction } from './operations.js';
 import { actionButton, badge, list, note, notice, serverLink } from './parts.js';
+import { path } from './routes.js';
 
 /** @param {Level} level */
 export const levelText = level => ({ critical: t('Critical'), warning: t('Warning'), unknown: t('Unknown'), info: t('Info'), ok: t('OK') })[level];
@@ -66,6 +67,7 @@ function readinessCard(context, readiness, state) {
   const { ready, master, successor } = readiness;
   const fresh = state.complete && !state.fromStandby;
   const outage = outageVerdict(state.findings, readiness);
+  const checks = readiness.briefChecks ? context.read(path('v2/readiness', readiness.cluster)).value?.[0]?.checks : readiness.checks;
   const whenReady = fresh ? verdict('ok', t('Ready for failover')) : verdict('unknown', t('Readiness unknown'));
   const judged = outage ?? (ready ? whenReady : verdict('warning', t('Not ready for failover')));
   return h('div', [
@@ -77,7 +79,7 @@ function readinessCard(context, readiness, state) {
       readiness.mayLoseWrites && note(t('A failover may lose the last writes.')),
     ]),
     list(context, readiness.warnings, warning => h('p.card.warning', serviceText(warning))),
-    list(context, readiness.checks ?? [], checkCard),
+    list(context, checks ?? [], checkCard),
   ]);
 }
 

@@ -36,8 +36,8 @@ interface Check { rule: string; severity: Level; servers: string[]; consequence:
 interface Readiness {
   cluster: string; ready: boolean; master: Key; successor: Key | null; expectedOutageMs: number; worstOutageMs: number;
   mayLoseWrites: boolean; blockers: Gate[]; warnings: string[];
-  /** Missing when the raft leader runs an older version. */
-  checks?: Check[];
+  /** A summary has `briefChecks` instead. Both are missing when the raft leader runs an older version. */
+  checks?: Check[]; briefChecks?: Pick<Check, 'rule' | 'severity'>[];
 }
 interface Recovery {
   Id: number; UID: string; AnalysisEntry: Analysis; SuccessorKey: Key | null; IsSuccessful: boolean;

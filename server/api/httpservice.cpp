@@ -36,6 +36,9 @@ struct HttpService::Parts {
         bindAll({clusters, instances, analysing, discovering, recovering, changing, recoveries, ports.fleet, ports.node,
                  fragments, fleetText, [this]() -> const WireContext & { return present(); }, ports.marking, work,
                  slowWork, ports, options, Router::normalisedPrefix(options.urlPrefix)});
+        api.bind(OperationId::FeedCluster, atOnce([this](const ApiRequest &request) {
+                     return jsonReply(messages.detailsOf(request.value("clusterName")));
+                 }));
         api.bind(OperationId::PlanRuns,
                  atOnce([this](const ApiRequest &request) { return jsonReply(plans.runsOf(request.value("hash"))); }));
         api.completeNamesFrom([this] { return ports.fleet.fleet(); });

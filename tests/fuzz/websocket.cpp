@@ -20,7 +20,7 @@ namespace {
 class FewWords final : public FeedSource
 {
 public:
-    QByteArray snapshot() const override { return R"("instances":[])"; }
+    QByteArray snapshot(bool) const override { return R"("instances":[])"; }
     QByteArray change(const Event &) const override { return R"("kind":"none")"; }
 };
 

@@ -95,7 +95,8 @@ QtObject {
     }
     /// Density −1 chooses the one that fits.
     function open(alias, key, density) {
-        Navigation.openCluster(clusters.nameOf(alias))
+        clusters.name = alias
+        Navigation.openCluster(clusters.current.name)
         const canvas = workbench.canvas
         canvas.fit()
         if (density >= 0)

@@ -8,26 +8,11 @@ import Baton
 QtObject {
     id: facts
 
-    property string name
-    readonly property QtObject current: {
-        for (let i = 0; i < rows.count; ++i) {
-            const row = rows.objectAt(i)
-            if (row !== null && row.name === facts.name)
-                return row
-        }
-        return null
-    }
+    property string name ///< or its alias
+    readonly property QtObject current: rows.count > 0 ? rows.objectAt(0) : null
 
-    /// The name of the cluster with this alias; empty when there is none.
-    function nameOf(alias) {
-        for (let i = 0; i < rows.count; ++i) {
-            if (rows.objectAt(i).alias === alias)
-                return rows.objectAt(i).name
-        }
-        return ""
-    }
     readonly property Instantiator rows: Instantiator {
-        model: ClustersModel {}
+        model: ClustersModel { only: facts.name }
         delegate: QtObject {
             required property string name
             required property string alias

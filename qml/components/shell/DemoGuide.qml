@@ -21,7 +21,7 @@ BBanner {
         : isAfter ? qsTr("%1 is the new master. If the old master returns, Baton makes it read-only. The Recoveries page lists each step.").arg(stage.masterTitle)
         : qsTr("These servers are simulated. Drag a replica onto another server, or kill a master and watch the failover.")
 
-    ClusterFacts { id: finder; name: nameOf("shop-main") }
+    ClusterFacts { id: finder; name: "shop-main" }
     BButton {
         objectName: "killMaster"
         visible: !guide.isDying && !guide.isAfter

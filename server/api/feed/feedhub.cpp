@@ -66,7 +66,7 @@ void FeedHub::attach(std::unique_ptr<QWebSocket> socket)
         return added.close(1013, QStringLiteral("too many readers; try again later"));
     added.send(
         QStringLiteral(R"({"type":"hello","protocol":1,"epoch":%1,"seq":"%2"})").arg(m_epoch).arg(sequence(m_last)));
-    const QString since = added.since();
+    const QString since = added.query(QStringLiteral("since"));
     if (since.isEmpty() || !resume(added, since))
         sendSnapshot(added);
 }
@@ -105,14 +105,14 @@ void FeedHub::sendAfter(FeedSession &session, quint64 number)
 void FeedHub::sendSnapshot(FeedSession &session)
 {
     const auto now = std::chrono::steady_clock::now();
-    if (m_snapshot.isEmpty() || now - m_snapshotMade >= m_limits.snapshotFor || !keeps(m_snapshotNumber)) {
-        m_snapshot = QStringLiteral(R"({"type":"snapshot","seq":"%1",)").arg(sequence(m_last))
-            + QString::fromUtf8(m_source.snapshot()) + u'}';
-        m_snapshotNumber = m_last;
-        m_snapshotMade = now;
-    }
-    session.sendSnapshot(m_snapshot);
-    sendAfter(session, m_snapshotNumber);
+    const bool isSummary = session.query(QStringLiteral("summary")) == u"1";
+    Snapshot &latest = m_snapshots.at(isSummary);
+    if (latest.text.isEmpty() || now - latest.made >= m_limits.snapshotFor || !keeps(latest.number))
+        latest = {QStringLiteral(R"({"type":"snapshot","seq":"%1",)").arg(sequence(m_last))
+                      + QString::fromUtf8(m_source.snapshot(isSummary)) + u'}',
+                  m_last, now};
+    session.sendSnapshot(latest.text);
+    sendAfter(session, latest.number);
 }
 
 void FeedHub::heartbeat()
@@ -120,8 +120,10 @@ void FeedHub::heartbeat()
     for (const auto &session : m_sessions)
         session->heartbeat();
     dropGone();
-    if (std::chrono::steady_clock::now() - m_snapshotMade >= m_limits.snapshotFor)
-        m_snapshot.clear(); // megabytes that no reader will get any more
+    for (Snapshot &snapshot : m_snapshots) {
+        if (std::chrono::steady_clock::now() - snapshot.made >= m_limits.snapshotFor)
+            snapshot.text.clear(); // megabytes that no reader will get any more
+    }
 }
 
 void FeedHub::dropGone()

@@ -7,6 +7,7 @@
 
 #include <QObject>
 #include <QTimer>
+#include <array>
 #include <deque>
 #include <functional>
 #include <memory>
@@ -33,7 +34,7 @@ class FeedSource
 public:
     virtual ~FeedSource() = default;
     /// The members of a snapshot (`"instances":[…],…`), without braces. It shows at least every event published before.
-    virtual QByteArray snapshot() const = 0;
+    virtual QByteArray snapshot(bool isSummary) const = 0;
     /// The members of a change: `"kind":…` and what belongs to it.
     virtual QByteArray change(const Event &event) const = 0;
 };
@@ -49,7 +50,7 @@ public:
 
     void publish(Event event) override;
 
-    /// Takes a WebSocket whose upgrade was authorised. Honours `?since=epoch:n` of its request.
+    /// Takes a WebSocket whose upgrade was authorised. Honours `since` and `summary` of its request.
     void attach(std::unique_ptr<QWebSocket> socket);
     /// `follow` is called in the main thread with each event before it is sent; when it returns false, the event is not sent.
     void onEvent(std::function<bool(const Event &)> follow) { m_follow = std::move(follow); }
@@ -63,6 +64,12 @@ private:
         quint64 number;
         std::shared_ptr<const Event> event; // shared: an event may be large, and the ring moves
         QString text;                       ///< encoded when it is first sent
+    };
+    /// Shared by readers that connect at about the same time.
+    struct Snapshot {
+        QString text;
+        quint64 number = 0;
+        std::chrono::steady_clock::time_point made{};
     };
     void take(Event event);
     const QString &textOf(Entry &entry);
@@ -81,9 +88,7 @@ private:
     quint64 m_last = 0;
     std::deque<Entry> m_ring;
     std::vector<std::unique_ptr<FeedSession>> m_sessions;
-    QString m_snapshot; ///< the latest; shared by readers that connect at about the same time
-    quint64 m_snapshotNumber = 0;
-    std::chrono::steady_clock::time_point m_snapshotMade{};
+    std::array<Snapshot, 2> m_snapshots; ///< the latest whole one, and the latest summary
     QTimer m_heartbeat;
     LoopMailbox<Event> m_inbox;
 };

@@ -45,9 +45,9 @@ FeedSession::~FeedSession()
     m_socket->abort();
 }
 
-QString FeedSession::since() const
+QString FeedSession::query(const QString &name) const
 {
-    return QUrlQuery(m_socket->requestUrl()).queryItemValue(QStringLiteral("since"), QUrl::FullyDecoded);
+    return QUrlQuery(m_socket->requestUrl()).queryItemValue(name, QUrl::FullyDecoded);
 }
 
 void FeedSession::send(const QString &text)

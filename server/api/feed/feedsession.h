@@ -32,8 +32,8 @@ public:
     void close(int code, const QString &reason);
     /// Nothing more will be sent: closed by either side.
     bool gone() const { return m_gone; }
-    /// `?since=` of its request; empty without one.
-    QString since() const;
+    /// A parameter of its request; empty without it.
+    QString query(const QString &name) const;
 
 private:
     void written();

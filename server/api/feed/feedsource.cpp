@@ -3,6 +3,7 @@
 #include "server/api/feed/feedsource.h"
 
 #include "model/json/recoveryjson.h"
+#include "model/topology/serverstatus.h"
 #include "server/usecases/json/detailsjson.h"
 #include "server/usecases/json/recordjson.h"
 
@@ -35,18 +36,77 @@ void FeedMessages::writeCluster(JsonWriter &out, const Cluster &cluster) const
     write(out, m_clusters.info(cluster));
 }
 
-QByteArray FeedMessages::snapshot() const
+/// Whether a list of clusters needs no more of it than writeHealthy() gives.
+static bool isPlainlyHealthy(const Server &server, const WireContext &context)
+{
+    const Instance &is = server.instance;
+    const bool hasUsualRole = is.isReplica() ? is.readOnly && is.replicaRunning() && is.replication.sqlDelay == 0
+                                             : !is.readOnly && is.replication.master.host.isEmpty();
+    const Freshness freshness = freshnessOf(server.observation, context.policy, context.now, context.wall);
+    return hasUsualRole && server.observation.contact == Contact::Answered && !server.observation.partial
+        && server.marks == Marks() && !server.isCoMaster && !is.belongsToGroup() && !is.isMultiSource()
+        && problemsOf(is, context.policy, freshness).isEmpty();
+}
+
+static void writeHealthy(JsonWriter &out, const Server &server)
+{
+    const Instance &is = server.instance;
+    out.beginArray();
+    out.text(is.key.host);
+    out.number(qint64(is.key.port));
+    out.text(is.replication.master.host);
+    out.number(qint64(is.replication.master.port));
+    is.lagSeconds ? out.number(*is.lagSeconds) : out.null();
+    out.text(is.alias);
+    out.text(is.dataCenter);
+    out.text(server.clusterName);
+    out.endArray();
+}
+
+QByteArray FeedMessages::detailsOf(const QString &clusterName) const
+{
+    const ClusterPtr cluster = m_fleet.fleet()->clusters.value(clusterName);
+    JsonWriter out;
+    out.beginObject();
+    out.name("instances");
+    out.beginArray();
+    for (const ServerPtr &server : cluster ? cluster->servers : QList<ServerPtr>())
+        writeServer(out, server);
+    out.endArray();
+    for (const Readiness &readiness : m_fleet.readiness()) {
+        if (readiness.clusterName != clusterName)
+            continue;
+        out.name("readiness");
+        writeReadiness(out, readiness);
+    }
+    out.endObject();
+    return out.take();
+}
+
+QByteArray FeedMessages::snapshot(bool isSummary) const
 {
     const WireContext &context = m_context();
     const FleetPtr fleet = m_fleet.fleet();
     JsonWriter out;
     out.beginObject();
     out.text("at", toIsoText(context.wall));
+    QList<ServerPtr> healthy;
     out.name("instances");
     out.beginArray();
-    for (const ServerPtr &server : fleet->servers)
-        writeServer(out, server);
+    for (const ServerPtr &server : fleet->servers) {
+        if (isSummary && isPlainlyHealthy(*server, context))
+            healthy << server;
+        else
+            writeServer(out, server);
+    }
     out.endArray();
+    if (isSummary) {
+        out.name("healthy");
+        out.beginArray();
+        for (const ServerPtr &server : std::as_const(healthy))
+            writeHealthy(out, *server);
+        out.endArray();
+    }
     out.name("clusters");
     out.beginArray();
     for (const ClusterPtr &cluster : m_clusters.all())
@@ -62,7 +122,7 @@ QByteArray FeedMessages::snapshot() const
     out.name("readiness");
     out.beginArray();
     for (const Readiness &readiness : m_fleet.readiness())
-        writeReadiness(out, readiness);
+        writeReadiness(out, readiness, isSummary);
     out.endArray();
     out.name("node");
     writeNode(out, m_node.node());

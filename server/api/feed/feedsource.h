@@ -24,8 +24,10 @@ public:
     {
     }
 
-    QByteArray snapshot() const override;
+    QByteArray snapshot(bool isSummary) const override;
     QByteArray change(const Event &event) const override;
+    /// What a summary leaves out of that cluster, as a JSON object.
+    QByteArray detailsOf(const QString &clusterName) const;
 
 private:
     void writeServer(JsonWriter &out, const ServerPtr &server) const;

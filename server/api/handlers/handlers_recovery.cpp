@@ -59,7 +59,12 @@ static HttpReply readiness(const HandlerParts &parts, const ApiRequest &request)
     }
     QList<Readiness> list = parts.fleet.readiness();
     list.removeIf([&only](const Readiness &one) { return !only.isEmpty() && one.clusterName != only; });
-    return jsonReply(jsonList(list, [](JsonWriter &out, const Readiness &one) { writeReadiness(out, one); }));
+    const bool isSummary = request.query(QStringLiteral("summary")) == u"1";
+    const FleetPtr fleet = parts.fleet.fleet();
+    return jsonReply(jsonList(list, [&](JsonWriter &out, const Readiness &one) {
+        // A tree within a cluster cannot be asked for by itself.
+        writeReadiness(out, one, isSummary && fleet->clusters.contains(one.clusterName));
+    }));
 }
 
 qint64 numberOf(const ApiRequest &request, std::string_view name)

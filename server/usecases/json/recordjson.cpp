@@ -150,7 +150,20 @@ static void writeKeyOrNull(JsonWriter &out, const char *name, const InstanceKey 
         write(out, key);
 }
 
-void writeReadiness(JsonWriter &out, const Readiness &readiness)
+static void writeBriefChecks(JsonWriter &out, const QList<Check> &checks)
+{
+    out.name("briefChecks");
+    out.beginArray();
+    for (const Check &check : checks) {
+        out.beginObject();
+        out.text("rule", check.rule);
+        out.text("severity", toString(check.severity));
+        out.endObject();
+    }
+    out.endArray();
+}
+
+void writeReadiness(JsonWriter &out, const Readiness &readiness, bool isBrief)
 {
     const auto milliseconds = [](Duration duration) {
         return std::chrono::duration_cast<std::chrono::milliseconds>(duration).count();
@@ -175,9 +188,13 @@ void writeReadiness(JsonWriter &out, const Readiness &readiness)
     for (const QString &warning : readiness.warnings)
         out.text(warning);
     out.endArray();
-    out.name("checks");
-    writeChecks(out, readiness.checks);
-    out.text("text", toText(readiness));
+    if (isBrief) {
+        writeBriefChecks(out, readiness.checks);
+    } else {
+        out.name("checks");
+        writeChecks(out, readiness.checks);
+        out.text("text", toText(readiness));
+    }
     out.endObject();
 }
 

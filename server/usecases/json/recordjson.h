@@ -32,7 +32,7 @@ void writeMarks(JsonWriter &out, const Marks &marks);
 /// `{"at","type","key" or null,"cluster","message"}`
 void writeAudit(JsonWriter &out, const AuditLine &line);
 /// `{"cluster","alias","ready","master","successor" or null,"expectedOutageMs","worstOutageMs","mayLoseWrites","blockers","text"}`
-void writeReadiness(JsonWriter &out, const Readiness &readiness);
+void writeReadiness(JsonWriter &out, const Readiness &readiness, bool isBrief = false);
 /// `{"at","server","what","text"}`
 void writeHappening(JsonWriter &out, const Happening &happening);
 /// `{"healthy","why","hostname","isLeader","leader","version","recoveriesDisabled"}`

@@ -152,6 +152,38 @@ private Q_SLOTS:
         QCOMPARE(late.at(1)[u"recoveries"][0][u"recovery"][u"UID"].toString(), switched.uid);
     }
 
+    void aSummaryHasInFullOnlyTheServersThatNeedALook()
+    {
+        ServiceFixture fixture;
+        const auto healthy = [&](int port, int source) {
+            Server server = *makeServer(fixture.clock, port, source);
+            server.instance.readOnly = source != 0;
+            server.instance.replication.ioThread = server.instance.replication.sqlThread =
+                source != 0 ? ThreadState::Running : ThreadState::None;
+            return server;
+        };
+        const std::function<void(Server &)> oddities[] = {
+            [](Server &one) { one.instance.readOnly = false; },
+            [](Server &one) { one.instance.lagSeconds = 1000; },
+            [](Server &one) { one.instance.gtidErrant = QStringLiteral("a:1"); },
+            [](Server &one) { one.instance.replication.sqlThread = ThreadState::Stopped; },
+            [](Server &one) { one.observation.contact = Contact::Hanging; },
+            [](Server &one) { one.marks.inMaintenance = true; }};
+        for (const auto &change : oddities) {
+            Server odd = healthy(3303, 3301);
+            change(odd);
+            fixture.fleet.put({std::make_shared<const Server>(healthy(3301, 0)),
+                               std::make_shared<const Server>(healthy(3302, 3301)),
+                               std::make_shared<const Server>(odd)},
+                              QStringLiteral("main"));
+            const QJsonObject summary = Reader(fixture.service->port(), QStringLiteral("?summary=1")).at(1);
+            QCOMPARE(summary[u"healthy"].toArray().size(), 2);
+            QCOMPARE(summary[u"instances"][0][u"instance"][u"Key"][u"Port"].toInt(), 3303);
+        }
+        QCOMPARE(Reader(fixture.service->port()).at(1)[u"instances"].toArray().size(), 3);
+        QCOMPARE(fixture.json("/api/v2/feed/cluster/db1:3301")[u"instances"].toArray().size(), 3);
+    }
+
     void theStepsOfAPlanCanBePolled()
     {
         ServiceFixture fixture;

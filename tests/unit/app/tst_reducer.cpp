@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/state/facts.h"
+#include "app/state/statewriter.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/app/messages.h"
 
@@ -12,6 +14,7 @@ class TstReducer : public QObject
 
 private Q_SLOTS:
     void snapshotIsRead();
+    void aSummaryIsCompletedExceptWhereTheFeedIsNewer();
     void messagesInOrder_data();
     void messagesInOrder();
     void changesNameWhatTheyTouch();
@@ -48,6 +51,26 @@ void TstReducer::snapshotIsRead()
     QCOMPARE(state.sequenceText(), words("2:9"));
     QCOMPARE(state.servers.size(), 1);
     QCOMPARE(state.members.keys(), QStringList{words("x:3306")});
+}
+
+void TstReducer::aSummaryIsCompletedExceptWhereTheFeedIsNewer()
+{
+    const QString m = words("m"), a = words("a"), cluster = words("m:3306");
+    const QJsonArray healthy{QJsonArray{m, 3306, QString(), 0, QJsonValue(), QString(), QString(), cluster},
+                             QJsonArray{a, 3306, m, 3306, 2, QString(), QString(), cluster}};
+    FleetState state;
+    applyMessage(state, snapshotOf({}, 1, 0, {{words("healthy"), healthy}}), kNow);
+    const ClusterSummary summary = summaryOf(state, cluster);
+    QVERIFY(summary.severity == ui::Severity::Ok && summary.masterKey == cluster && summary.worstLagSeconds == 2);
+
+    const auto withVersion = [&](const QString &host, const QString &master, const char *version) {
+        return serverJson(host, master, m, {{words("Version"), words(version)}});
+    };
+    applyMessage(state, serverChange(1, withVersion(a, m, "8.4.2")), kNow);
+    StateWriter(state, kNow)
+        .takeDetails({{words("instances"), QJsonArray{withVersion(m, {}, "8.0.1"), withVersion(a, m, "8.0.1")}}});
+    QCOMPARE(state.find(cluster)->server.instance.version.text(), words("8.0.1"));
+    QCOMPARE(state.find(words("a:3306"))->server.instance.version.text(), words("8.4.2"));
 }
 
 /// Messages after the small fleet's snapshot (1:0), how each is read, and the number that counts as received afterwards.

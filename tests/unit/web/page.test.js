@@ -26,7 +26,8 @@ function open(path, changes) {
   /** @type {Record<string, unknown>} */
   const responses = { ...SOURCES, 'v2/caller': { mayWrite: true, node: {} }, 'cluster/a:3306': [server('a', ''), server('b', 'a')], ...changes };
   let now = 1_000_000;
-  const poller = new Poller(async asked => {
+  const poller = new Poller(async whole => {
+    const asked = whole.replace('?summary=1', '');
     if (responses[asked] instanceof Error) throw responses[asked];
     return { value: await responses[asked] ?? [], size: 0 };
   }, () => {}, () => now);
@@ -106,6 +107,8 @@ test('the results of doctor are shown with their remedies', async () => {
   /** @type {Check} */
   const check = { rule: 'sync-binlog', severity: 'warning', servers: ['a:3306'], consequence: 'Loses writes.', remedy: 'SET GLOBAL' };
   assert.match(await open('clusters-analysis', { 'v2/readiness': [readiness('a', { checks: [check] })] }).run(), /Loses writes.*sync-binlog: a:3306.*SET GLOBAL/);
+  const summary = { 'v2/readiness': [readiness('a', { checks: undefined, briefChecks: [check] })], 'v2/readiness/a:3306': [readiness('a', { checks: [check] })] };
+  assert.match(await open('cluster/a:3306', summary).run(), /Ready, with warnings.*Loses writes/);
 });
 
 test('an old master is shown with its cluster, which is not OK until it has rejoined', async () => {
