@@ -65,6 +65,7 @@ ServerDialog {
         title: qsTr("Plan")
         ReadingNote { width: parent.width; list: dialog.preview }
         BText {
+            objectName: "jobTasks"
             width: parent.width
             visible: dialog.job !== null
             text: dialog.job === null ? "" : [dialog.job.at ? qsTr("Starts at %1, and is planned again then.").arg(Format.dateTime(Date.parse(dialog.job.at)))
