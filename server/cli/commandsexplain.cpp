@@ -131,6 +131,7 @@ Status readiness(const CommandContext &context)
     BATON_TRY(checks, NotedChecks(context.database).all());
     if (!node.isLeader) // nobody keeps them up to date
         checks.clear();
+    BATON_TRY(noted, activeNodesWords(context));
     BATON_TRY(clusters, clustersMeant(context));
     BATON_TRY(standing, RecoveryTable(context.database).standing());
     const Policy &policy = context.settings.policy;
@@ -151,6 +152,10 @@ Status readiness(const CommandContext &context)
             if (blocker.gate == Gate::NotLeader)
                 blocker = nobodyLeads();
         }
+        // The leader knows more of a dead master than the backend's rows show, such as what it had written and when.
+        if (const GateVerdict refusal = noted.value(told->master).gate;
+            told->ready() && refusal.gate == Gate::NoCandidate && !cluster->master()->observation.valid())
+            told->blockers << refusal;
         notReady += told->ready() ? 0 : 1;
         printReadiness(context, *told, checks.value(cluster->name), json);
     }

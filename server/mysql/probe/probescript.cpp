@@ -257,8 +257,14 @@ bool concludes(const ProbeScript &script, const Answer &answer, ProbeMemory &mem
     }
     result.complete = !answer.error;
     learnVariables(script, answer.sets, memory);
-    if (result.complete && memory.extent != Extent::Links)
-        memory.untilSlowFacts = memory.untilSlowFacts <= 0 ? kSlowFactsEvery : memory.untilSlowFacts - 1;
+    if (const QString &user = result.instance.replication.user; result.complete && memory.extent != Extent::Links) {
+        if (memory.untilSlowFacts <= 0) {
+            memory.untilSlowFacts = kSlowFactsEvery;
+            memory.replicationUser = user;
+        } else {
+            memory.untilSlowFacts = user == memory.replicationUser ? memory.untilSlowFacts - 1 : 0;
+        }
+    }
     result.instance.refused = memory.refusedTexts;
     return true;
 }

@@ -55,6 +55,7 @@ struct ProbeMemory {
     QStringList refusedTexts; ///< in words, for Instance::refused
     int sinceRefusalCheck = 0;
     int untilSlowFacts = 0;   ///< probes until what seldom changes is asked again
+    QString replicationUser;  ///< as of the last slow facts, which say whether that account is stored
     ProbeQuestions questions; ///< outlives a change of version
 };
 

@@ -45,6 +45,20 @@ class Choosing(Marked):
             self.assertFalse(servers.writeable(self.sb.node(name)))
 
 
+class CutOffEarlier(Failover):
+    nodes, semi_sync = 2, False
+    ends_otherwise = "the replica lacks too much to take over"
+
+    def test_the_readiness_command_gives_the_leaders_refusal(self):
+        self.sb.fault("n2", "kill9")
+        self.sb.master.sql("CREATE DATABASE unsent")
+        self.holds_for(12, lambda: not self.baton.recoveries(), "the master is up")  # the transaction becomes an old one
+        self.sb.fault("n1", "hang")
+        self.sb.fault("n2", "start")
+        self.wait_finding("n1", lambda one: "lacks" in one["evidence"]["gate"]["why"], "the failover is refused", 90)
+        self.wait(lambda: "best replica and lacks" in self.said(None, "readiness").stdout, 30, "the command says so too")
+
+
 class Restored(Marked):
     """n2 was restored from a dump that is newer than what n3 has. MariaDB would let n3 follow it, and skip what is in between."""
 

@@ -37,6 +37,12 @@ private Q_SLOTS:
                 askedAt << i;
         }
         QCOMPARE(askedAt, (QList<int>{0, 13, 26, 39, 52}));
+
+        memory.replicationUser = QStringLiteral("the account before a rejoin");
+        ScriptedSession session;
+        session.then(answers(kMySql, kMySqlSections));
+        QVERIFY(probe(session, memory, before()).complete);
+        QVERIFY(composeScript(memory).text.contains(u"slave_master_info"));
     }
 
     void replicasAreAskedForAsConfigured()
