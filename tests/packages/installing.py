@@ -111,7 +111,7 @@ class Installing(unittest.TestCase):
 
     def shows_the_console(self) -> None:
         """It draws: every QML module that it imports has come with the package."""
-        script = 'exec 3< <(exec timeout 60 baton-console --demo 2>&1); sed "/Frame rendered/q" <&3; kill $! || true'
+        script = 'timeout 60 baton-console --demo 2>&1 | sed "/Frame rendered/q"'  # it ends when it next writes to the closed pipe
         log = self.root.run("bash", "-c", script, QT_QPA_PLATFORM="offscreen", QT_QUICK_BACKEND="software", HOME="/tmp",
                             QT_LOGGING_RULES="qt.scenegraph.time.renderloop=true")
         self.assertIn("Frame rendered", log)
