@@ -40,18 +40,12 @@ void MarkRequests::acknowledge(const QString &uid, const QString &reason)
 
 void MarkRequests::switchRecoveries(bool on)
 {
-    const QString operation =
-        on ? QStringLiteral("enable-global-recoveries") : QStringLiteral("disable-global-recoveries");
-    ask({InstanceKey()}, [operation](const InstanceKey &) { return QStringList(operation); });
+    request({on ? QStringLiteral("enable-global-recoveries") : QStringLiteral("disable-global-recoveries")}, {});
 }
 
 void MarkRequests::setAlias(const QString &cluster, const QString &alias)
 {
-    ask({InstanceKey()},
-        [cluster](const InstanceKey &) {
-            return QStringList{QStringLiteral("set-cluster-alias"), cluster};
-        },
-        {{{QStringLiteral("alias"), alias.trimmed()}}, {}});
+    request({QStringLiteral("set-cluster-alias"), cluster}, {{QStringLiteral("alias"), alias.trimmed()}});
 }
 
 void MarkRequests::request(const QStringList &path, const QVariantMap &query)

@@ -49,8 +49,7 @@ class PlannedWork(window.OnScreen):
         self.console.shot("detached")
         old.sql(f"CHANGE MASTER TO MASTER_HOST='//none', MASTER_USER='{REPLICATION_USER}', MASTER_PASSWORD='{REPLICATION_PASSWORD}'")
         self.press("letFollow")
-        self.console.wait(lambda seen: seen["plan"].get("state") == window.PLAN_READY, 30, "the plan")
-        self.press("confirmPlan")
+        self.confirm()
         self.wait(lambda: servers.one_master(self.sb.nodes) not in (None, old), 30, "the old master replicates")
 
     def test_a_rolling_restart_whose_hook_fails_is_a_problem_until_it_is_aborted(self):

@@ -47,6 +47,14 @@ class OnScreen(Scenario):
         self.console.tell(f"watch {name}")
         self.console.wait(lambda seen: name in seen["watched"], seconds, f"{name} is on the screen")
 
+    def confirm(self) -> None:
+        self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
+        if name := self.console.seen["plan"]["nameToType"]:
+            self.console.tell(f"type clusterName {name}")
+        self.console.tell("press confirmPlan")
+        self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_DONE, 60, "the change has ended")
+        self.console.tell("press closePlan")
+
     def evidence(self) -> str:
         log = self.folder / "console.log"
         said = log.read_text(errors="replace") if log.exists() else ""
@@ -151,14 +159,6 @@ class Window(OnScreen):
             self.console.shot("rest")
             return {key: (server["x"], server["y"]) for key, server in self.console.seen["servers"].items()}
         self.wait(lambda: places() == places(), 20, "the drawing stands still")
-
-    def confirm(self) -> None:
-        self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_READY, 20, "the plan")
-        if name := self.console.seen["plan"]["nameToType"]:
-            self.console.tell(f"type clusterName {name}")
-        self.console.tell("press confirmPlan")
-        self.console.wait(lambda seen: seen["plan"].get("state") == PLAN_DONE, 60, "the change has ended")
-        self.console.tell("press closePlan")
 
     def test_the_morning_after_a_failover(self):
         """The old master comes back and follows by a button; the audit and the time travel tell what happened."""

@@ -89,7 +89,7 @@ class Dragging(Operating, killing.Failover):
 
 
 class FromMenus(Operating):
-    def test_an_outdated_plan_and_a_lost_response(self):
+    def test_a_plan_that_has_become_impossible_or_outdated_and_a_lost_response(self):
         proxy = self.enterContext(Proxy(self.site))
         self.site, page = proxy.address, self.page
         self.open("cluster/alias/shop")
@@ -107,6 +107,10 @@ class FromMenus(Operating):
         page.see(".tree > ul > li > .card", self.name("n3"))
         self.choose("n2", "Switchover to this server")
         page.see("dialog .primary")
+        self.baton.api(f"relocate/{self.key('n1')}/{self.key('n2')}")
+        page.press("Switchover to this server")
+        page.see("dialog", "nothing was done. This is the new plan")
+        self.assertTrue(servers.writeable(self.sb.node("n3")))
         proxy.loses_post_responses = True
         page.press("Switchover to this server")
         page.see("dialog", "No response from Baton")
@@ -253,9 +257,15 @@ class Guards(Operating):
     def test_another_site_changes_nothing(self):
         other = self.enterContext(Proxy(self.site))
         other.replaced = {"/": "another site"}
-        self.page.driver.get(f"http://{other.address}/")
         self.page.driver.set_script_timeout(process.HANG_LIMIT)
-        for method in ("GET", "POST"):
-            self.page.driver.execute_async_script("fetch(arguments[0], {method: arguments[1], mode: 'no-cors'}).finally(arguments[2])",
-                                                  f"http://{self.site}/api/set-read-only/{self.key('n1')}", method)
+
+        def ask_from(site):
+            self.page.driver.get(site)
+            for method in ("GET", "POST"):
+                self.page.driver.execute_async_script("fetch(arguments[0], {method: arguments[1], mode: 'no-cors'}).finally(arguments[2])",
+                                                      f"http://{self.site}/api/set-read-only/{self.key('n1')}", method)
+        ask_from(f"http://{other.address}/")
         self.assertTrue(servers.writeable(self.sb.master))
+        ask_from(f"http://{self.site}/web/clusters")
+        self.assertFalse(servers.writeable(self.sb.master), "the same requests work from Baton's own page")
+        self.baton.api(f"set-writeable/{self.key('n1')}")

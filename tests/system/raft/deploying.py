@@ -175,17 +175,26 @@ class Rolling(Trio):
         self.assert_tags(["kept"])
 
 
-class LosingTheMajority(Trio):
+class Replaceable(Trio):
+    def start_with_a_tag(self) -> Baton:
+        """Starts the group with RaftReplaceLostMajority; returns the leader when all nodes have the tag."""
+        for node in self.group.nodes:
+            node.settings["RaftReplaceLostMajority"] = True
+        leader = self.group.start()
+        self.tag(leader, "kept")
+        self.assert_tags(["kept"])
+        return leader
+
+
+class LosingTheMajority(Replaceable):
     def test_the_survivor_says_what_to_do(self):
         leader = self.group.start()
         replace(self.group.others(leader))
         self.await_why(leader, "run raft-force-new-group there, or set RaftReplaceLostMajority")
 
     def test_a_setting_lets_the_survivor_begin_a_new_group(self):
-        for node in self.group.nodes:
-            node.settings["RaftReplaceLostMajority"] = True
-        leader = self.group.start()
-        names = []
+        leader = self.start_with_a_tag()
+        names = ["kept"]
         for survivor_leads in (True, False, True):
             names.append(f"t{len(names)}")
             self.tag(leader, names[-1])
@@ -194,12 +203,8 @@ class LosingTheMajority(Trio):
             leader = self.group.whole()
             self.assert_tags(names)
 
-    def test_a_survivor_that_is_killed_as_it_discards_its_log_keeps_the_data(self):
-        for node in self.group.nodes:
-            node.settings["RaftReplaceLostMajority"] = True
-        survivor = self.group.start()
-        self.tag(survivor, "kept")
-        self.assert_tags(["kept"])
+    def test_a_survivor_that_is_killed_once_it_leaves_the_group_keeps_the_data(self):
+        survivor = self.start_with_a_tag()
         replace(self.group.others(survivor))
         process.wait_until(lambda: "This node leaves the group" in survivor.log_text(), 60, "it keeps its log", 0.001)
         survivor.kill9()
@@ -207,15 +212,11 @@ class LosingTheMajority(Trio):
         self.assert_tags(["kept"])
 
 
-class LosingThreeOfFive(Trio):
+class LosingThreeOfFive(Replaceable):
     size = 5
 
     def test_the_two_survivors_begin_one_group(self):
-        for node in self.group.nodes:
-            node.settings["RaftReplaceLostMajority"] = True
-        leader = self.group.start()
-        self.tag(leader, "kept")
-        self.assert_tags(["kept"])
+        leader = self.start_with_a_tag()
         replace(self.group.others(leader)[:3])
         self.group.whole(60)
         self.assert_tags(["kept"])
