@@ -84,13 +84,12 @@ bool WriterClaims::isWriter(const InstanceKey &key) const
     if (!isLostInRecovery(server->marks))
         return isInOffice(*server);
     // An operator has failed back by hand, and left its downtime.
-    const QList<ServerPtr> replicas = m_fleet.replicasOf(server->key());
     const auto follows = [](const ServerPtr &replica) {
         return replica->observation.valid() && replica->instance.readOnly
             && replica->instance.replication.ioThread == ThreadState::Running && !isLostInRecovery(replica->marks);
     };
     return server->observation.valid() && !server->instance.readOnly
-        && std::any_of(replicas.cbegin(), replicas.cend(), follows);
+        && std::ranges::any_of(m_fleet.replicasOf(server->key()), follows);
 }
 
 WriterClaims::Verdict WriterClaims::judge(const Cluster &cluster, const InstanceKey &published, Mono since) const

@@ -41,11 +41,14 @@ FleetSnapshot seenFrom(const FleetSnapshot &fleet, const QString &clusterName)
 
 Cluster withGuests(const FleetSnapshot &fleet, Cluster cluster)
 {
-    const FleetSnapshot seen = seenFrom(fleet, cluster.name);
+    const auto mayBeGuest = [&cluster](const ServerPtr &server) {
+        return server->instance.isMultiSource() && !cluster.find(server->key());
+    };
+    const FleetSnapshot seen =
+        std::ranges::any_of(fleet.servers, mayBeGuest) ? seenFrom(fleet, cluster.name) : FleetSnapshot();
     QList<ServerPtr> guests;
     for (const ServerPtr &server : seen.servers) {
-        if (server->instance.isMultiSource() && !cluster.find(server->key())
-            && leadsInto(seen, server->instance.replication, cluster.name))
+        if (mayBeGuest(server) && leadsInto(seen, server->instance.replication, cluster.name))
             guests << server;
     }
     cluster.servers << guests;

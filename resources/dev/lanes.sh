@@ -133,14 +133,14 @@ build_lanes() {
 
 # Builds $previous_baton, unless it is there and still starts with this system's libraries, or the clone lacks its commit.
 build_previous() {
-  local sources=$root/build/previous
-  if "$previous_baton" --version >/dev/null 2>&1 || ! git cat-file -e "$previous_commit^{commit}" 2>/dev/null; then return 0; fi
-  say "building commit ${previous_commit:0:7}, to upgrade from"
+  local preset=${1:-dev} program=${2:-$previous_baton} sources=$root/build/previous
+  if "$program" --version >/dev/null 2>&1 || ! git cat-file -e "$previous_commit^{commit}" 2>/dev/null; then return 0; fi
+  say "building commit ${previous_commit:0:7} (preset $preset)"
   rm -rf "$sources"
   git clone --quiet --shared --no-checkout . "$sources"
   git -C "$sources" checkout --quiet --detach $previous_commit
-  (cd "$sources" && CCACHE_BASEDIR=$sources build dev baton)
-  install -D "$sources/build/dev/bin/baton" "$previous_baton"
+  (cd "$sources" && CCACHE_BASEDIR=$sources build "$preset" baton)
+  install -D "$sources/build/$preset/bin/baton" "$program"
   rm -rf "$sources"
 }
 

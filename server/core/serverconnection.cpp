@@ -2,15 +2,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/core/serverconnection.h"
 
+#include "server/core/packetrows.h"
+
 #include <QDir>
 #include <QLibraryInfo>
 #include <QSqlDriver>
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QSqlResult>
+#include <cstdlib>
 #include <memory>
 #include <mysql.h>
 // Needs mysql.h before it.
+#include <errmsg.h>
 #include <ma_pvio.h>
 #include <poll.h>
 
@@ -20,10 +24,6 @@ namespace {
 
 const QString kDriver = QStringLiteral("QMYSQL");
 constexpr auto kPluginName = "baton";
-
-struct ResultFree {
-    void operator()(MYSQL_RES *result) const { mysql_free_result(result); }
-};
 
 /// A connection plugin as the connector (3.x) calls it. The connector's own header for this includes one that is not installed with it.
 struct ConnectionPlugin {
@@ -145,32 +145,68 @@ Handle *handleIn(const QVariant &variant)
     return variant.isValid() ? *static_cast<Handle *const *>(variant.constData()) : nullptr;
 }
 
+/// Gives a connection its read-ahead buffer only while results are read. The connector would keep these 16 KB for as long as the
+/// connection is open, and works without them.
+class ReadBuffer
+{
+public:
+    explicit ReadBuffer(MYSQL *const &mysql) : m_mysql(mysql)
+    {
+        if (MARIADB_PVIO *io = m_mysql ? m_mysql->net.pvio : nullptr; io && !io->cache)
+            replace(*io, std::malloc(PVIO_READ_AHEAD_CACHE_SIZE));
+    }
+    ~ReadBuffer()
+    {
+        if (MARIADB_PVIO *io = m_mysql ? m_mysql->net.pvio : nullptr; io && !hasUnread(*io))
+            replace(*io, nullptr);
+    }
+    Q_DISABLE_COPY_MOVE(ReadBuffer)
+
+    static bool hasUnread(const MARIADB_PVIO &io) { return io.cache && io.cache + io.cache_size > io.cache_pos; }
+
+private:
+    static void replace(MARIADB_PVIO &io, void *buffer)
+    {
+        std::free(io.cache);
+        io.cache = io.cache_pos = static_cast<uchar *>(buffer);
+        io.cache_size = 0;
+    }
+
+    MYSQL *const &m_mysql; ///< null once the connection is closed
+};
+
+/// A result set that the connector holds.
+class StoredRows final : public ServerRows
+{
+public:
+    /// `result` is null for a statement that has no rows.
+    StoredRows(MYSQL *mysql, MYSQL_RES *result) : m_mysql(mysql), m_result(result)
+    {
+        for (unsigned column = 0; result && column < mysql_num_fields(result); ++column) {
+            const MYSQL_FIELD &field = mysql_fetch_fields(result)[column];
+            addColumn({field.name, qsizetype(field.name_length)});
+        }
+    }
+    bool next() override
+    {
+        m_cells = m_result ? mysql_fetch_row(m_result) : nullptr;
+        m_lengths = m_cells ? mysql_fetch_lengths(m_result) : nullptr;
+        return m_cells != nullptr;
+    }
+    QByteArrayView cell(int column) const override
+    {
+        return m_cells[column] ? QByteArrayView(m_cells[column], qsizetype(m_lengths[column])) : QByteArrayView();
+    }
+    bool areWhole() const override { return mysql_errno(m_mysql) == 0; }
+
+private:
+    MYSQL *m_mysql;
+    MYSQL_RES *m_result;
+    char **m_cells = nullptr;
+    const unsigned long *m_lengths = nullptr;
+};
+
 } // namespace
-
-ServerRows::ServerRows(MYSQL *mysql, MYSQL_RES *result)
-    : m_mysql(mysql)
-    , m_result(result)
-    , m_width(result ? int(mysql_num_fields(result)) : 0)
-{
-}
-
-QByteArrayView ServerRows::name(int column) const
-{
-    const MYSQL_FIELD &field = mysql_fetch_fields(m_result)[column];
-    return {field.name, qsizetype(field.name_length)};
-}
-
-bool ServerRows::next()
-{
-    m_cells = m_result ? mysql_fetch_row(m_result) : nullptr;
-    m_lengths = m_cells ? mysql_fetch_lengths(m_result) : nullptr;
-    return m_cells != nullptr;
-}
-
-bool ServerRows::areWhole() const
-{
-    return mysql_errno(m_mysql) == 0;
-}
 
 std::optional<ServerFault> ServerConnection::open(const ServerLogin &login)
 {
@@ -204,11 +240,12 @@ void ServerConnection::close()
 
 std::optional<ServerFault> ServerConnection::ask(const QString &statements, const RowsReader &read)
 {
+    const ReadBuffer buffer(m_mysql);
     QSqlQuery query(**m_database);
     query.setForwardOnly(true);
     for (bool more = query.exec(statements); more; more = isOpen() && query.nextResult()) {
         // Not with QSqlQuery::value(): it takes the server's times for local ones, and some of those do not exist.
-        ServerRows rows(m_mysql, handleIn<MYSQL_RES>(query.result()->handle()));
+        StoredRows rows(m_mysql, handleIn<MYSQL_RES>(query.result()->handle()));
         if (read)
             read(rows);
     }
@@ -222,29 +259,25 @@ bool ServerConnection::send(const QString &statements)
     return mysql_send_query(m_mysql, text.constData(), static_cast<unsigned long>(text.size())) == 0 && socket() >= 0;
 }
 
-/// Qt Sql cannot send a question without reading its answer, so this uses the driver's handle. It reads row by row, where QSqlQuery would
-/// first have the connector buffer all rows.
+/// Qt Sql cannot send a question without reading its answer, so this takes the packets from the connector.
 std::optional<ServerFault> ServerConnection::readSent(const RowsReader &read, qsizetype most)
 {
-    return readAnswers(mysql_read_query_result(m_mysql) == 0, read, most);
-}
-
-std::optional<ServerFault> ServerConnection::readRest(const RowsReader &read)
-{
-    return readAnswers(mysql_next_result(m_mysql) == 0, read, std::numeric_limits<qsizetype>::max());
-}
-
-std::optional<ServerFault> ServerConnection::readAnswers(bool more, const RowsReader &read, qsizetype most)
-{
-    while (more) {
-        std::unique_ptr<MYSQL_RES, ResultFree> result(mysql_use_result(m_mysql));
-        ServerRows rows(m_mysql, result.get());
+    const ReadBuffer buffer(m_mysql);
+    PacketRows rows([this]() -> std::optional<QByteArrayView> {
+        const unsigned long size = mysql_net_read_packet(m_mysql);
+        if (size == packet_error)
+            return std::nullopt;
+        return QByteArrayView(m_mysql->net.read_pos, qsizetype(size));
+    });
+    for (bool more = true; more && rows.begin(); more = --most > 0 && (rows.status() & SERVER_MORE_RESULTS_EXIST)) {
         read(rows);
-        more = rows.areWhole() && --most > 0;
-        result.reset(); // reads what is left of it
-        more = more && mysql_next_result(m_mysql) == 0;
+        while (rows.next()) { // those that were not wanted
+        }
     }
-    return mysql_errno(m_mysql) != 0 ? std::optional(faultOf(m_mysql)) : std::nullopt;
+    m_mysql->server_status = rows.status(); // the connector refuses a statement while results are left
+    if (rows.isMalformed())
+        return ServerFault{CR_SERVER_LOST, QStringLiteral("Malformed packet")};
+    return rows.areWhole() ? std::nullopt : std::optional(faultOf(m_mysql));
 }
 
 bool ServerConnection::hasRest() const
@@ -255,8 +288,7 @@ bool ServerConnection::hasRest() const
 bool ServerConnection::isRestHere(int patience) const
 {
     // The connector reads ahead: what has arrived may be in its buffer and no longer in the socket.
-    const MARIADB_PVIO &io = *m_mysql->net.pvio;
-    if (io.cache && io.cache + io.cache_size > io.cache_pos)
+    if (ReadBuffer::hasUnread(*m_mysql->net.pvio))
         return true;
     pollfd one{socket(), POLLIN, 0};
     return ::poll(&one, 1, patience) > 0;

@@ -3,15 +3,14 @@
 #pragma once
 
 #include "server/core/owndatabase.h"
+#include "server/core/serverrows.h"
 #include "server/core/servertls.h"
 
-#include <QByteArrayView>
 #include <functional>
 #include <limits>
 #include <optional>
 
 struct st_mysql;
-struct st_mysql_res;
 
 namespace baton {
 
@@ -40,31 +39,6 @@ struct ServerLogin {
     std::function<void(st_mysql *)> beforehand;
 };
 
-/// A result set while it is read: row by row, each cell as the server wrote it.
-class ServerRows
-{
-public:
-    ServerRows(st_mysql *mysql, st_mysql_res *result);
-    int width() const { return m_width; }
-    QByteArrayView name(int column) const;
-    /// Goes on to the next row, at first to the first one. False when there is none.
-    bool next();
-    /// Of the current row. Its data are null for NULL.
-    QByteArrayView cell(int column) const
-    {
-        return m_cells[column] ? QByteArrayView(m_cells[column], qsizetype(m_lengths[column])) : QByteArrayView();
-    }
-    /// After next() has returned false: whether that was the last row, and not the end of a broken connection.
-    bool areWhole() const;
-
-private:
-    st_mysql *m_mysql;
-    st_mysql_res *m_result; ///< none for a statement that has no rows
-    int m_width = 0;
-    char **m_cells = nullptr;
-    const unsigned long *m_lengths = nullptr;
-};
-
 /// A connection to a MySQL or MariaDB server, watched or backend, through Qt Sql's driver QMYSQL. In utf8mb4, by TCP;
 /// a path with port 0 is a socket. One thread at
 /// a time, any thread.
@@ -82,9 +56,8 @@ public:
     std::optional<ServerFault> ask(const QString &statements, const RowsReader &read = {});
     /// Sends statements and does not wait: readSent() is due next. False when the connection has turned out to be broken.
     bool send(const QString &statements);
-    /// Reads the answers to the first `most` statements at most, and leaves the others to readRest().
+    /// Reads the answers to `most` statements at most, and leaves the others to the next call.
     std::optional<ServerFault> readSent(const RowsReader &read, qsizetype most = std::numeric_limits<qsizetype>::max());
-    std::optional<ServerFault> readRest(const RowsReader &read);
     /// Whether readSent() has left answers.
     bool hasRest() const;
     /// Whether the next of these begins to arrive within `patience` milliseconds, so that reading it need not wait for the server.
@@ -103,8 +76,6 @@ public:
     QString versionText() const;
 
 private:
-    std::optional<ServerFault> readAnswers(bool more, const RowsReader &read, qsizetype most);
-
     std::optional<OwnDatabase> m_database; ///< since the first open()
     st_mysql *m_mysql = nullptr;           ///< the driver's handle, while it is open
 };

@@ -22,7 +22,7 @@ baton_add_library(baton_discovery
     probes/probeworkers.cpp
     probes/probing.cpp
     names/servernames.cpp
-    survey.cpp
+    snapshotmaker.cpp survey.cpp
     watch.cpp
     watchanswers.cpp
     watchprobing.cpp

@@ -41,7 +41,7 @@ void MissingReplicaLog::tick(const FleetSnapshot &fleet, Mono now)
         }
         if (master.missingSince == kNever)
             master.missingSince = now;
-        const qsizetype found = fleet.replicasOf(server->key()).size();
+        const qsizetype found = fleet.clusterOf(server->key())->replicasOf(server->key()).size();
         if (found >= readers || now - master.missingSince >= kTimeToDiscover) {
             warnOfMissingReplicas(server->instance, found);
             master = {readers, kNever};

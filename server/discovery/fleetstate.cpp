@@ -35,9 +35,11 @@ void FleetState::put(Server server, bool news)
         server.ancestryUuid = before->ancestryUuid;
         server.observation.origin = originAfter(*before, server, m_servers);
     }
-    if (before && !sameShape(*before, server))
+    if (!before)
+        m_added.insert(key);
+    if (!before || !sameShape(*before, server))
         m_reshaped.insert(key);
-    m_allDirty = m_allDirty || !before || before->instance.group != server.instance.group;
+    m_allDirty = m_allDirty || (before ? before->instance.group : Group()) != server.instance.group;
     identify(before.get(), server);
     m_changed.insert(key);
     if (news)
@@ -86,33 +88,62 @@ ServerPtr FleetState::unreachableEntryOf(const Server &server) const
 
 void FleetState::remove(const InstanceKey &key)
 {
-    if (const ServerPtr known = m_servers.value(key))
-        m_identities.remove(identityOf(known->instance), key);
-    m_allDirty = m_servers.remove(key) > 0 || m_allDirty;
-    m_changed.remove(key);
+    const ServerPtr known = m_servers.take(key);
+    if (!known)
+        return;
+    m_identities.remove(identityOf(known->instance), key);
+    if (!m_added.remove(key))
+        m_stale.insert(known->clusterName);
+    m_changed.insert(key);
+    m_reshaped.remove(key);
     m_news.remove(key);
+}
+
+template<typename Key, typename Value>
+static QSet<Key> differingKeys(const QHash<Key, Value> &one, const QHash<Key, Value> &other)
+{
+    QSet<Key> keys;
+    for (const auto &[key, value] : one.asKeyValueRange()) {
+        if (const auto found = other.constFind(key); found == other.cend() || !(*found == value))
+            keys.insert(key);
+    }
+    for (auto key = other.keyBegin(); key != other.keyEnd(); ++key) {
+        if (!one.contains(*key))
+            keys.insert(*key);
+    }
+    return keys;
 }
 
 void FleetState::setMarks(FleetMarks marks)
 {
     if (marks == m_marks)
         return;
-    const bool renamed = marks.clusterAlias != m_marks.clusterAlias || marks.clusterDomain != m_marks.clusterDomain
-        || marks.formerNames != m_marks.formerNames;
-    m_allDirty = m_allDirty || renamed;
-    m_marks = std::move(marks);
-    for (ServerPtr &held : m_servers) {
-        Marks own = marksOf(held->key());
-        if (own == held->marks)
-            continue;
-        Server server = *held;
-        server.marks = std::move(own);
-        if (isWritableMaster(*held) != isWritableMaster(server))
-            m_reshaped.insert(server.key());
-        m_changed.insert(server.key());
-        m_news.insert(server.key());
-        held = std::make_shared<const Server>(std::move(server));
+    const FleetMarks before = std::exchange(m_marks, std::move(marks));
+    // Names are stored under a server's key, and count for the cluster that this server is in.
+    for (const QString &name : differingKeys(before.clusterAlias, m_marks.clusterAlias)
+             + differingKeys(before.clusterDomain, m_marks.clusterDomain)
+             + differingKeys(before.formerNames, m_marks.formerNames)) {
+        const ServerPtr server = m_servers.value(InstanceKey::fromString(name).valueOr({}));
+        if (server && !m_added.contains(server->key()))
+            m_stale.insert(server->clusterName);
     }
+    const bool hasSameHosts = before.virtualNames == m_marks.virtualNames;
+    for (const InstanceKey &key : hasSameHosts ? differingKeys(before.marks, m_marks.marks).values() : keys())
+        applyMarks(key);
+}
+
+void FleetState::applyMarks(const InstanceKey &key)
+{
+    const ServerPtr held = m_servers.value(key);
+    if (!held || held->marks == marksOf(key))
+        return;
+    Server server = *held;
+    server.marks = marksOf(key);
+    if (isWritableMaster(*held) != isWritableMaster(server))
+        m_reshaped.insert(key);
+    m_changed.insert(key);
+    m_news.insert(key);
+    m_servers.insert(key, std::make_shared<const Server>(std::move(server)));
 }
 
 FleetState::Commit FleetState::commit()
@@ -120,32 +151,35 @@ FleetState::Commit FleetState::commit()
     Commit commit;
     if (const auto reshaped = m_allDirty ? std::nullopt : reshapedClusters()) {
         replaceChanged(commit);
-        if (!reshaped->isEmpty())
+        if (!reshaped->isEmpty() || !m_added.isEmpty())
             placeClusters(*reshaped, commit);
     } else {
         place(QHash(m_servers), {}, commit);
     }
     m_reshaped.clear();
     m_allDirty = false;
-    m_changed.clear();
+    m_added.clear();
+    m_stale.clear();
     m_news.clear();
     FleetSnapshot snapshot;
-    snapshot.version = ++m_version;
-    snapshot.servers = m_servers;
     snapshot.clusters = m_clusters;
     snapshot.addresses = m_addresses;
-    commit.fleet = std::make_shared<const FleetSnapshot>(std::move(snapshot));
+    commit.fleet = m_snapshots.make(std::move(snapshot), m_servers, std::exchange(m_changed, {}));
     return commit;
 }
 
 std::optional<QSet<QString>> FleetState::reshapedClusters() const
 {
-    QSet<QString> names;
+    QSet<QString> names = m_stale;
     for (const InstanceKey &key : m_reshaped) {
-        const ServerPtr server = m_servers.value(key);
-        names.insert(server->clusterName);
-        if (const ServerPtr master = m_servers.value(server->instance.replication.master))
-            names.insert(master->clusterName);
+        for (const InstanceKey &one : {key, m_servers.value(key)->instance.replication.master}) {
+            if (const ServerPtr server = m_servers.value(one); server && !m_added.contains(one))
+                names.insert(server->clusterName);
+        }
+    }
+    for (const ClusterPtr &cluster : m_added.isEmpty() ? QList<ClusterPtr>() : m_clusters.values()) {
+        if (m_added.contains(cluster->master()->instance.replication.master))
+            names.insert(cluster->name);
     }
     // The members of a group may be in several trees.
     const auto isInGroup = [](const ServerPtr &one) { return one->instance.belongsToGroup(); };
@@ -163,11 +197,17 @@ void FleetState::placeClusters(const QSet<QString> &names, Commit &commit)
     QHash<InstanceKey, ServerPtr> servers;
     for (const QString &name : names) {
         const ClusterPtr cluster = kept.take(name);
-        for (const ServerPtr &server : cluster->servers)
-            servers.insert(server->key(), server);
+        for (const ServerPtr &member : cluster->servers) {
+            if (const ServerPtr server = m_servers.value(member->key()))
+                servers.insert(server->key(), server);
+        }
     }
-    for (const InstanceKey &key : std::as_const(m_reshaped))
-        commit.news.insert(m_servers.value(key)->clusterName);
+    for (const InstanceKey &key : std::as_const(m_reshaped)) {
+        if (m_added.contains(key))
+            servers.insert(key, m_servers.value(key));
+        else
+            commit.news.insert(m_servers.value(key)->clusterName);
+    }
     place(servers, kept, commit);
 }
 
@@ -189,6 +229,7 @@ void FleetState::place(const QHash<InstanceKey, ServerPtr> &servers, const QHash
             server.ancestryUuid = found.ancestryUuid;
             held = std::make_shared<const Server>(std::move(server));
             m_servers.insert(held->key(), held);
+            m_changed.insert(held->key());
         }
         members[found.clusterName].append(held);
     }
@@ -286,6 +327,8 @@ void FleetState::replaceChanged(Commit &commit)
     QHash<QString, QList<ServerPtr>> changed;
     for (const InstanceKey &key : std::as_const(m_changed)) {
         const ServerPtr server = m_servers.value(key);
+        if (!server || m_added.contains(key))
+            continue;
         changed[server->clusterName].append(server);
         if (m_news.contains(key))
             commit.news.insert(server->clusterName);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/topology/fleet.h"
+#include "server/discovery/snapshotmaker.h"
 
 #include <QSet>
 
@@ -39,7 +40,7 @@ public:
     ServerPtr find(const InstanceKey &key) const { return m_servers.value(key); }
     bool contains(const InstanceKey &key) const { return m_servers.contains(key); }
     QList<InstanceKey> keys() const { return m_servers.keys(); }
-    bool dirty() const { return m_allDirty || !m_changed.isEmpty(); }
+    bool dirty() const { return !m_changed.isEmpty() || !m_stale.isEmpty(); }
 
     struct Commit {
         FleetPtr fleet;
@@ -49,7 +50,7 @@ public:
     Commit commit();
 
 private:
-    /// The clusters that m_reshaped can affect; nothing if that cannot be told from the trees alone.
+    /// The clusters that must be made again; nothing if that cannot be told from the trees alone.
     std::optional<QSet<QString>> reshapedClusters() const;
     /// Places `servers`, which are whole trees. The clusters in `kept` have all other servers, and keep their shape.
     void place(const QHash<InstanceKey, ServerPtr> &servers, const QHash<QString, ClusterPtr> &kept, Commit &commit);
@@ -63,6 +64,7 @@ private:
     QString aliasHolder(const QString &name, const QList<ServerPtr> &servers,
                         const QHash<QString, QString> &holders) const;
     Marks marksOf(const InstanceKey &key) const;
+    void applyMarks(const InstanceKey &key);
     void identify(const Server *before, const Server &now);
 
     QHash<InstanceKey, ServerPtr> m_servers;
@@ -70,11 +72,13 @@ private:
     QHash<InstanceKey, InstanceKey> m_addresses;
     QHash<QString, ClusterPtr> m_clusters;
     FleetMarks m_marks;
-    QSet<InstanceKey> m_changed;
+    QSet<InstanceKey> m_changed;  ///< added, replaced or removed
+    QSet<InstanceKey> m_added;    ///< those of m_changed that are in no cluster yet
     QSet<InstanceKey> m_news;     ///< those of m_changed that are news
     QSet<InstanceKey> m_reshaped; ///< those of m_changed that may change the shape of their tree
-    bool m_allDirty = false;      ///< any tree may have changed
-    quint64 m_version = 0;
+    QSet<QString> m_stale;        ///< clusters that have lost a server or have other names
+    bool m_allDirty = false;      ///< a group has changed, so any tree may have
+    SnapshotMaker m_snapshots;
 };
 
 } // namespace baton

@@ -64,6 +64,10 @@ void KnownServers::record(Server server, bool urgent)
         m_failing.remove(key);
     else
         m_failing.insert(key);
+    if (server.instance.replication.hasFilters)
+        m_filtering.insert(key);
+    else
+        m_filtering.remove(key);
     m_state.put(std::move(server), news);
 }
 
@@ -95,6 +99,7 @@ void KnownServers::remove(const InstanceKey &key)
     m_state.remove(key);
     m_addresses->remove(key);
     m_failing.remove(key);
+    m_filtering.remove(key);
 }
 
 void KnownServers::setMarks(FleetMarks marks)

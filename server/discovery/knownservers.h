@@ -40,6 +40,7 @@ public:
     /// The replicas of a server, all others of its cluster, and its former masters: some may have been moved below it since they were
     /// last asked. Empty for a server without replicas.
     QSet<InstanceKey> concernedBy(const InstanceKey &master) const;
+    bool hasReplicaWithFilters(const InstanceKey &master) const { return replicasOf(master).intersects(m_filtering); }
     Urgency urgencyOf(const InstanceKey &key) const;
     /// Renews Urgency::crowd, which is too costly to be counted for each server.
     void countCrowd();
@@ -69,6 +70,7 @@ private:
     PublishingPace m_publishing;
     QHash<InstanceKey, QSet<InstanceKey>> m_replicasOf; ///< no set is empty
     QSet<InstanceKey> m_failing;                        ///< servers that do not answer
+    QSet<InstanceKey> m_filtering;                      ///< servers with replication filters
     qsizetype m_crowd = 0;
 };
 

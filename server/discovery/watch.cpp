@@ -254,6 +254,7 @@ void Watch::publish(Mono now)
         const std::lock_guard lock(m_publishing);
         m_fleet.set(commit.fleet);
     }
+    m_newsCount += commit.news.isEmpty() ? 0 : 1;
     for (FleetListener *listener : std::as_const(m_listeners))
         listener->fleetChanged(commit.fleet, commit.changedClusters, commit.news, voidBefore(), now);
     m_published.notify_all();

@@ -6,6 +6,7 @@
 #include "model/topology/lastseen.h"
 #include "server/core/mailbox.h"
 #include "server/core/metrics.h"
+#include "server/core/routinework.h"
 #include "server/discovery/fleetlistener.h"
 #include "server/discovery/fleetwatch.h"
 #include "server/discovery/knownservers.h"
@@ -91,6 +92,12 @@ public:
     void adopt(const InstanceKey &key, const ProbeResult &result, const AttemptTimes &times) override;
     void noteReceiverTest(const InstanceKey &replica, Mono restarted, bool wasConnected) override;
     void noteFailedReceiverTest(const InstanceKey &replica, Mono until) override;
+
+    /// Begins when a master of a large fleet fails.
+    const RoutinePause &routinePause() const { return m_routinePause; }
+
+    /// Grows with each snapshot in which more than positions, lag and counters have changed.
+    quint64 newsCount() const { return m_newsCount; }
 
     FleetPtr fleet() const override { return m_fleet.get(); }
     ProbeMemory recall(const InstanceKey &key) const override;
@@ -251,6 +258,9 @@ private:
     QHash<InstanceKey, ProbeMemory> m_memories; ///< of complete answers; guarded by m_memoriesMutex
     std::atomic<Duration::rep> m_lastRound{0};
     std::atomic<Duration::rep> m_voidBefore{0};
+
+    std::atomic<quint64> m_newsCount{0};
+    RoutinePause m_routinePause{m_clock};
 
     // The watch's thread only.
     KnownServers m_servers;

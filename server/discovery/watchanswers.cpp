@@ -95,7 +95,14 @@ bool Watch::take(ProbeDone &done, Entry &entry, QList<Discovered> &answering, bo
     if (answered && !adopted && entry.channel->session->lastAddress() != done.key.host)
         after.observation.address = entry.channel->session->lastAddress();
     const bool isLost = before->observation.failingSince == kNever && after.observation.failingSince != kNever;
+    // This probe has not listed the replicas, so they keep their names and are known already.
+    const bool keepsReplicas = !adopted && entry.channel->memory.extent == Extent::Witness
+        && after.instance.replicas.isSharedWith(before->instance.replicas);
+    if (keepsReplicas)
+        after.instance.replicas = {};
     const QList<InstanceKey> next = answered ? refine(*before, after) : QList<InstanceKey>{};
+    if (keepsReplicas)
+        after.instance.replicas = before->instance.replicas;
     if (answered && !keepsKey(entry, after, answering))
         return false;
     after.observation.asksLagApart = asksLagApart(after.instance, entry);

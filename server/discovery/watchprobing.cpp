@@ -20,6 +20,10 @@ void Watch::dispatchDue(Mono now)
             dispatch(key, it->second, now);
             continue;
         }
+        if (now < m_routinePause.end()) {
+            schedule(key, it->second, m_routinePause.end());
+            continue;
+        }
         together.push_back(begin(key, it->second, now));
         if (together.size() == kMostTogether)
             m_workers.askTogether(std::exchange(together, {}));
@@ -42,12 +46,8 @@ bool Watch::mayAskWithOthers(const InstanceKey &key, const Entry &entry) const
 /// Once a minute for a master, if one of its replicas has replication filters.
 bool Watch::areFiltersDue(const InstanceKey &key, const Entry &entry) const
 {
-    if (entry.askedFilters != kNever && m_clock.now() - entry.askedFilters < 1min)
-        return false;
-    return std::ranges::any_of(m_servers.replicasOf(key), [this](const InstanceKey &one) {
-        const ServerPtr replica = m_servers.find(one);
-        return replica && replica->instance.replication.hasFilters;
-    });
+    return (entry.askedFilters == kNever || m_clock.now() - entry.askedFilters >= 1min)
+        && m_servers.hasReplicaWithFilters(key);
 }
 
 /// True for a server that did not answer last time, unless a failover may depend on it or a caller waits for its answer. In a large
@@ -160,7 +160,10 @@ void Watch::noteLoss(const InstanceKey &key, Mono now)
 /// A server that others replicate from may be in trouble: its whole cluster is asked at once.
 void Watch::alarm(const InstanceKey &master, Mono now)
 {
-    for (const InstanceKey &key : m_servers.concernedBy(master)) {
+    const QSet<InstanceKey> concerned = m_servers.concernedBy(master);
+    if (!concerned.isEmpty() && isLargeFleet(qsizetype(m_entries.size())))
+        m_routinePause.begin();
+    for (const InstanceKey &key : concerned) {
         if (const auto it = m_entries.find(key); it != m_entries.end())
             askAtOnce(key, it->second, now);
     }
@@ -209,6 +212,10 @@ Mono Watch::dueAfter(const InstanceKey &key, Mono sent, Mono now)
         return now + pause;
     // Counted from the question: otherwise the time that answers take would make every pause longer.
     const Mono from = std::max(sent, now - 50ms);
+    // A cluster's servers share their master, their snapshot and pages of the backend, so probing them together is cheaper.
+    if (const ServerPtr server = isLargeFleet(qsizetype(m_entries.size())) ? m_servers.find(key) : nullptr;
+        server && !server->clusterName.isEmpty() && server->observation.valid())
+        return nextAtPhase(from, pause, m_options.pace.poll, qHash(server->clusterName));
     return nearestBeat(from + jittered(pause, qHash(key, ++m_rounds)), m_options.pace.poll);
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/mysql/resultset.h"
 
+#include <QVarLengthArray>
 #include <algorithm>
 #include <array>
 #include <mutex>
@@ -47,7 +48,8 @@ std::optional<QByteArrayView> ResultSet::named(QByteArrayView name) const
     const auto names = m_columns->find(u"Variable_name");
     const auto values = m_columns->find(u"Value");
     if (!names || !values) {
-        const auto column = m_columns->find(QString::fromLatin1(name));
+        const QVarLengthArray<char16_t, 64> wide(name.cbegin(), name.cend());
+        const auto column = m_columns->find(ColumnName(std::u16string_view(wide.data(), size_t(wide.size()))));
         return column && size() > 0 ? m_cells.at(size_t(*column)) : std::nullopt;
     }
     for (qsizetype row = 0; row < size(); ++row) {

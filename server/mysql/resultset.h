@@ -28,15 +28,6 @@ public:
     {
     }
     ColumnName(const QString &name) : ColumnName(std::u16string_view(QStringView(name).utf16(), size_t(name.size()))) {}
-
-    size_t hash() const { return m_hash; }
-    bool is(QStringView other) const
-    {
-        const QStringView text(m_text.data(), qsizetype(m_text.size()));
-        return other == text || other.compare(text, Qt::CaseInsensitive) == 0;
-    }
-
-private:
     constexpr explicit ColumnName(std::u16string_view name) : m_text(name)
     {
         for (const char16_t code : name) {
@@ -46,6 +37,14 @@ private:
         }
     }
 
+    size_t hash() const { return m_hash; }
+    bool is(QStringView other) const
+    {
+        const QStringView text(m_text.data(), qsizetype(m_text.size()));
+        return other == text || other.compare(text, Qt::CaseInsensitive) == 0;
+    }
+
+private:
     std::u16string_view m_text;
     size_t m_hash = 14695981039346656037U;
 };
@@ -90,6 +89,13 @@ public:
         {
             m_places.push_back({qsizetype(m_text.size()), text.size()});
             m_text.append(text.data(), size_t(text.size()));
+        }
+        /// Makes room for the usual result with rows of this width.
+        void reserve(size_t width)
+        {
+            constexpr size_t kFewestCells = 16, kBytesEach = 12;
+            m_places.reserve(std::max(width, kFewestCells));
+            m_text.reserve(m_places.capacity() * kBytesEach);
         }
         void addNull() { m_places.push_back({0, -1}); }
         size_t count() const { return m_places.size(); }

@@ -64,19 +64,32 @@ void FailureMonitor::fleetChanged(const FleetPtr &fleet, const QSet<QString> &ch
     }
 }
 
-/// Evidence and gates change with time alone: clusters with a problem are analysed at every tick, all of them every second.
+/// Evidence and gates change with time alone: clusters with a problem are analysed at every tick. The others take turns, so that no
+/// tick delays a failover: each is analysed every second, and every 4 s in a fleet of a thousand clusters or more.
 void FailureMonitor::tick(const FleetPtr &fleet, Mono voidBefore, Mono now)
 {
+    constexpr qsizetype kFewestPerTick = 64, kMostTicks = 16;
     const bool sweep = now >= m_nextSweep;
     if (sweep) {
         m_nextSweep = now + kSweep;
         m_demoted.forgetOthersThan(*fleet);
+        if (m_unswept.isEmpty())
+            m_unswept = fleet->clusters.keys();
     }
-    for (auto it = fleet->clusters.cbegin(); it != fleet->clusters.cend(); ++it) {
-        if (sweep || !m_known.value(it.key()).views.isEmpty())
-            assess(it.value(), voidBefore, now);
-        if (sweep)
-            lookAtDemoted(*it.value(), now);
+    QHash<QString, bool> due; // whether its old masters are checked, too
+    for (const auto &[name, known] : std::as_const(m_known).asKeyValueRange()) {
+        if (!known.views.isEmpty() || (sweep && !known.writers.isEmpty()))
+            due.insert(name, sweep);
+    }
+    const qsizetype turns = std::max(kFewestPerTick, fleet->clusters.size() / kMostTicks + 1);
+    for (qsizetype left = std::min(turns, m_unswept.size()); left > 0; --left)
+        due.insert(m_unswept.takeLast(), true);
+    for (const auto &[name, checksOldMasters] : due.asKeyValueRange()) {
+        const ClusterPtr cluster = fleet->clusters.value(name);
+        if (cluster)
+            assess(cluster, voidBefore, now);
+        if (cluster && checksOldMasters)
+            lookAtDemoted(*cluster, now);
     }
 }
 

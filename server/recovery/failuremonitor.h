@@ -101,6 +101,7 @@ private:
 
     QHash<QString, Known> m_known;
     Mono m_nextSweep = kNever;
+    QStringList m_unswept; ///< clusters that wait for their turn
 
     mutable std::mutex m_mutex; ///< guards what follows
     QHash<QString, QList<FindingView>> m_views;

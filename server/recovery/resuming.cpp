@@ -145,7 +145,7 @@ void Recoverer::noteMissedPromotions() const
     for (const ServerPtr &server : fleet->servers) {
         const Observation &seen = server->observation;
         if (seen.failingSince == kNever || !server->instance.isReplica() || now - seen.lastSeenWall > kRecent
-            || fleet->replicasOf(server->key()).isEmpty())
+            || fleet->clusterOf(server->key())->replicasOf(server->key()).isEmpty())
             continue;
         const auto at = m_parts.plans.becameMasterAt(server->key(), seen.lastSeenWall - kClocksDiffer).valueOr({});
         if (at && !m_parts.plans.wasAttachedSince(server->key(), *at).valueOr(true))

@@ -4,6 +4,7 @@
 #include "server/store/writebehind.h"
 
 #include "server/core/process.h"
+#include "server/core/routinework.h"
 #include "server/store/tables/instancecolumns.h"
 #include "server/store/tables/instancetable.h"
 
@@ -18,10 +19,9 @@ constexpr std::chrono::minutes kTrusted(1);
 /// a healthy server in which only positions have changed is written less often, but at least every 4 s.
 bool isStoredRecently(const Server &stored, const Server &newer, qsizetype fleetSize)
 {
-    constexpr qsizetype kSmallFleet = 1000;
     const auto isHealthy = [](const Server &one) { return one.observation.valid() && !one.observation.partial; };
     const Duration age = newer.observation.lastCheckedWall - stored.observation.lastCheckedWall;
-    return fleetSize > kSmallFleet && age > Duration::zero() && age < std::min<Duration>(fleetSize * 500us, 3500ms)
+    return isLargeFleet(fleetSize) && age > Duration::zero() && age < std::min<Duration>(fleetSize * 500us, 3500ms)
         && isHealthy(stored) && isHealthy(newer) && stored.observation.origin == newer.observation.origin
         && hasOnlyMoved(stored, newer);
 }
@@ -105,7 +105,7 @@ void WriteBehind::run()
         else if (m_jobs.closed())
             break;
         if (const auto now = std::chrono::steady_clock::now(); now >= due)
-            due = now + (flush() ? std::chrono::steady_clock::duration(m_interval) : kRetry);
+            due = now + (flush(true) ? std::chrono::steady_clock::duration(m_interval) : kRetry);
     }
     flush();
 }
@@ -129,7 +129,19 @@ void WriteBehind::dropStoredRecently()
     m_state.pending = size_t(m_pending.size());
 }
 
-bool WriteBehind::flush()
+/// A transaction holds the backend's connection, which a failover may need: so each has a few hundred rows at most.
+Status WriteBehind::save(const QList<ServerPtr> &servers, const QHash<InstanceKey, ServerPtr> &known, bool yields)
+{
+    constexpr qsizetype kMostRows = 300;
+    for (qsizetype from = 0; from < servers.size(); from += kMostRows) {
+        if (yields && m_yield)
+            m_yield();
+        BATON_CHECK(InstanceTable(m_database).saveAll(servers.mid(from, kMostRows), known));
+    }
+    return Done{};
+}
+
+bool WriteBehind::flush(bool yields)
 {
     QHash<InstanceKey, ServerPtr> batch;
     QHash<InstanceKey, ServerPtr> known;
@@ -150,7 +162,9 @@ bool WriteBehind::flush()
         metrics = m_metrics;
         m_dropped.clear();
     }
-    const Status saved = InstanceTable(m_database).saveAll(batch.values(), known);
+    QList<ServerPtr> servers = batch.values();
+    std::ranges::sort(servers, {}, &Server::key); // neighbours share the backend's pages
+    const Status saved = save(servers, known, yields);
     {
         const std::lock_guard lock(m_mutex);
         for (auto it = batch.cbegin(); it != batch.cend(); ++it) {

@@ -25,7 +25,7 @@ struct StoreState {
     quint64 transactions = 0; ///< it took
 };
 
-/// Writes observations behind the service's back: one thread of its own, one transaction per tick, the newest value of
+/// Writes observations behind the service's back: one thread of its own, short transactions, the newest value of
 /// each server only (so it holds at most one per server). What cannot be written is kept and tried again, once a second.
 /// Only awaitWritten() and stop() block the caller.
 class WriteBehind
@@ -44,6 +44,8 @@ public:
         const std::lock_guard lock(m_mutex);
         m_metrics = &metrics;
     }
+    /// `wait` is called before each transaction of the periodic writes, and may block. Set before the first observe().
+    void yieldBy(std::function<void()> wait) { m_yield = std::move(wait); }
     /// Any thread.
     void observe(const QList<ServerPtr> &servers);
     /// Servers that were forgotten: what is pending of them is dropped. A server once written whose row vanished is never
@@ -65,7 +67,8 @@ public:
 private:
     using SteadyTime = std::chrono::steady_clock::time_point;
     void run();
-    bool flush();
+    bool flush(bool yields = false);
+    Status save(const QList<ServerPtr> &servers, const QHash<InstanceKey, ServerPtr> &known, bool yields);
     /// Holding the mutex.
     void dropStoredRecently();
     /// What saveAll() has to know of the batch. Holding the mutex.
@@ -76,6 +79,7 @@ private:
     Database &m_database;
     const Duration m_interval;
     const std::function<void(const StoreState &)> m_onState;
+    std::function<void()> m_yield;
     mutable std::mutex m_mutex;
     Metrics *m_metrics = nullptr;
     SteadyTime m_oldest{}; ///< when the oldest of m_pending came

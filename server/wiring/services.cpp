@@ -145,9 +145,9 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , retention(database, clock, settings.of(retention, retentionRules))
     , reasons(database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); })
     , failoverTrials(
-          clock, [this](const InstanceKey &key) { return quickLink(key); }, settings.of(failoverTrials, hookSettings))
+          clock, [this](const InstanceKey &key) { return routineLink(key); }, settings.of(failoverTrials, hookSettings))
     , checkups(
-          database, clock, [this](const InstanceKey &key) { return quickLink(key); },
+          database, clock, [this](const InstanceKey &key) { return routineLink(key); },
           settings.of(checkups, &Settings::policy), settings.of(checkups, &Settings::doctorSilencedRules))
     , readiness(database, clock,
                 {[this] { return watch.fleet(); }, [this] { return backendSync.node(); },
@@ -331,6 +331,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
         jobRunner.noteLeaderChange();
         readerKeeper.noteLeaderChange();
     });
+    store.yieldBy([this] { watch.routinePause().wait(); });
+    writeWatch.yieldBy([this] { watch.routinePause().wait(); });
     dispatcher.report(monitor);
     dispatcher.checkWith([this](const Finding &finding) { return brake.admit(finding); });
     // The failure monitor comes first, so that a recovery does not wait until changes are written.
@@ -366,6 +368,12 @@ std::unique_ptr<Session> Services::connect(const InstanceKey &key, int readTimeo
 std::unique_ptr<Session> Services::quickLink(const InstanceKey &key) const
 {
     return connect(key, questionLink.get()->connectTimeoutSeconds);
+}
+
+std::unique_ptr<Session> Services::routineLink(const InstanceKey &key) const
+{
+    watch.routinePause().wait();
+    return quickLink(key);
 }
 
 bool Services::admits(AutoAction action, const InstanceKey &key) const

@@ -162,6 +162,8 @@ private:
     std::unique_ptr<Session> connect(const InstanceKey &key, int readTimeoutSeconds = 0) const;
     /// For queries that a healthy server responds to at once.
     std::unique_ptr<Session> quickLink(const InstanceKey &key) const;
+    /// The same for checks that can wait for a failover.
+    std::unique_ptr<Session> routineLink(const InstanceKey &key) const;
     bool admits(AutoAction action, const InstanceKey &key) const;
     IsolationFence::Parts isolationParts();
     MasterPublisher::Parts publisherParts(const QString &nodeHost);

@@ -23,14 +23,19 @@ def seconds_of(start, is_done):
     return time.monotonic() - began
 
 
-def console_seconds(baton, masters):
-    binary = str(pathlib.Path(baton.binary).with_name("console-driver"))
+@contextlib.contextmanager
+def console_starter(baton, binary):
+    """Gives a function that starts a console for `baton`, as a context manager."""
     with tempfile.TemporaryDirectory() as name, contextlib.closing(Screen(pathlib.Path(name))) as screen:
-        began = time.monotonic()
-        with contextlib.closing(Console(binary, screen, pathlib.Path(name), ["--connect", baton.settings["ListenAddress"]])) as console:
-            listed = console.wait(lambda seen: len(seen["clusters"]) >= len(masters), PATIENCE, "the list of clusters")
-            console.tell(f"open {masters[-1]}")
-            drawn = console.wait(lambda seen: len(seen["servers"]) == CLUSTER_SIZE, PATIENCE, "the drawing of a cluster")
+        yield lambda: contextlib.closing(Console(binary, screen, pathlib.Path(name), ["--connect", baton.settings["ListenAddress"]]))
+
+
+def console_seconds(start_console, masters):
+    began = time.monotonic()
+    with start_console() as console:
+        listed = console.wait(lambda seen: len(seen["clusters"]) >= len(masters), PATIENCE, "the list of clusters")
+        console.tell(f"open {masters[-1]}")
+        drawn = console.wait(lambda seen: len(seen["servers"]) == CLUSTER_SIZE, PATIENCE, "the drawing of a cluster")
     return {"console": listed - began, "console_cluster": drawn - listed}
 
 

@@ -3,10 +3,15 @@
 """./dev bench scale: one Baton with thousands of simulated servers in clusters of ten, and a real cluster among them.
 
 For each size: discovery from the masters, a restart, steady probing, console and web page, failovers of the real cluster, and a tenth
-of the clusters falling silent. Size 0 has only the real cluster.
+of the clusters falling silent. Size 0 has only the real cluster. At the largest size, the previous release runs beside this one for a
+while, with a simulator of its own, because the speed of a shared machine varies from minute to minute.
+
+--release, as an option of ./dev, measures the service as it is shipped.
 """
 
 import contextlib
+import itertools
+import operator
 import statistics
 import sys
 import time
@@ -15,17 +20,29 @@ from harness import ApiError, Baton, BatonError
 from sandbox import CannotBeHad, Sandbox, SandboxError
 
 from ._report import load, machine, numbers, parsed, parser, percentile, processor_seconds, resident_megabytes, table, tell
-from ._simulator import POLL, Simulator
-from ._viewers import console_seconds, web_seconds
+from ._simulator import CLUSTER_SIZE, POLL, Simulator
+from ._viewers import console_seconds, console_starter, web_seconds
 
 NAME = "bench-scale"
 PATIENCE = 300
+BASE_PORTS = itertools.cycle(range(25001, 27001, 20))
 ROWS = {"discovered": "first start until all are probed, s", "restarted": "restart until all are probed, s (30)",
-        "interval": "interval between probes, p99, s (5.25)", "cores": "Baton's CPU, cores (1)", "simulator": "the simulator's CPU, cores",
-        "memory": "resident memory, MB (600)", "console": "console starts and lists the clusters, s (3)",
-        "console_cluster": "console opens a cluster, s", "web": "web page lists the clusters, s (3)",
-        "web_cluster": "web page opens a cluster, s",
-        "failover": "real master killed, median, ms (1.5 x size 0)", "silent": "interval beside the silent servers, p99, s (5.25)"}
+        "interval": "interval between probes, p99, s (5.3)", "cores": "Baton's CPU, cores",
+        "share": "CPU as a share of the previous release's (0.67)", "simulator": "the simulator's CPU, cores",
+        "memory": "resident memory, MB (500)", "console": "console starts and lists the clusters, s (3; 2 x size 1000)",
+        "console_cluster": "console opens a cluster, s", "web": "web page lists the clusters, s (3; 2 x size 1000)",
+        "web_cluster": "web page opens a cluster, s", "failover": "real master killed, ms (2 x size 0)",
+        "failover_console": "the same while a console connects, ms (2 x size 0)",
+        "silent": "interval beside the silent servers, p99, s (5.3)"}
+
+
+def medians(options, measure_once):
+    runs = [measure_once() for _ in range(options.n)]
+    return {key: statistics.median(run[key] for run in runs) for key in runs[0]}
+
+
+def baton_for(simulator, models, binary):
+    return Baton(models, binary, {"DiscoverySeeds": simulator.masters, "InstancePollSeconds": POLL, "HostnameResolveMethod": "none"})
 
 
 def seconds_until_probed(baton, simulator, size):
@@ -36,23 +53,40 @@ def seconds_until_probed(baton, simulator, size):
     return time.monotonic() - began
 
 
-def steady_state(baton, simulator, size, seconds):
-    time.sleep(max(2 * POLL, size / 80))  # after a start, Baton reads each server's settings and privileges
-    simulator.ask("take_intervals")
-    began, used = time.monotonic(), [processor_seconds(pid) for pid in (baton.pid, simulator.process.pid)]
+def cores_used(seconds, *pids):
+    began, used = time.monotonic(), [processor_seconds(pid) for pid in pids]
     time.sleep(seconds)
-    took = time.monotonic() - began
-    return {"interval": percentile(simulator.ask("take_intervals"), 0.99), "cores": (processor_seconds(baton.pid) - used[0]) / took,
-            "simulator": (processor_seconds(simulator.process.pid) - used[1]) / took, "memory": resident_megabytes(baton.pid)}
+    return [(processor_seconds(pid) - before) / (time.monotonic() - began) for pid, before in zip(pids, used, strict=True)]
 
 
-def failover_milliseconds(baton, options, run):
+def settle(baton, models, size, options):
+    """After a start, Baton reads each server's settings and privileges. Waits for that, and compares with the previous release."""
+    if not options.previous or size == 0 or size < max(options.sizes) - CLUSTER_SIZE:
+        time.sleep(max(2 * POLL, size / 50))
+        return {}
+    with Simulator(size, *models.nodes) as simulator, contextlib.ExitStack() as ending:
+        previous = ending.push(baton_for(simulator, models, options.previous))
+        seconds_until_probed(previous, simulator, size)
+        time.sleep(max(2 * POLL, size / 50))
+        return medians(options, lambda: {"share": operator.truediv(*cores_used(options.seconds, baton.pid, previous.pid))})
+
+
+def steady_state(baton, simulator, seconds):
+    simulator.ask("take_intervals")
+    own, simulated = cores_used(seconds, baton.pid, simulator.process.pid)
+    return {"interval": percentile(simulator.ask("take_intervals"), 0.99), "cores": own, "simulator": simulated,
+            "memory": resident_megabytes(baton.pid)}
+
+
+def failover_milliseconds(baton, start_console=None):
     """Each run has other ports: Baton would fence a server that has the address of an old master."""
-    with Sandbox.up(f"{NAME}-real", baton=options.baton, base_port=25001 + 20 * run, replace=True) as real:
+    with Sandbox.up(f"{NAME}-real", baton=baton.binary, base_port=next(BASE_PORTS), replace=True) as real:
         baton.discover(real.master.address)
         baton.wait_discovered(real.master.address, len(real.nodes), PATIENCE)
-        with real.writer(rate=100) as writer:
+        with real.writer(rate=100) as writer, contextlib.ExitStack() as ending:
             time.sleep(2)
+            if start_console:
+                ending.enter_context(start_console()).wait(lambda _: True, PATIENCE, "the console's window")
             killed = real.fault("n1", "kill9")
             outage = writer.await_ack(killed, 60, other_than="n1").at - killed
         baton.wait_recovered(real.master.address)
@@ -63,29 +97,32 @@ def failover_milliseconds(baton, options, run):
 
 def measure(models, size, options, figures):
     """Adds to `figures` as it goes, so that a size at which Baton fails keeps its earlier ones."""
-    with Simulator(size, *models.nodes) as simulator:
-        settings = {"DiscoverySeeds": simulator.masters, "InstancePollSeconds": POLL, "HostnameResolveMethod": "none"}
-        with contextlib.ExitStack() as ending:
-            baton = ending.push(Baton(models, options.baton, settings))
-            figures["discovered"] = seconds_until_probed(baton, simulator, size)
-            baton.wait_stored()
-            baton.stop()
-            figures["restarted"] = seconds_until_probed(baton, simulator, size)
-            figures |= steady_state(baton, simulator, size, options.seconds if size else 1)
-            if size:
-                figures |= console_seconds(baton, simulator.masters) | web_seconds(baton, simulator.masters)
-            figures["failover"] = statistics.median(failover_milliseconds(baton, options, run) for run in range(options.n))
-            simulator.ask("silence")
-            simulator.ask("take_intervals")
-            time.sleep(options.seconds if size else 0)
-            figures["silent"] = percentile(simulator.ask("take_intervals"), 0.99)
+    with Simulator(size, *models.nodes) as simulator, contextlib.ExitStack() as ending:
+        baton = ending.push(baton_for(simulator, models, options.baton))
+        figures["discovered"] = seconds_until_probed(baton, simulator, size)
+        baton.wait_stored()
+        baton.stop()
+        figures["restarted"] = seconds_until_probed(baton, simulator, size)
+        figures |= settle(baton, models, size, options)
+        figures |= medians(options, lambda: steady_state(baton, simulator, options.seconds if size else 1))
+        start_console = ending.enter_context(console_starter(baton, options.console))
+        if size:
+            figures |= medians(options, lambda: console_seconds(start_console, simulator.masters) | web_seconds(baton, simulator.masters))
+        figures |= medians(options, lambda: {"failover": failover_milliseconds(baton),
+                                             "failover_console": failover_milliseconds(baton, start_console)})
+        simulator.ask("silence")
+        simulator.ask("take_intervals")
+        time.sleep(2 * options.seconds if size else 0)
+        figures["silent"] = percentile(simulator.ask("take_intervals"), 0.99)
 
 
 def main():
     made = parser("scale", __doc__)
     made.add_argument("--sizes", type=numbers, default=[0, 1000, 10000], help="numbers of simulated servers (0,1000,10000)")
-    made.add_argument("--seconds", type=int, default=20, help="how long probing is measured (20)")
-    made.add_argument("-n", type=int, default=3, help="failovers for each size (3)")
+    made.add_argument("--seconds", type=int, default=12, help="how long each measurement of probing takes (12)")
+    made.add_argument("-n", type=int, default=5, help="how many measurements each median is taken of (5)")
+    made.add_argument("--console", required=True, help="the console-driver program")
+    made.add_argument("--previous", help="the baton program of the previous release")
     options, before = parsed(made), load()
     results, failed = {size - size % 10: {} for size in options.sizes}, False
     try:

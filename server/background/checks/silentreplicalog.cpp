@@ -20,7 +20,7 @@ void SilentReplicaLog::tick(const FleetSnapshot &fleet, Mono now)
         const bool isSilent = (seen.contact == Contact::Unreachable || seen.contact == Contact::Hanging)
             && now - seen.failingSince >= kSilentFor;
         if (!isSilent || server->depth == 0 || server->marks.downtime || m_told.contains(key)
-            || !fleet.replicasOf(key).isEmpty())
+            || !fleet.clusterOf(key)->replicasOf(key).isEmpty())
             continue;
         m_told.insert(key);
         logWarning(QStringLiteral("The replica %1 does not answer: %2").arg(key.toString(), seen.errorText));

@@ -141,20 +141,34 @@ void WriteWatch::tick(const Admit &admit)
     for (const ClusterPtr &cluster : std::as_const(fleet->clusters)) {
         for (const ServerPtr &server : watchedIn(*cluster)) {
             watched.insert(server->key());
-            watch(server,
+            watch(server, isLookDue(*server, fleet->servers.size()),
                   m_context->on && !server->instance.superReadOnly && admit(AutoAction::TestWrite, server->key()));
         }
     }
     forgetOthers(watched);
 }
 
+/// In a large fleet, the probes stand in for most checks of a master whose binary log grows. Not for all: the log also grows while new
+/// commits wait for a semi-sync acknowledgement. Under m_mutex.
+bool WriteWatch::isLookDue(const Server &server, qsizetype fleetSize)
+{
+    constexpr Duration kWhileLogGrows = 10s;
+    Seen &seen = m_seen[server.key()];
+    const bool grows = std::exchange(seen.binlog, server.instance.binlog) != server.instance.binlog;
+    const bool isWell = takesClientWrites(server) && !seen.told && !seen.refused && !seen.waits.isAnyoneWaiting();
+    if (isLargeFleet(fleetSize) && grows && isWell && seen.lastLook > m_clock.now() - kWhileLogGrows)
+        return false;
+    seen.lastLook = m_clock.now();
+    return true;
+}
+
 /// Under m_mutex.
-void WriteWatch::watch(const ServerPtr &server, bool mayWrite)
+void WriteWatch::watch(const ServerPtr &server, bool looks, bool mayWrite)
 {
     const InstanceKey key = server->key();
     Seen &seen = m_seen[key];
     seen.isCandidate = !takesClientWrites(*server);
-    if (!std::exchange(seen.isLookedAt, true))
+    if (looks && !std::exchange(seen.isLookedAt, true))
         m_pool.post([this, context = m_context, key, ended = seen.waits.ended(),
                      filters = m_clock.now() >= seen.nextFilter] { look(context, key, ended, filters); });
     // If other sessions wait already, a write would find out nothing new, and only wait with them.
@@ -181,6 +195,7 @@ void WriteWatch::forgetOthers(const QSet<InstanceKey> &watched)
 void WriteWatch::look(const std::shared_ptr<const JobContext> &context, const InstanceKey &key, qint64 ended,
                       bool filters)
 {
+    m_yield();
     const Mono at = m_clock.now();
     const Result<Answer> answer =
         context->jobs.with<Answer>(key, kBudget, [ended, filters](ServerJob &job) -> Result<Answer> {
@@ -225,6 +240,7 @@ WriteTrouble WriteWatch::troubleAfter(const InstanceKey &key, const Answer &answ
 void WriteWatch::tryWrite(const std::shared_ptr<const JobContext> &context, const InstanceKey &key)
 {
     constexpr Duration kLongEnough = HangingWrites::kTold + 3 * kLookEvery;
+    m_yield();
     const Mono at = m_clock.now();
     const Result<Done> written =
         context->jobs.with<Done>(key, kLongEnough, [](ServerJob &job) { return write(job.link); });

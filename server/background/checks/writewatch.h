@@ -6,6 +6,7 @@
 #include "model/topology/fleet.h"
 #include "server/background/jobcontext.h"
 #include "server/core/mailbox.h"
+#include "server/core/routinework.h"
 #include "server/usecases/admitting.h"
 
 #include <QSet>
@@ -23,6 +24,8 @@ public:
     using Tell = std::function<void(const InstanceKey &, const WriteTrouble &)>;
     WriteWatch(const Clock &clock, WorkerPool &work, std::function<FleetPtr()> fleet, Tell tell,
                const JobSettings &settings);
+    /// `wait` is called before each check, and may block. Set before the first tick.
+    void yieldBy(std::function<void()> wait) { m_yield = std::move(wait); }
     /// Once a second.
     void tick(const Admit &admit);
     /// From the next tick on. Any thread.
@@ -35,13 +38,16 @@ private:
         HangingWrites waits;
         WriteTrouble refused; ///< a statement that failed for want of room
         WriteTrouble told;
+        Coordinates binlog; ///< at the last tick
+        Mono lastLook = kNever;
         Mono nextWrite = kNever;
         Mono nextFilter = kNever; ///< until then, the whole process list is fetched
         bool isCandidate = false; ///< watched as a replica of a master that cannot write
         bool isOverdue = false;   ///< the newest write did not end
         bool isLookedAt = false, isWrittenTo = false;
     };
-    void watch(const ServerPtr &server, bool mayWrite);
+    bool isLookDue(const Server &server, qsizetype fleetSize);
+    void watch(const ServerPtr &server, bool looks, bool mayWrite);
     void look(const std::shared_ptr<const JobContext> &context, const InstanceKey &key, qint64 ended, bool filters);
     void tryWrite(const std::shared_ptr<const JobContext> &context, const InstanceKey &key);
     WriteTrouble troubleAfter(const InstanceKey &key, const Answer &answer, Mono at);
@@ -52,6 +58,7 @@ private:
     WorkerPool &m_work;
     const std::function<FleetPtr()> m_fleet;
     const Tell m_tell;
+    std::function<void()> m_yield = [] {};
     Mono m_next = kNever;
     std::mutex m_mutex; ///< guards what follows
     std::shared_ptr<const JobContext> m_context;

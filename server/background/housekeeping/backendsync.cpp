@@ -214,6 +214,13 @@ Status BackendSync::catchUp(const QList<InstanceKey> &forgotten)
 /// Discovers servers that others added to the backend, and forgets those that were removed from it.
 Status BackendSync::followKeys()
 {
+    // In a large fleet the keys are compared when their number has changed, and otherwise every ten seconds.
+    if (isLargeFleet(m_listed.size()) && m_parts.clock.now() < m_nextKeys) {
+        BATON_TRY(rows, m_parts.instances.count());
+        if (rows == m_listed.size())
+            return Done{};
+    }
+    m_nextKeys = m_parts.clock.now() + 10s;
     // Read before the rows, so that a row that was written and removed between two ticks is missed, too.
     const QSet<InstanceKey> written = m_parts.store.known();
     BATON_TRY(keys, m_parts.instances.keys());
@@ -321,8 +328,9 @@ void BackendSync::conclude(const Status &status)
             facts.available.append({node.host, node.token, node.version, node.backend, node.firstSeen, node.lastSeen});
     }
     tell(facts);
-    m_parts.leadership.report(
-        {facts.healthy, serverViewOf(*m_parts.watch.fleet(), m_parts.refusingServers()), rules()->commonSettings});
+    if (const FleetPtr fleet = m_parts.watch.fleet(); m_viewInterval.isDue(fleet->servers.size(), m_parts.clock.now()))
+        m_view = serverViewOf(*fleet, m_parts.refusingServers());
+    m_parts.leadership.report({facts.healthy, m_view, rules()->commonSettings});
     if (m_parts.discovers)
         m_parts.startTasks(status.ok(), facts.isLeader);
 }

@@ -97,7 +97,10 @@ private:
     Published<Standing> m_standing{std::make_shared<const Standing>()}; ///< as the failure monitor was told
     // The store's thread only.
     Mono m_nextLost = kNever;
+    Mono m_nextKeys = kNever;
     QSet<InstanceKey> m_listed;
+    RoutineInterval m_viewInterval;
+    ServerView m_view;
     Published<NodeFacts> m_node{std::make_shared<const NodeFacts>()};
 };
 

@@ -278,7 +278,12 @@ Status MaintenanceJobs::recordCoordinates()
         if (server->observation.valid())
             seen << server;
     }
-    BATON_CHECK(table.record(seen, now));
+    constexpr qsizetype kMostRows = 300; // of one transaction, for which a failover would have to wait
+    for (qsizetype from = 0; from < seen.size(); from += kMostRows) {
+        m_parts.watch.routinePause().wait();
+        BATON_CHECK(table.record(seen.mid(from, kMostRows), now));
+    }
+    m_parts.watch.routinePause().wait();
     return table.purge(now - kKeepCoordinates);
 }
 

@@ -199,6 +199,14 @@ void MasterPublisher::tick(bool leads)
     record(leads);
 }
 
+static ServerNameIndex namesIn(const FleetSnapshot &fleet, const QHash<QString, HostAddresses> &known)
+{
+    QHash<QString, QStringList> addresses;
+    for (const HostAddresses &one : known)
+        addresses.insert(one.host, {one.ipv4, one.ipv6});
+    return {fleet, addresses};
+}
+
 void MasterPublisher::readAddresses()
 {
     if (m_parts.clock.now() < m_addressesDue)
@@ -208,19 +216,14 @@ void MasterPublisher::readAddresses()
         return;
     m_addressesDue = m_parts.clock.now()
         + std::max<Duration>(kAddressesEvery, m_parts.fleet()->servers.size() * kAddressesPerServer);
-    const std::lock_guard lock(m_mutex);
-    m_addresses.clear();
+    QHash<QString, HostAddresses> addresses;
     for (const HostAddresses &one : *all)
-        m_addresses.insert(one.host, one);
-    readNames(*m_parts.fleet());
-}
-
-void MasterPublisher::readNames(const FleetSnapshot &fleet)
-{
-    QHash<QString, QStringList> addresses;
-    for (const HostAddresses &one : std::as_const(m_addresses))
-        addresses.insert(one.host, {one.ipv4, one.ipv6});
-    m_names = ServerNameIndex(fleet, addresses);
+        addresses.insert(one.host, one);
+    // Made and destroyed without the lock, which a failover needs.
+    ServerNameIndex names = namesIn(*m_parts.fleet(), addresses);
+    const std::lock_guard lock(m_mutex);
+    m_addresses.swap(addresses);
+    std::swap(m_names, names);
 }
 
 void MasterPublisher::adopt(const PublishedMasters &recorded, bool leads)
@@ -276,7 +279,7 @@ void MasterPublisher::followFleet(const FleetSnapshot &fleet, Wall decided)
             entry.withdrawnUntil.reset();
     }
     if (lacksNames)
-        readNames(fleet);
+        m_names = namesIn(fleet, m_addresses);
     noteDoubts(found.doubts);
 }
 

@@ -120,7 +120,6 @@ private:
     void noteDoubts(const QMap<QString, QString> &doubts);
     void deliver();
     void readAddresses();
-    void readNames(const FleetSnapshot &fleet);
     void record(bool leads);
 
     const Parts m_parts;

@@ -34,11 +34,24 @@ Duration jittered(Duration pause, size_t chance)
     return pause + Duration(Duration::rep(chance % size_t(2 * most + 1)) - most);
 }
 
+static Duration beatOf(Duration poll)
+{
+    return std::clamp<Duration>(poll / 50, 20ms, 100ms);
+}
+
 Mono nearestBeat(Mono due, Duration poll)
 {
-    const Duration beat = std::clamp<Duration>(poll / 50, 20ms, 100ms);
+    const Duration beat = beatOf(poll);
     const Duration past = (due.time_since_epoch() + beat / 2) % beat;
     return due + (beat / 2 - past);
+}
+
+Mono nextAtPhase(Mono from, Duration pause, Duration poll, size_t phase)
+{
+    const Duration beat = beatOf(poll);
+    const auto beats = std::max<Duration::rep>(1, (pause + beat / 2) / beat);
+    const Duration period = beats * beat, offset = Duration::rep(phase % size_t(beats)) * beat;
+    return from + period - (from.time_since_epoch() + offset) % period;
 }
 
 Duration firstPause(qsizetype index, qsizetype count, const PaceOptions &options)

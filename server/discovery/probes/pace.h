@@ -40,6 +40,8 @@ Duration jittered(Duration pause, size_t chance);
 /// The nearest beat of a clock that beats fifty times in a poll, every 20 to 100 ms: servers that are due on the same beat are asked
 /// together.
 Mono nearestBeat(Mono due, Duration poll);
+/// The next beat after `from` for servers that are probed every `pause`. Those with the same `phase` get the same beats.
+Mono nextAtPhase(Mono from, Duration pause, Duration poll, size_t phase);
 /// How long after the start the `index`-th of `count` known servers is asked first, so that not all are asked in one moment.
 Duration firstPause(qsizetype index, qsizetype count, const PaceOptions &options);
 Duration deadlineFor(const Urgency &urgency, const PaceOptions &options);

@@ -54,12 +54,8 @@ bool refusesAccount(int error)
 ResultSet readSet(ServerRows &rows, qsizetype most = std::numeric_limits<qsizetype>::max())
 {
     const int width = rows.width();
-    std::string names;
-    for (int i = 0; i < width; ++i) {
-        const QByteArrayView name = rows.name(i);
-        names.append(name.data(), size_t(name.size())).push_back('\n');
-    }
     ResultSet::Cells all;
+    all.reserve(size_t(width));
     for (; most > 0 && rows.next(); --most) {
         for (int i = 0; i < width; ++i) {
             const QByteArrayView cell = rows.cell(i);
@@ -69,7 +65,7 @@ ResultSet readSet(ServerRows &rows, qsizetype most = std::numeric_limits<qsizety
                 all.add(cell);
         }
     }
-    return ResultSet(ResultSet::columnsOf(names), width, std::move(all));
+    return ResultSet(ResultSet::columnsOf(rows.names()), width, std::move(all));
 }
 
 } // namespace
@@ -320,7 +316,7 @@ std::optional<Answer> Link::along(int patience)
         if (rowsLeft == 0) // it may go on for ever
             m_breaker->breakNow();
     };
-    auto fault = breakable([&] { return m_server.readRest(take); });
+    auto fault = breakable([&] { return m_server.readSent(take); });
     if (rowsLeft == 0)
         fault = ServerFault{CR_SERVER_LOST, QStringLiteral("more than %1 rows").arg(kMostRows)};
     if (fault) {

@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/mysql/probe/groupreader.h"
 
+#include <QSet>
 #include <algorithm>
+#include <mutex>
 
 namespace baton {
 
@@ -86,7 +88,12 @@ QString variablesByName(const ResultSet &variables)
     add("offline_mode");
     add("wsrep_gtid_mode");
     add("binlog_storage_engine");
-    return QStringLiteral("SELECT ") + (found.isEmpty() ? QStringLiteral("NULL") : found.join(QStringLiteral(", ")));
+    // Servers with the same variables share one text.
+    static std::mutex mutex;
+    static QSet<QString> texts;
+    const std::lock_guard lock(mutex);
+    return *texts.insert(QStringLiteral("SELECT ")
+                         + (found.isEmpty() ? QStringLiteral("NULL") : found.join(QStringLiteral(", "))));
 }
 
 bool hasGroupPlugin(const ResultSet &variables)

@@ -161,8 +161,8 @@ Status SqliteConnection::open()
     if (m_onlyReads) // a connection that is opened read-only would leave its -wal and -shm files behind
         return executePatiently(QStringLiteral("pragma query_only = 1"));
     // WAL with NORMAL keeps every committed transaction when the process is killed; only a power cut may lose the newest.
-    for (const auto *pragma :
-         {u"pragma journal_mode = WAL", u"pragma synchronous = NORMAL", u"pragma temp_store = MEMORY"})
+    for (const auto *pragma : {u"pragma journal_mode = WAL", u"pragma synchronous = NORMAL",
+                               u"pragma temp_store = MEMORY", u"pragma cache_size = -8192"})
         BATON_CHECK(executePatiently(QString::fromUtf16(pragma)));
     return checkFiles();
 }

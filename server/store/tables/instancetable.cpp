@@ -236,6 +236,14 @@ Result<QList<InstanceKey>> InstanceTable::keys()
     return keys;
 }
 
+Result<qint64> InstanceTable::count()
+{
+    qint64 rows = 0;
+    BATON_CHECK(m_database.read(QStringLiteral("select count(*) from database_instance"), {},
+                                [&rows](const Row &row) { rows = row.number(0); }));
+    return rows;
+}
+
 Status InstanceTable::forget(const InstanceKey &key)
 {
     BATON_TRY(written,

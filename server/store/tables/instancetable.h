@@ -29,6 +29,7 @@ public:
     /// The server with its threads as replication_io_thread_state and replication_sql_thread_state have them.
     Result<Instance> withThreadStates(const Instance &instance);
     Result<QList<InstanceKey>> keys();
+    Result<qint64> count();
     /// Deletes the row; NotFound when there is none.
     Status forget(const InstanceKey &key);
     /// Deletes all rows of a cluster; how many.

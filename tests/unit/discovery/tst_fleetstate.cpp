@@ -56,6 +56,24 @@ QStringList members(const FleetPtr &fleet, const QString &cluster)
     return names;
 }
 
+/// `marks` with one name or mark of `key` set or removed.
+FleetMarks randomMarks(QRandomGenerator &random, const InstanceKey &key, const InstanceKey &other, FleetMarks marks)
+{
+    const auto toggle = [](auto &table, const auto &at, const auto &value) {
+        if (!table.remove(at))
+            table.insert(at, value);
+    };
+    Marks maintained;
+    maintained.inMaintenance = true;
+    switch (random.bounded(4)) {
+    case 0: toggle(marks.clusterAlias, key.toString(), QStringLiteral("alias-") + key.host); break;
+    case 1: toggle(marks.clusterDomain, key.toString(), other.host); break;
+    case 2: toggle(marks.formerNames, key.toString(), QStringList{QStringLiteral("old-") + key.toString()}); break;
+    default: toggle(marks.marks, key, maintained);
+    }
+    return marks;
+}
+
 const QString kM = QStringLiteral("m:3306");
 const QString kN = QStringLiteral("n:3306");
 
@@ -345,12 +363,15 @@ private Q_SLOTS:
         const auto described = [](const FleetSnapshot &fleet) {
             QStringList lines;
             for (const ClusterPtr &cluster : fleet.clusters) {
-                QStringList words{cluster->name, cluster->alias, cluster->successorCluster, cluster->aliasHolder};
+                QStringList words{cluster->name, cluster->alias, cluster->successorCluster, cluster->aliasHolder,
+                                  cluster->domain};
+                words << cluster->formerNames << QString::number(cluster->formerNamesWithin.size());
                 for (const OtherMaster &other : cluster->otherMasters)
                     words << other.key.host << QString::number(other.isWritable);
                 for (const ServerPtr &server : cluster->servers)
                     words << server->key().host << server->clusterName << server->ancestryUuid
-                          << QString::number(server->depth) << QString::number(server == fleet.find(server->key()));
+                          << QString::number(server->depth) << QString::number(server->marks.inMaintenance)
+                          << QString::number(server == fleet.find(server->key()));
                 lines << words.join(u' ');
             }
             lines.sort();
@@ -370,18 +391,51 @@ private Q_SLOTS:
                                         master <= kServers && master != number ? name(master) : QString());
             server.instance.readOnly = random.bounded(2) == 0;
             server.instance.suggestedClusterAlias = random.bounded(4) == 0 ? QStringLiteral("shop") : QString();
-            some.put(server, false);
-            all.put(server, false);
+            const int kind = random.bounded(8);
+            if (kind == 0)
+                marks = randomMarks(random, server.key(), keyOf(name(master)), marks);
+            for (FleetState *state : {&some, &all}) {
+                state->setMarks(marks);
+                if (kind == 1)
+                    state->remove(server.key());
+                else if (kind > 1)
+                    state->put(server, false);
+            }
             if (random.bounded(2) == 0)
                 continue;
-            all.put(serverNamed(QStringLiteral("new"), 99)); // a new server has all placed again
-            all.remove(keyOf(QStringLiteral("new")));
+            Server member = serverNamed(QStringLiteral("member"), 99);
+            member.instance.group.name = QStringLiteral("group"); // has all servers placed again
+            all.put(member);
+            all.remove(member.key());
             const FleetState::Commit commit = some.commit();
+            QCOMPARE(commit.fleet->servers.size(), some.keys().size());
             QCOMPARE(described(*commit.fleet), described(*all.commit().fleet));
             for (const QString &cluster : commit.fleet->clusters.keys() + previous->clusters.keys())
                 QCOMPARE(commit.changedClusters.contains(cluster),
                          commit.fleet->clusters.value(cluster) != previous->clusters.value(cluster));
             previous = commit.fleet;
+        }
+    }
+
+    void aSnapshotStaysAsItWasWhileOthersAreReleased()
+    {
+        QRandomGenerator random(59);
+        FleetState state;
+        QList<std::pair<FleetPtr, QHash<InstanceKey, ServerPtr>>> held;
+        for (int step = 0; step < 2000; ++step) {
+            const int number = random.bounded(20);
+            const Server server = serverNamed(QStringLiteral("s%1").arg(number), number + 1);
+            if (random.bounded(3) == 0)
+                state.remove(server.key());
+            else
+                state.put(server);
+            held.append({state.commit().fleet, {}});
+            for (const InstanceKey &key : state.keys())
+                held.last().second.insert(key, state.find(key));
+            for (const auto &[fleet, servers] : std::as_const(held))
+                QVERIFY(fleet->servers == servers);
+            const int chance = step % 100 < 50 ? 2 : 20;
+            held.removeIf([&](const auto &) { return random.bounded(chance) == 0; });
         }
     }
 

@@ -225,6 +225,21 @@ private Q_SLOTS:
         QCOMPARE(nearestBeat(at(150ms), 1min), at(200ms));
     }
 
+    void serversWithOnePhaseMeetAndKeepTheirPause()
+    {
+        QSet<Duration::rep> beats;
+        for (size_t phase = 0; phase < 200; ++phase) {
+            const Mono from = at(7s + qint64(phase) * 37ms);
+            const Mono due = nextAtPhase(from, 5s, 5s, phase);
+            QVERIFY(due > from && due <= from + 5s);
+            QCOMPARE(nextAtPhase(due, 5s, 5s, phase), due + 5s);
+            QCOMPARE(nextAtPhase(due + 200ms, 5s, 5s, phase), due + 5s);
+            QCOMPARE(nextAtPhase(due - 1ms, 1s, 5s, phase), due); // their master
+            beats << (due.time_since_epoch() % 5s).count();
+        }
+        QCOMPARE(beats.size(), 50);
+    }
+
     void theFirstProbesAreSpread()
     {
         const PaceOptions options;
