@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 
 static QVariantMap toldOf(const KnownOperation &operation)
 {
-    const bool isNamed = operation.by != u"orchestrator"; // the user of a service without authentication
+    const bool isNamed =
+        operation.by.section(u" (job "_s, 0, 0) != u"orchestrator"; // the user of a service without authentication
     return {{u"uid"_s, operation.uid},
             {u"by"_s, isNamed ? operation.by : QString()},
             {u"verb"_s, operation.plan.verb},

@@ -124,6 +124,8 @@ PolledModel::Question ServiceValue::question() const
 
 PolledModel::Rows ServiceValue::read(const QJsonValue &told)
 {
+    if (m_keepsValue && refusal() != ui::Refusal::None)
+        return {};
     const QVariant value = told.isUndefined() ? QVariant::fromValue(nullptr) : told.toVariant();
     if (std::exchange(m_value, value) != value)
         Q_EMIT valueChanged();

@@ -89,6 +89,8 @@ class ServiceValue : public baton::PolledModel
     QML_ELEMENT
     Q_PROPERTY(QStringList path MEMBER m_path NOTIFY requestChanged)
     Q_PROPERTY(QVariantMap query MEMBER m_query NOTIFY requestChanged)
+    /// While the endpoint fails, `value` stays as it was.
+    Q_PROPERTY(bool keepsValue MEMBER m_keepsValue NOTIFY requestChanged)
     Q_PROPERTY(QVariant value MEMBER m_value NOTIFY valueChanged)
 
 public:
@@ -104,6 +106,7 @@ private:
 
     QStringList m_path;
     QVariantMap m_query;
+    bool m_keepsValue = false;
     QVariant m_value = QVariant::fromValue(nullptr);
 };
 

@@ -79,12 +79,15 @@ QString errantOfMariaDb(const Server &before, const Server &after, const Server 
 {
     if (!wroteAsReplica(before, after, master))
         return areCoMasters(after, master) ? QString() : before.instance.gtidErrant;
+    const QString ownId = u'-' + QString::number(after.instance.serverId) + u'-';
+    if (before.instance.gtidErrant.isEmpty() && !after.instance.gtidBinlogState.contains(ownId))
+        return {}; // most replicas write nothing themselves
     const auto wrote = MariaDbBinlogState::parse(after.instance.gtidBinlogState);
     QMap<std::pair<quint32, quint32>, quint64> own = wrote.valueOr({}).last();
     const auto found = MariaDbBinlogState::parse(before.instance.gtidErrant).valueOr({}).last();
     own.removeIf(
         [&](const auto &last) { return last.key().second != after.instance.serverId && !found.contains(last.key()); });
-    if (own.isEmpty()) // most replicas write nothing themselves
+    if (own.isEmpty())
         return {};
     if (!MariaDbBinlogState::parse(master.instance.gtidBinlogState).ok())
         return {};

@@ -90,7 +90,7 @@ FocusScope {
 
     /// A service without authentication calls every user "orchestrator".
     function actorOf(act) {
-        return act.by === "orchestrator" ? qsTr("an operator") : act.by === "" && act.outcome !== "" ? "Baton" : act.by
+        return act.by === "" && act.outcome !== "" ? "Baton" : act.by.replace(/^orchestrator(?=$| \(job )/, qsTr("an operator"))
     }
     function outcomeOf(act) {
         switch (act.outcome) {

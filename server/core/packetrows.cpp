@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/core/packetrows.h"
 
-#include <QtEndian>
+#include <utility>
 
 namespace baton {
 
@@ -10,37 +10,48 @@ namespace {
 
 constexpr uchar kOk = 0x00, kNull = 0xFB, kTwoBytes = 0xFC, kThreeBytes = 0xFD, kEndOrEightBytes = 0xFE;
 
-/// Takes a length-encoded integer from the front of `bytes`.
-std::optional<quint64> takeNumber(QByteArrayView &bytes)
+/// Takes length-encoded values from the front of a packet. Once one does not fit, isWhole() is false and all further ones are empty.
+class Fields
 {
-    if (bytes.isEmpty())
-        return std::nullopt;
-    const auto first = uchar(bytes.front());
-    bytes = bytes.sliced(1);
-    if (first < kNull)
-        return first;
-    const qsizetype size = first == kTwoBytes ? 2 : first == kThreeBytes ? 3 : first == kEndOrEightBytes ? 8 : 0;
-    if (size == 0 || bytes.size() < size)
-        return std::nullopt;
-    quint64 number = 0;
-    for (qsizetype i = 0; i < size; ++i)
-        number |= quint64(uchar(bytes[i])) << (8 * i);
-    bytes = bytes.sliced(size);
-    return number;
-}
+public:
+    explicit Fields(QByteArrayView packet) : m_rest(packet) {}
+    bool isWhole() const { return m_isWhole; }
 
-/// Takes a length-encoded string from the front of `bytes`; a null view for NULL.
-std::optional<QByteArrayView> takeText(QByteArrayView &bytes)
-{
-    if (!bytes.isEmpty() && uchar(bytes.front()) == kNull) {
-        bytes = bytes.sliced(1);
-        return QByteArrayView();
+    QByteArrayView bytes(quint64 size)
+    {
+        m_isWhole = m_isWhole && size <= quint64(m_rest.size());
+        return m_isWhole ? std::exchange(m_rest, m_rest.sliced(qsizetype(size))).first(qsizetype(size))
+                         : QByteArrayView();
     }
-    const std::optional<quint64> size = takeNumber(bytes);
-    if (!size || *size > quint64(bytes.size()))
-        return std::nullopt;
-    return std::exchange(bytes, bytes.sliced(qsizetype(*size))).first(qsizetype(*size));
-}
+    quint64 number(int size)
+    {
+        quint64 value = 0;
+        for (int shift = 0; const char byte : bytes(quint64(size)))
+            value |= quint64(uchar(byte)) << std::exchange(shift, shift + 8);
+        return value;
+    }
+    quint64 number() { return numberAfter(number(1)); }
+    /// A null view for NULL.
+    QByteArrayView text()
+    {
+        const quint64 first = number(1);
+        return first == kNull ? QByteArrayView() : bytes(first < kNull ? first : numberAfter(first));
+    }
+
+private:
+    quint64 numberAfter(quint64 first)
+    {
+        switch (first) {
+        case kTwoBytes: return number(2);
+        case kThreeBytes: return number(3);
+        case kEndOrEightBytes: return number(8);
+        default: m_isWhole = m_isWhole && first < kNull; return first;
+        }
+    }
+
+    QByteArrayView m_rest;
+    bool m_isWhole = true;
+};
 
 /// An EOF packet has its marker, the number of warnings and the status. A row that begins with the same byte is longer.
 bool isEof(QByteArrayView packet)
@@ -54,31 +65,35 @@ bool isEof(QByteArrayView packet)
 bool PacketRows::begin()
 {
     clearColumns();
-    std::optional<QByteArrayView> packet = m_source();
+    const std::optional<QByteArrayView> packet = m_source();
     if (!packet)
         return stop(State::Failed);
-    const std::optional<quint64> columns = takeNumber(*packet);
-    if (columns == kOk) // the number of changed rows and the last id come before the status
-        return takeNumber(*packet) && takeNumber(*packet) ? end(*packet) : stop(State::Malformed);
-    return columns ? readColumns(*columns) : stop(State::Malformed);
+    Fields fields(*packet);
+    if (const quint64 columns = fields.number(); columns != kOk)
+        return fields.isWhole() ? readColumns(columns) : stop(State::Malformed);
+    fields.number(); // changed rows
+    fields.number(); // the last AUTO_INCREMENT value
+    m_status = quint16(fields.number(2));
+    m_state = State::Ended;
+    return fields.isWhole() || stop(State::Malformed);
 }
 
 bool PacketRows::readColumns(quint64 count)
 {
     for (quint64 column = 0; column <= count; ++column) {
-        std::optional<QByteArrayView> packet = m_source();
+        const std::optional<QByteArrayView> packet = m_source();
         if (!packet)
             return stop(State::Failed);
         if (isEof(*packet) != (column == count))
             return stop(State::Malformed);
         if (column == count)
             break;
-        // The catalog, the schema and two names of the table come before the column's name.
-        const bool hasName = takeText(*packet) && takeText(*packet) && takeText(*packet) && takeText(*packet);
-        const std::optional<QByteArrayView> name = hasName ? takeText(*packet) : std::nullopt;
-        if (!name)
+        Fields fields(*packet);
+        for (int skipped = 0; skipped < 4; ++skipped) // the catalog, the schema and two names of the table
+            fields.text();
+        addColumn(fields.text());
+        if (!fields.isWhole())
             return stop(State::Malformed);
-        addColumn(*name);
     }
     m_cells.resize(size_t(count));
     m_state = State::InRows;
@@ -89,29 +104,18 @@ bool PacketRows::next()
 {
     if (m_state != State::InRows)
         return false;
-    std::optional<QByteArrayView> packet = m_source();
+    const std::optional<QByteArrayView> packet = m_source();
     if (!packet)
         return stop(State::Failed);
     if (isEof(*packet)) {
-        end(packet->sliced(3));
+        m_status = quint16(Fields(packet->sliced(3)).number(2));
+        m_state = State::Ended;
         return false;
     }
-    for (QByteArrayView &cell : m_cells) {
-        const std::optional<QByteArrayView> text = takeText(*packet);
-        if (!text)
-            return stop(State::Malformed);
-        cell = *text;
-    }
-    return true;
-}
-
-bool PacketRows::end(QByteArrayView status)
-{
-    if (status.size() < 2)
-        return stop(State::Malformed);
-    m_status = qFromLittleEndian<quint16>(status.data());
-    m_state = State::Ended;
-    return true;
+    Fields fields(*packet);
+    for (QByteArrayView &cell : m_cells)
+        cell = fields.text();
+    return fields.isWhole() || stop(State::Malformed);
 }
 
 bool PacketRows::stop(State state)

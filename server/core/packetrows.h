@@ -32,7 +32,6 @@ public:
 private:
     enum class State { InRows, Ended, Failed, Malformed };
     bool readColumns(quint64 count);
-    bool end(QByteArrayView status);
     bool stop(State state);
 
     const Source m_source;

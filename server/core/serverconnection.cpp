@@ -10,6 +10,8 @@
 #include <QSqlError>
 #include <QSqlQuery>
 #include <QSqlResult>
+#include <QStringEncoder>
+#include <QVarLengthArray>
 #include <cstdlib>
 #include <memory>
 #include <mysql.h>
@@ -254,7 +256,9 @@ std::optional<ServerFault> ServerConnection::ask(const QString &statements, cons
 
 bool ServerConnection::send(const QString &statements)
 {
-    const QByteArray text = statements.toUtf8();
+    QStringEncoder encoder(QStringEncoder::Utf8);
+    QVarLengthArray<char, 8192> text(encoder.requiredSpace(statements.size()));
+    text.resize(encoder.appendToBuffer(text.data(), statements) - text.data());
     // The connector also reports success when the write failed and it has closed the socket.
     return mysql_send_query(m_mysql, text.constData(), static_cast<unsigned long>(text.size())) == 0 && socket() >= 0;
 }

@@ -20,6 +20,8 @@ ResultSet::Columns::Columns(const QStringList &names)
 {
     for (qsizetype i = 0; i < names.size(); ++i)
         m_index.insert_or_assign(names.at(i), i);
+    if (const auto name = find(u"Variable_name"), value = find(u"Value"); name && value)
+        m_nameAndValue = {*name, *value};
 }
 
 ResultSet::ResultSet(const QStringList &columns, const QList<Row> &rows)
@@ -45,17 +47,16 @@ void ResultSet::update(QString &text, const ColumnName &column, qsizetype row) c
 
 std::optional<QByteArrayView> ResultSet::named(QByteArrayView name) const
 {
-    const auto names = m_columns->find(u"Variable_name");
-    const auto values = m_columns->find(u"Value");
-    if (!names || !values) {
+    if (!m_columns->nameAndValue()) {
         const QVarLengthArray<char16_t, 64> wide(name.cbegin(), name.cend());
         const auto column = m_columns->find(ColumnName(std::u16string_view(wide.data(), size_t(wide.size()))));
         return column && size() > 0 ? m_cells.at(size_t(*column)) : std::nullopt;
     }
-    for (qsizetype row = 0; row < size(); ++row) {
-        const auto found = m_cells.at(size_t(row * m_width + *names));
+    const auto [names, values] = *m_columns->nameAndValue();
+    for (qsizetype row = 0, rows = size(); row < rows; ++row) {
+        const auto found = m_cells.at(size_t(row * m_width + names));
         if (found && found->size() == name.size() && found->compare(name, Qt::CaseInsensitive) == 0)
-            return m_cells.at(size_t(row * m_width + *values));
+            return m_cells.at(size_t(row * m_width + values));
     }
     return std::nullopt;
 }

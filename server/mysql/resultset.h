@@ -66,6 +66,9 @@ public:
             return at == m_index.end() ? std::nullopt : std::optional(at->second);
         }
 
+        /// The places of the name and the value, if this is the result of SHOW VARIABLES or SHOW STATUS.
+        const std::optional<std::pair<qsizetype, qsizetype>> &nameAndValue() const { return m_nameAndValue; }
+
     private:
         struct Hash {
             using is_transparent = void;
@@ -76,6 +79,7 @@ public:
             bool operator()(const ColumnName &a, const QString &b) const { return a.is(b); }
         };
         std::unordered_map<QString, qsizetype, Hash, Same> m_index;
+        std::optional<std::pair<qsizetype, qsizetype>> m_nameAndValue;
     };
     /// The index of columns with these names, each of which ends with a line feed. Servers are asked the same again and again, so one index
     /// serves all their answers. Any thread.

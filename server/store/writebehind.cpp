@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::chrono::seconds kRetry(1); ///< between attempts while the backend refuses
 /// How long columns that do not move are trusted to be as they were written: a command may have written older ones since.
-constexpr std::chrono::minutes kTrusted(1);
+constexpr std::chrono::minutes kTrusted(1), kTrustedInLargeFleet(5);
 
 /// Whether a probe's result need not be written. Masters are probed twice a second. In a fleet of more than 1,000 servers, the row of
 /// a healthy server in which only positions have changed is written less often, but at least every 4 s.
@@ -112,10 +112,11 @@ void WriteBehind::run()
 
 QHash<InstanceKey, ServerPtr> WriteBehind::knownOf(const QHash<InstanceKey, ServerPtr> &batch, SteadyTime now) const
 {
+    const auto trusted = isLargeFleet(m_known.size()) ? kTrustedInLargeFleet : kTrusted;
     QHash<InstanceKey, ServerPtr> known;
     for (auto it = batch.keyBegin(); it != batch.keyEnd(); ++it) {
         if (const auto stored = m_known.constFind(*it); stored != m_known.cend())
-            known.insert(*it, now - stored->whole < kTrusted ? stored->server : nullptr);
+            known.insert(*it, now - stored->whole < trusted ? stored->server : nullptr);
     }
     return known;
 }

@@ -16,11 +16,12 @@ QtObject {
         onAnswerChanged: service.pausedJobs = Array.from(rows()).filter(job => job.state === "paused")
     }
     property var pausedJobs: []
-    readonly property var pauses: ServiceValue { path: service.isLive ? ["v2", "failover-pauses"] : []; active: service.isLive }
-    readonly property var brake: ServiceValue { path: service.isLive ? ["v2", "failover-brake"] : []; active: service.isLive }
+    readonly property var pauses: ServiceValue { path: service.isLive ? ["v2", "failover-pauses"] : []; active: service.isLive; keepsValue: true }
+    readonly property var brake: ServiceValue { path: service.isLive ? ["v2", "failover-brake"] : []; active: service.isLive; keepsValue: true }
     readonly property var published: ServiceValue {
         path: service.isLive ? ["v2", "masters"] : []
-        active: service.isLive && Navigation.page === "topology"
+        active: service.isLive && (Navigation.page === "topology" || Navigation.dialog === "downtime")
+        keepsValue: true
     }
     readonly property bool isBraked: brake.value?.engaged ?? false
     /// The keys of all published readers.

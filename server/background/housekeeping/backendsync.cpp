@@ -258,11 +258,11 @@ Status BackendSync::followLost(bool leads)
     const Mono now = m_parts.clock.now();
     const auto held = rules();
     const Policy &policy = held->policy;
-    if (!leads || policy.noop || now < m_nextLost)
+    const FleetPtr fleet = m_parts.watch.fleet();
+    if (!leads || policy.noop || now < m_nextLost || !m_lostInterval.isDue(fleet->servers.size(), now))
         return Done{};
     m_nextLost = now + 1s;
     const Wall wall = m_parts.clock.wall();
-    const FleetPtr fleet = m_parts.watch.fleet();
     for (const ServerPtr &server : fleet->servers) {
         if (const std::optional<Wall> end = lostDowntimeToResume(server->marks)) {
             const Downtime lost{policy.lostDowntimeOwner, kLostInRecovery.toString(), wall, *end};

@@ -97,6 +97,7 @@ private:
     Published<Standing> m_standing{std::make_shared<const Standing>()}; ///< as the failure monitor was told
     // The store's thread only.
     Mono m_nextLost = kNever;
+    RoutineInterval m_lostInterval;
     Mono m_nextKeys = kNever;
     QSet<InstanceKey> m_listed;
     RoutineInterval m_viewInterval;
