@@ -10,7 +10,7 @@
 
 namespace baton {
 
-/// The demonstration's messages in the feed's own words (resources/docs/api.md), numbered.
+/// The demonstration's messages in the feed's own words (resources/docs/reference/api.md), numbered.
 class DemoMessages
 {
 public:

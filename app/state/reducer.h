@@ -23,7 +23,7 @@ struct Applied {
     Changes changes;
 };
 
-/// Applies one message of the feed (resources/docs/api.md) to `state`. Pure but for `state`; reading is lenient: what is
+/// Applies one message of the feed (resources/docs/reference/api.md) to `state`. Pure but for `state`; reading is lenient: what is
 /// missing or of another type becomes the empty value, unknown kinds are passed over. A change counts as received even
 /// when it is malformed, so that one odd message does not end the feed.
 Applied applyMessage(FleetState &state, const QByteArray &text, LocalMs now);

@@ -291,7 +291,7 @@ Verdict heldTraffic(const Subject &s)
     if (!s.isMaster || missing.isEmpty())
         return {};
     return Advice{QStringLiteral("A proxy does not hold traffic, so its clients get errors during a switchover."),
-                  QStringLiteral("Prepare the proxy as switching.md says, and set %1.").arg(missing.join(u", ")),
+                  QStringLiteral("Prepare the proxy as switchover.md says, and set %1.").arg(missing.join(u", ")),
                   CheckSeverity::Info};
 }
 
@@ -306,7 +306,7 @@ Verdict proxyDrain(const Subject &s)
     if (warnings.isEmpty())
         return {};
     return Advice{QStringLiteral("Clients can get errors during a switchover: %1.").arg(warnings.join(u"; ")),
-                  QStringLiteral("See \"Holding traffic\" in switching.md."),
+                  QStringLiteral("See \"Holding traffic\" in switchover.md."),
                   isSetting ? CheckSeverity::Warning : CheckSeverity::Info};
 }
 

@@ -11,7 +11,7 @@ lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # These build Baton themselves, on another platform.
 lanes_elsewhere="debian13 arm64 docker kubernetes"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web unit-asan unit-tsan fuzz install image $lanes_elsewhere"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual unit-asan unit-tsan fuzz install image $lanes_elsewhere"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -248,6 +248,7 @@ lane_system_mysql56() { python_lane system --flavor mysql56; }
 lane_system_asan() { sanitized_system_lane asan; }
 lane_console() { python_lane console; }
 lane_web() { python_lane web; }
+lane_manual() { python_lane manual; }
 # What is in the packages does not depend on how it was optimised.
 lane_packages() { counted packages_of dev; }
 lane_install() { install_lane; }

@@ -6,7 +6,7 @@
 
 namespace baton {
 
-/// The page resources/docs/cli.md: every command and every flag, from their rows.
+/// The page resources/docs/reference/commands.md: every command and every flag, from their rows.
 QString manualMarkdown();
 /// The same as the manual page baton(1).
 QString manualPage();

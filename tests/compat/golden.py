@@ -37,7 +37,7 @@ from harness import Baton  # noqa: E402
 
 FOLDER, ROUTES = HERE / "golden", HERE.parent / "data" / "api" / "routes.tsv"
 USUAL_TYPE = "application/json; charset=UTF-8"
-# Routes that read and answer something else than JSON, or do not exist in Baton (resources/docs/differences.md).
+# Routes that read and answer something else than JSON, or do not exist in Baton (resources/docs/reference/differences.md).
 NOT_JSON = re.compile(r"/web(/|$)|/$|/debug/pprof|/health/|/metrics")
 # Baton's own shapes, which orchestrator does not have: tests/unit/api has them.
 OWN = re.compile(r"/api/v2/|/api/openapi\.json")

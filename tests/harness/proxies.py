@@ -121,7 +121,7 @@ class HaProxyOfManual(HaProxy):
     def settings(self) -> dict:
         return {"HAProxyRuntimeSockets": [str(self.folder / "m")], "HAProxyWriterServers": {"shop": "shop/master"}}
 
-    def sample(self, page: str = "applications.md") -> str:
+    def sample(self, page: str = "routing-applications.md") -> str:
         return re.search(r"```haproxy\n(.*?)```", (self._MANUAL / page).read_text(encoding="utf-8"), re.DOTALL)[1]
 
     def command_line(self) -> list[str]:
@@ -153,7 +153,7 @@ class HaProxyHolding(HaProxyOfManual):
     def settings(self) -> dict:
         return super().settings() | {"HAProxyHoldTraffic": True}
 
-    def sample(self, page: str = "switching.md") -> str:
+    def sample(self, page: str = "switchover.md") -> str:
         return HaProxyOfManual.sample(self).replace("  timeout connect 2s\n", "") + HaProxyOfManual.sample(self, page)
 
 

@@ -39,7 +39,7 @@ public:
     virtual QByteArray change(const Event &event) const = 0;
 };
 
-/// The feed (resources/docs/feed.md): a snapshot, then changes numbered `epoch:n`. Lives in the main thread;
+/// The feed (resources/docs/reference/feed.md): a snapshot, then changes numbered `epoch:n`. Lives in the main thread;
 /// only publish() may be called from others.
 class FeedHub final : public EventSink
 {

@@ -9,7 +9,7 @@
 
 namespace baton {
 
-/// The feed's messages, made from what the service can see (resources/docs/api.md).
+/// The feed's messages, made from what the service can see (resources/docs/reference/api.md).
 class FeedMessages final : public FeedSource
 {
 public:

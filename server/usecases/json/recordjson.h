@@ -9,7 +9,7 @@
 
 namespace baton {
 
-/// Baton's own shapes, described in resources/docs/api.md. Times are RFC 3339 in UTC, durations say their unit.
+/// Baton's own shapes, described in resources/docs/reference/api.md. Times are RFC 3339 in UTC, durations say their unit.
 
 /// `{"analysis":ReplicationAnalysis,"row","conditions":[words],"skippableDueToMaintenance","codes","evidence":Evidence with
 /// gate}`

@@ -23,7 +23,7 @@ class TstManual : public QObject
 private Q_SLOTS:
     void thePageIsThatOfTheRows()
     {
-        QVERIFY2(documentation(u"cli.md"_s) == manualMarkdown(), "baton help --markdown > resources/docs/cli.md");
+        QVERIFY2(documentation(u"reference/commands.md"_s) == manualMarkdown(), "baton help --markdown > resources/docs/reference/commands.md");
     }
 
     void theManualPageIsThatOfTheRows()

@@ -199,7 +199,7 @@ private Q_SLOTS:
 
     void everyCommandOfTheBackendIsHereOrSaysWhereItIs()
     {
-        QFile file(QStringLiteral(BATON_DOCS) + u"/client.md"_s);
+        QFile file(QStringLiteral(BATON_DOCS) + u"/reference/client.md"_s);
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QString manual = QString::fromUtf8(file.readAll());
         for (const CommandSpec &spec : commandSpecs()) {

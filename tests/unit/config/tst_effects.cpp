@@ -59,7 +59,7 @@ void TstEffects::whatHasNoEffectSaysSo()
 /// Mend it with: baton config --print-manual, below the mark in the page.
 void TstEffects::theManualIsAsPrinted()
 {
-    QFile file(QStringLiteral(BATON_TEST_DATA "/../../resources/docs/configuration.md"));
+    QFile file(QStringLiteral(BATON_TEST_DATA "/../../resources/docs/reference/configuration.md"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QString page = QString::fromUtf8(file.readAll());
     const QString mark = QStringLiteral("<!-- From here on: baton config --print-manual -->\n\n");

@@ -38,7 +38,7 @@ class TstAdmission : public QObject
 private Q_SLOTS:
     void theManualHasEveryCell()
     {
-        QFile page(QStringLiteral(BATON_DOCS "/automation.md"));
+        QFile page(QStringLiteral(BATON_DOCS "/reference/automatic-actions.md"));
         QVERIFY(page.open(QIODevice::ReadOnly));
         const QString text = QString::fromUtf8(page.readAll());
         QString table = u"| Action |"_s;

@@ -1,0 +1,51 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`python3 -m manual --baton BIN [--write] [-k NAME]`. Without --write, a page whose output is out of date fails."""
+
+import argparse
+import importlib
+import pathlib
+import pkgutil
+import sys
+import unittest
+
+from system import stage
+from system.__main__ import available, conclude, run
+
+from . import examples
+from .page import Page
+
+
+def scenarios() -> list[Page]:
+    directory = pathlib.Path(__file__).with_name("pages")
+    modules = [importlib.import_module(f"manual.pages.{one.name}") for one in pkgutil.iter_modules([str(directory)])]
+    return [test for module in modules for group in unittest.defaultTestLoader.loadTestsFromModule(module) for test in group]
+
+
+def commands_without_scenario(tests: list[Page]) -> list[str]:
+    missing = []
+    for page in examples.pages():
+        text = page.read_text(encoding="utf-8")
+        covered = [one for test in tests if (examples.DOCS / test.page).resolve() == page.resolve()
+                   for one in examples.examples_in(text, test.sections)]
+        missing += [f"{page.name}: {one.command}" for one in examples.examples_in(text) if one not in covered]
+    return missing
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="manual", description=__doc__)
+    parser.add_argument("--baton", required=True)
+    parser.add_argument("--write", action="store_true", help="write the output into the pages")
+    parser.add_argument("-k", dest="name", default="", help="only scenarios that have this in their name")
+    options = parser.parse_args(namespace=stage.OPTIONS)
+    available(options.flavor)
+    Page.writes = options.write
+    tests = scenarios()
+    if not options.name and (missing := commands_without_scenario(tests)):
+        print("No scenario in tests/manual/pages runs these commands:", *missing, sep="\n", file=sys.stderr)
+        return 1
+    return conclude(run([test for test in tests if options.name in test.id()], 2))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,112 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A scenario that follows a page of the manual, on the cluster shop with db1, db2 and db3."""
+
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+
+from sandbox import TooLate, process
+from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
+from system import stage
+
+from . import examples
+
+
+class Page(stage.Scenario):
+    """A test sets up each situation, and calls show() for each of the page's commands in their order."""
+
+    page = ""  # relative to resources/docs
+    sections: tuple[str, ...] = ()  # the `## ` headings whose examples this test runs; none: the whole page
+    nodes = 3
+    semi_sync = True
+    writes = False
+
+    def configured(self) -> dict:
+        """As after `baton init`."""
+        account = pathlib.Path(self.sb.folder) / "baton-replication.cnf"
+        account.write_text(f"[client]\nuser={REPLICATION_USER}\npassword={REPLICATION_PASSWORD}\n", encoding="utf-8")
+        account.chmod(0o600)
+        return {"ClusterNameToAlias": {".": "shop"}, "ReplicationCredentialsConfigFile": str(account)} | super().configured()
+
+    def setUp(self) -> None:
+        self.path = (examples.DOCS / self.page).resolve()
+        self.examples = examples.examples_in(self.path.read_text(encoding="utf-8"), self.sections)
+        self.outputs: list[str] = []
+        self.aliases: dict[str, str] = {}  # more texts of the page, and what stands for them here: paths, or a proxy's address
+        super().setUp()
+        self.programs = self.baton.folder / "bin"
+        self.programs.mkdir()
+        (self.programs / "orchestrator-client").symlink_to(self.baton.binary)
+        self.add_program("sudo", 'exec "$@"')
+        self.add_program("baton", f'exec {shlex.join([self.baton.binary, f"--config={self.baton.config}"])} "$@"')
+        if self.begins:
+            self.wait(lambda: [one["ClusterAlias"] for one in self.baton.get("clusters-info")] == ["shop"], process.HANG_LIMIT,
+                      "the cluster gets no alias")
+
+    def tearDown(self) -> None:
+        if self._remarks() == self._remarks_before:
+            self.assertEqual([one.command for one in self.examples[len(self.outputs):]], [], "these commands were not run")
+            if self.writes:
+                examples.write(self.path, self.sections, self.outputs)
+        super().tearDown()
+
+    def add_program(self, name: str, script: str) -> None:
+        program = self.programs / name
+        program.write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
+        program.chmod(0o755)
+
+    def show(self, words: str, *, has: str = "", until: str = "", code: int = 0) -> str:
+        """Runs the next command of the page, which contains `words`, and returns its output.
+
+        The output must contain `has`. A command that only reads is repeated until its output contains `until`.
+        """
+        self.assertLess(len(self.outputs), len(self.examples), f"{self.page} has no more commands")
+        example = self.examples[len(self.outputs)]
+        self.assertIn(words, example.command, f"the next command of {self.page} is another one")
+        runs = []
+
+        def is_done() -> bool:
+            runs.append(self._run(example.command))
+            return until in runs[-1][1]
+        try:
+            self.wait(is_done, process.HANG_LIMIT, f"{example.command} does not print '{until}'")
+        except TooLate as error:
+            raise AssertionError(f"{example.command} does not print '{until}':\n{runs[-1][1]}") from error
+        status, output = runs[-1]
+        self.assertEqual(status, code, f"{example.command}\n{output}")
+        self.assertIn(has, output)
+        if not self.writes and not examples.is_equivalent(example.output, output):
+            self.assertMultiLineEqual(example.output, output, f"{self.page} is out of date: run ./dev manual")
+        self.outputs.append(output)
+        return output
+
+    def _names(self) -> dict[str, str]:
+        names = dict(self.aliases)
+        for number, node in enumerate(self.sb.nodes, 1):
+            names |= {f"db{number}:3306": node.address, f"db{number}/3306": node.address.replace(":", "/")}
+        return names | {"127.0.0.1:3000": self.baton.settings["ListenAddress"], "/etc/orchestrator.conf.json": str(self.baton.config)}
+
+    def _run(self, command: str) -> tuple[int, str]:
+        for shown, real in self._names().items():
+            command = command.replace(shown, real)
+        if self.baton.alive:
+            self.baton.wait_stored()
+        environment = os.environ | {"PATH": f"{self.programs}:{os.environ['PATH']}", "USER": "anna", "TZ": "UTC", "LC_ALL": "C.UTF-8",
+                                    "ORCHESTRATOR_API": f"http://{self.baton.settings['ListenAddress']}/api"}
+        done = subprocess.run(["bash", "-c", command], env=environment, cwd=self.baton.folder, stdin=subprocess.DEVNULL,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=process.HANG_LIMIT, check=False)
+        return done.returncode, self.as_shown(done.stdout)
+
+    def as_shown(self, output: str) -> str:
+        """With the names of the manual."""
+        for shown, real in self._names().items():
+            output = output.replace(real, shown)
+        for number, node in enumerate(self.sb.nodes, 1):
+            output = re.sub(rf'("(?:Hostname|host)":\s*"){re.escape(node.host)}(",\s*"[Pp]ort":\s*){node.port}\b',
+                            rf"\g<1>db{number}\g<2>3306", output)
+        output = re.sub(rf"\b{re.escape(os.uname().nodename)}\b", "baton1", output.replace(str(self.baton.folder), "/var/lib/baton"))
+        self.assertNotIn(str(pathlib.Path(self.sb.folder)), output, "add this path to self.aliases")
+        return "".join(line.rstrip() + "\n" for line in output.splitlines())

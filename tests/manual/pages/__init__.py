@@ -1,0 +1,3 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""One scenario for each page of the manual that shows output."""
