@@ -16,7 +16,7 @@ NOT_IN_MODEL = re.compile(r"^(QObject|QFile|QDir|QProcess|QThread|QTimer|QTcp\w*
                           r"|QElapsedTimer|thread|mutex|fstream|iostream|Qt(Network|Sql|HttpServer|WebSockets|Test)/.*)$")
 # Anything else at the top was put there by mistake, for example by a wrong redirection. Dot-files may be added.
 TOP_LEVEL = {"app", "model", "qml", "resources", "server", "tests", "translations", "dev", "CMakeLists.txt", "CMakePresets.json",
-             "README.md", "CONTRIBUTING.md", "LICENSE"}
+             "README.md", "README.zh-CN.md", "CONTRIBUTING.md", "LICENSE"}
 LIBRARY = re.compile(r"baton_add_library\(\s*(\w+)(.*?)\)", re.DOTALL)
 
 

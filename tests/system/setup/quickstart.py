@@ -24,7 +24,7 @@ class Reader:
 
     def follow(self) -> None:
         for language, block in self.blocks:
-            for line in block.splitlines() if language != "text" else ():
+            for line in {"text": [], "console": re.findall(r"^\$ (.*)", block, re.MULTILINE)}.get(language, block.splitlines()):
                 self.run(line)
         master = self.baton.wait_for(lambda: servers.one_master(self.sb.nodes), 30, "not all replicate from one master")
         self.test.assertNotEqual(master.name, "n1")
