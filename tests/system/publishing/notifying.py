@@ -25,7 +25,7 @@ SECRET = "whsec_" + base64.b64encode(b"known to Baton and its receiver").decode(
 def manuals_check():
     """The function that the manual gives to receivers."""
     names: dict = {}
-    exec(re.search(r"```python\n(.*?)```", (DOCS / "alerts.md").read_text(encoding="utf-8"), re.DOTALL)[1], names)
+    exec(re.search(r"```python\n(.*?)```", (DOCS / "reference/webhooks.md").read_text(encoding="utf-8"), re.DOTALL)[1], names)
     return names["is_genuine"]
 
 

@@ -20,7 +20,7 @@ ROOT = pathlib.Path(__file__).parents[3]
 RULES = ROOT / "resources/samples/monitoring/baton-alerts.yml"
 DASHBOARD = ROOT / "resources/samples/monitoring/baton-dashboard.json"
 RULE_TESTS = ROOT / "tests/data/monitoring/alerts-test.yml"
-PAGE = ROOT / "resources/docs/monitoring.md"
+PAGE = ROOT / "resources/docs/reference/metrics.md"
 # Served only in states that this scenario does not bring about.
 NOT_SEEN_HERE = {"baton_published_master_in_doubt", "baton_webhooks_pending"}
 

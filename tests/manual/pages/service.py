@@ -1,0 +1,222 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The pages about running Baton itself: monitoring, alerts, hooks, security, backends, raft, the API and the move from orchestrator."""
+
+import json
+import os
+import pathlib
+import pwd
+import re
+
+from harness import Baton, RaftGroup
+from harness.raftgroup import name_of
+from harness.receiver import Receiver
+from sandbox import process
+from support import certificates
+from system.backend.keeping import Kept
+from system.raft.regrouping import TlsBaton
+
+from .. import examples
+from ..page import Page
+
+
+class ServicePage(Page):
+    def setUp(self) -> None:
+        super().setUp()
+        self.add_program("sudo", '[ "$1" = -u ] && shift 2\nexec "$@"')
+
+    def settings_in_page(self) -> dict:
+        """The page's first JSON block, with the aliases replaced."""
+        block = re.search(r"```json\n(.*?)```", (examples.DOCS / self.page).read_text(encoding="utf-8"), re.DOTALL)[1]
+        for shown, real in self._names().items():
+            block = block.replace(shown, real)
+        return json.loads(block if block.startswith("{") else f"{{{block}}}")
+
+    def second_baton(self, settings: dict, kind: type[Baton] = Baton) -> Baton:
+        """Configured as the first one, but with its own port and backend. It is not started."""
+        own = ("ListenAddress", "SQLite3DataFile")
+        second = kind(self.sb, self.baton.binary, {key: value for key, value in self.baton.settings.items() if key not in own} | settings)
+        self.addCleanup(second.stop_surely)
+        return second
+
+    def prefer_db2(self) -> None:
+        self.baton.api(f"register-candidate/{self.sb.node('n2').address.replace(':', '/')}/prefer")
+        self.wait(lambda: self.baton.instance("n2")["PromotionRule"] == "prefer", process.HANG_LIMIT, "the rule is not read")
+
+    def wait_logged(self, words: str) -> None:
+        self.wait(lambda: words in self.baton.log_text(), process.HANG_LIMIT, f"the log lacks '{words}'")
+
+
+class MonitoringPage(ServicePage):
+    page = "monitoring.md"
+
+    def test_metrics_health_and_log(self):
+        self.add_program("journalctl", f"cat {self.baton.log}")
+        self.prefer_db2()
+        self.show("/metrics", until='baton_cluster_ready{cluster="shop",server="db1:3306"} 1')
+        self.show("/health/ready", has="ok")
+        self.sb.fault("n1", "kill9")
+        self.wait_logged("Recovered in")
+        self.show("journalctl", has="Recovering DeadMaster on db1:3306")
+
+
+class AlertsPage(ServicePage):
+    page = "alerts.md"
+
+    def test_a_test_message_and_a_failover(self):
+        chat, pager = Receiver(), Receiver()
+        self.addCleanup(chat.close)
+        self.addCleanup(pager.close)
+        self.aliases |= {"${SLACK_URL}": chat.url, "https://events.pagerduty.com/v2/enqueue": pager.url, "${PAGERDUTY_KEY}": "key"}
+        self.aliases |= {"dba at hooks.slack.com": "dba at 127.0.0.1", "on-call at events.pagerduty.com": "on-call at 127.0.0.1"}
+        self.baton.restart(**self.settings_in_page())
+        self.baton.wait_discovered("n1", self.nodes)
+        self.assertEqual(self.show("test-webhooks").count("accepted"), 2)
+        self.assertTrue(chat.calls and pager.calls)
+        self.prefer_db2()
+        self.sb.fault("n1", "kill9")
+        sent = self.wait(lambda: [call.event["text"] for call in chat.calls if "Failover from" in call.event["text"]],
+                         process.HANG_LIMIT, "the chat gets no message")
+        self.assertIn(re.search(r"^> (.*)$", self.path.read_text(encoding="utf-8"), re.MULTILINE)[1], self.as_shown(sent[0]))
+
+
+class HooksPage(ServicePage):
+    page = "hooks.md"
+
+    def test_a_trial_and_a_switchover(self):
+        self.aliases["/var/log/baton/failovers.log"] = str(self.baton.folder / "failovers.log")
+        self.aliases["Running as baton"] = f"Running as {pwd.getpwuid(os.geteuid()).pw_name}"
+        self.baton.restart(**self.settings_in_page())
+        self.baton.wait_discovered("n1", self.nodes)
+        self.show("baton hooks", has="PostFailoverProcesses")
+        self.show("--try")
+        self.show("graceful-master-takeover-auto", has="db2:3306")
+        self.show("cat", has="trial: new-master.invalid:3306", until="shop: db2:3306 took over from db1:3306")
+
+
+class SecurityPage(ServicePage):
+    page = "security.md"
+
+    def test_the_complete_example(self):
+        folder = pathlib.Path(self.sb.folder) / "certificates"
+        folder.mkdir()
+        certificates.make(folder)
+        self.aliases["/etc/baton/"] = f"{folder}/"
+        secured = self.second_baton(self.settings_in_page() | {"ListenAddress": "127.0.0.1:0"}, TlsBaton).start()
+        secured.config.chmod(0o640)
+        self.aliases |= {"baton1.example:3000": secured.settings["ListenAddress"], "/etc/orchestrator.conf.json": str(secured.config),
+                         "/var/lib/baton/baton.sqlite3": str(secured.store), "listening on :3000": "listening on baton1.example:3000"}
+        self.add_program("baton", f'exec {secured.binary} "$@"')
+        self.show("config --check", has="good")
+        self.show("http_code", until="401")
+        self.show("readonly:any", until="ok")
+        self.show("readonly:any", has="Unauthorized")
+        self.show("dba:change-me", has="db1:3306")
+
+    def _names(self) -> dict[str, str]:
+        return super()._names() | self.aliases
+
+
+class BackendPage(Kept, ServicePage):
+    page = "backend.md"
+    ends_otherwise = "the backend is down"
+
+    def configured(self) -> dict:
+        return ServicePage.configured(self) | Kept.configured(self)
+
+    def test_health_with_and_without_the_backend(self):
+        self.aliases |= {"db-backend.example:3306": self.keeper.address, "on 'db-backend.example'": "on '127.0.0.1'"}
+        self.show("/api/health", has='"Healthy": true', until="baton1")
+        self.keeper.fault("kill9")
+        self.baton.wait_stored = lambda: None
+        self.show("/api/health", until="nothing responds there")
+
+
+class BackupPage(ServicePage):
+    page = "backup.md"
+
+    def test_a_master_that_died_before_the_restore_is_not_replaced(self):
+        self.aliases |= {"/var/lib/baton/baton.sqlite3": str(self.baton.store), "/var/lib/baton/": f"{self.baton.folder}/"}
+        self.prefer_db2()
+        self.show("baton backup", has="3 servers")
+        self.baton.stop()
+        self.sb.fault("n1", "kill9")
+        self.baton.settings["SQLite3DataFile"] = str(self.baton.folder / "restored.sqlite3")
+        self.baton.store = pathlib.Path(self.baton.settings["SQLite3DataFile"])
+        self.baton.write_config()
+        self.show("baton restore")
+        self.baton.start()
+        self.show("explain", until="2 replicas replicates. No recovery is made (evidence-lacking): db1:3306 has never responded")
+        self.holds_for(10, lambda: not self.baton.recoveries(), "the dead master was replaced")
+        self.show("force-master-failover", has="db2:3306")
+
+
+class RaftPage(ServicePage):
+    page = "raft.md"
+    begins = False
+
+    def test_a_group_loses_its_quorum(self):
+        group = RaftGroup(self.sb, self.baton.binary, {"ClusterNameToAlias": {".": "shop"}})
+        self.addCleanup(group.close)
+        group.nodes.sort(key=name_of)
+        group.name_all()
+        self.aliases |= {f"baton{number}.example:10008": name_of(node) for number, node in enumerate(group.nodes, 1)}
+        group.start()
+        self.baton = group.lead_by(group.nodes[0])
+        group.whole()
+        self.add_program("baton", f'exec {self.baton.binary} --config={self.baton.config} "$@"')
+        self.baton.discover("n1")
+        self.baton.wait_discovered("n1", self.nodes)
+        self.show("raft-leader", has="baton1.example")
+        self.assertNotIn("false", self.show("raft-status"))
+        for node in group.others(self.baton):
+            node.kill9()
+        self.show("/health/ready", until="baton2.example:10008: Connection refused; baton3.example:10008: Connection refused")
+        self.baton.stop()
+        self.show("raft-force-new-group")
+        self.baton.start()
+        self.show("/health/leader", until="ok\n")
+
+
+class MigratingPage(ServicePage):
+    page = "migrating-from-orchestrator.md"
+    ends_otherwise = "the shadow does not replace the dead master"
+
+    def test_a_shadow_run(self):
+        self.baton.config.chmod(0o640)
+        self.aliases["/var/lib/baton/baton.sqlite3"] = str(self.baton.store)
+        self.show("config --check", has="good")
+        self.show("baton grants")
+        self.show("grants.sql", has="GRANT REPLICATION CLIENT")
+        self.baton.stop()
+        self.aliases["/var/lib/baton/"] = f"{self.baton.folder}/"
+        shadow = self.second_baton(self.settings_in_page()).start(arguments=["-noop"])
+        self.aliases |= {"localhost:3001": shadow.settings["ListenAddress"], "shadow.log": str(shadow.log)}
+        self.add_program("baton", f'exec {shadow.binary} "$@"')
+        self.baton = shadow
+        shadow.wait_discovered("n1", self.nodes)
+        self.show("topology", has="db3:3306")
+        self.prefer_db2()
+        self.sb.fault("n1", "kill9")
+        self.show("grep", until="Shadow mode: would")
+
+
+class ApiPage(ServicePage):
+    page = "reference/api.md"
+
+    def test_reads_and_writes(self):
+        self.prefer_db2()
+        self.show("/api/master/shop", has="db1")
+        self.show("readiness", until='"ready":true,"successor":{"Hostname":"db2"')
+        self.show("begin-downtime", has='"OK"')
+        self.show("relocate", has='"ERROR"')
+        self.show("plan=1", has="db2:3306")
+        self.show("id=", has='"OK"')
+
+
+class ClientPage(ServicePage):
+    page = "reference/client.md"
+
+    def test_two_commands(self):
+        self.show("which-cluster-master", has="db1:3306")
+        self.show("begin-downtime", has="db2:3306")
