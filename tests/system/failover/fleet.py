@@ -106,8 +106,8 @@ def table() -> str:
 
 def outcome(cell: Cell) -> str:
     if cell.promoted == NOBODY:
-        return "none"
-    text = "itself" if cell.promoted == ITSELF else "another"
+        return "no failover"
+    text = "db2" if cell.promoted == ITSELF else "another replica"
     if cell.company == "most":
         text += ", no loss" if "C" in cell.parts else ", loss reported"
     return text

@@ -58,7 +58,7 @@ private Q_SLOTS:
 
     void theUsersPageNamesEveryCode()
     {
-        QFile file(QStringLiteral(BATON_DOCS "/troubleshooting.md"));
+        QFile file(QStringLiteral(BATON_DOCS "/reference/analysis-codes.md"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QString page = QString::fromUtf8(file.readAll());
         for (const RuleRow &row : decisionTable() + structureTable())
