@@ -4,6 +4,7 @@
 #include "server/cli/frontdoor.h"
 #include "server/client/client.h"
 #include "server/client/clientarguments.h"
+#include "server/client/comparecommand.h"
 #include "server/core/clock.h"
 #include "server/core/log.h"
 #include "server/core/printedoutput.h"
@@ -45,11 +46,14 @@ int main(int argc, char **argv)
     baton::PrintedOutput standardOutput(stdout), standardError(stderr);
     QTextStream out(&standardOutput), err(&standardError);
     const QStringList words = QCoreApplication::arguments();
-    if (baton::asksForClient(words.value(0), words.mid(1))) {
+    const bool wantsHelp = words.contains(u"-h") || words.contains(u"-help") || words.contains(u"--help");
+    const bool compares = words.value(1) == u"compare";
+    if (compares ? !wantsHelp : baton::asksForClient(words.value(0), words.mid(1))) {
         QFile profile(baton::kClientProfile.toString());
         const QString text = profile.open(QIODevice::ReadOnly) ? QString::fromUtf8(profile.readAll()) : QString();
-        return finished(baton::runClient(words.mid(1),
-                                         baton::withProfile(QProcessEnvironment::systemEnvironment(), text), out, err),
+        const QProcessEnvironment environment = baton::withProfile(QProcessEnvironment::systemEnvironment(), text);
+        return finished(compares ? baton::runCompare(words.mid(2), environment, out, err)
+                                 : baton::runClient(words.mid(1), environment, out, err),
                         out, err);
     }
     const baton::SystemClock clock;

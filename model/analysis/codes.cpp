@@ -118,7 +118,7 @@ constexpr std::array kCodes{
     CodeRow{Code::UnwritableMaster, u"UnwritableMaster", Follows::Recovered, Filters::Masters, About::Server,
             u"The master responds and cannot write: %6."},
     CodeRow{Code::WriteableReplica, u"WriteableReplica", Follows::Told, Filters::Masters, About::Server,
-            u"This replica accepts writes, and so does %8 above it: what is written here is only here."},
+            u"This replica is writable, and so is %8 above it. Writes to this replica do not reach that server."},
     CodeRow{Code::SeparatedServer, u"SeparatedServer", Follows::Told, Filters::Masters, About::Server,
             u"The server is standalone: it was the master of what is cluster %9 now, and does not replicate."},
     CodeRow{Code::ReplicaOfReplacedMaster, u"ReplicaOfReplacedMaster", Follows::Told, Filters::Masters, About::Server,

@@ -191,7 +191,9 @@ Word wordOfError(Word word, const Loss &loss)
         return silent(std::move(word), Silence::Mute,
                       text + first + QStringLiteral(": it cannot try to reach the master"));
     if (isConnectError(link.lastIoErrno) || isWordOfMaster(link.lastIoErrno))
-        return silent(std::move(word), silence, text + first + QStringLiteral(": older than the loss, or not dated"));
+        return silent(
+            std::move(word), silence,
+            text + first + QStringLiteral("; this error is older than the failure of the master, or has no timestamp"));
     return silent(std::move(word), silence, text + first + QStringLiteral(": says nothing about the master"));
 }
 

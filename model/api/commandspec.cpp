@@ -45,6 +45,19 @@ const CommandSpec *findCommand(const QString &name)
     return nullptr;
 }
 
+QString commandHint(const QString &word)
+{
+    if (word == u"switchover")
+        return QStringLiteral(
+            "For a switchover, use -c graceful-master-takeover-auto -alias CLUSTER, which chooses the new master unless "
+            "-d names it. Add -dry-run to see the plan first.");
+    if (word == u"failover")
+        return QStringLiteral(
+            "To replace a dead master, use -c recover -i MASTER; -c explain -alias CLUSTER says why Baton has not. "
+            "-c force-master-failover replaces it without the evidence. For a healthy master, see: baton help switchover");
+    return {};
+}
+
 QStringList commandNames()
 {
     QStringList names;

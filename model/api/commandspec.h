@@ -114,5 +114,7 @@ const std::vector<CommandSpec> &commandSpecs();
 const CommandSpec *findCommand(const QString &name);
 /// The names and synonyms of all commands of `baton -c`.
 QStringList commandNames();
+/// For a word that operators try and that is no command, such as `switchover`: which commands do that. Otherwise empty.
+QString commandHint(const QString &word);
 
 } // namespace baton

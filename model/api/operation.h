@@ -124,6 +124,7 @@ enum class OperationId {
     ListPublishedMasters,
     ListSessions,
     ListSettings,
+    Shadow,
     LocateGtidErrant,
     MaintenanceList,
     MakeCoMaster,

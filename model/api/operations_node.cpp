@@ -37,6 +37,8 @@ std::vector<Operation> nodeRows()
          "The user of this request, and whether it may change anything"},
         {OperationId::ListSettings, "settings", Right::Write, Where::Here, {"/api/v2/settings"}, {}, Packing::Bare,
          "[Setting]", "The configuration of this node, without secrets, and whether each key counts"},
+        {OperationId::Shadow, "shadow", Right::Read, Where::Here, {"/api/v2/shadow"}, {}, Packing::Bare, "Shadow",
+         "Whether this node runs in shadow mode, and the recoveries that it would have made"},
         {OperationId::Headers, "headers", Right::Read, Where::Here,
          {"/api/headers"},
          {}, Packing::Bare, "HttpHeaders",

@@ -38,6 +38,7 @@ baton_add_library(baton_cli
     owncommands.cpp
     plantext.cpp
     registration.cpp
+    reportcommand.cpp
     runcommand.cpp
     selection.cpp
     storedfleet.cpp

@@ -41,6 +41,8 @@ struct Arguments {
     QString adminUser;
     QString adminPasswordFile;
     QString autoFailover;
+    QString recovery;
+    bool anonymize = false;
     bool yes = false;
     bool dryRun = false;
     bool strict = false;

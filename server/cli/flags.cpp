@@ -51,6 +51,8 @@ const QList<FlagSpec> &flagSpecs()
         {"admin-password-file", &A::adminPasswordFile, "file with that administrator's password (`init`)"},
         {"auto-failover", &A::autoFailover, "yes or no: whether the cluster fails over automatically (`init`)"},
         {"yes", &A::yes, "create the account and write the configuration without asking (`init`)"},
+        {"recovery", &A::recovery, "ID or UID of the recovery to describe (`report`)"},
+        {"anonymize", &A::anonymize, "replace host names and IP addresses (`report`)"},
         {"output", &A::output, "text or json"},
         {"quiet", &A::quiet, "log errors only"},
         {"verbose", &A::verbose, "log what happens"},

@@ -9,6 +9,7 @@
 #include "server/cli/hookscommand.h"
 #include "server/cli/jsonoutput.h"
 #include "server/cli/owncommands.h"
+#include "server/cli/reportcommand.h"
 #include "server/cli/runcommand.h"
 #include "server/config/reading/slowreading.h"
 #include "server/config/settings.h"
@@ -103,10 +104,11 @@ Status checkWords(const Arguments &arguments)
     const QString first = words.value(0);
     if ((first == u"http" || first == u"serve" || first == u"cli") && words.size() > 1)
         return Error{ErrorCode::InvalidArgument, u"%1 is followed by flags, not by '%2'"_s.arg(first, words.at(1))};
-    static const QStringList known{u"http"_s,  u"serve"_s,   u"cli"_s,    u"help"_s, u"grants"_s, u"config"_s,
-                                   u"hooks"_s, u"version"_s, u"doctor"_s, u"init"_s, u"backup"_s, u"restore"_s};
+    const QStringList known = ownWords() << u"cli"_s << u"help"_s;
     if (first.isEmpty() || known.contains(first))
         return checkOutput(arguments);
+    if (const QString hint = commandHint(first); !hint.isEmpty())
+        return Error{ErrorCode::InvalidArgument, hint};
     if (findCommand(first))
         return Error{ErrorCode::InvalidArgument, u"Commands follow -c: baton -c %1"_s.arg(first)};
     if (!arguments.command.isEmpty())
@@ -125,6 +127,10 @@ int dispatch(const Arguments &arguments, const Settings &settings, const Streams
     }
     if (word == u"backup" || word == u"restore")
         return runBackupCommand(arguments, settings, streams, ports.clock);
+    if (word == u"compare")
+        return fatal(u"compare comes first, and reads no configuration: baton compare URL --api SHADOW"_s);
+    if (word == u"report")
+        return runReport(arguments, settings, streams, ports);
     if (word == u"hooks")
         return runHooks(arguments, settings, streams);
     if (arguments.command.isEmpty()) {
@@ -153,7 +159,10 @@ int runBaton(const QStringList &words, const Streams &streams, const CliPorts &p
         streams.err << u"'%1' is not UTF-8; set the terminal, or the script's file, to UTF-8"_s.arg(*broken) << u'\n';
         return kExitUsage;
     }
-    if (arguments.help) {
+    if (arguments.help || arguments.positional.contains(u"--help") || arguments.positional.contains(u"-h")) {
+        const QString topic = arguments.command.isEmpty() ? arguments.positional.value(0) : arguments.command;
+        if (hasHelp(topic))
+            return runHelp(topic, streams);
         streams.err << usageText();
         return kExitDone;
     }

@@ -12,7 +12,10 @@ QString usageText();
 QString promptText();
 /// Every command, by section, the name padded to 40 columns.
 QString commandListing();
-/// Without a topic the listing, on standard error; with one `TOPIC:` and its text, on standard output. An unknown topic
+/// The words of the program itself, such as `init`. They are not commands of `-c`.
+QStringList ownWords();
+bool hasHelp(const QString &topic);
+/// Without a topic the commands of daily use and, unless the output is a terminal, the listing. With one, `TOPIC:` and its text. An unknown topic
 /// has no text; standard error names the most similar. Always exit code 0.
 int runHelp(const QString &topic, const Streams &streams);
 

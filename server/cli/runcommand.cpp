@@ -130,8 +130,10 @@ static Status checkCommand(const CommandSpec *spec, const Arguments &arguments, 
     }
     if (spec)
         return checkFlags(*spec, arguments);
+    if (const QString hint = commandHint(arguments.command); !hint.isEmpty())
+        return Error{ErrorCode::NotFound, u"Unknown command: \"%1\". %2"_s.arg(arguments.command, hint)};
     return Error{ErrorCode::NotFound,
-                 u"Unknown command: \"%1\"%2 (`baton help` lists all)"_s.arg(
+                 u"Unknown command: \"%1\"%2 (`baton help all` lists all)"_s.arg(
                      arguments.command, didYouMean(arguments.command, commandNames()))};
 }
 

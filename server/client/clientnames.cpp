@@ -34,6 +34,8 @@ Error unknownCommand(const QString &name)
 {
     if (name.isEmpty())
         return {ErrorCode::InvalidArgument, u"-c is missing: the command"_s};
+    if (const QString hint = commandHint(name); !hint.isEmpty())
+        return {ErrorCode::NotFound, u"Unknown command: \"%1\". %2"_s.arg(name, hint)};
     if (findCommand(name)) {
         return {ErrorCode::NotFound,
                 u"%1 is not to be had over HTTP, but on the backend: baton -config FILE -c %1"_s.arg(name)};

@@ -109,7 +109,7 @@ const Dialect &dialectFor(const ServerVersion &version);
 /// Every row.
 std::span<const Dialect> dialects();
 /// Whether Baton was ever run with a server of this series (10.11, 9.7). What it does with others follows their manuals
-/// (resources/docs/preparing-servers.md).
+/// (resources/docs/reference/server-versions.md).
 bool isTried(const ServerVersion &version);
 
 /// The statement after which the server itself ends what takes too long in this session; one without effect where it cannot.

@@ -34,7 +34,7 @@ from .publishing import pointing
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "sampling", "crashing", "gates", "mistaking",
         "splitbrain", "serversettings", "membership", "doctor",
         "marking", "naming", "joining", "backing", "restoring", "refusing", "perishing", "sharing", "electing", "regrouping",
-        "initializing", "quickstart", "allclear", "migrating", "deploying", "enduring", "unfit", "clustered",
+        "initializing", "quickstart", "comparing", "allclear", "migrating", "deploying", "enduring", "unfit", "clustered",
         "matching", "channels", "seeding", "adding",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",

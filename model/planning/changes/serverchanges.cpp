@@ -220,7 +220,8 @@ Status startReplica(const Change &change)
     BATON_CHECK(checkReplicates(change));
     if (change.server->instance.replication.sqlThread == ThreadState::Stopped)
         BATON_CHECK(checkMayStartAnew(change));
-    only(change, QStringLiteral("Start replication"), StepKind::StartReplication, QStringLiteral("It was asked for."))
+    only(change, QStringLiteral("Start replication"), StepKind::StartReplication,
+         QStringLiteral("The operator requested this change."))
         .text = kUntilItApplies;
     return Done{};
 }
@@ -230,7 +231,7 @@ Status stopReplica(const Change &change)
     say(change, QStringLiteral("Stop the replication of %1."));
     BATON_CHECK(checkReplicates(change));
     warnOfMissingAcknowledgements(change);
-    stopThreads(change, QStringLiteral("It was asked for."));
+    stopThreads(change, QStringLiteral("The operator requested this change."));
     return Done{};
 }
 
@@ -238,7 +239,7 @@ Status stopReplicaNicely(const Change &change)
 {
     say(change, QStringLiteral("Stop the replication of %1 once it has applied what it has received."));
     BATON_CHECK(applyReceived(change));
-    stopThreads(change, QStringLiteral("It was asked for."));
+    stopThreads(change, QStringLiteral("The operator requested this change."));
     return Done{};
 }
 
@@ -378,8 +379,8 @@ Status flushLogs(const Change &change)
         return cannotPlan(QStringLiteral("%1 writes to %2 now; name that one or a later one, at most %3 further")
                               .arg(change.name(), now.file)
                               .arg(kMost));
-    Step &flush =
-        only(change, QStringLiteral("Flush binary logs"), StepKind::FlushLogs, QStringLiteral("It was asked for."));
+    Step &flush = only(change, QStringLiteral("Flush binary logs"), StepKind::FlushLogs,
+                       QStringLiteral("The operator requested this change."));
     flush.text = until.file;
     flush.budget = kWriteBudget;
     return Done{};
@@ -427,8 +428,9 @@ Status makeReadOnly(const Change &change)
 {
     say(change, QStringLiteral("Make %1 read-only."));
     BATON_CHECK(answersNow(*change.server));
-    only(change, QStringLiteral("Stop writes"), StepKind::SetReadOnly, QStringLiteral("It was asked for.")).text =
-        change.order.value == kWithSuperReadOnly ? kWithSuperReadOnly : QString();
+    only(change, QStringLiteral("Stop writes"), StepKind::SetReadOnly,
+         QStringLiteral("The operator requested this change."))
+        .text = change.order.value == kWithSuperReadOnly ? kWithSuperReadOnly : QString();
     if (!change.server->instance.isReplica() && !change.server->instance.readOnly) {
         change.writer.plan().outage = kUntilEnded;
         change.writer.plan().warnings << QStringLiteral(
@@ -494,7 +496,8 @@ Status makeWriteable(const Change &change)
     say(change, QStringLiteral("Make %1 writable."));
     BATON_CHECK(answersNow(*change.server));
     writeSemiSyncRestore(change.writer.stages(), cluster, *change.server);
-    only(change, QStringLiteral("Allow writes"), StepKind::SetWriteable, QStringLiteral("It was asked for."));
+    only(change, QStringLiteral("Allow writes"), StepKind::SetWriteable,
+         QStringLiteral("The operator requested this change."));
     if (change.order.by != kBatonItself && isUnverified(change.server->marks))
         endDoubt(change);
     const ServerPtr master = masterOf(change.fleet, change.server->key());

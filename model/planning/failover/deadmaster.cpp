@@ -391,7 +391,9 @@ void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
                         OnFailure::Continue);
         }
     }
-    writer.step(StepKind::EndDowntime, successor, QStringLiteral("A master is watched."), OnFailure::Continue);
+    writer.step(StepKind::EndDowntime, successor,
+                QStringLiteral("A downtime would keep Baton from replacing the new master if it fails."),
+                OnFailure::Continue);
     // Alias and domain move to the new master only once the dead one is marked as replaced.
     writer.stage(QStringLiteral("Names"));
     writer

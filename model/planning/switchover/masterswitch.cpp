@@ -166,7 +166,9 @@ void writePreparation(PlanWriter &stages, const Handover &h)
 {
     const InstanceKey successor = h.successor->key();
     stages.stage(QStringLiteral("Prepare the new master"));
-    stages.step(StepKind::EndDowntime, successor, QStringLiteral("A master is watched."), OnFailure::Continue);
+    stages.step(StepKind::EndDowntime, successor,
+                QStringLiteral("A downtime would keep Baton from replacing the new master if it fails."),
+                OnFailure::Continue);
     stages.step(StepKind::FlushLogs, successor,
                 QStringLiteral("Its replicas find their position sooner in a new binary log."), OnFailure::Continue);
     if (!h.forced) {

@@ -170,6 +170,20 @@ QJsonObject settingJson(const SettingInForce &setting)
             {u"whyUnused"_s, setting.whyUnused}};
 }
 
+void answerShadow(const HandlerParts &parts, Wall started, const Responder &responder)
+{
+    using Plans = QList<std::pair<Wall, Plan>>;
+    const auto planJson = [](const std::pair<Wall, Plan> &one) {
+        return QJsonObject{{u"at"_s, toIsoText(one.first)}, {u"plan"_s, toJson(one.second)}};
+    };
+    answerFrom<Plans>(
+        parts, responder, [records = parts.ports.records] { return records->shadowPlans(); },
+        [isShadow = parts.ports.policy.noop, started, planJson](const Plans &plans) {
+            return compactReply(QJsonObject{
+                {u"isShadow"_s, isShadow}, {u"since"_s, toIsoText(started)}, {u"plans"_s, arrayOf(plans, planJson)}});
+        });
+}
+
 } // namespace
 
 void bindInsightHandlers(Api &api, const HandlerParts &parts)
@@ -190,6 +204,10 @@ void bindInsightHandlers(Api &api, const HandlerParts &parts)
     if (parts.ports.records) {
         api.bind(OperationId::AuditTrail, later(parts, answerAuditTrail));
         api.bind(OperationId::Timeline, later(parts, answerTimeline));
+        api.bind(OperationId::Shadow,
+                 [parts, started = parts.ports.clock.wall()](const ApiRequest &, const Responder &responder) {
+                     answerShadow(parts, started, responder);
+                 });
     }
     if (parts.ports.servers) {
         api.bind(OperationId::ListSessions, serverList(parts, &ServerQuestions::sessions, sessionJson));

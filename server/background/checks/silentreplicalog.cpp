@@ -16,14 +16,14 @@ void SilentReplicaLog::tick(const FleetSnapshot &fleet, Mono now)
         const Observation &seen = server->observation;
         const InstanceKey &key = server->key();
         if (seen.valid() && m_told.remove(key))
-            logWarning(QStringLiteral("The replica %1 answers again.").arg(key.toString()));
+            logWarning(QStringLiteral("The replica %1 is reachable again.").arg(key.toString()));
         const bool isSilent = (seen.contact == Contact::Unreachable || seen.contact == Contact::Hanging)
             && now - seen.failingSince >= kSilentFor;
         if (!isSilent || server->depth == 0 || server->marks.downtime || m_told.contains(key)
             || !fleet.clusterOf(key)->replicasOf(key).isEmpty())
             continue;
         m_told.insert(key);
-        logWarning(QStringLiteral("The replica %1 does not answer: %2").arg(key.toString(), seen.errorText));
+        logWarning(QStringLiteral("The replica %1 is unreachable: %2").arg(key.toString(), seen.errorText));
     }
 }
 

@@ -94,6 +94,7 @@ void MasterPublisher::end(const QString &uid, const InstanceKey &master, bool is
         }
     }
     deliver();
+    m_parts.tickSoon(); // the cluster's alias has moved in the backend
 }
 
 void MasterPublisher::awaitWithdrawal(const InstanceKey &master) const

@@ -320,7 +320,7 @@ std::optional<Answer> Link::along(int patience)
     if (rowsLeft == 0)
         fault = ServerFault{CR_SERVER_LOST, QStringLiteral("more than %1 rows").arg(kMostRows)};
     if (fault) {
-        answer.error = failure(*fault, QStringLiteral("asking"));
+        answer.error = failure(*fault, QStringLiteral("a query failed"));
         if (isConnectionError(fault->number))
             close();
     }
@@ -383,7 +383,7 @@ Answer Link::answerTo(const Ask &ask)
     const auto fault = breakable([&] { return ask(take); });
     if (!fault)
         return answer;
-    answer.error = failure(*fault, QStringLiteral("asking"));
+    answer.error = failure(*fault, QStringLiteral("a query failed"));
     m_lacksRights = m_lacksRights || isMissingPrivilege(fault->number);
     if (isConnectionError(fault->number)) {
         m_interrupted = m_server.number();

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/records.h"
 
+#include "server/store/recoveries/plantable.h"
 #include "server/store/tables/coordinatestable.h"
 #include "server/store/tables/nametable.h"
 #include "server/usecases/explain/replicationtrouble.h"
@@ -100,6 +101,21 @@ Result<QList<TopologyChange>> Records::timeline(const Cluster &cluster) const
     }
     BATON_TRY(changes, TopologyTable(m_database).ofClusters(names));
     return newestChanges(changes, kMostChanges);
+}
+
+Result<QList<std::pair<Wall, Plan>>> Records::shadowPlans() const
+{
+    constexpr int kMostPlans = 500;
+    PlanTable table(m_database);
+    BATON_TRY(recorded, table.newest(kMostPlans, QStringLiteral("")));
+    QList<std::pair<Wall, Plan>> plans;
+    for (const RecordedPlan &one : std::as_const(recorded)) {
+        if (one.state != PlanState::Shadow)
+            continue;
+        BATON_TRY(plan, table.plan(one.uid));
+        plans.append({one.at, std::move(plan)});
+    }
+    return plans;
 }
 
 Result<QList<BinlogPlace>> Records::equivalents(const BinlogPlace &place) const

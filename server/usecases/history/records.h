@@ -40,6 +40,8 @@ public:
     }
     /// The recorded changes of the servers that have been in the cluster, oldest first.
     Result<QList<TopologyChange>> timeline(const Cluster &cluster) const;
+    /// The latest plans that shadow mode has recorded, each with its time, newest first.
+    Result<QList<std::pair<Wall, Plan>>> shadowPlans() const;
     Result<QList<BinlogPlace>> equivalents(const BinlogPlace &place) const;
 
     /// How many servers were copied into the history of topologies.

@@ -125,7 +125,7 @@ class Watching(Scenario):
 
     def check_dead_replica(self) -> None:
         leaf = self.sb.node("n3").address
-        silent, back = f"The replica {leaf} does not answer: ", f"The replica {leaf} answers again."
+        silent, back = f"The replica {leaf} is unreachable: ", f"The replica {leaf} is reachable again."
         self.wait_value(1, "baton_server_up", server=leaf)
         began = self.baton.log.stat().st_size
         self.sb.fault("n3", "kill9")

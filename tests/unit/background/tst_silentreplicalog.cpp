@@ -31,8 +31,8 @@ private Q_SLOTS:
         for (const Duration later : {8s, 9s})
             replicas.tick(snapshotOf(servers.cluster()), at(later));
         QCOMPARE(log.all(),
-                 (QStringList{u"The replica leaf:3306 does not answer: error 2003"_s,
-                              u"The replica leaf:3306 answers again."_s}));
+                 (QStringList{u"The replica leaf:3306 is unreachable: error 2003"_s,
+                              u"The replica leaf:3306 is reachable again."_s}));
     }
 };
 

@@ -128,9 +128,10 @@ private Q_SLOTS:
         fleet.replica(QStringLiteral("w")).with([](Server &server) { server.instance.readOnly = false; });
         QCOMPARE(analyzed(fleet).value(0), QStringLiteral("w WriteableReplica"));
         const Finding told = analyze(fleet.cluster(), {}, at(2s)).first();
-        QCOMPARE(told.description,
-                 QStringLiteral(
-                     "This replica accepts writes, and so does m:3306 above it: what is written here is only here."));
+        QCOMPARE(
+            told.description,
+            QStringLiteral(
+                "This replica is writable, and so is m:3306 above it. Writes to this replica do not reach that server."));
         fleet.find(QStringLiteral("w")).downtimed();
         QVERIFY(analyze(fleet.cluster(), {}, at(2s)).first().skippableDueToDowntime);
     }

@@ -1,0 +1,117 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`baton compare` and `baton report`. A second Baton stands in for orchestrator."""
+
+import contextlib
+import http.server
+import json
+import subprocess
+import threading
+
+from harness import Baton
+from sandbox import process
+from sandbox.grants import PASSWORD
+
+from ..stage import OPTIONS, Scenario
+
+
+class Comparing(Scenario):
+    nodes = 3
+    same_everywhere = True
+
+    def start_shadow(self, arguments=("-noop",)) -> Baton:
+        shadow = Baton(self.sb, OPTIONS.baton).start(arguments=list(arguments))
+        self.addCleanup(shadow.stop_surely)
+        shadow.discover("n1")
+        shadow.wait_discovered("n1", self.nodes)
+        return shadow
+
+    def compare(self, shadow: Baton, *flags: str, url: str = "") -> subprocess.CompletedProcess:
+        argv = [shadow.binary, "compare", url or self.baton.settings["ListenAddress"], "--api", shadow.settings["ListenAddress"], *flags]
+        return subprocess.run(argv, capture_output=True, text=True, timeout=process.HANG_LIMIT, check=False)
+
+    def test_a_healthy_fleet_under_load_has_no_difference(self):
+        shadow = self.start_shadow()
+        with self.sb.writer(rate=200):
+            for _ in range(20):
+                done = self.compare(shadow)
+                self.assertEqual((done.returncode, done.stdout.count("\n")), (0, 1), done.stdout + done.stderr)
+
+    def test_copying_can_be_repeated_and_follows_removals(self):
+        shadow, server = self.start_shadow(), self.sb.node("n3").address.replace(":", "/")
+        for request in (f"begin-downtime/{server}/anna/disk%2Fraid/2h", f"register-candidate/{server}/must_not", f"tag/{server}/role/backup"):
+            self.baton.api(request)
+        found = json.loads(self.compare(shadow, "-output", "json").stdout)
+        self.assertEqual([one["kind"] for one in found["differences"]], ["downtime", "promotion-rule"])
+        audit = self.baton.get("audit")
+        for written in (3, 1):
+            done = self.compare(shadow, "-copy", "-output", "json")
+            self.assertEqual((done.returncode, json.loads(done.stdout)["copied"]), (0, written), done.stdout + done.stderr)
+        self.assertEqual(self.baton.get("audit"), audit)
+        copied = shadow.instance("n3")
+        self.assertEqual((copied["DowntimeReason"], copied["PromotionRule"], shadow.get(f"tags/{server}")),
+                         ("disk/raid", "must_not", ["role=backup"]))
+        for request in (f"end-downtime/{server}", f"register-candidate/{server}/neutral", f"untag/{server}/role"):
+            self.baton.api(request)
+        self.assertEqual(self.compare(shadow, "-copy").returncode, 0)
+        self.assertEqual((shadow.instance("n3")["IsDowntimed"], shadow.get(f"tags/{server}") or []), (False, []))
+
+    def test_only_a_shadow_is_written_to(self):
+        done = self.compare(self.start_shadow(arguments=()), "-copy")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("does not run with -noop", done.stderr)
+
+    def test_a_wrong_response_gets_a_clear_error(self):
+        responses = {"login": (200, b"<html>Log in</html>", "web page"), "cut": (200, b'[{"Key":{"Hostn', "truncated"),
+                     "other": (200, b'[{"id":1}]', "does not return servers"), "guarded": (401, b"", "-b USER"), "gone": (404, b"", "404")}
+
+        class Handler(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):  # noqa: N802
+                status, body, _ = responses[self.path.split("/")[1]]
+                self.send_response(status)
+                self.end_headers()
+                with contextlib.suppress(ConnectionError):
+                    self.wfile.write(body)
+
+            def log_message(self, *_):
+                pass
+        site = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Handler))
+        threading.Thread(target=site.serve_forever, daemon=True).start()
+        self.addCleanup(site.shutdown)
+        for prefix, (_, _, words) in responses.items():
+            done = self.compare(self.baton, url=f"http://anna:hunter2@127.0.0.1:{site.server_port}/{prefix}")
+            self.assertEqual(done.returncode, 2, prefix)
+            self.assertIn(words, done.stderr)
+            self.assertNotIn("hunter2", done.stderr)
+
+
+class Reporting(Scenario):
+    nodes = 3
+    same_everywhere = True
+    settings = {"PreFailoverProcesses": ["echo planted-1"], "PostFailoverProcesses": ["echo planted-2; echo planted-3; false"],
+                "OnFailureDetectionProcesses": ["echo planted-4"], "ReplicationCredentialsQuery": "SELECT 'repl', 'planted-5'",
+                "WebhookURLs": ["http://127.0.0.1:1/planted-6"], "WebhookSecret": "planted-7", "ConsulAclToken": "planted-8",
+                "HTTPAuthPassword": "planted-9"}
+
+    def report(self, *flags: str, code: int = 0) -> str:
+        done = subprocess.run([self.baton.binary, f"--config={self.baton.config}", "report", *flags], capture_output=True, text=True,
+                              timeout=process.HANG_LIMIT, check=False)
+        self.assertEqual(done.returncode, code, done.stderr)
+        return done.stdout + done.stderr
+
+    def test_a_report_has_the_recovery_and_no_secret(self):
+        self.sb.fault("n1", "kill9")
+        recovery = self.baton.wait_recovered("n1")
+        master = "{Hostname}:{Port}".format(**recovery["SuccessorKey"])
+        self.wait(lambda: self.baton.instance("n1")["IsDowntimed"], process.HANG_LIMIT, "the old master has no downtime")
+        self.baton.wait_stored()
+        for flags in (("-i", master), ("-recovery", "1"), ("-recovery", recovery["UID"], "-anonymize")):
+            text = self.report(*flags)
+            for part in ("Version: ", "## `topology`", "## `doctor`", "## Recovery 1: DeadMaster", "Evidence from", "### Plan",
+                         "set-writeable", "semi-sync was not active", "PostFailoverProcesses [omitted]"):
+                self.assertIn(part, text)
+            self.assertNotIn("planted", text)
+            self.assertNotIn(PASSWORD, text.replace(str(self.sb.folder), ""))
+            self.assertEqual("127.0.0.1" in text, "-anonymize" not in flags)
+        self.assertIn("no recovery '2'", self.report("-recovery", "2", code=1))
+        self.assertIn("no cluster for 'nowhere'", self.report("-alias", "nowhere", code=1))
