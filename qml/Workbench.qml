@@ -70,7 +70,7 @@ FocusScope {
             visible: ServiceState.isBraked
             severity: "critical"
             iconName: "gate"
-            text: qsTr("The failover brake is engaged: no failover starts until you release it.")
+            text: qsTr("The failover brake is engaged: a cluster does not fail over until you release it.")
             BButton { objectName: "releaseBrake"; text: qsTr("Release…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "brake" }
         }
         BBanner {

@@ -1093,8 +1093,8 @@
             <translation>关闭</translation>
         </message>
         <message>
-            <source>another operator</source>
-            <translation>另一位运维人员</translation>
+            <source>an operator</source>
+            <translation>一位操作员</translation>
         </message>
         <message>
             <source>Being changed by %1: %2</source>
@@ -2330,8 +2330,8 @@
             <translation>等待 %1 补齐 %2 已接收的事务</translation>
         </message>
         <message>
-            <source>Wait for %1 to catch up with its new master</source>
-            <translation>等待 %1 追平新主库</translation>
+            <source>Wait for %1 to catch up</source>
+            <translation>等待 %1 追平</translation>
         </message>
         <message>
             <source>Wait for %1 to catch up with %2</source>
@@ -4109,8 +4109,8 @@
             <translation>已停止或状态异常的 raft 节点：%1</translation>
         </message>
         <message>
-            <source>The failover brake is engaged: no failover starts until you release it.</source>
-            <translation>故障切换已熔断：解除之前不会开始任何切换。</translation>
+            <source>The failover brake is engaged: a cluster does not fail over until you release it.</source>
+            <translation>故障切换已熔断：集群在解除之前不会切换。</translation>
         </message>
         <message>
             <source>Release…</source>

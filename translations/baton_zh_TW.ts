@@ -1093,8 +1093,8 @@
             <translation>關閉</translation>
         </message>
         <message>
-            <source>another operator</source>
-            <translation>另一位操作人員</translation>
+            <source>an operator</source>
+            <translation>一位操作員</translation>
         </message>
         <message>
             <source>Being changed by %1: %2</source>
@@ -2330,8 +2330,8 @@
             <translation>等待 %1 補齊 %2 已接收的交易</translation>
         </message>
         <message>
-            <source>Wait for %1 to catch up with its new master</source>
-            <translation>等待 %1 追平新主節點</translation>
+            <source>Wait for %1 to catch up</source>
+            <translation>等待 %1 追上</translation>
         </message>
         <message>
             <source>Wait for %1 to catch up with %2</source>
@@ -4109,8 +4109,8 @@
             <translation>已停止或狀態異常的 raft 節點：%1</translation>
         </message>
         <message>
-            <source>The failover brake is engaged: no failover starts until you release it.</source>
-            <translation>容錯移轉已熔斷：解除之前不會開始任何移轉。</translation>
+            <source>The failover brake is engaged: a cluster does not fail over until you release it.</source>
+            <translation>容錯移轉已熔斷：叢集在解除之前不會移轉。</translation>
         </message>
         <message>
             <source>Release…</source>

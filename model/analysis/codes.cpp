@@ -233,7 +233,7 @@ QString describe(AnalysisCode code, const Facts &facts)
             .arg(facts.key.toString());
     if (code == AnalysisCode::WriteableReplica && !facts.writtenSince.isEmpty())
         return QStringLiteral(
-                   "This former master is read-only, and an account that ignores that has written here since. The newest "
+                   "This old master has new writes: it was writable after a restart, or an account bypassed read_only. The newest "
                    "such transactions are %1, and no other server has them. A rebuild saves them in a file "
                    "first: detach-replica -i %2, then rebuild -i %2.")
             .arg(facts.writtenSince, facts.key.toString());

@@ -82,7 +82,8 @@ Verdict masterRestart(const Subject &s)
     remedy.text = QStringLiteral("Set RecoverNonWriteableMaster to true.");
     remedy.keys = {kRepairKey};
     return Advice{
-        QStringLiteral("A master that restarts without a failover stays read-only, so that no server is writable."),
+        QStringLiteral(
+            "With read_only=ON in my.cnf, a master that restarts without a failover stays read-only, so that no server is writable."),
         remedy};
 }
 

@@ -152,7 +152,7 @@ QtObject {
         case "point-to": return qsTr("Point %1 to %2").arg(target).arg(other)
         case "start-replication": return qsTr("Start replication on %1").arg(target)
         case "await-received": return qsTr("Wait until %1 has all transactions that %2 received").arg(other).arg(target)
-        case "align": return other === "" ? qsTr("Wait for %1 to catch up with its new master").arg(target)
+        case "align": return other === "" ? qsTr("Wait for %1 to catch up").arg(target)
                                           : qsTr("Wait for %1 to catch up with %2").arg(target).arg(other)
         case "reattach-master-host": return qsTr("Reattach %1 to its master").arg(target)
         case "detach-master-host": return qsTr("Detach %1 from its master").arg(target)

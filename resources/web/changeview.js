@@ -40,7 +40,7 @@ function previewView({ preview, run, phase }) {
   if (phase !== 'ready') return [...phase === 'done' ? planNotices({ ...run?.plan ?? preview, warnings: [] }) : [], steps];
   return [
     h('p', serviceText(preview.summary)),
-    preview.outageMicroseconds ? note(t('Writes stop for about %1.', durationText(preview.outageMicroseconds / 1_000))) : '',
+    preview.outageMicroseconds && preview.outageMicroseconds > 0 ? note(t('Writes stop for about %1.', durationText(preview.outageMicroseconds / 1_000))) : '',
     ...planNotices(preview),
     steps,
   ];

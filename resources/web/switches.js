@@ -20,7 +20,7 @@ export function fleetBanners(context) {
   return [
     globalState(context) === 'disabled' && banner('warning', t('Recoveries are disabled in all clusters.'),
       actionButton(context, { kind: 'enable-global-recoveries', subject: '', target: [] })),
-    brake?.engaged && banner('critical', t('The failover brake is engaged: no failover starts until you release it.'),
+    brake?.engaged && banner('critical', t('The failover brake is engaged: a cluster does not fail over until you release it.'),
       ...brake.waiting.map(cluster => release(cluster, cluster)), release('*', t('all clusters'))),
   ];
 }

@@ -65,7 +65,7 @@ Item {
                 tellChange("change:2", "Baton itself", stopping("own"))
                 compare(find("foreignBanner"), null)
                 tellChange("change:3", "orchestrator", stopping("mine"))
-                verify(/^Changed .* by another operator: db-07 · Replication: Stop$/.test(find("foreignBanner").text), find("foreignBanner").text)
+                verify(/^Changed .* by an operator: db-07 · Replication: Stop$/.test(find("foreignBanner").text), find("foreignBanner").text)
                 click("closeForeign")
                 compare(find("foreignBanner"), null)
             }

@@ -34,7 +34,7 @@ BBanner {
     }
 
     function sentence() {
-        const who = told.by === "" ? qsTr("another operator") : told.by
+        const who = told.by === "" ? qsTr("an operator") : told.by
         const what = Plans.sentence(told)
         return told.running ? qsTr("Being changed by %1: %2").arg(who).arg(what)
                             : qsTr("Changed %1 by %2: %3").arg(Format.ago(told.atMs)).arg(who).arg(what)

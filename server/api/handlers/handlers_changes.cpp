@@ -84,8 +84,12 @@ HttpReply endReply(const HandlerParts &parts, const ChangeEnd &end, Answer told)
         return errorReply(end.status.error().message, 409, planToJson(end.plan));
     const QString repeated =
         end.repeated ? QStringLiteral(" This was asked for before, and is not done again.") : QString();
+    const QString failure = end.status.ok() ? QString() : end.status.error().message;
     if (!end.status.ok())
-        return warned(errorReply(end.status.error().message + repeated, 500), end.remarks.join(u' '));
+        return warned(
+            errorReply(failure + (end.repeated && !failure.endsWith(u'.') ? QStringLiteral(".") : QString()) + repeated,
+                       500),
+            end.remarks.join(u' '));
     const QString left =
         end.errors.isEmpty() ? QString() : QStringLiteral(" But: %1 (partly done)").arg(end.errors.join(u"; "));
     QStringList undone = end.remarks;

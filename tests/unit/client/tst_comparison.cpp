@@ -93,7 +93,7 @@ private Q_SLOTS:
     void aRecoveryIsComparedWithThePlanOfItsTime()
     {
         const auto recovery = [](qint64 second, const QString &promoted) {
-            return QJsonObject{{u"UID"_s, u"%1000000000:ab"_s.arg(1772366400 + second)},
+            return QJsonObject{{u"UID"_s, QString::number(1772366400 + second) + u"000000000:ab"_s},
                                {u"SuccessorKey"_s, keyJson(promoted)},
                                {u"RecoveryEndTimestamp"_s, u"2026-03-01 14:00:00"_s},
                                {u"AnalysisEntry"_s, QJsonObject{{u"AnalyzedInstanceKey"_s, keyJson(u"db1"_s)}}}};
