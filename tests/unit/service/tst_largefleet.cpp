@@ -70,5 +70,5 @@ private Q_SLOTS:
     }
 };
 
-BATON_TEST_IN_VIRTUAL_TIME(TstLargeFleet)
+BATON_TEST(TstLargeFleet)
 #include "tst_largefleet.moc"
