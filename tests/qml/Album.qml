@@ -12,7 +12,7 @@ QtObject {
     property Workbench workbench
     readonly property var names: ["connect", "clusters", "topology", "trouble", "server", "chips", "dots", "pair", "wide", "move", "plan", "switch", "ring", "downtime", "tending", "unrecovered", "recoveries", "takeover",
                                   "problems", "audit", "nodes", "sessions", "purge", "travel", "promotion", "tags", "maintenance", "forget", "acknowledge", "recoverySwitch",
-                                  "rolling-restart", "pause", "jobs"]
+                                  "rolling-restart", "pause"]
     /// Shows the connect page although the demonstration is running.
     readonly property Binding connecting: Binding { property: "visible"; value: true; when: false }
     property real stands: -1 ///< the moment of the demonstration, in milliseconds from its beginning
@@ -46,7 +46,6 @@ QtObject {
         case "problems":
         case "audit":
         case "nodes":
-        case "jobs":
             Navigation.page = name
             return
         case "travel":

@@ -39,7 +39,8 @@ class Comparing(Scenario):
 
     def test_copying_can_be_repeated_and_follows_removals(self):
         shadow, server = self.start_shadow(), self.sb.node("n3").address.replace(":", "/")
-        for request in (f"begin-downtime/{server}/anna/disk%2Fraid/2h", f"register-candidate/{server}/must_not", f"tag/{server}/role/backup"):
+        for request in (f"begin-downtime/{server}/anna/disk%2Fraid/2h", f"register-candidate/{server}/must_not",
+                        f"tag/{server}/role/backup"):
             self.baton.api(request)
         found = json.loads(self.compare(shadow, "-output", "json").stdout)
         self.assertEqual([one["kind"] for one in found["differences"]], ["downtime", "promotion-rule"])

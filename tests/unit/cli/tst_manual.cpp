@@ -23,7 +23,8 @@ class TstManual : public QObject
 private Q_SLOTS:
     void thePageIsThatOfTheRows()
     {
-        QVERIFY2(documentation(u"reference/commands.md"_s) == manualMarkdown(), "baton help --markdown > resources/docs/reference/commands.md");
+        QVERIFY2(documentation(u"reference/commands.md"_s) == manualMarkdown(),
+                 "baton help --markdown > resources/docs/reference/commands.md");
     }
 
     void theManualPageIsThatOfTheRows()
