@@ -52,8 +52,7 @@ QString lossText(const Recovery &recovery, const Result<Plan> &plan)
 {
     QStringList lines;
     if (plan)
-        lines << u"Transactions known to be lost: %1"_s.arg(plan->knownLoss)
-              << u"Possible further loss: %1"_s.arg(plan->unknownLoss.value_or(u"none"_s));
+        lines = describePlan(*plan, {}).split(u'\n').filter(u"Transactions lost: "_s);
     for (const InstanceKey &replica : recovery.lostReplicas)
         lines << u"Lost replica: "_s + replica.toString();
     return lines.isEmpty() ? u"Nothing is recorded."_s : lines.join(u'\n');

@@ -61,7 +61,8 @@ class Page(stage.Scenario):
     def show(self, words: str, *, has: str = "", until: str = "", code: int = 0) -> str:
         """Runs the next command of the page, which contains `words`, and returns its output.
 
-        The output must contain `has`. A command that only reads is repeated until its output contains `until`.
+        The output must contain `has`. A command that only reads is repeated until its output contains `until`, and Baton has
+        read the settings of the servers.
         """
         self.assertLess(len(self.outputs), len(self.examples), f"{self.page} has no more commands")
         example = self.examples[len(self.outputs)]
@@ -70,7 +71,7 @@ class Page(stage.Scenario):
 
         def is_done() -> bool:
             runs.append(self._run(example.command))
-            return until in runs[-1][1]
+            return not until or (until in runs[-1][1] and "settings have not been read" not in runs[-1][1])
         try:
             self.wait(is_done, process.HANG_LIMIT, f"{example.command} does not print '{until}'")
         except TooLate as error:

@@ -35,4 +35,4 @@ class ReportingPage(failover.Shop):
         self.fail_over()
         self.show("report")
         self.show("grep", has="## Recovery 1")
-        self.show("sed", has="known to be lost: 0")
+        self.show("sed", has="Transactions lost: none")

@@ -110,7 +110,8 @@ private Q_SLOTS:
                  "graceful-master-takeover-auto a"_s);
         QCOMPARE(toString(shop.job.state), toString(JobState::Done));
         QVERIFY(!shop.job.isActive());
-        QCOMPARE(shop.job.plan.warnings, QStringList());
+        QVERIFY(shop.job.plan.warnings.size() == 1
+                && shop.job.plan.warnings.first().contains(u"read_only=ON in my.cnf"));
         QCOMPARE(jobFrom(toJson(shop.job)), shop.job);
     }
 
