@@ -110,11 +110,11 @@ Result<QStringList> tagRequests(const InstanceKey &key, Api &orchestrator, Api &
     BATON_TRY(wanted, orchestrator.list(u"tags/"_s + pathOf(key)));
     BATON_TRY(present, baton.list(u"tags/"_s + pathOf(key)));
     QStringList requests;
-    for (const QJsonValue &tag : std::as_const(present)) {
+    for (const QJsonValue tag : std::as_const(present)) {
         if (!wanted.contains(tag))
             requests << u"untag/%1?tag=%2"_s.arg(pathOf(key), asPathPart(tag.toString().section(u'=', 0, 0)));
     }
-    for (const QJsonValue &tag : std::as_const(wanted)) {
+    for (const QJsonValue tag : std::as_const(wanted)) {
         if (!present.contains(tag))
             requests << u"tag/%1?tag=%2"_s.arg(pathOf(key), asPathPart(tag.toString()));
     }

@@ -192,7 +192,7 @@ private:
 /// The shadow records a plan once, when it has found the failure. orchestrator may be a little faster, or be blocked for a while.
 QJsonValue planFor(const ComparedRecovery &recovery, const QJsonArray &plans)
 {
-    for (const QJsonValue &one : plans) {
+    for (const QJsonValue one : plans) {
         const Wall at = reportedTime(one[u"at"]);
         if (reportedKey(one[u"plan"][u"failed"]) == recovery.failed && at <= recovery.at + 30s
             && at >= recovery.at - 10min)
@@ -207,7 +207,7 @@ Result<ReportedFleet> ReportedFleet::from(const QJsonArray &instances, const QJs
                                           const QJsonArray &analyses)
 {
     ReportedFleet fleet;
-    for (const QJsonValue &server : instances) {
+    for (const QJsonValue server : instances) {
         if (!server[u"Key"][u"Hostname"].isString())
             return Error{ErrorCode::InvalidArgument, u"all-instances does not return servers"_s};
         fleet.servers.insert(reportedKey(server[u"Key"]), server.toObject());
@@ -215,9 +215,9 @@ Result<ReportedFleet> ReportedFleet::from(const QJsonArray &instances, const QJs
             fleet.m_now = std::max(fleet.m_now,
                                    seen + std::chrono::seconds(server[u"SecondsSinceLastSeen"][u"Int64"].toInteger()));
     }
-    for (const QJsonValue &cluster : clusters)
+    for (const QJsonValue cluster : clusters)
         fleet.aliases.insert(cluster[u"ClusterName"].toString(), cluster[u"ClusterAlias"].toString());
-    for (const QJsonValue &analysis : analyses)
+    for (const QJsonValue analysis : analyses)
         fleet.analyses[reportedKey(analysis[u"AnalyzedInstanceKey"])] << analysis[u"Analysis"].toString();
     return fleet;
 }
@@ -244,7 +244,7 @@ Wall startOf(const QJsonValue &recovery)
 QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJsonObject &shadow)
 {
     QList<ComparedRecovery> compared;
-    for (const QJsonValue &recovery : recoveries) {
+    for (const QJsonValue recovery : recoveries) {
         const QJsonValue entry = recovery[u"AnalysisEntry"];
         ComparedRecovery one{
             startOf(recovery), entry[u"Analysis"].toString(), reportedKey(entry[u"AnalyzedInstanceKey"]), {}};
@@ -257,7 +257,7 @@ QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJ
             one.planned = planned;
         const QJsonArray replicas = one.differs() ? plan[u"replicas"].toArray() : QJsonArray();
         QStringList reasons;
-        for (const QJsonValue &replica : replicas) {
+        for (const QJsonValue replica : replicas) {
             if (const InstanceKey key = reportedKey(replica[u"key"]); key == one.promoted || key == one.planned)
                 reasons << u"%1 %2."_s.arg(key.toString(), replica[u"why"].toString());
         }
