@@ -19,18 +19,53 @@ static auto asLeader(auto &part)
     return [&part](bool leads) { part.tick(leads); };
 }
 
+using TaskRun = std::function<void(bool leads)>;
+
+/// For a task that reads every server: in a large fleet it runs less often, unless there is news.
+static TaskRun asRoutine(const Watch &watch, const Clock &clock, TaskRun run)
+{
+    return [&watch, &clock, run = std::move(run), interval = RoutineInterval(), news = quint64(0)](bool leads) mutable {
+        const quint64 before = std::exchange(news, watch.newsCount());
+        if (interval.isDue(watch.fleet()->servers.size(), clock.now()) || news != before)
+            run(leads);
+    };
+}
+
+static QList<BackgroundTask> yieldingTo(const RoutinePause &pause, QList<BackgroundTask> tasks)
+{
+    for (BackgroundTask &task : tasks) {
+        task.run = [&pause, run = std::move(task.run)](bool leads) {
+            pause.wait();
+            run(leads);
+        };
+    }
+    return tasks;
+}
+
+static TaskRun publishing(Services &services)
+{
+    const bool hasReaders = services.settings.now().publishReaders;
+    const TaskRun publish = [&services, hasReaders](bool) {
+        if (services.isShadow) // it does not even show the published masters, which are another Baton's
+            return;
+        MasterPublisher &publisher = services.publisher;
+        const bool decides = services.admit(AutoAction::Publishing, {});
+        publisher.tick(decides);
+        if (hasReaders)
+            publisher.setReaders(
+                services.readerKeeper.tick(decides, *services.watch.fleet(), publisher.publishing().entries));
+    };
+    // Readers depend on lag, and a follower learns of a new master from the backend: neither is news of the fleet.
+    return [publish, seldom = asRoutine(services.watch, services.clock, publish), hasReaders](bool leads) {
+        (leads && !hasReaders ? seldom : publish)(leads);
+    };
+}
+
 QList<BackgroundTask> Services::backgroundTasks()
 {
     using enum TaskNeed;
     const auto admitted = [this](auto &part) { return [this, &part](bool) { part.tick(admit); }; };
-    // For tasks that read every server: in a large fleet they run less often, unless there is news.
-    const auto routine = [this](std::function<void(bool)> run) {
-        return [this, run = std::move(run), interval = RoutineInterval(), news = quint64(0)](bool leads) mutable {
-            const quint64 before = std::exchange(news, watch.newsCount());
-            if (interval.isDue(watch.fleet()->servers.size(), clock.now()) || news != before)
-                run(leads);
-        };
-    };
+    const auto routine = [this](TaskRun run) { return asRoutine(watch, clock, std::move(run)); };
     const auto noteFleet = [this](bool) {
         const FleetPtr fleet = watch.fleet();
         silentReplicas.tick(*fleet, clock.now());
@@ -41,24 +76,13 @@ QList<BackgroundTask> Services::backgroundTasks()
         checkups.tick(*watch.fleet(), leads || hasRaft);
         readiness.tick(leads);
     };
-    const auto publish = [this, hasReaders = settings.now().publishReaders](bool) {
-        if (isShadow) // it does not even show the published masters, which are another Baton's
-            return;
-        const bool decides = admit(AutoAction::Publishing, {});
-        publisher.tick(decides);
-        if (hasReaders)
-            publisher.setReaders(readerKeeper.tick(decides, *watch.fleet(), publisher.publishing().entries));
-    };
-    // Readers depend on lag, and a follower learns of a new master from the backend: neither is news of the fleet.
-    const auto publishIfDue = [publish, seldom = routine(publish), hasReaders = settings.now().publishReaders](
-                                  bool leads) mutable { leads && !hasReaders ? seldom(leads) : publish(leads); };
     QList<BackgroundTask> all{
         {u"passwords"_s, Nothing, [this](bool) { checkPasswords(*questionLink.get()); }},
         {u"alerts"_s, Nothing, [this](bool) { notifier.tickFromMemory(nodeState()); }},
         {u"fleet log"_s, Nothing, routine(noteFleet)},
         {u"write checks"_s, Nothing, admitted(writeWatch)},
         {u"webhook events"_s, Backend, asLeader(notifier)},
-        {u"publishing"_s, Backend, publishIfDue},
+        {u"publishing"_s, Backend, publishing(*this)},
         {u"jobs"_s, Backend, [this](bool) { jobRunner.tick(admit(AutoAction::Job, {})); }},
         {u"blocked recoveries"_s, Backend, [this](bool) { dispatcher.tick(); }},
         {u"reasons"_s, Backend, asLeader(reasons)},
@@ -77,13 +101,7 @@ QList<BackgroundTask> Services::backgroundTasks()
         {u"scheduled events"_s, Lead, routine(admitted(eventMover))},
         {u"Pseudo-GTID"_s, Lead, admitted(pseudoGtids)},
     };
-    for (BackgroundTask &task : all) {
-        task.run = [this, run = std::move(task.run)](bool leads) {
-            watch.routinePause().wait();
-            run(leads);
-        };
-    }
-    return all;
+    return yieldingTo(watch.routinePause(), std::move(all));
 }
 
 UnrecordedAlerts::NodeState Services::nodeState() const
