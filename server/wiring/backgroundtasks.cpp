@@ -56,9 +56,8 @@ static TaskRun publishing(Services &services)
                 services.readerKeeper.tick(decides, *services.watch.fleet(), publisher.publishing().entries));
     };
     // Readers depend on lag, and a follower learns of a new master from the backend: neither is news of the fleet.
-    return [publish, seldom = asRoutine(services.watch, services.clock, publish), hasReaders](bool leads) {
-        (leads && !hasReaders ? seldom : publish)(leads);
-    };
+    const TaskRun seldom = asRoutine(services.watch, services.clock, publish);
+    return [publish, seldom, hasReaders](bool leads) { (leads && !hasReaders ? seldom : publish)(leads); };
 }
 
 QList<BackgroundTask> Services::backgroundTasks()
