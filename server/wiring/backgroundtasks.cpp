@@ -42,6 +42,7 @@ static QList<BackgroundTask> yieldingTo(const RoutinePause &pause, QList<Backgro
     return tasks;
 }
 
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): the analyzer loses track of what a std::function owns
 static TaskRun publishing(Services &services)
 {
     const bool hasReaders = services.settings.now().publishReaders;
@@ -102,6 +103,7 @@ QList<BackgroundTask> Services::backgroundTasks()
     };
     return yieldingTo(watch.routinePause(), std::move(all));
 }
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
 
 UnrecordedAlerts::NodeState Services::nodeState() const
 {
