@@ -30,7 +30,7 @@ QString ancestry(const QString &above, const Instance &instance)
     return text;
 }
 
-/// Works on indexes instead of keys: the whole fleet is placed anew whenever one replica changes its master, and hashing host names
+/// Works on indexes instead of keys: the whole fleet is placed at the start and when a group changes, and hashing host names
 /// would take most of that time.
 class Placer
 {

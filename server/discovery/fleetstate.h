@@ -20,8 +20,8 @@ struct FleetMarks {
     friend bool operator==(const FleetMarks &, const FleetMarks &) = default;
 };
 
-/// The fleet as its one writer holds it. Changes are gathered and published together: commit() places servers in their trees only when the
-/// shape of one may have changed, and copies only the clusters that changed.
+/// The fleet as its one writer holds it. Changes are gathered and published together: commit() places only the trees whose
+/// shape may have changed, and copies only the clusters that changed.
 class FleetState
 {
 public:

@@ -14,7 +14,8 @@
 namespace baton {
 
 /// Finds masters that answer and cannot write: reads their commit counters every two seconds, and their waiting sessions if nothing
-/// was committed. Where that is allowed, it writes to them every five seconds.
+/// was committed. Where that is allowed, it writes to them every five seconds. In a large fleet, it reads less often while a
+/// master's binary log grows.
 /// While a master cannot write, its replicas are looked at, too, because one of them may have to take over.
 ///
 /// The write goes to a table of Baton's own and into no binary log, so that replicas need not have that table.

@@ -55,7 +55,7 @@ Extent extentFor(const Urgency &urgency, const Server &known, Duration sinceWhol
 /// semi-sync. Positions, lag and counters alone can wait for others.
 bool isUrgentNews(const Server &before, const Server &after);
 
-/// When changes are published: urgent ones at once, others gathered for a moment, because copying the fleet for each of a thousand answers
+/// When changes are published: urgent ones at once, others gathered for a moment, because a snapshot for each of a thousand answers
 /// a second would cost too much. However large the fleet, publishing takes half of the time at most.
 class PublishingPace
 {
