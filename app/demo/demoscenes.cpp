@@ -16,6 +16,14 @@ QJsonObject DemoScript::suspicion()
                    text("gathering"), text("evidence-lacking"));
 }
 
+QJsonObject DemoScript::deadMaster(const QString &verdict, const QString &gate)
+{
+    return finding(
+        text("DeadMaster"),
+        text("The master does not respond and none of its %1 replicas replicates.").arg(replicasOf(m_master).size()),
+        verdict, gate);
+}
+
 void DemoScript::masterDies()
 {
     Observation &seen = m_fleet.servers[m_master].observation;
@@ -40,16 +48,13 @@ void DemoScript::replicasNotice()
         replica->instance.lagSeconds.reset();
         tell(*replica);
     }
-    m_findings.last() = suspicion();
+    m_findings.last() = deadMaster(text("gathering"), text("evidence-lacking"));
     m_out << m_messages.change(text("finding-changed"), {{text("finding"), m_findings.last()}});
 }
 
 void DemoScript::deathIsProven()
 {
-    m_findings.last() = finding(
-        text("DeadMaster"),
-        text("The master does not respond and none of its %1 replicas replicates.").arg(replicasOf(m_master).size()),
-        text("master-dead"), text("open"));
+    m_findings.last() = deadMaster(text("master-dead"), text("open"));
     m_out << m_messages.change(text("finding-changed"), {{text("finding"), m_findings.last()}});
     // Prefers the replica with promotion rule `prefer`, then one that acknowledges, then the one with the least delay.
     int best = -1;

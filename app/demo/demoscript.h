@@ -68,6 +68,7 @@ private:
     QList<Server *> replicasOf(const InstanceKey &master);
     QJsonObject finding(const QString &code, const QString &sentence, const QString &verdict, const QString &gate);
     QJsonObject suspicion();
+    QJsonObject deadMaster(const QString &verdict, const QString &gate);
     QJsonObject recovery(bool ended) const;
     void step(int id, const QString &kind, const InstanceKey &target, const QString &why, const QString &state);
     /// A replica that is to follow the successor.

@@ -125,6 +125,36 @@ constexpr std::array kCodes{
             u"The replica gets no new writes: its source was replaced in a recovery."},
 };
 
+/// The sentences that differ for a server with one replica.
+struct OneReplicaRow {
+    AnalysisCode code;
+    QStringView sentence;
+};
+constexpr std::array kOneReplica{
+    OneReplicaRow{Code::DeadMaster, u"The master does not respond and its only replica does not replicate."},
+    OneReplicaRow{Code::DeadMasterAndReplicas, u"Neither the master nor its only replica responds."},
+    OneReplicaRow{Code::UnreachableMasterWithLaggingReplicas,
+                  u"The master does not respond and its only replica lags, though it says that it replicates."},
+    OneReplicaRow{Code::UnreachableMaster,
+                  u"The master does not respond, but its only replica says that it replicates."},
+    OneReplicaRow{Code::DeadCoMaster, u"The co-master does not respond and its only replica does not replicate."},
+    OneReplicaRow{Code::UnreachableCoMaster,
+                  u"The co-master does not respond, but its only replica says that it replicates."},
+    OneReplicaRow{Code::AllCoMasterReplicasNotReplicating,
+                  u"The co-master responds, but its only replica does not replicate."},
+    OneReplicaRow{Code::DeadIntermediateMasterAndReplicas,
+                  u"Neither the intermediate master nor its only replica responds."},
+    OneReplicaRow{
+        Code::UnreachableIntermediateMasterWithLaggingReplicas,
+        u"The intermediate master does not respond and its only replica lags, though it says that it replicates."},
+    OneReplicaRow{Code::UnreachableIntermediateMaster,
+                  u"The intermediate master does not respond, but its only replica says that it replicates."},
+    OneReplicaRow{Code::AllIntermediateMasterReplicasFailingToConnectOrDead,
+                  u"The intermediate master responds to Baton, but its only replica cannot connect to it."},
+    OneReplicaRow{Code::AllIntermediateMasterReplicasNotReplicating,
+                  u"The intermediate master responds, but its only replica does not replicate."},
+};
+
 constexpr bool isInOrder()
 {
     for (size_t i = 0; i < kCodes.size(); ++i) {
@@ -240,9 +270,10 @@ QString describe(AnalysisCode code, const Facts &facts)
     if (code == AnalysisCode::DeadReplicationGroupMemberWithReplicas && facts.lastCheckValid)
         return QStringLiteral("The server has left group %1, so its %2 replicas get no new writes.")
             .arg(facts.groupName, QString::number(facts.countReplicas));
+    const auto *one = std::ranges::find(kOneReplica, code, &OneReplicaRow::code);
     // Not QString::arg(), because a sentence may lack some of the placeholders.
-    return rowOf(code)
-        .sentence.toString()
+    return (facts.countReplicas == 1 && one != kOneReplica.end() ? one->sentence : rowOf(code).sentence)
+        .toString()
         .replace(QStringLiteral("%1"), QString::number(facts.countReplicas))
         .replace(QStringLiteral("%2"), QString::number(facts.countValidReplicas))
         .replace(QStringLiteral("%3"), QString::number(facts.semiSyncMasterClients))

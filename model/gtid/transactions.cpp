@@ -239,6 +239,11 @@ qint64 countMissing(const Received &has, const Received &other)
     return has.coordinates < other.coordinates ? 1 : 0;
 }
 
+QString transactionsText(qint64 count)
+{
+    return count == 1 ? QStringLiteral("1 transaction") : QStringLiteral("%1 transactions").arg(count);
+}
+
 QString describeMissing(const Received &has, const Received &other)
 {
     switch (other.counting) {

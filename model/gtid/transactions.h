@@ -41,6 +41,9 @@ qint64 countMissing(const Received &has, const Received &other);
 /// Those transactions in words, as far as they can be named: GTIDs, or a place in the master's log.
 QString describeMissing(const Received &has, const Received &other);
 
+/// `1 transaction`, `2 transactions`.
+QString transactionsText(qint64 count);
+
 /// Everything that either of the two has received; just `a` when `counting` differs.
 Received united(const Received &a, const Received &b);
 

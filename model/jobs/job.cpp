@@ -141,8 +141,9 @@ QString jobLine(const Job &job)
 QString jobText(const Job &job)
 {
     const bool isPreview = job.id == 0;
-    QStringList lines{isPreview ? u"Plan for a %1 of %2"_s.arg(toString(job.order.kind), job.order.cluster)
-                                : jobLine(job)};
+    QStringList lines{
+        isPreview ? u"Plan for a %1 of %2"_s.arg(toString(job.order.kind).replace(u'-', u' '), job.order.cluster)
+                  : jobLine(job)};
     for (const JobTask &task : job.plan.tasks) {
         const QString done = task.ended == Wall{}
             ? QString()

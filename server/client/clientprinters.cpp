@@ -428,7 +428,8 @@ Status verdictOn(const CommandSpec &command, const QJsonValue &payload)
     const QJsonArray clusters = payload.toArray();
     const auto notReady = std::count_if(clusters.begin(), clusters.end(),
                                         [](const QJsonValue &cluster) { return !cluster[u"ready"].toBool(); });
-    return notReady == 0 ? Status(Done{}) : Error{ErrorCode::Conflict, u"%1 clusters are not ready"_s.arg(notReady), 0};
+    const QString text = notReady == 1 ? u"1 cluster is not ready"_s : u"%1 clusters are not ready"_s.arg(notReady);
+    return notReady == 0 ? Status(Done{}) : Error{ErrorCode::Conflict, text, 0};
 }
 
 } // namespace baton

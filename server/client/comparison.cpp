@@ -56,7 +56,7 @@ QStringList problemsOf(const ReportedFleet &fleet, const InstanceKey &key)
     return problems;
 }
 
-/// A shadow stores no aliases, so the one that the master suggests counts, too.
+/// An alias takes a moment to reach a new master, so the one that the master suggests counts, too.
 QString aliasIn(const ReportedFleet &fleet, const QString &cluster)
 {
     const QJsonObject master = fleet.servers.value(InstanceKey::fromString(cluster).valueOr({}));

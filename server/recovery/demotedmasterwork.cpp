@@ -3,6 +3,7 @@
 // Makes demoted masters read-only, and counts the transactions that only they have.
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
@@ -35,9 +36,8 @@ QString divergenceText(Session &session, const Instance &demoted, const std::opt
         return QStringLiteral("its errant transactions are unknown");
     if (own->count == 0)
         return QStringLiteral("it has no errant transactions");
-    return QStringLiteral("it has %1 %2 that the new master lacks: %3%4")
-        .arg(QString::number(own->count), own->count == 1 ? u"transaction" : u"transactions", own->gtids,
-             logsText(session, demoted, *own));
+    return QStringLiteral("it has %1 that the new master lacks: %2%3")
+        .arg(transactionsText(own->count), own->gtids, logsText(session, demoted, *own));
 }
 
 /// A former co-master goes on replicating from its successor by itself. If it has

@@ -3,6 +3,7 @@
 #include "server/recovery/plannedswitch.h"
 
 #include "model/gtid/divergence.h"
+#include "model/gtid/transactions.h"
 #include "model/planning/switchover/heldtraffic.h"
 #include "server/steps/handover.h"
 
@@ -176,9 +177,9 @@ QString PlannedSwitch::ownOfMaster()
             return {};
         std::this_thread::sleep_for(50ms);
     }
-    return QStringLiteral("%1 has %2 transactions that %3 lacks: %4. Somebody wrote there who may ignore read_only. "
-                          "Rebuild it when they are no longer needed: rebuild -i %1")
-        .arg(m_master.toString(), QString::number(own->count), m_successor.toString(), own->gtids);
+    return QStringLiteral("%1 has %2 that %3 lacks: %4. Somebody wrote there who may ignore read_only. "
+                          "Rebuild it when these writes are no longer needed: rebuild -i %1")
+        .arg(m_master.toString(), transactionsText(own->count), m_successor.toString(), own->gtids);
 }
 
 Status PlannedSwitch::runHooks(const Step &step)

@@ -288,8 +288,8 @@ QString describeOwn(ServerJobs &jobs, const InstanceKey &replica, const Instance
         if (!own || own->count == 0)
             return {};
         if (patience.passed(jobs.clock().now()))
-            return QStringLiteral("; it has %1 transactions that %2 lacks: %3")
-                .arg(QString::number(own->count), master.toString(), own->gtids);
+            return QStringLiteral("; it has %1 that %2 lacks: %3")
+                .arg(transactionsText(own->count), master.toString(), own->gtids);
         std::this_thread::sleep_for(20ms);
     }
 }

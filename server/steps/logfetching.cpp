@@ -75,7 +75,7 @@ StepOutcome fetchFromLogs(ServerJob &job, const Coordinates &from, const StepOpt
         const qint64 count = countMissing(before, after);
         const QString brought = count == 0
             ? QStringLiteral("the logs gave nothing that %1 had not").arg(job.instance.key.toString())
-            : QStringLiteral("%1 transactions fetched: %2").arg(QString::number(count), describeMissing(before, after));
+            : QStringLiteral("fetched %1: %2").arg(transactionsText(count), describeMissing(before, after));
         return fetched.ok() ? StepOutcome{Done{}, brought}
                             : failed(fetched.error().within(count == 0 ? QStringLiteral("not fetched") : brought));
     });

@@ -148,12 +148,12 @@ StepOutcome awaitReceived(ServerJobs &jobs, const Step &step, Deadline deadline)
         const bool willCome = holder->replication.ioThread == ThreadState::Running;
         if (received.counting == GtidUse::MySql && hasAppliedAll(*replica) && willCome)
             return {Done{},
-                    QStringLiteral("%1 has applied everything, and is %2 transactions ahead of %3")
-                        .arg(name, QString::number(missing), master)};
+                    QStringLiteral("%1 has applied everything, and is %2 ahead of %3")
+                        .arg(name, transactionsText(missing), master)};
         if (hasAppliedAll(*replica) && wereWrittenElsewhere(received, held, *holder))
             return {Done{},
-                    QStringLiteral("%1 keeps %2 transactions that were never written on %3: %4")
-                        .arg(name, QString::number(missing), master, describeMissing(held, received))};
+                    QStringLiteral("%1 keeps %2 that %3 never had: %4")
+                        .arg(name, transactionsText(missing), master, describeMissing(held, received))};
         const Mono now = jobs.clock().now();
         QString nothingComes;
         if (hasAppliedAll(*holder) && now >= nextQuestion) {
@@ -167,10 +167,9 @@ StepOutcome awaitReceived(ServerJobs &jobs, const Step &step, Deadline deadline)
         if (!nothingComes.isEmpty() || deadline.passed(now))
             return failed(
                 {ErrorCode::Conflict,
-                 QStringLiteral(
-                     "%1 has received %2 transactions that %3 lacks, and can continue there only when %3 has "
-                     "them: %4%5")
-                     .arg(name, QString::number(missing), master, describeMissing(held, received), nothingComes),
+                 QStringLiteral("%1 has received %2 that %3 lacks, and can continue there only when %3 has "
+                                "them: %4%5")
+                     .arg(name, transactionsText(missing), master, describeMissing(held, received), nothingComes),
                  0});
         std::this_thread::sleep_for(5ms);
     }

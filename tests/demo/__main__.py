@@ -27,7 +27,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--fault", choices=list(FAULTS), default="kill9",
                         help="kill9: the process dies; hang: it stops responding; isolate: the network drops its packets "
                              "(needs root)")
-    parser.add_argument("--switch", action="store_true", help="nothing fails: a replica is moved, and the master hands over")
+    parser.add_argument("--switch", action="store_true", help="nothing fails: a replica is moved, and a switchover follows")
     parser.add_argument("--raft", action="store_true", help="three Batons joined by raft; their leader dies with the master")
     parser.add_argument("--nodes", type=int, default=4, metavar="N", help="how many servers (default: 4, at least 2)")
     parser.add_argument("--keep", action="store_true", help="leave everything running, and say how to look at it")
@@ -54,7 +54,7 @@ def play(options, paper: Paper) -> int:
 
     def progress(text: str) -> None:
         paper.say(f"{text} …", "dim")
-    paper.title(f"Baton: {'a master hands over' if options.switch else FAULTS[options.fault]}", f"{options.nodes} servers, {options.flavor}")
+    paper.title(f"Baton: {'a switchover' if options.switch else FAULTS[options.fault]}", f"{options.nodes} servers, {options.flavor}")
     paper.act("Real servers replicate")
     kind.fetch(progress)
     began = now()

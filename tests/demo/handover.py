@@ -49,7 +49,7 @@ class Handover(Show):
     def hand_over(self) -> dict:
         """The switch; its answer."""
         paper, master, successor = self.paper, self.sandbox.nodes[0].name, self.sandbox.nodes[1].name
-        paper.act("The master hands over")
+        paper.act("The switchover")
         plan = self.preview("graceful-master-takeover-auto", master, successor)
         paper.say(f"Nobody will be able to write for about {span(plan['outageMicroseconds'] / 1000)}.")
         self.at = now()
@@ -59,7 +59,7 @@ class Handover(Show):
         paper.line(f"{'began':>12}  {'took':>8}  step", "dim")
         for chapter in chapters(self.baton.dossier(done["Details"]["UID"]), None, self.clock, self.names):
             if chapter.no_return:
-                paper.mark("from here on nothing is undone")
+                paper.mark("from here on nothing is rolled back")
             self._chapter(chapter)
         return done
 
@@ -74,7 +74,7 @@ class Handover(Show):
         paper.act("The new topology")
         self.baton.wait_discovered(successor, len(self.sandbox.nodes))
         paper.block(self.baton.topology(successor))
-        paper.act("The account")
+        paper.act("The result")
         if first is None:
             paper.say(f"{successor} has not acknowledged a write.", "red", "bold")
             return False

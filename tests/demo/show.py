@@ -59,7 +59,7 @@ class Show:
         self.feed.wait(lambda message: message["type"] == "snapshot", 60)
 
     def load(self) -> None:
-        self.paper.act("Somebody writes")
+        self.paper.act("A client writes")
         self.writer.start()
         self.writer.first_ack_after(now() + 1.5, seconds=10)
         self.paper.say(f"A client inserts 100 rows a second, each its own transaction; {len(self.writer.acks())} acknowledged "
@@ -86,7 +86,7 @@ class Show:
         host, port = self.sandbox.master.address.rsplit(":", 1)
         said = testimonies([message for _, message in self.feed.all()], {"Hostname": host, "Port": int(port)},
                            self.clock, self.names)
-        self.paper.act("Who testified, and what")
+        self.paper.act("What Baton and the replicas saw")
         failure = next((error for error in self.writer.errors() if error["at"] >= self.at), None)
         if failure:
             said.append(Moment((failure["at"] - self.at) * 1000, "client", f"its write fails: {self.names.within(failure['text'])}"))
@@ -108,7 +108,7 @@ class Show:
         paper.line(f"{'began':>12}  {'took':>8}  step", "dim")
         for chapter in done:
             if chapter.no_return:
-                paper.mark("from here on nothing is undone")
+                paper.mark("from here on nothing is rolled back")
             self._chapter(chapter)
         moved = [step.began + step.took for chapter in done for step in chapter.steps if step.kind == "point-to"]
         return dossier, max(moved, default=0.0)
@@ -137,7 +137,7 @@ class Show:
         paper.act("The new topology")
         self.baton.wait_discovered(successor, len(self.sandbox.nodes) - 1, 60)
         paper.block(self.baton.topology(successor))
-        paper.act("The account")
+        paper.act("The result")
         if first is None or not entry["IsSuccessful"]:
             paper.say(f"The recovery failed: {'; '.join(filter(None, entry['AllErrors']))}", "red", "bold")
             return False

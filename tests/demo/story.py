@@ -79,7 +79,7 @@ def testimonies(messages: list[dict], failed: dict, clock: Clock, names: Names) 
             last = verdict
             gate = evidence["gate"] or {}
             opened = gate.get("gate") == "open"
-            text = f"{verdict[0]}, {verdict[1]}; the gate is {'open' if opened else 'closed: ' + names.within(gate.get('why', ''))}"
+            text = f"{verdict[0]}, {verdict[1]}; {'the recovery may begin' if opened else 'no recovery yet: ' + names.within(gate.get('why', ''))}"
             moments.append(Moment(at, "verdict", text, "bold" if opened else "dim"))
             if opened:
                 break

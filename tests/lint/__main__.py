@@ -16,7 +16,7 @@ def on_new_files(rule):
 
 # (name, what it demands, rule)
 RULES = (
-    ("top-level", "the rooms and their few companions, nothing else", layers.top_level),
+    ("top-level", "only the known directories and files", layers.top_level),
     ("includes", "includes run one way, from the root of the repository", layers.includes),
     ("links", "libraries link what they may include", layers.links),
     ("listed", "every C++ file is built", layers.listed),

@@ -47,7 +47,7 @@ def why_not(source: str, target: str) -> str:
         return "app/ uses model/ and app/ only"
     if area == to_area == "server" and room != to_room:
         if room not in RANKS or to_room not in RANKS:
-            return f"server/{room if room not in RANKS else to_room} is no room with a place in the order"
+            return f"server/{room if room not in RANKS else to_room} is no module with a place in the order"
         if RANKS[to_room] >= RANKS[room]:
             return f"server/{room} stands before or beside server/{to_room}: core → config → store, mysql → discovery, publishing " \
                    "→ ha → steps → plans → recovery → usecases → background, api, cli → agents → main"
@@ -96,7 +96,7 @@ def links(sources: list[Source]) -> list[Problem]:
     found = []
     for path, line, name in asked:
         if name not in home:
-            found.append(Problem(path, line, f"links {name}, which no room declares"))
+            found.append(Problem(path, line, f"links {name}, which no module declares"))
         elif why_not(path, home[name]):
             found.append(Problem(path, line, f"links {name}: {why_not(path, home[name])}"))
     return found

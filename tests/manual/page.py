@@ -15,6 +15,10 @@ from system import stage
 from . import examples
 
 
+def blocks_of(page: str, language: str) -> list[str]:
+    return re.findall(rf"^```{language}\n(.*?)^```$", (examples.DOCS / page).read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
+
+
 class Page(stage.Scenario):
     """A test sets up each situation, and calls show() for each of the page's commands in their order."""
 
@@ -40,7 +44,8 @@ class Page(stage.Scenario):
         self.programs = self.baton.folder / "bin"
         self.programs.mkdir()
         (self.programs / "orchestrator-client").symlink_to(self.baton.binary)
-        self.add_program("sudo", 'exec "$@"')
+        self.add_program("sudo", '[ "$1" = -u ] && shift 2\nexec "$@"')
+        self.add_program("journalctl", f"exec cat {shlex.quote(str(self.baton.log))}")
         self.add_program("baton", f'exec {shlex.join([self.baton.binary, f"--config={self.baton.config}"])} "$@"')
         if self.begins:
             self.wait(lambda: [one["ClusterAlias"] for one in self.baton.get("clusters-info")] == ["shop"], process.HANG_LIMIT,
@@ -57,6 +62,10 @@ class Page(stage.Scenario):
         program = self.programs / name
         program.write_text(f"#!/bin/sh\n{script}\n", encoding="utf-8")
         program.chmod(0o755)
+
+    def set_rule(self, name: str, rule: str) -> None:
+        self.baton.api(f"register-candidate/{self.sb.node(name).address.replace(':', '/')}/{rule}")
+        self.wait(lambda: self.baton.instance(name)["PromotionRule"] == rule, process.HANG_LIMIT, "the rule is not shown")
 
     def show(self, words: str, *, has: str = "", until: str = "", code: int = 0) -> str:
         """Runs the next command of the page, which contains `words`, and returns its output.
@@ -108,6 +117,7 @@ class Page(stage.Scenario):
         for number, node in enumerate(self.sb.nodes, 1):
             output = re.sub(rf'("(?:Hostname|host)":\s*"){re.escape(node.host)}(",\s*"[Pp]ort":\s*){node.port}\b',
                             rf"\g<1>db{number}\g<2>3306", output)
+            output = re.sub(rf"(?:(?<=server_id: )|(?<=\[)|(?<=\b0-)){node.server_id}\b", str(number), output)
         output = re.sub(rf"\b{re.escape(os.uname().nodename)}\b", "baton1", output.replace(str(self.baton.folder), "/var/lib/baton"))
         self.assertNotIn(str(pathlib.Path(self.sb.folder)), output, "add this path to self.aliases")
         return "".join(line.rstrip() + "\n" for line in output.splitlines())

@@ -21,7 +21,7 @@ QtObject {
     function part(name) { return Array.from(window.contentItem.children).find(item => item.objectName === name) }
     /// The moment for a picture: most is visible just after the master has died; recoveries need a later one.
     function standFor(name) {
-        const moment = ["recoveries", "takeover", "audit", "travel", "acknowledge"].includes(name) ? 20000 : 15700
+        const moment = ["recoveries", "takeover", "audit", "travel", "acknowledge"].includes(name) ? 20000 : 15950
         if (moment !== stands)
             Session.playDemoAt(moment)
         stands = moment

@@ -25,16 +25,17 @@ QString describePlan(const Plan &plan, const QString &command)
         lines << (stage.pointOfNoReturn ? QStringLiteral("%1 (from here on nothing is rolled back)").arg(stage.title)
                                         : stage.title);
         for (const Step &step : stage.steps) {
+            const QString target = step.target.isValid() ? step.target.toString() : step.hooks;
             const QString other = step.other.isValid() ? QStringLiteral(" → %1").arg(step.other.toString()) : QString();
-            lines << QStringLiteral("  %1. %2 %3%4: %5")
-                         .arg(QString::number(++number), toString(step.kind), step.target.toString(), other, step.why);
+            const QString action = QStringLiteral("%1 %2%3").arg(toString(step.kind), target, other).trimmed();
+            lines << QStringLiteral("  %1. %2: %3").arg(QString::number(++number), action, step.why);
         }
     }
     if (plan.unknownLoss)
         lines << QStringLiteral("Transactions lost: %1").arg(describeLoss(plan.knownLoss, *plan.unknownLoss));
     for (const QString &warning : plan.warnings)
         lines << QStringLiteral("Note: %1").arg(warning);
-    lines << QStringLiteral("To have exactly this done: %1").arg(command);
+    lines << QStringLiteral("To run exactly this plan: %1").arg(command);
     return lines.join(u'\n');
 }
 

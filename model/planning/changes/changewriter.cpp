@@ -90,7 +90,7 @@ Status ChangeWriter::move(const QList<InstanceKey> &servers, const InstanceKey &
 /// Before a move by GTID, which deletes the relay logs: the new master must have everything that is in them.
 void ChangeWriter::secureReceived(const QList<ServerPtr> &servers, const InstanceKey &master, OnFailure onFailure)
 {
-    m_writer.stage(QStringLiteral("Stop receiving"));
+    m_writer.stage(QStringLiteral("Stop IO threads"));
     for (const ServerPtr &server : servers) {
         Step &stop =
             m_writer.step(StepKind::StopReceiver, server->key(),
@@ -107,11 +107,11 @@ void ChangeWriter::secureReceived(const QList<ServerPtr> &servers, const Instanc
                           QStringLiteral("By coordinates it reports no GTIDs but those that it has applied."),
                           onFailure, m_policy.drainTimeout);
     }
-    m_writer.stage(QStringLiteral("Wait for the new master"));
+    m_writer.stage(QStringLiteral("Wait for the new source"));
     for (const ServerPtr &server : servers) {
         Step &wait = m_writer.step(
             StepKind::AwaitReceived, server->key(),
-            QStringLiteral("What it has received and not applied is fetched again from there, so it must be there."),
+            QStringLiteral("The move discards its relay log, so the new source must have those transactions."),
             onFailure, m_policy.drainTimeout);
         wait.other = master;
         wait.text = server->instance.replication.retrievedGtid;
@@ -255,7 +255,7 @@ void ChangeWriter::stepBelow(const Server &server, const InstanceKey &sibling)
 
 void ChangeWriter::stopReceiving(const InstanceKey &key)
 {
-    m_writer.stage(QStringLiteral("Stop receiving"));
+    m_writer.stage(QStringLiteral("Stop IO threads"));
     m_writer
         .step(StepKind::StopReceiver, key, QStringLiteral("What it has received must not change any more."),
               OnFailure::Abort, kStopBudget)
@@ -341,9 +341,9 @@ Step &ChangeWriter::attachFormerMaster(const Server &former, const InstanceKey &
         off.other = master;
     }
     place(former, master);
-    m_writer.stage(QStringLiteral("Attach the old master"));
-    Step &attach = m_writer.step(StepKind::Attach, former.key(), QStringLiteral("It becomes a replica of the new one."),
-                                 onFailure);
+    m_writer.stage(QStringLiteral("Attach as a replica"));
+    Step &attach =
+        m_writer.step(StepKind::Attach, former.key(), QStringLiteral("It replicates from the master."), onFailure);
     attach.other = master;
     return attach;
 }

@@ -141,8 +141,8 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
     }
     plan.knownLoss = own ? own->count : 0;
     plan.unknownLoss = own ? QString() : QStringLiteral("the two servers cannot be compared by GTID");
-    plan.warnings << (own ? QStringLiteral("what only %1 has will be gone, %2 transactions: %3")
-                                .arg(change.name(), QString::number(own->count), own->gtids)
+    plan.warnings << (own ? QStringLiteral("the rebuild deletes %2 that only %1 has: %3")
+                                .arg(change.name(), transactionsText(own->count), own->gtids)
                           : QStringLiteral(
                                 "everything on %1 will be gone, and Baton cannot tell what only that server has")
                                 .arg(change.name()));
@@ -160,7 +160,7 @@ void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost
     stages.stage(QStringLiteral("Copy the data"), true);
     const bool byHooks = change.policy.hasHooksToRebuild;
     Step &copy = stages.step(byHooks ? StepKind::RunHooks : StepKind::Clone, change.server->key(),
-                             byHooks ? QStringLiteral("They rebuild the server, or rewind it.")
+                             byHooks ? QStringLiteral("The hooks rebuild or rewind the server.")
                                      : QStringLiteral("Everything on it is replaced, and it restarts."),
                              OnFailure::Abort, kCopyBudget);
     copy.other = donor->key();
@@ -208,10 +208,11 @@ Status rebuild(const Change &change)
     BATON_TRY(donor, chooseDonor(change, master));
     writeCopy(change, donor, lost);
     PlanWriter &stages = change.writer.stages();
-    stages.stage(QStringLiteral("Look at the copy"));
+    stages.stage(QStringLiteral("Verify the copy"));
     constexpr Duration kReturn = 10min;
-    Step &check = stages.step(StepKind::AwaitCopy, change.server->key(),
-                              QStringLiteral("It may have nothing that its master lacks."), OnFailure::Abort, kReturn);
+    Step &check =
+        stages.step(StepKind::AwaitCopy, change.server->key(),
+                    QStringLiteral("It must have no transaction that its master lacks."), OnFailure::Abort, kReturn);
     check.other = master->key();
     check.text = serverIdsToText(serverIdsOf(*change.server)); // the copy may get a new server_uuid
     // After the restart it may be a semi-sync master again, if its configuration says so.

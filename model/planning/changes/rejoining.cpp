@@ -174,10 +174,9 @@ Status rejoin(const Change &change)
     if (!hasNeverWritten(change.fleet, former, master->instance))
         BATON_CHECK(checkHasNothingOfItsOwn(former.instance, master));
     if (const qint64 gone = countUnlogged(master->instance, former.instance); gone > 0)
-        return cannotPlan(
-            QStringLiteral("%2 has purged %3 transactions that %1 lacks. Name a server that has them (-d), or rebuild "
-                           "it: rebuild -i %1")
-                .arg(name, master->key().toString(), QString::number(gone)));
+        return cannotPlan(QStringLiteral("%2 has purged %3 that %1 lacks. Name a server that has them (-d), or rebuild "
+                                         "it: rebuild -i %1")
+                              .arg(name, master->key().toString(), transactionsText(gone)));
     if (const QString doubt = doubtAboutLogs(master->instance, former.instance); !doubt.isEmpty())
         return cannotPlan(doubt);
     BATON_CHECK(knowsItsPlace(former.instance, master->instance));

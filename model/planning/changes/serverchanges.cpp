@@ -96,7 +96,7 @@ Status applyReceived(const Change &change)
                                          "skip-query -i %1")
                               .arg(change.name(), link.lastSqlError));
     warnOfMissingAcknowledgements(change);
-    only(change, QStringLiteral("Stop receiving"), StepKind::StopReceiver,
+    only(change, QStringLiteral("Stop IO threads"), StepKind::StopReceiver,
          QStringLiteral("What it has received must not change any more."))
         .text = kWholeTransactions;
     Step &drain = only(change, QStringLiteral("Apply what it has received"), StepKind::Drain,

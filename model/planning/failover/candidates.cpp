@@ -221,7 +221,7 @@ QString reasonOf(const Standing &standing, const Server *failed)
     else if (standing.missing == 0)
         parts << QStringLiteral("has received everything that any replica has");
     else
-        parts << QStringLiteral("lacks %1 transactions that others have received").arg(standing.missing);
+        parts << QStringLiteral("lacks %1 that others have received").arg(transactionsText(standing.missing));
     if (standing.donor && standing.missing == 0)
         parts << QStringLiteral("holds the beginning of a transaction until it replicates from %1")
                      .arg(standing.donor->key().toString());

@@ -85,7 +85,7 @@ Status checkOldLoss(const FailoverCase &c)
         ? QString()
         : QStringLiteral(" Its IO thread had error %1: %2.").arg(QString::number(link.lastIoErrno), link.lastIoError);
     const QString size = c.received.counting == GtidUse::None ? QStringLiteral("a part of the binary log")
-                                                              : QStringLiteral("%1 transactions").arg(c.more.old);
+                                                              : transactionsText(c.more.old);
     return cannotPlan(
         QStringLiteral(
             "%1 is the best replica and lacks %2 that %3 had written %4 before it last responded, or earlier "
@@ -103,9 +103,9 @@ Status checkBudget(const FailoverCase &c)
     const QString remedy = QStringLiteral("To accept it: recover -i %1").arg(c.failed->key().toString());
     if (const qint64 lost = std::max(c.lost, c.more.transactions); lost > c.policy.mostLostTransactions)
         return cannotPlan(
-            QStringLiteral("%1 is the best replica and would lose %2 transactions, more than "
+            QStringLiteral("%1 is the best replica and would lose %2, more than "
                            "MaxLostTransactions allows (%3). %4")
-                .arg(successor, QString::number(lost), QString::number(c.policy.mostLostTransactions), remedy));
+                .arg(successor, transactionsText(lost), QString::number(c.policy.mostLostTransactions), remedy));
     const SemiSync &semiSync = c.failed->instance.semiSync;
     // A successor that got the rest of the master's binary logs has what the master acknowledged last.
     const bool hasLogs = c.terms.lessons.askedForLogs.value(c.successor->key());
@@ -368,7 +368,7 @@ void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
 {
     const QString reason = kLostInRecovery.toString();
     const InstanceKey successor = c.successor->key();
-    writer.stage(QStringLiteral("Account"));
+    writer.stage(QStringLiteral("Update downtimes"));
     writer.step(StepKind::BeginDowntime, c.failed->key(), QStringLiteral("It was replaced."), OnFailure::Continue)
         .text = reason;
     for (const InstanceKey &key : keysWith(plan, ReplicaFate::Lost)) {
@@ -395,7 +395,7 @@ void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
                 QStringLiteral("A downtime would keep Baton from replacing the new master if it fails."),
                 OnFailure::Continue);
     // Alias and domain move to the new master only once the dead one is marked as replaced.
-    writer.stage(QStringLiteral("Names"));
+    writer.stage(QStringLiteral("Move the alias"));
     writer
         .step(StepKind::RenameCluster, c.failed->key(), QStringLiteral("Alias and domain follow the new master."),
               OnFailure::Continue)
@@ -448,8 +448,8 @@ Status checkAsConfirmed(const Plan &confirmed, const Plan &revision)
 {
     if (revision.knownLoss <= confirmed.knownLoss)
         return Done{};
-    return cannotPlan(QStringLiteral("promoting %1 would now lose %2 transactions, more than the confirmed plan said")
-                          .arg(confirmed.successor.toString(), QString::number(revision.knownLoss)));
+    return cannotPlan(QStringLiteral("promoting %1 would now lose %2, more than the confirmed plan said")
+                          .arg(confirmed.successor.toString(), transactionsText(revision.knownLoss)));
 }
 
 Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, const Policy &policy, PlanPhase phase,

@@ -65,14 +65,14 @@ QString lossReason(const Server &sibling, const Received &received, const Failov
     if (const Status can = canFollow(sibling, *c.successor, c.policy); !can.ok())
         return can.error().message;
     if (const qint64 extra = countExtra(instance, received, c); extra > 0 && !keepsMore(sibling, c))
-        return QStringLiteral(
-                   "it has received %1 transactions that %2 lacks: %3; its IO thread is stopped, and it keeps them")
-            .arg(QString::number(extra), successor, describeMissing(c.received, received));
+        return QStringLiteral("it has received %1 that %2 lacks: %3; its IO thread is stopped, and it keeps them")
+            .arg(transactionsText(extra), successor, describeMissing(c.received, received));
     if (const qint64 gone = goneFrom(c.successor->instance, instance); gone > 0)
-        return QStringLiteral("%1 has purged %2 transactions that it has not applied").arg(successor).arg(gone);
+        return QStringLiteral("%1 has purged %2 that it has not applied").arg(successor, transactionsText(gone));
     const bool asksByOwnLog = sibling.instance.replication.usingGtid.compare(u"Current_Pos", Qt::CaseInsensitive) == 0;
     if (received.counting == GtidUse::MariaDb && received.errant > 0 && asksByOwnLog)
-        return QStringLiteral("it has %1 transactions of its own and replicates by Current_Pos").arg(received.errant);
+        return QStringLiteral("it has %1 of its own and replicates by Current_Pos")
+            .arg(transactionsText(received.errant));
     return {};
 }
 
@@ -101,8 +101,8 @@ ReplicaAccount accountOf(const Candidate &candidate, int rank, const FailoverCas
         account.why += QStringLiteral("; of its channels only %1 goes on below %2")
                            .arg(describeChannel(replica.instance.replication), c.successor->key().toString());
     if (keepsMore(replica, c))
-        account.why += QStringLiteral("; it keeps %1 transactions that %2 lacks: %3")
-                           .arg(QString::number(countMissing(c.received, received)), c.successor->key().toString(),
+        account.why += QStringLiteral("; it keeps %1 that %2 lacks: %3")
+                           .arg(transactionsText(countMissing(c.received, received)), c.successor->key().toString(),
                                 describeMissing(c.received, received));
     if (threadsOf(replica.key(), c) != Threads::Both) {
         account.why += QStringLiteral("; it is pointed to %1 and what was stopped is not started")

@@ -40,18 +40,16 @@ QStringList warningsOf(const Plan &plan, const FailoverCase &c)
     QStringList warnings;
     const QString successor = c.successor->key().toString();
     if (c.lost > 0) {
-        warnings << QStringLiteral("%1 transactions that other replicas have received are lost at %2")
-                        .arg(c.lost)
-                        .arg(successor);
+        warnings
+            << QStringLiteral("%2 loses %1 that other replicas have received").arg(transactionsText(c.lost), successor);
     }
     if (c.more.transactions > 0) {
-        warnings << QStringLiteral("%1 had written at least %2 transactions that %3 has not received")
-                        .arg(c.failed->key().toString(), QString::number(c.more.transactions), successor);
+        warnings << QStringLiteral("%1 had written at least %2 that %3 has not received")
+                        .arg(c.failed->key().toString(), transactionsText(c.more.transactions), successor);
     }
     if (c.received.errant > 0) {
-        warnings << QStringLiteral("%1 brings %2 transactions of its own that no other server has")
-                        .arg(successor)
-                        .arg(c.received.errant);
+        warnings << QStringLiteral("%1 brings %2 of its own that no other server has")
+                        .arg(successor, transactionsText(c.received.errant));
     }
     if (c.policy.failPromotionIfNotApplied) {
         warnings << QStringLiteral("the promotion is given up if %1 has not applied everything when its IO thread has "

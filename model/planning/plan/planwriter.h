@@ -60,7 +60,7 @@ public:
     /// Adds a checkpoint: all servers concerned are probed there, and what follows is planned again.
     void lookAgain(const QString &why)
     {
-        stage(QStringLiteral("Look again"));
+        stage(QStringLiteral("Check again"));
         step(StepKind::Checkpoint, {}, why, OnFailure::Abort, kStopBudget);
         m_forecast = true;
     }

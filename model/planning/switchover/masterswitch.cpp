@@ -307,7 +307,7 @@ void attachMaster(ChangeWriter &writer, const Handover &h)
 
 void writeAftermath(PlanWriter &stages, const Handover &h)
 {
-    stages.stage(QStringLiteral("Names"));
+    stages.stage(QStringLiteral("Move the alias"));
     stages
         .step(StepKind::RenameCluster, h.master->key(), QStringLiteral("Alias and domain follow the new master."),
               OnFailure::Continue)

@@ -67,7 +67,14 @@ QByteArray detailsOf(const HandlerParts &parts, const ChangeEnd &end, Answer tol
     if (told == Answer::Destination)
         return toJson(end.plan.moves.isEmpty() ? end.plan.order.destination : end.plan.moves.last().to);
     if (told == Answer::Server || told == Answer::Place) {
-        const ServerPtr server = fleet->find(end.plan.order.server);
+        ServerPtr server = fleet->find(end.plan.order.server);
+        // A rebuild restarts the server, and no probe may have reached it since.
+        if (server && told == Answer::Place && !server->observation.valid() && !end.plan.moves.isEmpty()
+            && end.plan.moves.last().server == server->key()) {
+            Server attached = *server;
+            attached.instance.replication.master = end.plan.moves.last().to;
+            server = std::make_shared<const Server>(std::move(attached));
+        }
         return server ? parts.fragments.instance(server) : QByteArray();
     }
     QList<ServerPtr> moved;

@@ -3,6 +3,7 @@
 #include "server/background/housekeeping/backendsync.h"
 
 #include "model/admission.h"
+#include "model/topology/clusternaming.h"
 #include "model/topology/lostservers.h"
 #include "server/core/log.h"
 
@@ -33,6 +34,17 @@ struct Gateway {
         opened.wait_for(lock, most, [this] { return open; });
     }
 };
+
+/// A shadow stores no aliases, because its backend may be another service's. Yet recovery filters need them.
+void addSuggestedAliases(QHash<QString, QString> &aliases, const FleetSnapshot &fleet)
+{
+    const QSet<QString> stored(aliases.cbegin(), aliases.cend());
+    const QHash<QString, QString> suggested = suggestedAliases(fleet);
+    for (const auto &[cluster, alias] : suggested.asKeyValueRange()) {
+        if (alias != cluster && !aliases.contains(cluster) && !stored.contains(alias))
+            aliases.insert(cluster, alias);
+    }
+}
 
 } // namespace
 
@@ -184,6 +196,8 @@ Status BackendSync::readDecisions()
     BATON_TRY(decisions, m_parts.decisions.readAll(m_parts.clock.wall()));
     m_globallyDisabled = decisions.globallyDisabled;
     m_brake.set(std::make_shared<const FailoverBrake>(decisions.brake));
+    if (rules()->policy.noop)
+        addSuggestedAliases(decisions.clusterAlias, *m_parts.watch.fleet());
     m_parts.watch.setMarks({decisions.marks, decisions.clusterAlias, decisions.clusterDomain, decisions.aliasOverride,
                             decisions.virtualNames, decisions.formerNames});
     return Done{};

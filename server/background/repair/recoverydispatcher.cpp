@@ -133,7 +133,7 @@ void RecoveryDispatcher::pauseAfter(const QString &scope, const RecoveryEnd &end
     }
     m_monitor->refuse(scope,
                       {Gate::AntiFlapping,
-                       QStringLiteral("the last attempt did not succeed: %1; the next one may begin after %2")
+                       QStringLiteral("the last attempt did not succeed: %1; Baton waits %2 before it tries again")
                            .arg(end.verdict.why, toHumanText(pause)),
                        QStringLiteral("fix what stopped it, or force the recovery"), pause},
                       now + pause);

@@ -220,9 +220,10 @@ Status PlanTable::refuseMaintained(const QList<InstanceKey> &servers)
         {}, [&](const Row &row) {
             const InstanceKey key{row.text(0), int(row.number(1))};
             if (locked.isEmpty() && servers.contains(key))
-                locked = QStringLiteral(
-                             "%1 is in maintenance by %2 since %3 (%4); once that has ended: end-maintenance -i %1")
-                             .arg(key.toString(), row.text(2), toSqlText(row.time(4)), row.text(3));
+                locked =
+                    QStringLiteral(
+                        "%1 is in maintenance by %2 since %3 (%4); when that work is done, run end-maintenance -i %1")
+                        .arg(key.toString(), row.text(2), toSqlText(row.time(4)), row.text(3));
         }));
     return locked.isEmpty() ? Status(Done{}) : Status(Error{ErrorCode::Conflict, locked, 0});
 }

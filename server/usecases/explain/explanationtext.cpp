@@ -30,7 +30,9 @@ QString headline(const Explanation &told)
         cluster.alias.isEmpty() || cluster.alias == cluster.name ? QString() : u" (%1)"_s.arg(printable(cluster.alias));
     const QString name = u"cluster %1%2"_s.arg(cluster.name, alias);
     if (told.ofCluster)
-        return u"%1, %2 servers"_s.arg(name).arg(cluster.servers.size());
+        return (cluster.servers.size() == 1 ? u"%1, %2 server"_s : u"%1, %2 servers"_s)
+            .arg(name)
+            .arg(cluster.servers.size());
     return u"%1 of %2"_s.arg(told.server->key().toString(), name);
 }
 
@@ -97,6 +99,10 @@ QString preconditionName(Gate gate)
     case Gate::ShadowMode: return u"Not in shadow mode"_s;
     case Gate::RecoveryInProgress: return u"No recovery running"_s;
     case Gate::AntiFlapping: return u"No recent recovery"_s;
+    case Gate::EvidenceLacking: return u"Replicas confirm the failure"_s;
+    case Gate::Confirming: return u"Waiting time over"_s;
+    case Gate::NoCandidate: return u"Candidate available"_s;
+    case Gate::NotActionable: return u"Recovery possible"_s;
     default: return toString(gate);
     }
 }

@@ -10,7 +10,7 @@ from harness.restarter import Restarter
 from sandbox import process
 from system.switchover.restarting import WithJobs
 
-from ..page import Page
+from ..page import Page, blocks_of
 
 
 class Changing(Page):
@@ -20,17 +20,6 @@ class Changing(Page):
     def configured(self) -> dict:
         self.sb.master.sql("SET GLOBAL read_only=OFF")
         return super().configured()
-
-    def sample(self, language: str) -> str:
-        """The page's first block of that language."""
-        return re.search(rf"```{language}\n(.*?)```", self.path.read_text(encoding="utf-8"), re.DOTALL)[1]
-
-    def as_shown(self, output: str) -> str:
-        """The server ids of db1, db2 and db3 are 1, 2 and 3."""
-        output = super().as_shown(output)
-        for number, node in enumerate(self.sb.nodes, 1):
-            output = re.sub(rf"(?:(?<=server_id: )|(?<=\[)|(?<=0-)){node.server_id}\b", str(number), output)
-        return output
 
     def await_replicating(self, *names: str) -> None:
         def replicates(name: str) -> bool:
@@ -195,10 +184,10 @@ class DiscoveryPage(Changing):
         self.show("discover")
         self.baton.wait_discovered("n1", self.nodes)
         self.show("topology", until="db3:3306")
-        self.sb.master.sql(re.sub(r"\((\d), ", lambda row: f"({self.sb.node(f'n{row[1]}').server_id}, ", self.sample("sql")))
+        self.sb.master.sql(re.sub(r"\((\d), ", lambda row: f"({self.sb.node(f'n{row[1]}').server_id}, ", blocks_of(self.page, "sql")[0]))
         for replica in ("n2", "n3"):
             self.sb.caught_up(replica, "n1")
-        self.baton.settings |= json.loads("{" + self.sample("json") + "}")
+        self.baton.settings |= json.loads("{" + blocks_of(self.page, "json")[0] + "}")
         self.baton.write_config()
         self.baton.api("reload-configuration")
         self.show("clusters-alias", until="shop")

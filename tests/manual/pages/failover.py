@@ -32,14 +32,10 @@ class Shop(Page):
         self.set_rule("n2", "prefer")
 
     def as_shown(self, output: str) -> str:
-        """A sandbox uses the port as server_id. Saved transactions have the server and the time in their file's name."""
+        """Saved transactions have the server and the time in their file's name."""
         for number, node in enumerate(self.sb.nodes, 1):
-            output = output.replace(f"0-{node.port}-", f"0-{number}-").replace(node.address.replace(":", "_"), f"db{number}_3306")
+            output = output.replace(node.address.replace(":", "_"), f"db{number}_3306")
         return super().as_shown(re.sub(r"T\d{6}\.\d{3}Z\.sql", "T040255.505Z.sql", output))
-
-    def set_rule(self, name: str, rule: str) -> None:
-        self.baton.api(f"register-candidate/{self.sb.node(name).address.replace(':', '/')}/{rule}")
-        self.wait(lambda: self.baton.instance(name)["PromotionRule"] == rule, process.HANG_LIMIT, "the rule is not shown")
 
     def kill_master(self, blocker: str) -> None:
         self.sb.fault("n1", "kill9")

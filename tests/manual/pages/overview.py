@@ -11,12 +11,7 @@ import sys
 
 from sandbox import process, topology
 
-from .. import examples
-from ..page import Page
-
-
-def blocks_of(page: str, language: str) -> list[str]:
-    return re.findall(rf"^```{language}\n(.*?)^```$", (examples.DOCS / page).read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
+from ..page import Page, blocks_of
 
 
 class Prepared(Page):
@@ -37,10 +32,6 @@ class Prepared(Page):
         self.sb.master.sql(statements if self.kind.family == "mariadb" else statements.replace("_master_", "_source_"))
         self.await_semi_sync()
         super().begin(**overrides)
-
-    def setUp(self) -> None:
-        super().setUp()
-        self.add_program("journalctl", f"exec cat {shlex.quote(str(self.baton.log))}")
 
     def await_semi_sync(self) -> None:
         process.wait_until(lambda: topology.semi_sync_clients(self.sb.master, self.kind) == 2, process.HANG_LIMIT, "no acknowledgements")

@@ -21,10 +21,6 @@ from ..page import Page
 
 
 class ServicePage(Page):
-    def setUp(self) -> None:
-        super().setUp()
-        self.add_program("sudo", '[ "$1" = -u ] && shift 2\nexec "$@"')
-
     def settings_in_page(self) -> dict:
         """The page's first JSON block, with the aliases replaced."""
         block = re.search(r"```json\n(.*?)```", (examples.DOCS / self.page).read_text(encoding="utf-8"), re.DOTALL)[1]
@@ -39,10 +35,6 @@ class ServicePage(Page):
         self.addCleanup(second.stop_surely)
         return second
 
-    def prefer_db2(self) -> None:
-        self.baton.api(f"register-candidate/{self.sb.node('n2').address.replace(':', '/')}/prefer")
-        self.wait(lambda: self.baton.instance("n2")["PromotionRule"] == "prefer", process.HANG_LIMIT, "the rule is not read")
-
     def wait_logged(self, words: str) -> None:
         self.wait(lambda: words in self.baton.log_text(), process.HANG_LIMIT, f"the log lacks '{words}'")
 
@@ -51,8 +43,7 @@ class MonitoringPage(ServicePage):
     page = "monitoring.md"
 
     def test_metrics_health_and_log(self):
-        self.add_program("journalctl", f"cat {self.baton.log}")
-        self.prefer_db2()
+        self.set_rule("n2", "prefer")
         self.show("/metrics", until='baton_cluster_ready{cluster="shop",server="db1:3306"} 1')
         self.show("/health/ready", has="ok")
         self.sb.fault("n1", "kill9")
@@ -73,7 +64,7 @@ class AlertsPage(ServicePage):
         self.baton.wait_discovered("n1", self.nodes)
         self.assertEqual(self.show("test-webhooks").count("accepted"), 2)
         self.assertTrue(chat.calls and pager.calls)
-        self.prefer_db2()
+        self.set_rule("n2", "prefer")
         self.sb.fault("n1", "kill9")
         sent = self.wait(lambda: [call.event["text"] for call in chat.calls if "Failover from" in call.event["text"]],
                          process.HANG_LIMIT, "the chat gets no message")
@@ -137,7 +128,7 @@ class BackupPage(ServicePage):
 
     def test_a_master_that_died_before_the_restore_is_not_replaced(self):
         self.aliases |= {"/var/lib/baton/baton.sqlite3": str(self.baton.store), "/var/lib/baton/": f"{self.baton.folder}/"}
-        self.prefer_db2()
+        self.set_rule("n2", "prefer")
         self.show("baton backup", has="3 servers")
         self.baton.stop()
         self.sb.fault("n1", "kill9")
@@ -196,7 +187,7 @@ class MigratingPage(ServicePage):
         self.baton = shadow
         shadow.wait_discovered("n1", self.nodes)
         self.show("topology", has="db3:3306")
-        self.prefer_db2()
+        self.set_rule("n2", "prefer")
         self.sb.fault("n1", "kill9")
         self.show("grep", until="Shadow mode: would")
 
@@ -205,7 +196,7 @@ class ApiPage(ServicePage):
     page = "reference/api.md"
 
     def test_reads_and_writes(self):
-        self.prefer_db2()
+        self.set_rule("n2", "prefer")
         self.show("/api/master/shop", has="db1")
         self.show("readiness", until='"ready":true,"successor":{"Hostname":"db2"')
         self.show("begin-downtime", has='"OK"')

@@ -193,7 +193,7 @@ class Cloned(Diverging):
         old = self.sb.master
         plan = self.command("rebuild", "-i", old.address, "-dry-run")
         self.assertIn(f"Rebuild {old.address} from ", plan)
-        self.assertIn(f"what only {old.address} has will be gone, 1 transactions: ", plan)
+        self.assertIn(f"the rebuild deletes 1 transaction that only {old.address} has: ", plan)
         self.assertTrue(self.has_its_own())
         with self.sb.writer(rate=100) as writer, concurrent.futures.ThreadPoolExecutor(1) as people:
             writer.await_ack(0, 10, node=successor.name)

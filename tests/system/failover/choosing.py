@@ -84,13 +84,13 @@ class Restored(Marked):
             self.wait(lambda: all(len(servers.rows_of(node)) > count + 5 for node in (restored, self.sb.node("n4"))), 30,
                       "the others are past the dump")
             said = self.said(1, "move-gtid", "-i", behind.address, "-d", restored.address)
-            self.assertRegex(said.stderr, "has purged [0-9]+ transactions")
+            self.assertRegex(said.stderr, "has purged [0-9]+ transaction")
             self.sb.fault("n1", "kill9")
             recovery = self.wait(lambda: self.successful("n1"), 40, "no recovery of n1 was successful")
         self.assertEqual({fate[0]: fate[1] for fate in self.fates(recovery["UID"])},
                          {restored.port: "promoted", behind.port: "lost", self.sb.node("n4").port: "reattached"})
         behind.sql("STOP SLAVE; RESET SLAVE ALL")
-        self.assertRegex(self.said(1, "rejoin", "-i", behind.address, "-d", restored.address).stderr, "has purged [0-9]+ transactions")
+        self.assertRegex(self.said(1, "rejoin", "-i", behind.address, "-d", restored.address).stderr, "has purged [0-9]+ transaction")
 
 
 class Fetching(Marked):

@@ -85,5 +85,5 @@ class Unheard(Salvaging):
             recovery, successor = self.failed_over(began, writer, 40)
             self.assertEqual(len(successor.sql("SHOW DATABASES LIKE 'unheard%'")), 20)
             # What the dead process had sent may still be on its way, and reach the successor first.
-            self.assertRegex(" ".join(self.log_lines(recovery["UID"])), r"\d+ transactions fetched|the logs gave nothing that \S+ had not")
+            self.assertRegex(" ".join(self.log_lines(recovery["UID"])), r"fetched \d+ transaction|the logs gave nothing that \S+ had not")
             self.assert_nobody_lost_anything(writer, successor)

@@ -114,7 +114,7 @@ class Isolated(Parted):
             self.assertGreater(len(local.acknowledged), 10)
             self.sb.fault("n1", "heal")
             line = self.assert_comes_back_read_only(recovery, successor)
-            self.assertRegex(line, r"it has \d+ transactions that the new master lacks")
+            self.assertRegex(line, r"it has \d+ transactions? that the new master lacks")
 
     def replaced(self, began: float, writer):
         """Like `failed_over`, but the isolated master still runs, writeable and without a source."""

@@ -32,7 +32,7 @@ private Q_SLOTS:
     {
         ServiceFixture fixture;
         putCluster(fixture, {u"a"_s, u"b"_s});
-        QCOMPARE(said(fixture, "rolling-restart/main?plan=1"), u"Plan for a rolling-restart of main"_s);
+        QCOMPARE(said(fixture, "rolling-restart/main?plan=1"), u"Plan for a rolling restart of main"_s);
         QCOMPARE(fixture.get("/api/v2/jobs").body, QByteArray("[]"));
         for (int repetition = 0; repetition < 2; ++repetition)
             QCOMPARE(said(fixture, "rolling-restart/main?id=x"),

@@ -124,6 +124,22 @@ private Q_SLOTS:
         QVERIFY(shadow.staysDown(kLostInRecovery.toString()));
     }
 
+    /// Recovery filters name clusters by their aliases.
+    void aShadowKnowsTheSuggestedAliasWithoutStoringIt()
+    {
+        Synced shadow;
+        shadow.changeNothing();
+        shadow.storePair();
+        Server master = *shadow.pair.first();
+        master.instance.suggestedClusterAlias = u"shop"_s;
+        shadow.watch.show({master, *shadow.pair.last()});
+        QCOMPARE(shadow.shownHosts().size(), 2);
+        shadow.tick();
+        QCOMPARE(shadow.shownHosts().size(), 2);
+        QCOMPARE(shadow.watch.fleet()->clusterOf(master.key())->alias, u"shop"_s);
+        QVERIFY(shadow.decisions.readAll(shadow.clock.wall()).valueOr({}).clusterAlias.isEmpty());
+    }
+
     /// It could be promoted after that time, although it lacks what was written since.
     void aServerThatStaysLostIsInDowntimeForGood()
     {

@@ -83,9 +83,10 @@ class TstMasterPublisher : public QObject
     struct Node {
         Site &site;
         std::atomic<bool> leads = true;
+        std::atomic<int> backendReads = 0; ///< that the publisher has asked for
         MasterPublisher publisher{
             {site.clock, site.backend.db(), site.decisions, u"node"_s, [this] { return site.fleet; },
-             [this] { return leads.load(); }, [](const QList<InstanceKey> &) {}, [] {},
+             [this] { return leads.load(); }, [](const QList<InstanceKey> &) {}, [this] { ++backendReads; },
              [](const QString &host) { return QStringList(host == u"a.dns" ? 1 : 0, u"10.0.0.7"_s); }},
             {{site.store.destination(), site.proxyDestination()}, u"m/"_s}};
 
@@ -124,6 +125,18 @@ class TstMasterPublisher : public QObject
     };
 
 private Q_SLOTS:
+    /// The recovery has moved the alias, and the next tick of a large fleet may be seconds away.
+    void theBackendIsReadWhenARecoveryEnds()
+    {
+        Site site;
+        Node node{site};
+        node.tick(4);
+        node.beginFailover();
+        const int before = node.backendReads;
+        node.endFailover(false);
+        QCOMPARE(node.backendReads.load(), before + 1);
+    }
+
     void aNewClusterIsPublishedOnceItStands()
     {
         Site site;

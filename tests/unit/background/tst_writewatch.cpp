@@ -101,11 +101,12 @@ class TstWriteWatch : public QObject
         Hindrance hindrance; ///< before the stage, whose pool may still run an abandoned job
         MasterStage stage;
         std::function<void(Server &)> change{}; ///< of `a`
+        int otherServers = 0;                   ///< in the fleet, outside the cluster
         std::mutex mutex;
         QString told{}; ///< last
         WriteWatch watch{stage.clock,
                          stage.pool,
-                         [this] { return stage.fleet(u"a"_s, {}, change); },
+                         [this] { return fleet(); },
                          [this](const InstanceKey &server, const WriteTrouble &trouble) {
                              const std::lock_guard lock(mutex);
                              told = server.host + u": "_s + (trouble ? trouble.text : u"well"_s);
@@ -114,6 +115,14 @@ class TstWriteWatch : public QObject
                               return std::make_unique<HinderedSession>(hindrance, key.host);
                           }}};
 
+        FleetPtr fleet()
+        {
+            FleetSnapshot fleet = *stage.fleet(u"a"_s, {}, change);
+            const ServerPtr any = fleet.find(keyOf(u"b"_s));
+            for (int port = 1; port <= otherServers; ++port)
+                fleet.servers.insert({u"other"_s, port}, any);
+            return std::make_shared<const FleetSnapshot>(std::move(fleet));
+        }
         /// Lets it look so many times more; time passes meanwhile.
         bool looksAgain(int times)
         {
@@ -182,6 +191,20 @@ private Q_SLOTS:
         QVERIFY(room.becomes(u"a: its disk is full (state: waiting for someone to free space)"_s));
         room.set(false);
         QVERIFY(room.becomes(u"a: well"_s));
+    }
+
+    void inALargeFleetABusyMasterIsCheckedLessOftenButStillChecked()
+    {
+        int position = 4;
+        Room room;
+        room.otherServers = 1000;
+        room.change = [&position](Server &master) { master.instance.binlog.position = ++position; };
+        room.hindrance.commits = true;
+        const Mono since = room.stage.clock.now();
+        QVERIFY(room.looksAgain(4));
+        QVERIFY(room.stage.clock.now() - since >= 30s);
+        room.set(true);
+        QVERIFY(room.becomes(u"a: its disk is full"_s));
     }
 
     void systemThreadsCountOnCandidatesOnly()

@@ -259,7 +259,7 @@ private Q_SLOTS:
         const QStringList asked{u"-U"_s, server.address(), u"-c"_s, u"readiness"_s};
         const Run all = run(asked);
         QCOMPARE(all.out, u"a: db2\nb: nobody\n"_s);
-        QCOMPARE(all.err, u"orchestrator-client: 1 clusters are not ready\n"_s);
+        QCOMPARE(all.err, u"orchestrator-client: 1 cluster is not ready\n"_s);
         QCOMPARE(all.exit, 1);
         QCOMPARE(run(asked + QStringList{u"-a"_s, u"a"_s}).exit, 0);
     }

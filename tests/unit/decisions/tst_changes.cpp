@@ -91,8 +91,8 @@ private Q_SLOTS:
         const Result<Plan> plan = planOf(fleet, u"relocate a1 b"_s);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(stagesOf(*plan),
-                 (QStringList{u"Stop receiving: stop-receiver a1"_s,
-                              u"Wait for the new master: await-received a1 -> b"_s, u"Move: point-to a1 -> b"_s}));
+                 (QStringList{u"Stop IO threads: stop-receiver a1"_s,
+                              u"Wait for the new source: await-received a1 -> b"_s, u"Move: point-to a1 -> b"_s}));
         QCOMPARE(plan->stages.first().steps.first().text, kWholeTransactions);
         QCOMPARE(plan->summary, u"Move a1:3306 from a:3306 below b:3306."_s);
         QCOMPARE(toString(plan->method), u"gtid"_s);
@@ -393,7 +393,7 @@ private Q_SLOTS:
         fleet.find(b).with([](Server &s) { s.instance.otherChannels = {Replication()}; });
         refuses(planOf(fleet, u"match a1 b"_s, policy), u"holds what its other masters wrote, too"_s);
         fleet.find(u"a1"_s).with([](Server &s) { s.instance.replication.gtidUse = GtidUse::MySql; });
-        refuses(planOf(fleet, u"match a1 b"_s, policy), u"replicates by GTID, which stays so"_s);
+        refuses(planOf(fleet, u"match a1 b"_s, policy), u"replicates by GTID, and would have to give that up"_s);
     }
 
     /// Transactions that it applies after its position was read would be applied a second time.

@@ -85,9 +85,9 @@ private Q_SLOTS:
         const Result<Plan> plan = planned([](FleetBuilder &) {}, PlanPhase::Whole);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(stagesOf(*plan),
-                 (QStringList{u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Look again: checkpoint"_s,
-                              u"Stop receiving?: stop-receiver x, stop-receiver y"_s,
-                              u"Wait for the new master?: await-received x -> s, await-received y -> s"_s,
+                 (QStringList{u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Check again: checkpoint"_s,
+                              u"Stop IO threads?: stop-receiver x, stop-receiver y"_s,
+                              u"Wait for the new source?: await-received x -> s, await-received y -> s"_s,
                               u"Move?: point-to x -> s, point-to y -> s"_s,
                               u"Post-failover hooks!?: run-hooks PostIntermediateMasterFailoverProcesses"_s,
                               u"Final hooks?: run-hooks PostFailoverProcesses"_s}));
@@ -188,9 +188,9 @@ private Q_SLOTS:
         const Result<Plan> plan = planned(onMariaDb);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(stagesOf(*plan).mid(0, 4),
-                 (QStringList{u"Stop receiving: stop-receiver x, stop-receiver y"_s,
+                 (QStringList{u"Stop IO threads: stop-receiver x, stop-receiver y"_s,
                               u"Apply what it has received: drain x, drain y"_s,
-                              u"Wait for the new master: await-received x -> s, await-received y -> s"_s,
+                              u"Wait for the new source: await-received x -> s, await-received y -> s"_s,
                               u"Move: point-to x -> s, point-to y -> s"_s}));
     }
 

@@ -219,13 +219,13 @@ private Q_SLOTS:
                  (QStringList{
                      QStringLiteral("Pre-failover hooks: run-hooks PreFailoverProcesses"),
                      QStringLiteral("Stop IO threads and fence: stop-receiver a, stop-receiver b, fence m"),
-                     QStringLiteral("Look again: checkpoint"),
+                     QStringLiteral("Check again: checkpoint"),
                      QStringLiteral("Drain?: drain a"),
                      QStringLiteral("Stop the new master's replication?: stop-replication a"),
                      QStringLiteral("Promote!?: set-writeable a"),
                      QStringLiteral("Re-attach?: reset-replication a, point-to b -> a"),
-                     QStringLiteral("Account?: begin-downtime m, begin-downtime c, end-downtime a"),
-                     QStringLiteral("Names?: rename-cluster m -> a"),
+                     QStringLiteral("Update downtimes?: begin-downtime m, begin-downtime c, end-downtime a"),
+                     QStringLiteral("Move the alias?: rename-cluster m -> a"),
                      QStringLiteral("Post-failover hooks?: run-hooks PostMasterFailoverProcesses"),
                      QStringLiteral("Final hooks?: run-hooks PostFailoverProcesses"),
                  }));
@@ -367,10 +367,10 @@ private Q_SLOTS:
         QCOMPARE(plan->knownLoss, 3);
         QVERIFY2(plan->replicas.last().why.contains(QStringLiteral("3 transactions that a:3306 lacks")),
                  qPrintable(plan->replicas.last().why));
-        QVERIFY(plan->warnings.first().startsWith(QStringLiteral("3 transactions")));
-        QVERIFY(stagesOf(*plan).contains(
-            QStringLiteral("Account: begin-downtime m, begin-downtime c, detach-master-host c, begin-downtime b, "
-                           "detach-master-host b, end-downtime a")));
+        QVERIFY(plan->warnings.first().startsWith(QStringLiteral("a:3306 loses 3 transactions")));
+        QVERIFY(stagesOf(*plan).contains(QStringLiteral(
+            "Update downtimes: begin-downtime m, begin-downtime c, detach-master-host c, begin-downtime b, "
+            "detach-master-host b, end-downtime a")));
         policy.detachLostReplicas = false;
         plan = planned(fleet, policy, PlanPhase::AfterCheckpoint, a);
         QVERIFY(!stagesOf(*plan).join(u' ').contains(QStringLiteral("detach")));

@@ -29,7 +29,7 @@ private Q_SLOTS:
         QCOMPARE(story.last().standingSince, at(5010ms));
         QCOMPARE(story.last().witnesses.size(), 4);
         QVERIFY2(
-            story.last().why.startsWith(QStringLiteral("all 3 replicas asked cannot reach m:3306: r1:3306 (IO thread "
+            story.last().why.startsWith(QStringLiteral("no replica that was asked can reach m:3306: r1:3306 (IO thread "
                                                        "connecting, error 2003, first seen 4 ms ago)")),
             qPrintable(story.last().why));
     }

@@ -22,7 +22,7 @@ private Q_SLOTS:
         story.at(5000).fails(m).shows(r1, kConnecting, 2003).shows(r2, kConnecting, 2003).shows(r3, kStopped).look();
         expect(story, {QStringLiteral("[5.000] master-dead")});
         const QString &why = story.last().why;
-        QVERIFY2(why.startsWith(QStringLiteral("all 2 replicas asked cannot reach m:3306")), qPrintable(why));
+        QVERIFY2(why.startsWith(QStringLiteral("no replica that was asked can reach m:3306")), qPrintable(why));
         QVERIFY2(why.endsWith(
                      QStringLiteral("not counted, because they cannot confirm it: r3:3306 (IO thread stopped: somebody "
                                     "stopped it)")),

@@ -25,7 +25,7 @@ struct Request {
         finding.code = AnalysisCode::DeadMaster;
         finding.actionable = true;
         finding.evidence.verdict = EvidenceVerdict::MasterDead;
-        finding.evidence.why = QStringLiteral("all 2 replicas asked cannot reach m:3306");
+        finding.evidence.why = QStringLiteral("no replica that was asked can reach m:3306");
         finding.evidence.standingSince = at(9s);
         policy.recoverMasterFilters = {QStringLiteral("*")};
     }
@@ -133,7 +133,7 @@ private Q_SLOTS:
             "downtimed", "open", "m:3306 is in downtime");
         row(
             "replicas downtimed", [](Request &r) { r.finding.skippableDueToDowntime = true; }, "downtimed", "open",
-            "all 2 replicas of m:3306 are in downtime");
+            "every replica of m:3306 is in downtime");
         row(
             "maintenance", [](Request &r) { r.finding.skippableDueToMaintenance = true; }, "in-maintenance", "open",
             "in maintenance");

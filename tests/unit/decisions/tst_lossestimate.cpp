@@ -145,7 +145,7 @@ private Q_SLOTS:
         const Result<Plan> first = planned(fleet, policy);
         QVERIFY2(first.ok(), qPrintable(first.ok() ? QString() : first.error().message));
         QCOMPARE(stagesOf(*first).mid(2, 3),
-                 (QStringList{u"Read the dead master's logs: fetch-from-logs a -> m"_s, u"Look again: checkpoint"_s,
+                 (QStringList{u"Read the dead master's logs: fetch-from-logs a -> m"_s, u"Check again: checkpoint"_s,
                               u"Promote!?: set-writeable a"_s}));
         const auto afterwards = [&](bool done) {
             FailoverTerms terms;

@@ -86,7 +86,7 @@ private Q_SLOTS:
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(
             stagesOf(*plan),
-            (QStringList{u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Look again: checkpoint"_s,
+            (QStringList{u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Check again: checkpoint"_s,
                          u"Accept writes!?: set-writeable m"_s, u"Final hooks?: run-hooks PostFailoverProcesses"_s}));
         QCOMPARE(plan->successor, keyOf(m));
     }

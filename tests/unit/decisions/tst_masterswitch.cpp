@@ -72,8 +72,8 @@ private Q_SLOTS:
         const Result<Plan> plan = switched(fleet, a);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(stagesOf(*plan),
-                 (QStringList{u"Stop receiving: stop-receiver b, stop-receiver c"_s,
-                              u"Wait for the new master: await-received b -> a, await-received c -> a"_s,
+                 (QStringList{u"Stop IO threads: stop-receiver b, stop-receiver c"_s,
+                              u"Wait for the new source: await-received b -> a, await-received c -> a"_s,
                               u"Move: point-to b -> a, point-to c -> a"_s,
                               u"Prepare the new master: end-downtime a, flush-logs a"_s,
                               u"Hooks before the switchover: run-hooks PreGracefulTakeoverProcesses"_s,
@@ -82,8 +82,8 @@ private Q_SLOTS:
                               u"Wait for open transactions: await-writers m"_s,
                               u"Catch up while writes go on: align a -> m"_s, u"Stop writes: set-read-only m -> a"_s,
                               u"Catch up: align a -> m"_s, u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s,
-                              u"Promote!: set-writeable a"_s, u"Attach the old master: attach m -> a"_s,
-                              u"Reset replication: reset-replication a"_s, u"Names: rename-cluster m -> a"_s,
+                              u"Promote!: set-writeable a"_s, u"Attach as a replica: attach m -> a"_s,
+                              u"Reset replication: reset-replication a"_s, u"Move the alias: rename-cluster m -> a"_s,
                               u"Hooks after the switchover: run-hooks PostMasterFailoverProcesses"_s,
                               u"Hooks after the switchover: run-hooks PostFailoverProcesses"_s,
                               u"Hooks after the switchover: run-hooks PostGracefulTakeoverProcesses"_s}));
@@ -106,7 +106,7 @@ private Q_SLOTS:
                  (QStringList{u"Catch up while writes go on: align a -> m"_s, u"Hold traffic: hold-traffic m"_s,
                               u"Stop writes: set-read-only m -> a"_s, u"Catch up: align a -> m"_s,
                               u"Pre-failover hooks: run-hooks PreFailoverProcesses"_s, u"Promote!: set-writeable a"_s,
-                              u"Release traffic: release-traffic a"_s, u"Attach the old master: attach m -> a"_s}));
+                              u"Release traffic: release-traffic a"_s, u"Attach as a replica: attach m -> a"_s}));
         QCOMPARE(planFromJson(toJson(plan)).valueOr({}).hash(), plan.hash());
         QVERIFY(!holdsTraffic(withHeldTraffic(*switched(fleet, a, kForceTakeoverCommand), proxies, Policy())));
     }
@@ -132,7 +132,7 @@ private Q_SLOTS:
         const Result<Plan> plan = switched(fleet, a, kSwitchCommand);
         QVERIFY(plan.ok());
         QVERIFY(plan->warnings.join(u' ').contains(u"will point to a:3306 and not replicate"_s));
-        const qsizetype attaches = stagesOf(*plan).indexOf(u"Attach the old master: attach m -> a"_s);
+        const qsizetype attaches = stagesOf(*plan).indexOf(u"Attach as a replica: attach m -> a"_s);
         QVERIFY(attaches >= 0);
         QCOMPARE(plan->stages.at(attaches).steps.first().starts, Threads::None);
     }
@@ -148,13 +148,13 @@ private Q_SLOTS:
         const Result<Plan> plan = switched(fleet, a);
         QVERIFY(plan.ok());
         const QStringList stages = stagesOf(*plan);
-        QCOMPARE(stages.first(), u"Stop receiving: stop-receiver c"_s);
+        QCOMPARE(stages.first(), u"Stop IO threads: stop-receiver c"_s);
         const qsizetype stopped = stages.indexOf(u"Stop writes: set-read-only m -> a"_s);
         const qsizetype moved = stages.indexOf(u"Move: point-to b -> a"_s);
         const qsizetype kept = stages.indexOf(u"Keep semi-sync: enable-semi-sync a"_s);
         const qsizetype promoted = stages.indexOf(u"Promote!: set-writeable a"_s);
         QVERIFY2(0 < stopped && stopped < moved && moved < kept && kept < promoted, qPrintable(stages.join(u'\n')));
-        QVERIFY2(stages.indexOf(u"Attach the old master: attach m -> a"_s) > promoted, qPrintable(stages.join(u'\n')));
+        QVERIFY2(stages.indexOf(u"Attach as a replica: attach m -> a"_s) > promoted, qPrintable(stages.join(u'\n')));
     }
 
     void whetherItWaitsForAcknowledgements_data()

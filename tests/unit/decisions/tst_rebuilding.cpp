@@ -116,11 +116,11 @@ private Q_SLOTS:
         const Result<Plan> plan = planned(none);
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(stagesOf(*plan),
-                 (QStringList{u"Copy the data!: clone m -> b"_s, u"Look at the copy: await-copy m -> a"_s,
-                              u"Attach the old master: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
+                 (QStringList{u"Copy the data!: clone m -> b"_s, u"Verify the copy: await-copy m -> a"_s,
+                              u"Attach as a replica: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
         QCOMPARE(plan->summary, u"Rebuild m:3306 from b:3306, and let it replicate from a:3306."_s);
         QCOMPARE(plan->warnings,
-                 (QStringList{u"what only m:3306 has will be gone, 3 transactions: %1:101-103"_s.arg(u)}));
+                 (QStringList{u"the rebuild deletes 3 transactions that only m:3306 has: %1:101-103"_s.arg(u)}));
         QCOMPARE(plan->knownLoss, 3);
         QVERIFY(!changedBy(*plan).contains(keyOf(a)));
         QVERIFY(!changedBy(*plan).contains(keyOf(b)));

@@ -41,7 +41,7 @@ private Q_SLOTS:
         const Result<Plan> plan = planned([](FleetBuilder &) {});
         QVERIFY2(plan.ok(), qPrintable(plan.ok() ? QString() : plan.error().message));
         QCOMPARE(stagesOf(*plan),
-                 (QStringList{u"Attach the old master: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
+                 (QStringList{u"Attach as a replica: attach m -> a"_s, u"End its downtime: end-downtime m"_s}));
         QCOMPARE(plan->stages.first().steps.first().by,
                  keyOf(b)); // the new master has no link to take the account from
         QCOMPARE(plan->summary, u"Rejoin m:3306 as a replica of a:3306, which has taken over from it."_s);

@@ -30,7 +30,7 @@ private Q_SLOTS:
         link.read.position += 100;
         const Result<Plan> plan = planned(fleet);
         QCOMPARE(fatesOf(*plan), QStringLiteral("a promoted, c reattached, b lost"));
-        QVERIFY2(plan->replicas.last().why.startsWith(u"it has received 1 transactions that a:3306 lacks"),
+        QVERIFY2(plan->replicas.last().why.startsWith(u"it has received 1 transaction that a:3306 lacks"),
                  qPrintable(plan->replicas.last().why));
         link.read.position -= 100;
         // The only candidate left is promoted, and the replicas with GTID follow it.

@@ -80,7 +80,7 @@ private Q_SLOTS:
         fleet.find(a).threads(ThreadState::Stopped, ThreadState::Running);
         fleet.find(b).threads(ThreadState::Stopped, ThreadState::Running);
         fleet.find(c).threads(ThreadState::Stopped, ThreadState::Running);
-        refuses(planned(fleet), QStringLiteral("lacks 1 transactions that m:3306 had written"));
+        refuses(planned(fleet), QStringLiteral("lacks 1 transaction that m:3306 had written"));
     }
 
     void nobodyInTheSameStateTakesOver()

@@ -112,7 +112,7 @@ private Q_SLOTS:
             if (hasOwn)
                 handing.town.servers.with(u"a"_s, [](MemoryServer &a) { a.commit(); });
             const QString own = handing.planned->ownOfMaster();
-            QVERIFY2(hasOwn ? own.contains(u"a:3306 has 1 transactions that b:3306 lacks") : own.isEmpty(),
+            QVERIFY2(hasOwn ? own.contains(u"a:3306 has 1 transaction that b:3306 lacks") : own.isEmpty(),
                      qPrintable(own));
         }
     }

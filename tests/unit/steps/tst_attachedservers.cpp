@@ -67,7 +67,7 @@ private Q_SLOTS:
         const StepOutcome attached = stage.runLast();
         QVERIFY2(attached.status.ok(), qPrintable(attached.text));
         QVERIFY(stage.fleet.state(u"a"_s).executed.contains(stage.fleet.state(u"b"_s).executed));
-        QVERIFY2(attached.text.contains(u"it has 1 transactions that b:3306 lacks"), qPrintable(attached.text));
+        QVERIFY2(attached.text.contains(u"it has 1 transaction that b:3306 lacks"), qPrintable(attached.text));
     }
 
     /// Its master counts it a moment later.

@@ -66,7 +66,7 @@ private Q_SLOTS:
     {
         Fetching stage;
         const StepOutcome fetched = stage.runLast();
-        QVERIFY2(fetched.status.ok() && fetched.text.startsWith(u"3 transactions fetched: "), qPrintable(fetched.text));
+        QVERIFY2(fetched.status.ok() && fetched.text.startsWith(u"fetched 3 transactions: "), qPrintable(fetched.text));
         QVERIFY(stage.mayWrite && !stage.mustWait);
         QCOMPARE(stage.began, (Coordinates{u"binlog.000001"_s, 104}));
         QVERIFY(stage.isClosed());
@@ -81,7 +81,7 @@ private Q_SLOTS:
         stage.end = Error{ErrorCode::Refused, u"the log is damaged"_s, 0};
         const StepOutcome fetched = stage.runLast();
         QVERIFY(!fetched.status.ok());
-        QVERIFY2(fetched.text.startsWith(u"1 transactions fetched: ") && fetched.text.endsWith(u"the log is damaged"),
+        QVERIFY2(fetched.text.startsWith(u"fetched 1 transaction: ") && fetched.text.endsWith(u"the log is damaged"),
                  qPrintable(fetched.text));
         QVERIFY(stage.isClosed());
     }
