@@ -9,6 +9,7 @@ import pkgutil
 import sys
 import unittest
 
+from sandbox import CannotBeHad, programs
 from system import stage
 from system.__main__ import available, conclude, run
 
@@ -32,19 +33,30 @@ def commands_without_scenario(tests: list[Page]) -> list[str]:
     return missing
 
 
+def fetch_programs(tests: list[Page]) -> None:
+    for flavor in {test.flavor or stage.OPTIONS.flavor for test in tests}:
+        available(flavor)
+    programs.fetch("haproxy", print)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="manual", description=__doc__)
     parser.add_argument("--baton", required=True)
     parser.add_argument("--write", action="store_true", help="write the output into the pages")
     parser.add_argument("-k", dest="name", default="", help="only scenarios that have this in their name")
     options = parser.parse_args(namespace=stage.OPTIONS)
-    available(options.flavor)
     Page.writes = options.write
     tests = scenarios()
     if not options.name and (missing := commands_without_scenario(tests)):
         print("No scenario in tests/manual/pages runs these commands:", *missing, sep="\n", file=sys.stderr)
         return 1
-    return conclude(run([test for test in tests if options.name in test.id()], 2))
+    chosen = [test for test in tests if options.name in test.id()]
+    try:
+        fetch_programs(chosen)
+    except CannotBeHad as error:
+        print(error)
+        return error.exit_code
+    return conclude(run(chosen, 2))
 
 
 if __name__ == "__main__":
