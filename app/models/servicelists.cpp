@@ -152,7 +152,7 @@ PolledModel::Rows JobsModel::read(const QJsonValue &told)
                             {u"isOpen"_s, isOpen},
                             {u"atMs"_s, timeOf(job[u"at"])}});
     }
-    std::ranges::stable_partition(rows, [](const QVariantMap &row) { return row[u"isOpen"_s].toBool(); });
+    std::stable_partition(rows.begin(), rows.end(), [](const QVariantMap &row) { return row[u"isOpen"_s].toBool(); });
     return rows;
 }
 

@@ -331,7 +331,7 @@ void MemoryFleet::flow()
     for (bool moved = true; moved;) {
         moved = false;
         for (auto &[key, server] : m_servers)
-            moved = (server.runs && !server.hangs && (receive(server) | apply(server))) || moved;
+            moved = (server.runs && !server.hangs && (int(receive(server)) | int(apply(server))) != 0) || moved;
     }
     const auto isWritable = [](const auto &one) { return one.second.runs && !one.second.isOn(u"read_only"_s); };
     m_mostWriters =

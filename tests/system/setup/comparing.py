@@ -19,8 +19,8 @@ class Comparing(Scenario):
     nodes = 3
     same_everywhere = True
 
-    def start_shadow(self, arguments=("-noop",)) -> Baton:
-        shadow = Baton(self.sb, OPTIONS.baton).start(arguments=list(arguments))
+    def start_shadow(self, arguments=("-noop",), **settings) -> Baton:
+        shadow = Baton(self.sb, OPTIONS.baton, settings).start(arguments=list(arguments))
         self.addCleanup(shadow.stop_surely)
         shadow.discover("n1")
         shadow.wait_discovered("n1", self.nodes)
@@ -61,6 +61,11 @@ class Comparing(Scenario):
         done = self.compare(self.start_shadow(arguments=()), "-copy")
         self.assertEqual(done.returncode, 2)
         self.assertIn("does not run with -noop", done.stderr)
+
+    def test_a_shadow_on_the_same_backend_is_not_written_to(self):
+        done = self.compare(self.start_shadow(SQLite3DataFile=self.baton.settings["SQLite3DataFile"]), "-copy")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("uses orchestrator's backend", done.stderr)
 
     def test_a_wrong_response_gets_a_clear_error(self):
         responses = {"login": (200, b"<html>Log in</html>", "web page"), "cut": (200, b'[{"Key":{"Hostn', "truncated"),
