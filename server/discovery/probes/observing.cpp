@@ -26,9 +26,11 @@ bool sameIoError(const Replication &before, Mono beforeAt, const Replication &no
 
 bool receivedSomething(const Replication &before, const Replication &now)
 {
+    // Probes of an IO thread that is not connected may leave out the heartbeats. The next full probe then only seems to show new ones.
+    const bool wasConnected = before.ioThread == ThreadState::Running || now.ioThread == ThreadState::Running;
     return before.master == now.master
         && (before.read != now.read || before.retrievedGtid != now.retrievedGtid
-            || before.receivedHeartbeats < now.receivedHeartbeats);
+            || (wasConnected && before.receivedHeartbeats < now.receivedHeartbeats));
 }
 
 /// Dates the receiver's error. A started receiver forgets its former error before it connects (seen on MariaDB 10.11, MySQL 5.6 and 9.7);

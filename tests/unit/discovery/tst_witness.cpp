@@ -248,6 +248,13 @@ private Q_SLOTS:
                  "something came after the look before was asked for");
     }
 
+    void heartbeatsThatAProbeLeftOutAreNoSignOfTheMaster()
+    {
+        Replica r;
+        r.shows(receiver(ThreadState::Other)).shows([](Instance &i) { i.replication.receivedHeartbeats = 3; });
+        QVERIFY(r.seen().receivedLast == kNever);
+    }
+
     void aPositionThatARestartHasChangedIsNoSignOfTheMaster()
     {
         const auto shows = [](qint64 uptime, qint64 position) {
