@@ -110,10 +110,11 @@ void FailureMonitor::assess(const ClusterPtr &cluster, Mono voidBefore, Mono now
     }
     if (views.isEmpty() && known.views.isEmpty())
         return;
-    publish(known.views, views);
+    const QList<FindingView> shown = withRecentRefusals(views, now);
+    publish(known.views, shown);
     {
         const std::lock_guard lock(m_mutex);
-        m_views.insert(cluster->name, views);
+        m_views.insert(cluster->name, shown);
     }
     QHash<InstanceKey, Mono> since;
     for (const FindingView &view : std::as_const(views)) {
@@ -126,7 +127,7 @@ void FailureMonitor::assess(const ClusterPtr &cluster, Mono voidBefore, Mono now
         }
     }
     known.since = since;
-    known.views = views;
+    known.views = shown;
     for (const FindingView &view : std::as_const(views))
         act(view, cluster, known, now);
 }
@@ -175,12 +176,20 @@ GateVerdict FailureMonitor::gateOf(const Finding &finding, const Known &known, M
         return {Gate::Downtimed, toText(why), {}, Duration::zero(), why, {}};
     }
     const auto refusal = m_refused.constFind(scope);
-    if (refusal == m_refused.cend())
-        return verdict;
-    // The next attempt first probes the servers, and is usually refused again. That is no running recovery yet.
-    const bool triesAgain =
-        verdict.gate == Gate::RecoveryInProgress && now >= refusal->until && now < refusal->until + 2s;
-    return triesAgain || (verdict.open() && now < refusal->until) ? refusal->verdict : verdict;
+    return refusal != m_refused.cend() && verdict.open() && now < refusal->until ? refusal->verdict : verdict;
+}
+
+/// The attempt after a refusal first probes the servers, and is usually refused again. Meanwhile the refusal is still shown.
+QList<FindingView> FailureMonitor::withRecentRefusals(QList<FindingView> views, Mono now)
+{
+    const std::lock_guard lock(m_mutex);
+    for (FindingView &view : views) {
+        const auto refusal = m_refused.constFind(scopeOf(view.finding));
+        const bool isAttempt = view.gate.open() || view.gate.gate == Gate::RecoveryInProgress;
+        if (isAttempt && refusal != m_refused.cend() && now >= refusal->until && now < refusal->until + 2s)
+            view.gate = refusal->verdict;
+    }
+    return views;
 }
 
 void FailureMonitor::act(const FindingView &view, const ClusterPtr &cluster, Known &known, Mono now)

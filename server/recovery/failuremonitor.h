@@ -83,6 +83,7 @@ private:
     void assess(const ClusterPtr &cluster, Mono voidBefore, Mono now);
     static void dropFleetingWriters(QList<Finding> &findings, Known &known, Mono now);
     GateVerdict gateOf(const Finding &finding, const Known &known, Mono now);
+    QList<FindingView> withRecentRefusals(QList<FindingView> views, Mono now);
     void act(const FindingView &view, const ClusterPtr &cluster, Known &known, Mono now);
     void publish(const QList<FindingView> &before, const QList<FindingView> &after);
     bool isTestingReceiver(const InstanceKey &master) const;

@@ -155,6 +155,7 @@ private Q_SLOTS:
                  QStringLiteral("it was just recovered"));
         QCOMPARE(room.tickedAt(14999), QString());
         QCOMPARE(room.tickedAt(15000), kRecover);
+        QCOMPARE(room.finding(), QStringLiteral("DeadMaster anti-flapping")); // this attempt may be refused too
     }
 
     void aRefusalDoesNotHideAClosedGate()
