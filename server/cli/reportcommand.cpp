@@ -58,23 +58,40 @@ QString lossText(const Recovery &recovery, const Result<Plan> &plan)
     return lines.isEmpty() ? u"Nothing is recorded."_s : lines.join(u'\n');
 }
 
+QString summaryText(const Recovery &recovery, const QList<StepRecord> &steps, const QList<RecoveryAuditLine> &log)
+{
+    // The recovery's own timestamps have only whole seconds.
+    Duration took = recovery.end - recovery.start;
+    if (!steps.isEmpty())
+        took = std::ranges::max(steps, {}, &StepRecord::ended).ended - steps.first().started;
+    const QString result = recovery.end == Wall{}
+        ? u"still running"_s
+        : u"%1 after %2"_s.arg(recovery.successful ? u"succeeded"_s : u"failed"_s, toHumanText(took));
+    QStringList lines{u"Began: "_s + toIsoText(recovery.start), u"Result: "_s + result,
+                      u"New master: "_s + (recovery.successor.isValid() ? recovery.successor.toString() : u"none"_s)};
+    for (const QString &error : recovery.errors) {
+        if (!error.isEmpty())
+            lines << u"Error: "_s + error.simplified();
+    }
+    static const QRegularExpression failedHook(uR"(^(\w+Processes): failed after [^:]*(?:: (exit code \d+))?)"_s);
+    for (const RecoveryAuditLine &line : log) {
+        if (const QRegularExpressionMatch hook = failedHook.match(line.message); hook.hasMatch())
+            lines << u"A hook failed (%1): %2"_s.arg(hook.hasCaptured(2) ? hook.captured(2) : u"see the log"_s,
+                                                     hook.captured(1));
+    }
+    return lines.join(u'\n');
+}
+
 Result<QString> recoveryText(Database &database, const Recovery &recovery)
 {
     PlanTable plans(database);
     BATON_TRY(steps, plans.steps(recovery.uid));
     BATON_TRY(log, RecoveryTable(database).auditLines(recovery.uid));
     std::ranges::sort(log, {}, &RecoveryAuditLine::id);
-    const QString result = recovery.end == Wall{}
-        ? u"still running"_s
-        : u"%1 after %2"_s.arg(recovery.successful ? u"succeeded"_s : u"failed"_s,
-                               toHumanText(recovery.end - recovery.start));
-    QStringList summary{u"Began: "_s + toIsoText(recovery.start), u"Result: "_s + result,
-                        u"New master: "_s + (recovery.successor.isValid() ? recovery.successor.toString() : u"none"_s)};
-    for (const QString &error : recovery.errors)
-        summary << (error.isEmpty() ? QString() : u"Error: "_s + error.simplified());
     QStringList evidence, timings;
     for (const RecoveryAuditLine &line : std::as_const(log)) {
-        if (line.message.startsWith(u"Evidence from ") || line.message.startsWith(toString(recovery.code) + u" on "_s))
+        const bool isAnalysis = !recovery.wasPlanned() && line.message.startsWith(toString(recovery.code) + u" on "_s);
+        if (isAnalysis || line.message.startsWith(u"Evidence from "))
             evidence << line.message;
     }
     for (const StepRecord &one : std::as_const(steps)) {
@@ -88,9 +105,10 @@ Result<QString> recoveryText(Database &database, const Recovery &recovery)
     const auto part = [](const QString &title, const QString &text) {
         return text.isEmpty() ? QString() : u"### %1\n\n"_s.arg(title) + block(text);
     };
-    return u"## Recovery %1: %2 on %3\n\n"_s.arg(QString::number(recovery.id), toString(recovery.code),
+    return u"## Recovery %1: %2 on %3\n\n"_s.arg(QString::number(recovery.id),
+                                                 recovery.wasPlanned() ? u"switchover"_s : toString(recovery.code),
                                                  recovery.oldMaster.toString())
-        + block(summary.join(u'\n')) + part(u"Evidence"_s, evidence.join(u'\n'))
+        + block(summaryText(recovery, steps, log)) + part(u"Evidence"_s, evidence.join(u'\n'))
         + part(u"Plan"_s, plan ? describePlan(*plan, {}).trimmed().section(u'\n', 0, -2) : QString())
         + part(u"Timings"_s, timings.join(u'\n')) + part(u"Loss"_s, lossText(recovery, plan));
 }

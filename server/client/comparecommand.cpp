@@ -37,14 +37,18 @@ public:
         const HttpAnswer response = m_http.ask(QUrl(m_base + u'/' + path), verb, 30s);
         const QJsonArray json = QJsonDocument::fromJson('[' + response.body + ']').array();
         if (response.status == 0)
-            return failure(path, response.trouble);
+            return failure(path,
+                           response.trouble
+                               + (response.untrusted ? u". Name its CA in ORCHESTRATOR_SSL_CA_FILE"_s : QString()));
         if (response.status == 401)
-            return failure(path, u"a login is required (401). Give -b USER:PASSWORD or -e HEADER"_s);
+            return failure(path, u"the login is missing or wrong (401). Give -b USER:PASSWORD or -e HEADER"_s);
         if (json.size() == 1 && json.at(0)[u"Code"] == u"ERROR"_s)
             return failure(path, json.at(0)[u"Message"].toString());
         if (response.status != 200)
-            return failure(path,
-                           u"the response has the status %1. Check the address and URLPrefix"_s.arg(response.status));
+            return failure(
+                path,
+                u"the response has the status %1. Check the address, http:// or https://, and URLPrefix"_s.arg(
+                    response.status));
         if (json.size() != 1)
             return failure(
                 path,
@@ -172,15 +176,15 @@ Status compareFleets(Api &orchestrator, Api &baton, Outcome &outcome)
 Result<QList<ComparedRecovery>> recoveriesSince(Api &orchestrator, const QJsonObject &shadow)
 {
     constexpr int kMostPages = 25;
-    QList<ComparedRecovery> all;
+    QJsonArray all;
     for (int page = 0; page < kMostPages; ++page) {
         BATON_TRY(recoveries, orchestrator.list(u"audit-recovery/%1"_s.arg(page)));
-        const QList<ComparedRecovery> compared = compareRecoveries(recoveries, shadow);
-        if (compared.isEmpty())
+        if (compareRecoveries(recoveries, shadow).isEmpty())
             break;
-        all = compared + all;
+        for (const QJsonValue recovery : std::as_const(recoveries))
+            all << recovery;
     }
-    return all;
+    return compareRecoveries(all, shadow);
 }
 
 Result<Outcome> compare(Api &orchestrator, Api &baton, bool copies, Duration settling)
@@ -253,6 +257,20 @@ QJsonObject outcomeJson(const Outcome &outcome)
             {u"copied"_s, outcome.copied ? QJsonValue(*outcome.copied) : QJsonValue()}};
 }
 
+/// Refuses a password with characters that end it, because its rest would be taken for the host, and be printed.
+Status checkLogins(const QStringList &endpoints)
+{
+    for (const QString &endpoint : endpoints) {
+        const QUrl url(endpoint);
+        if (endpoint.contains(u'@')
+            && (!url.isValid() || url.hasQuery() || url.hasFragment() || url.path().contains(u'@')))
+            return Error{
+                ErrorCode::InvalidArgument,
+                u"a login in an address has special characters: percent-encode them, or give -b USER:PASSWORD"_s};
+    }
+    return Done{};
+}
+
 /// Returns whether there are differences.
 Result<bool> compareAndPrint(QStringList words, const QProcessEnvironment &environment, QTextStream &out,
                              Duration settling)
@@ -267,6 +285,7 @@ Result<bool> compareAndPrint(QStringList words, const QProcessEnvironment &envir
     if (ours.dryRun || !ours.command.isEmpty() || !ours.alias.isEmpty() || ours.instanceIsTyped)
         return Error{ErrorCode::InvalidArgument,
                      u"it compares the whole fleet, and takes no -c, -i, -alias or -dry-run"_s};
+    BATON_CHECK(checkLogins(address.endpoints + ours.endpoints));
     ClientArguments theirs = ours;
     theirs.endpoints = address.endpoints;
     if (theirs.endpoints.first() == ours.endpoints.first())

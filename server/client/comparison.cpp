@@ -158,6 +158,9 @@ private:
         const QString ourAlias = aliasIn(m_ours, ours);
         add({u"alias"_s, theirs, aliasIn(m_theirs, theirs), ourAlias,
              ourAlias == u"none" ? u"An alias that was set by hand is only in orchestrator's backend."_s : QString()});
+        const auto text = [](bool isOn) { return isOn ? u"on"_s : u"off"_s; };
+        add({u"automatic-failover"_s, theirs, text(m_theirs.failingOver.contains(theirs)),
+             text(m_ours.failingOver.contains(ours)), u"RecoverMasterClusterFilters names it for only one of them."_s});
     }
 
     void compareProblems(const InstanceKey &theirKey, const InstanceKey &ourKey)
@@ -190,12 +193,20 @@ private:
 };
 
 /// The shadow records a plan once, when it has found the failure. orchestrator may be a little faster, or be blocked for a while.
-QJsonValue planFor(const ComparedRecovery &recovery, const QJsonArray &plans)
+QJsonValue planFor(const ComparedRecovery &recovery, const QJsonArray &plans, const QJsonArray &recoveries)
 {
+    constexpr Duration kShadowIsSlowerBy = 30s;
+    Wall earliest = recovery.at - 10min;
+    // The plan for an earlier failure of this server says nothing about this one.
+    for (const QJsonValue other : recoveries) {
+        if (startOf(other) < recovery.at && reportedKey(other[u"SuccessorKey"]).isValid()
+            && reportedKey(other[u"AnalysisEntry"][u"AnalyzedInstanceKey"]) == recovery.failed)
+            earliest = std::max(earliest, startOf(other) + kShadowIsSlowerBy);
+    }
     for (const QJsonValue one : plans) {
         const Wall at = reportedTime(one[u"at"]);
-        if (reportedKey(one[u"plan"][u"failed"]) == recovery.failed && at <= recovery.at + 30s
-            && at >= recovery.at - 10min)
+        if (reportedKey(one[u"plan"][u"failed"]) == recovery.failed && at <= recovery.at + kShadowIsSlowerBy
+            && at >= earliest)
             return one[u"plan"];
     }
     return {};
@@ -215,8 +226,11 @@ Result<ReportedFleet> ReportedFleet::from(const QJsonArray &instances, const QJs
             fleet.m_now = std::max(fleet.m_now,
                                    seen + std::chrono::seconds(server[u"SecondsSinceLastSeen"][u"Int64"].toInteger()));
     }
-    for (const QJsonValue cluster : clusters)
+    for (const QJsonValue cluster : clusters) {
         fleet.aliases.insert(cluster[u"ClusterName"].toString(), cluster[u"ClusterAlias"].toString());
+        if (cluster[u"HasAutomatedMasterRecovery"].toBool())
+            fleet.failingOver.insert(cluster[u"ClusterName"].toString());
+    }
     for (const QJsonValue analysis : analyses)
         fleet.analyses[reportedKey(analysis[u"AnalyzedInstanceKey"])] << analysis[u"Analysis"].toString();
     return fleet;
@@ -251,7 +265,7 @@ QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJ
         if (one.at < reportedTime(shadow[u"since"]) || recovery[u"RecoveryEndTimestamp"].toString().isEmpty())
             continue;
         one.promoted = reportedKey(recovery[u"SuccessorKey"]);
-        const QJsonValue plan = planFor(one, shadow[u"plans"].toArray());
+        const QJsonValue plan = planFor(one, shadow[u"plans"].toArray(), recoveries);
         // A plan that only repoints replicas has no new master to compare.
         if (const InstanceKey planned = reportedKey(plan[u"successor"]); planned.isValid())
             one.planned = planned;
@@ -259,7 +273,7 @@ QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJ
         QStringList reasons;
         for (const QJsonValue replica : replicas) {
             if (const InstanceKey key = reportedKey(replica[u"key"]); key == one.promoted || key == one.planned)
-                reasons << u"%1 %2."_s.arg(key.toString(), replica[u"why"].toString());
+                reasons << u"%1: %2."_s.arg(key.toString(), replica[u"why"].toString());
         }
         one.reason = reasons.join(u' ');
         compared.prepend(one);

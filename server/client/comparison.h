@@ -9,6 +9,7 @@
 #include <QJsonArray>
 #include <QJsonObject>
 #include <QMap>
+#include <QSet>
 
 namespace baton {
 
@@ -16,6 +17,7 @@ namespace baton {
 struct ReportedFleet {
     QMap<InstanceKey, QJsonObject> servers;
     QMap<QString, QString> aliases;          ///< by cluster name
+    QSet<QString> failingOver;               ///< the clusters with automatic failover
     QMap<InstanceKey, QStringList> analyses; ///< their codes
 
     /// From the responses of all-instances, clusters-info and replication-analysis. An error if they have another shape.
@@ -29,7 +31,7 @@ private:
 };
 
 struct Difference {
-    QString kind; ///< server, source, cluster, alias, problems, downtime or promotion-rule
+    QString kind; ///< server, source, cluster, alias, automatic-failover, problems, downtime or promotion-rule
     QString subject;
     QString orchestrator, baton;
     QString reason{}; ///< empty if it is not known

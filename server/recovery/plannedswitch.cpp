@@ -152,7 +152,7 @@ void PlannedSwitch::promotedAt(const Coordinates &binlog)
     m_handedOver = away->master;
     if (away->sessions.isEmpty())
         return;
-    m_remarks << QStringLiteral("%1 sessions were ended that could go on writing to %2, which is read-only: %3")
+    m_remarks << QStringLiteral("Baton ended sessions that could go on writing to the read-only %2, %1 in all: %3")
                      .arg(QString::number(away->sessions.size()), m_master.toString(),
                           away->sessions.mid(0, 3).join(QStringLiteral(", ")));
     note(m_remarks.last());

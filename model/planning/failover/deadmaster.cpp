@@ -103,7 +103,7 @@ Status checkBudget(const FailoverCase &c)
     const QString remedy = QStringLiteral("To accept it: recover -i %1").arg(c.failed->key().toString());
     if (const qint64 lost = std::max(c.lost, c.more.transactions); lost > c.policy.mostLostTransactions)
         return cannotPlan(
-            QStringLiteral("%1 is the best replica and would lose %2, more than "
+            QStringLiteral("%1 is the best replica and would lose at least %2, more than "
                            "MaxLostTransactions allows (%3). %4")
                 .arg(successor, transactionsText(lost), QString::number(c.policy.mostLostTransactions), remedy));
     const SemiSync &semiSync = c.failed->instance.semiSync;

@@ -57,6 +57,11 @@ class Comparing(Scenario):
         self.assertEqual(self.compare(shadow, "-copy").returncode, 0)
         self.assertEqual((shadow.instance("n3")["IsDowntimed"], shadow.get(f"tags/{server}") or []), (False, []))
 
+    def test_a_cluster_that_only_one_would_fail_over_is_a_difference(self):
+        done = self.compare(self.start_shadow(RecoverMasterClusterFilters=["alias=mistyped"]))
+        self.assertEqual(done.returncode, 1)
+        self.assertIn(f"automatic-failover {self.sb.master.address}\n  orchestrator: on\n  Baton:        off\n", done.stdout)
+
     def test_only_a_shadow_is_written_to(self):
         done = self.compare(self.start_shadow(arguments=()), "-copy")
         self.assertEqual(done.returncode, 2)
@@ -89,6 +94,10 @@ class Comparing(Scenario):
             self.assertEqual(done.returncode, 2, prefix)
             self.assertIn(words, done.stderr)
             self.assertNotIn("hunter2", done.stderr)
+        for password in ("a@127.0.0.1:1/hunter2", "a@127.0.0.1:1#hunter2", "a@127.0.0.1:hunter2 b"):
+            done = self.compare(self.baton, url=f"http://anna:{password}@127.0.0.1:{site.server_port}")
+            self.assertIn("percent-encode", done.stderr)
+            self.assertNotIn("hunter2", done.stderr)
 
 
 class Reporting(Scenario):
@@ -114,10 +123,17 @@ class Reporting(Scenario):
         for flags in (("-i", master), ("-recovery", "1"), ("-recovery", recovery["UID"], "-anonymize")):
             text = self.report(*flags)
             for part in ("Version: ", "## `topology`", "## `doctor`", "## Recovery 1: DeadMaster", "Evidence from", "### Plan",
-                         "set-writeable", "semi-sync was not active", "PostFailoverProcesses [omitted]"):
+                         "set-writeable", "semi-sync was not active", "PostFailoverProcesses [omitted]",
+                         "A hook failed (exit code 1): PostFailoverProcesses"):
                 self.assertIn(part, text)
             self.assertNotIn("planted", text)
             self.assertNotIn(PASSWORD, text.replace(str(self.sb.folder), ""))
             self.assertEqual("127.0.0.1" in text, "-anonymize" not in flags)
         self.assertIn("no recovery '2'", self.report("-recovery", "2", code=1))
         self.assertIn("no cluster for 'nowhere'", self.report("-alias", "nowhere", code=1))
+
+    def test_a_switchover_is_called_one(self):
+        self.baton.get(f"graceful-master-takeover-auto/{self.sb.master.address.replace(':', '/')}", timeout=process.HANG_LIMIT)
+        text = self.report("-recovery", "1")
+        self.assertIn(f"## Recovery 1: switchover on {self.sb.master.address}", text)
+        self.assertNotIn("DeadMaster", text)

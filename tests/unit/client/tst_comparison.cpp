@@ -103,11 +103,13 @@ private Q_SLOTS:
             {u"since"_s, u"2026-03-01T12:00:00.000Z"_s},
             {u"plans"_s, QJsonArray{QJsonObject{{u"at"_s, u"2026-03-01T12:01:00.000Z"_s}, {u"plan"_s, plan}}}}};
         const auto compared = compareRecoveries(
-            {recovery(3600, u"db3"_s), recovery(70, u"db3"_s), recovery(61, u"db2"_s), recovery(-5, u"db3"_s)}, shadow);
+            {recovery(3600, u"db3"_s), recovery(240, u"db3"_s), recovery(61, u"db2"_s), recovery(-5, u"db3"_s)},
+            shadow);
         QCOMPARE(compared.size(), 3);
         QVERIFY(compared[0].planned && !compared[0].differs());
-        QVERIFY(compared[1].differs());
+        QVERIFY2(!compared[1].planned, "the plan was for the failure before");
         QVERIFY(!compared[2].planned && !compared[2].differs());
+        QVERIFY(compareRecoveries({recovery(240, u"db3"_s)}, shadow).first().differs());
     }
 };
 

@@ -156,8 +156,9 @@ private Q_SLOTS:
         QVERIFY(planned(fleet, policy).ok());
         policy.mostLostTransactions = 2;
         refuses(planned(fleet, policy),
-                QStringLiteral("would lose 3 transactions, more than MaxLostTransactions allows (2). To accept it: "
-                               "recover -i m:3306"));
+                QStringLiteral(
+                    "would lose at least 3 transactions, more than MaxLostTransactions allows (2). To accept it: "
+                    "recover -i m:3306"));
     }
 
     /// With semi-sync, the last acknowledged writes are on as many replicas as the master waited for.

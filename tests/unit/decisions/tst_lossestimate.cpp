@@ -155,7 +155,7 @@ private Q_SLOTS:
         refuses(afterwards(false), u"lacks 995 transactions"_s);
         refuses(afterwards(true), u"lacks 995 transactions"_s);
         fleet.find(a).gtids(upTo(1003), upTo(5)); // it has applied more than it received
-        refuses(afterwards(true), u"would lose 5 transactions, more than MaxLostTransactions allows (0)"_s);
+        refuses(afterwards(true), u"would lose at least 5 transactions, more than MaxLostTransactions allows (0)"_s);
         fleet.find(a).gtids(upTo(1008), upTo(5));
         const Result<Plan> last = afterwards(true);
         QVERIFY2(last.ok(), qPrintable(last.ok() ? QString() : last.error().message));

@@ -125,7 +125,8 @@ private Q_SLOTS:
         QVERIFY(handing.run([] {}).successful);
         const bool mayIgnore = flavorOfRun() == Flavor::MariaDB;
         QCOMPARE(handing.town.servers.state(u"a"_s).clients.size(), size_t(mayIgnore ? 1 : 2));
-        QCOMPARE(handing.town.hand.auditLines().contains(u"1 sessions were ended that could go on writing to a:3306"),
+        QCOMPARE(handing.town.hand.auditLines().contains(
+                     u"ended sessions that could go on writing to the read-only a:3306, 1 in all"),
                  mayIgnore);
     }
 };
