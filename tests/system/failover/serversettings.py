@@ -97,11 +97,11 @@ class OnMariaDb(ThreeServers):
         self.wait_printed("starts writable", "readiness")
         self.baton.restart(AuditToBackendDB=True)
         switchover = ("graceful-master-takeover-auto", "-i", self.address("n1"), "-d", self.address("n2"))
-        self.assertIn("Set ReplicationCredentialsQuery", self.command(*switchover, "--dry-run"))
+        self.assertIn("set ReplicationCredentialsQuery", self.command(*switchover, "--dry-run"))
         self.assertIn("partly done", self.said(0, *switchover).stderr)
         self.assertTrue(self.store("SELECT 1 FROM audit WHERE message LIKE 'partly done%'"))
         self.assertIn("partly done", [act["outcome"] for act in self.baton.get("v2/audit")["acts"]])
-        self.assertIn("Set ReplicationCredentialsQuery", self.said(1, "rejoin", "-i", self.address("n1"), "--dry-run").stderr)
+        self.assertIn("set ReplicationCredentialsQuery", self.said(1, "rejoin", "-i", self.address("n1"), "--dry-run").stderr)
 
 
 class OnMySql(ThreeServers):
