@@ -138,7 +138,7 @@ class RestartedWithoutName(Named):
             self.sb.fault(node.name, "stop")
             node.argv.append("--relay-log-recovery=1")
             self.sb.fault(node.name, "start")
-        self.wait(lambda: ["Unknown MySQL server host" in one["LastIOError"]
+        self.wait(lambda: ["server host 'n1.shop.test'" in one["LastIOError"]
                            for one in map(self.baton.instance, ("n2", "n3"))] == [True, True], 40, "Baton sees the restarted replicas")
         self.baton.api("enable-global-recoveries")
         self.successor()
