@@ -61,9 +61,8 @@ QString lossText(const Recovery &recovery, const Result<Plan> &plan)
 QString summaryText(const Recovery &recovery, const QList<StepRecord> &steps, const QList<RecoveryAuditLine> &log)
 {
     // The recovery's own timestamps have only whole seconds.
-    Duration took = recovery.end - recovery.start;
-    if (!steps.isEmpty())
-        took = std::ranges::max(steps, {}, &StepRecord::ended).ended - steps.first().started;
+    const Wall lastEnd = steps.isEmpty() ? Wall{} : std::ranges::max(steps, {}, &StepRecord::ended).ended;
+    const Duration took = lastEnd == Wall{} ? recovery.end - recovery.start : lastEnd - steps.first().started;
     const QString result = recovery.end == Wall{}
         ? u"still running"_s
         : u"%1 after %2"_s.arg(recovery.successful ? u"succeeded"_s : u"failed"_s, toHumanText(took));

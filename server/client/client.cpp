@@ -153,7 +153,7 @@ private:
     {
         const QString again =
             confirmingCommand(QCoreApplication::arguments().value(0), m_arguments, job[u"hash"].toString());
-        print({job[u"text"].toString(), u"To run exactly this plan: %1"_s.arg(again)});
+        print({job[u"text"].toString(), u"To have exactly this done: %1"_s.arg(again)});
         return kExitDone;
     }
 

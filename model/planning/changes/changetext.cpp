@@ -35,7 +35,8 @@ QString describePlan(const Plan &plan, const QString &command)
         lines << QStringLiteral("Transactions lost: %1").arg(describeLoss(plan.knownLoss, *plan.unknownLoss));
     for (const QString &warning : plan.warnings)
         lines << QStringLiteral("Note: %1").arg(warning);
-    lines << QStringLiteral("To run exactly this plan: %1").arg(command);
+    // Scripts take the command from this line, so its words stay.
+    lines << QStringLiteral("To have exactly this done: %1").arg(command);
     return lines.join(u'\n');
 }
 
