@@ -10,6 +10,7 @@
 #include <QFileInfo>
 #include <QHash>
 #include <QRegularExpression>
+#include <QUrl>
 
 namespace baton {
 
@@ -186,9 +187,22 @@ void storeFlag(ClientArguments &into, const QString &name, const QString &value)
     }
 }
 
+/// Whether a character of the password ends the login early. The rest would be taken for the host or the path, and be printed.
+bool hasUnencodedPassword(const QString &endpoint)
+{
+    const QUrl url(endpoint);
+    return endpoint.contains(u'@')
+        && (!url.isValid() || url.hasQuery() || url.hasFragment()
+            || (!url.userInfo().isEmpty() && url.path().contains(u'@')));
+}
+
 Status checkEndpoints(const QStringList &endpoints)
 {
     for (const QString &endpoint : endpoints) {
+        if (hasUnencodedPassword(endpoint))
+            return Error{
+                ErrorCode::InvalidArgument,
+                u"a login in an address has special characters: percent-encode them, or give -b USER:PASSWORD"_s};
         const QString scheme = endpoint.section(u':', 0, 0).toLower();
         if (scheme != u"http" && scheme != u"https") {
             return Error{

@@ -257,20 +257,6 @@ QJsonObject outcomeJson(const Outcome &outcome)
             {u"copied"_s, outcome.copied ? QJsonValue(*outcome.copied) : QJsonValue()}};
 }
 
-/// Refuses a password with characters that end it, because its rest would be taken for the host, and be printed.
-Status checkLogins(const QStringList &endpoints)
-{
-    for (const QString &endpoint : endpoints) {
-        const QUrl url(endpoint);
-        if (endpoint.contains(u'@')
-            && (!url.isValid() || url.hasQuery() || url.hasFragment() || url.path().contains(u'@')))
-            return Error{
-                ErrorCode::InvalidArgument,
-                u"a login in an address has special characters: percent-encode them, or give -b USER:PASSWORD"_s};
-    }
-    return Done{};
-}
-
 /// Returns whether there are differences.
 Result<bool> compareAndPrint(QStringList words, const QProcessEnvironment &environment, QTextStream &out,
                              Duration settling)
@@ -285,7 +271,6 @@ Result<bool> compareAndPrint(QStringList words, const QProcessEnvironment &envir
     if (ours.dryRun || !ours.command.isEmpty() || !ours.alias.isEmpty() || ours.instanceIsTyped)
         return Error{ErrorCode::InvalidArgument,
                      u"it compares the whole fleet, and takes no -c, -i, -alias or -dry-run"_s};
-    BATON_CHECK(checkLogins(address.endpoints + ours.endpoints));
     ClientArguments theirs = ours;
     theirs.endpoints = address.endpoints;
     if (theirs.endpoints.first() == ours.endpoints.first())

@@ -118,6 +118,11 @@ private Q_SLOTS:
         QCOMPARE(parse({u"-D"_s, u"abc"_s}).error().message, u"-D is a port, not \"abc\""_s);
         const QString endpoint = parse({u"-api"_s, u"htp://me:secret@a"_s}).error().message;
         QVERIFY2(endpoint.startsWith(u"htp://me:***@a/api is no endpoint"_s), qPrintable(endpoint));
+        for (const QString &password : {u"se/cret"_s, u"se#cret"_s, u"12?cret"_s, u"s@e/cret"_s}) {
+            const QString refusal = parse({u"-api"_s, u"http://me:%1@a"_s.arg(password)}).error().message;
+            QVERIFY2(refusal.contains(u"percent-encode") && !refusal.contains(u"cret"), qPrintable(refusal));
+        }
+        QVERIFY(parse({u"-api"_s, u"http://me:se%2Fcret@a http://b:3000/@team"_s}).ok());
         QVERIFY(parse({u"-h"_s})->help);
         QVERIFY(parse({u"-h"_s, u"x"_s})->help);
     }
@@ -125,7 +130,7 @@ private Q_SLOTS:
     void offersTheSameCommandAgain()
     {
         const auto planned =
-            parse({u"--api"_s, u"http://me:se/cret@a:1 b,x:y@c"_s, u"-b"_s, u"anna:secret"_s, u"--dry-run"_s,
+            parse({u"--api"_s, u"http://me:se%2Fcret@a:1 b,x:y@c"_s, u"-b"_s, u"anna:secret"_s, u"--dry-run"_s,
                    u"-c=relocate"_s, u"-i"_s, u"n1"_s, u"-pattern"_s, u"it's"_s, u"-quiet"_s});
         QCOMPARE(
             confirmingCommand(u"baton"_s, *planned, u"abc"_s),
