@@ -6,15 +6,31 @@
 
 namespace baton {
 
-LossReason lossReasonOf(const Cluster &cluster, const Server &master)
+namespace {
+
+LossReason lossReasonOf(const SemiSync &semiSync)
 {
-    const SemiSync &semiSync = master.instance.semiSync;
     if (!semiSync.masterEnabled || !semiSync.masterStatus)
         return {u"semi-sync", QStringLiteral("no semi-sync")};
     if (semiSync.masterTimeoutMs < kLosslessTimeoutMs)
         return {u"semi-sync-timeout", QStringLiteral("the semi-sync timeout is less than an hour")};
     if (!semiSync.waitsAfterSync)
         return {u"semi-sync-wait-point", QStringLiteral("semi-sync needs wait_point=AFTER_SYNC and wait_no_slave=ON")};
+    return {};
+}
+
+} // namespace
+
+bool hasLosslessSettings(const Server &master)
+{
+    return lossReasonOf(master.instance.semiSync).text.isEmpty();
+}
+
+LossReason lossReasonOf(const Cluster &cluster, const Server &master)
+{
+    const SemiSync &semiSync = master.instance.semiSync;
+    if (!hasLosslessSettings(master))
+        return lossReasonOf(semiSync);
     int reachable = 0, unreachable = 0;
     for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
         if (replica->instance.semiSync.replicaEnabled)

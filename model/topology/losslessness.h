@@ -9,6 +9,9 @@ namespace baton {
 /// With a shorter semi-sync timeout, a master may fall back to asynchronous replication unnoticed.
 constexpr quint64 kLosslessTimeoutMs = 3'600'000;
 
+/// Whether the master commits nothing before a replica has acknowledged it.
+bool hasLosslessSettings(const Server &master);
+
 struct LossReason {
     QStringView rule; ///< the doctor's rule that reports the same, if there is one
     QString text;

@@ -6,6 +6,7 @@
 #include "model/planning/binlogengine.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
+#include "model/planning/claims.h"
 #include "model/planning/failover/logservers.h"
 #include "model/planning/failover/replicafates.h"
 #include "model/planning/failover/restartingreplicas.h"
@@ -127,6 +128,31 @@ Status checkBudget(const FailoverCase &c)
     return cannotPlan(QStringLiteral("what %1 acknowledged last may be on replicas only that do not respond: %2 "
                                      "(MaxLostTransactions is 0). Bring one back. %3")
                           .arg(c.failed->key().toString(), away.join(QStringLiteral(", ")), remedy));
+}
+
+/// Refuses to promote when no replica has kept what it acknowledged to a master with lossless semi-sync, as after a power failure. Whoever
+/// has set that up prefers an outage to a loss, unless MaxLostTransactions allows one.
+Status checkRelayLogs(const FailoverCase &c)
+{
+    if (c.policy.mostLostTransactions > 0 || c.terms.acceptsLoss || !hasLosslessSettings(*c.failed)
+        || c.terms.lessons.askedForLogs.value(c.successor->key()))
+        return Done{};
+    QStringList restarted;
+    for (const ServerPtr &replica : c.replicas) {
+        if (!isReachable(*replica))
+            continue;
+        // A restart can turn semi-sync off, so the setting does not tell whether the replica acknowledged before.
+        // The failover has waited for a replica that a job restarts, see awaitedReplica().
+        if (mayHaveDiscardedRelayLog(*replica, *c.failed) && claimHolder(*replica, ClaimKind::Restart).isEmpty())
+            restarted << replica->key().toString();
+        else if (replica->instance.semiSync.replicaEnabled)
+            return Done{};
+    }
+    if (restarted.isEmpty())
+        return Done{};
+    return cannotPlan(QStringLiteral("%1 may be the only server with its last commits, because the restart of %2 may "
+                                     "have discarded the relay log. Bring %1 back, or accept the loss: recover -i %1")
+                          .arg(c.failed->key().toString(), restarted.join(QStringLiteral(", "))));
 }
 
 /// Whether the dead master's binary logs are read first, so that the loss is only known afterwards. Not without GTID, since the successor
@@ -493,6 +519,7 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
     if (!readsLogs(c)) {
         BATON_CHECK(checkOldLoss(c));
         BATON_CHECK(checkBudget(c));
+        BATON_CHECK(checkRelayLogs(c));
     }
     BATON_CHECK(checkFeed(c));
     BATON_CHECK(checkSiblingsCanFollow(c));

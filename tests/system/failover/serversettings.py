@@ -83,6 +83,25 @@ class Lossless(ThreeServers):
         self.sb.fault("n1", "resume")
         self.assertIs(self.settled(), self.sb.master)
 
+    def test_replicas_that_return_first_from_a_power_failure_wait_for_the_master(self):
+        self.wait_printed("semi-sync is lossless", "readiness")
+        for name in ("n2", "n3"):
+            self.sb.node(name).sql("STOP REPLICA SQL_THREAD")
+        self.insert("n1", 1)
+        for name in ("n2", "n3", "n1"):
+            self.sb.fault(name, "kill9")
+        self.wait_finding("n1", lambda one: "DeadMasterAndReplicas" in one["codes"], "the outage is not seen", LIMIT)
+        self.holds_for(3, lambda: not self.baton.recoveries(), "Baton failed over")
+        for name in ("n2", "n3"):
+            self.sb.fault(name, "start")
+        self.wait_finding("n1", lambda one: "discarded the relay log" in one["evidence"]["gate"]["why"], "it is not refused", LIMIT)
+        self.holds_for(2, lambda: not self.baton.recoveries(), "Baton failed over")
+        self.sb.fault("n1", "start")
+        for name in ("n2", "n3"):  # they would retry only after a minute
+            self.sb.node(name).sql("STOP REPLICA IO_THREAD; START REPLICA IO_THREAD")
+        self.assertIs(self.settled(LIMIT), self.sb.master)
+        self.wait(lambda: all(servers.rows_of(node) == {1} for node in self.sb.nodes), LIMIT, "the acknowledged row is lost")
+
 
 class OnMariaDb(ThreeServers):
     semi_sync, flavors = True, ("mariadb",)

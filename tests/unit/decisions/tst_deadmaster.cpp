@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/claims.h"
 #include "model/planning/failover/planners.h"
 #include "tests/unit/decisions/planscenario.h"
 
@@ -206,6 +207,49 @@ private Q_SLOTS:
             QCOMPARE(planned(fleet)->unknownLoss->contains(u"has restarted"), uptime == 10);
             QCOMPARE(planned(fleet, policy).ok(), uptime != 10);
         }
+    }
+
+    void losslessSemiSyncWaitsForTheMasterWhenNoReplicaHasKeptItsRelayLog()
+    {
+        FleetBuilder fleet;
+        build(fleet);
+        const Wall died = Wall{} + 1000h;
+        fleet.find(m).with([died](Server &one) {
+            SemiSync &semiSync = one.instance.semiSync;
+            semiSync.masterEnabled = semiSync.masterStatus = semiSync.waitsAfterSync = true;
+            semiSync.masterTimeoutMs = 3'600'000;
+            one.observation.lastSeenWall = died;
+        });
+        const auto seen = [&fleet, died](const QString &name, qint64 uptime, bool acknowledges) {
+            fleet.find(name).with([=](Server &one) {
+                one.instance.semiSync.replicaEnabled = acknowledges;
+                one.instance.uptimeSeconds = uptime;
+                one.observation.lastSeenWall = died + 60s;
+            });
+        };
+        seen(a, 10, true);
+        seen(b, 1000, true);
+        seen(c, 1000, false);
+        QVERIFY(planned(fleet).ok());
+        seen(b, 10, false);
+        refuses(planned(fleet), QStringLiteral("the restart of a:3306, b:3306 may have discarded the relay log"));
+        seen(b, 1000, true);
+        fleet.find(b).fails();
+        refuses(planned(fleet), QStringLiteral("or accept the loss: recover -i m:3306"));
+
+        FailoverTerms accepted, fetched;
+        accepted.acceptsLoss = true;
+        fetched.lessons.askedForLogs = {{keyOf(a), true}, {keyOf(c), true}};
+        for (const FailoverTerms &terms : {accepted, fetched})
+            QVERIFY(planDeadMaster(fleet.cluster(), keyOf(m), Policy(), PlanPhase::AfterCheckpoint, terms).ok());
+        Policy policy;
+        policy.mostLostTransactions = 1;
+        QVERIFY(planned(fleet, policy).ok());
+        fleet.find(a).server().marks.tags.insert(claimTag(ClaimKind::Restart), QStringLiteral("job 1"));
+        QVERIFY(planned(fleet).ok());
+        fleet.find(a).server().marks.tags.clear();
+        fleet.find(m).with([](Server &one) { one.instance.semiSync.masterTimeoutMs = 10'000; });
+        QVERIFY(planned(fleet).ok());
     }
 
     void theWholePlan()
