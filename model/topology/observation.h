@@ -67,7 +67,8 @@ struct Observation {
     bool partial = false;         ///< the newest answer broke off after its essential part
     bool timedOut = false;        ///< the newest failure came after a wait, unlike a refused connection
     bool wasDisconnected = false; ///< the present failure began when the server closed Baton's connection
-    int errorNumber = 0;          ///< client or server error of the newest failure
+    bool wasSeenToRestart = false; ///< its uptime has started again while Baton knew it
+    int errorNumber = 0;           ///< client or server error of the newest failure
     /// The newest failure in words for a person, with the remedy: `discover`, `explain` and instance details show it.
     QString errorText;
     /// Further troubles of a server that answers, such as a configured query that fails or is slow, or a useless host name.

@@ -5,6 +5,7 @@
 #include <QEventLoop>
 #include <QIODevice>
 #include <QNetworkReply>
+#include <QRegularExpression>
 #include <QSslError>
 #include <QTimer>
 #include <memory>
@@ -80,7 +81,9 @@ QString withoutPassword(const QUrl &url)
     if (!shown.password().isEmpty())
         shown.setPassword(QStringLiteral("***"));
     constexpr qsizetype kLongest = 300;
-    const QString text = shown.toString();
+    // An unencoded password such as 12/ab reads as a port and a path.
+    static const QRegularExpression misread(QStringLiteral(R"(^(\w+://[^/:@]*):\d*/[^?]*@)"));
+    const QString text = shown.toString().replace(misread, QStringLiteral("\\1:***@"));
     return text.size() <= kLongest ? text : text.left(kLongest) + QStringLiteral("...");
 }
 

@@ -43,8 +43,9 @@ LossEstimate LossEstimate::between(const Server &master, const Received &success
 
 bool mayHaveDiscardedRelayLog(const Server &replica, const Server &master)
 {
-    // Uptime comes in whole seconds.
-    const Wall started = replica.observation.lastSeenWall - std::chrono::seconds(replica.instance.uptimeSeconds + 1);
+    // Uptime comes in whole seconds, so the start may be a second earlier or later. A restart that Baton saw counts in case of doubt.
+    const std::chrono::seconds uptime(replica.instance.uptimeSeconds + (replica.observation.wasSeenToRestart ? -1 : 1));
+    const Wall started = replica.observation.lastSeenWall - uptime;
     return master.observation.lastSeenWall != Wall{} && started > master.observation.lastSeenWall;
 }
 

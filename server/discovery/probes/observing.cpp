@@ -118,6 +118,13 @@ void noteWitness(const Server &before, const AttemptTimes &times, Server &after)
         seen.testAnswered = times.done;
 }
 
+/// Also across a restart of Baton, after which `before` comes from the store.
+bool isFirstAnswerAfterRestart(const Server &before, const AttemptTimes &times, const Instance &now)
+{
+    return before.instance.uptimeSeconds > now.uptimeSeconds
+        || (before.observation.lastComplete != kNever && hasRestarted(before, times, now));
+}
+
 /// Two marks, so that the older one is always some seconds old: replicas that lack what was written before it are not merely late.
 void noteWritten(const Server &before, const AttemptTimes &times, Server &after)
 {
@@ -126,7 +133,10 @@ void noteWritten(const Server &before, const AttemptTimes &times, Server &after)
     // A former master may have been rebuilt, and then no longer has what it had written.
     if (after.instance.isReplica() && !before.instance.isReplica())
         seen.written = {};
-    if (seen.written.at != kNever && times.sent - seen.written.at < kMoments)
+    // A replica that lacks what the server had at its start is not merely late either.
+    if (isFirstAnswerAfterRestart(before, times, after.instance))
+        seen.written = {times.sent, after.instance.gtidExecuted, after.instance.binlog};
+    else if (seen.written.at != kNever && times.sent - seen.written.at < kMoments)
         return;
     seen.writtenBefore =
         std::exchange(seen.written, LogMark{times.sent, after.instance.gtidExecuted, after.instance.binlog});
@@ -161,6 +171,7 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
     noteClosing(before, times, after);
     noteWritten(before, times, after);
     noteLag(after);
+    seen.wasSeenToRestart |= isFirstAnswerAfterRestart(before, times, after.instance);
     after.instance.replication.stall = remainingStall(before.instance, after.instance);
     seen.past = pastAfter(before, after.instance);
     seen.lastComplete = times.sent;

@@ -85,19 +85,26 @@ class Lossless(ThreeServers):
 
     def test_replicas_that_return_first_from_a_power_failure_wait_for_the_master(self):
         self.wait_printed("semi-sync is lossless", "readiness")
+        self.wait(lambda: all(self.baton.instance(name)["Uptime"] > 3 for name in ("n1", "n2", "n3")), LIMIT, "a restart cannot be seen")
         for name in ("n2", "n3"):
             self.sb.node(name).sql("STOP REPLICA SQL_THREAD")
         self.insert("n1", 1)
         for name in ("n2", "n3", "n1"):
             self.sb.fault(name, "kill9")
-        self.wait_finding("n1", lambda one: "DeadMasterAndReplicas" in one["codes"], "the outage is not seen", LIMIT)
-        self.holds_for(3, lambda: not self.baton.recoveries(), "Baton failed over")
         for name in ("n2", "n3"):
             self.sb.fault(name, "start")
         self.wait_finding("n1", lambda one: "discarded the relay log" in one["evidence"]["gate"]["why"], "it is not refused", LIMIT)
         self.holds_for(2, lambda: not self.baton.recoveries(), "Baton failed over")
+
+        # The master fails again before the replicas, which retry once a minute, have connected.
         self.sb.fault("n1", "start")
-        for name in ("n2", "n3"):  # they would retry only after a minute
+        self.wait(lambda: self.baton.instance("n1")["IsLastCheckValid"], LIMIT, "its return is not seen")
+        self.sb.fault("n1", "kill9")
+        self.wait_finding("n1", lambda one: "accept the loss" in one["evidence"]["gate"]["why"], "it is not refused again", LIMIT)
+        self.holds_for(2, lambda: not self.baton.recoveries(), "Baton failed over")
+
+        self.sb.fault("n1", "start")
+        for name in ("n2", "n3"):
             self.sb.node(name).sql("STOP REPLICA IO_THREAD; START REPLICA IO_THREAD")
         self.assertIs(self.settled(LIMIT), self.sb.master)
         self.wait(lambda: all(servers.rows_of(node) == {1} for node in self.sb.nodes), LIMIT, "the acknowledged row is lost")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/client/clientarguments.h"
 #include "server/client/clienttls.h"
+#include "server/client/httpcaller.h"
 #include "tests/support/testmain.h"
 
 using namespace baton;
@@ -123,6 +124,8 @@ private Q_SLOTS:
             QVERIFY2(refusal.contains(u"percent-encode") && !refusal.contains(u"cret"), qPrintable(refusal));
         }
         QVERIFY(parse({u"-api"_s, u"http://me:se%2Fcret@a http://b:3000/@team"_s}).ok());
+        QCOMPARE(withoutPassword(QUrl(u"http://me:12/cret@a/api"_s)), u"http://me:***@a/api"_s);
+        QCOMPARE(withoutPassword(QUrl(u"http://a:1/api/me%40b"_s)), u"http://a:1/api/me%40b"_s);
         QVERIFY(parse({u"-h"_s})->help);
         QVERIFY(parse({u"-h"_s, u"x"_s})->help);
     }

@@ -207,6 +207,14 @@ private Q_SLOTS:
             QCOMPARE(planned(fleet)->unknownLoss->contains(u"has restarted"), uptime == 10);
             QCOMPARE(planned(fleet, policy).ok(), uptime != 10);
         }
+        // It started within the second in which the master last responded.
+        for (const bool wasSeen : {false, true}) {
+            fleet.find(a).with([wasSeen](Server &one) {
+                one.instance.uptimeSeconds = 60;
+                one.observation.wasSeenToRestart = wasSeen;
+            });
+            QCOMPARE(planned(fleet, policy).ok(), !wasSeen);
+        }
     }
 
     void losslessSemiSyncWaitsForTheMasterWhenNoReplicaHasKeptItsRelayLog()

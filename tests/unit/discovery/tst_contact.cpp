@@ -37,8 +37,10 @@ private Q_SLOTS:
     {
         Server server = stranger(QStringLiteral("a"));
         for (int second = 1; second <= 30; ++second) {
-            const ProbeResult result =
-                answer(server, [&](Instance &i) { i.gtidExecuted = QStringLiteral("u:1-%1").arg(second); });
+            const ProbeResult result = answer(server, [&](Instance &i) {
+                i.gtidExecuted = QStringLiteral("u:1-%1").arg(second);
+                i.uptimeSeconds = second;
+            });
             server = afterProbe(server, result, times(second * 1s, second * 1s));
             const LogMark &before = server.observation.writtenBefore;
             if (second < 6)
@@ -46,6 +48,25 @@ private Q_SLOTS:
             QVERIFY(before.at != kNever && at(second * 1s) - before.at >= 5s && at(second * 1s) - before.at <= 10s);
             QCOMPARE(before.gtids, QStringLiteral("u:1-%1").arg((before.at - at(0s)) / 1s));
         }
+        QVERIFY(!server.observation.wasSeenToRestart);
+    }
+
+    void whatAServerHasAfterARestartIsOldAtOnce()
+    {
+        Server server = stranger(QStringLiteral("a"));
+        const auto probe = [&server](Duration when, qint64 uptime, const QString &gtids) {
+            const ProbeResult result = answer(server, [&](Instance &i) {
+                i.gtidExecuted = gtids;
+                i.uptimeSeconds = uptime;
+            });
+            server = afterProbe(server, result, times(when, when));
+            return server.observation.writtenBefore.gtids;
+        };
+        probe(1s, 100, QStringLiteral("u:1-5"));
+        QCOMPARE(probe(3s, 1, QStringLiteral("u:1-9")), QStringLiteral("u:1-9"));
+        QCOMPARE(probe(4s, 2, QStringLiteral("u:1-11")), QStringLiteral("u:1-9"));
+        QVERIFY(server.observation.wasSeenToRestart);
+        QCOMPARE(probe(30s, 3, QStringLiteral("u:1-12")), QStringLiteral("u:1-12"));
     }
 
     /// Servers tell no lag while their receiver is not connected.
