@@ -114,7 +114,10 @@ class Percona(BesideMySql):
         self.hold_back(master)
         self.write(self.await_master(SERVERS[:2]))
         self.assert_data_is_kept()
-        self.assertEqual([one["IsSuccessful"] for one in self.api(self.pods[0], "audit-recovery")], [True, True])
+        # The restart may end the leader during the failover. The next leader then rolls it back, and begins another.
+        recoveries = self.api(self.pods[0], "audit-recovery")
+        successes = [one["IsSuccessful"] for one in recoveries]
+        self.assertEqual((successes[0], successes.count(True)), (True, 2), [one["AllErrors"] for one in recoveries])
 
         # The service's name has led to a pod that is gone.
         self.call(self.pods[0], "discover/shop-mysql/3306")
