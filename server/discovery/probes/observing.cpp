@@ -125,7 +125,7 @@ bool isFirstAnswerAfterRestart(const Server &before, const AttemptTimes &times, 
         || (before.observation.lastComplete != kNever && hasRestarted(before, times, now));
 }
 
-/// Two marks, so that the older one is always some seconds old: replicas that lack what was written before it are not merely late.
+/// Two marks, so that the older one is some seconds old, or from the server's start: replicas that lack it are not merely late.
 void noteWritten(const Server &before, const AttemptTimes &times, Server &after)
 {
     constexpr Duration kMoments = 5s;
@@ -133,7 +133,6 @@ void noteWritten(const Server &before, const AttemptTimes &times, Server &after)
     // A former master may have been rebuilt, and then no longer has what it had written.
     if (after.instance.isReplica() && !before.instance.isReplica())
         seen.written = {};
-    // A replica that lacks what the server had at its start is not merely late either.
     if (isFirstAnswerAfterRestart(before, times, after.instance))
         seen.written = {times.sent, after.instance.gtidExecuted, after.instance.binlog};
     else if (seen.written.at != kNever && times.sent - seen.written.at < kMoments)

@@ -89,6 +89,7 @@ class Lossless(ThreeServers):
         for name in ("n2", "n3"):
             self.sb.node(name).sql("STOP REPLICA SQL_THREAD")
         self.insert("n1", 1)
+        self.sb.master.sql("SET sql_log_bin = 0; ALTER USER repl ACCOUNT LOCK")  # the test decides when the replicas connect again
         for name in ("n2", "n3", "n1"):
             self.sb.fault(name, "kill9")
         for name in ("n2", "n3"):
@@ -96,7 +97,7 @@ class Lossless(ThreeServers):
         self.wait_finding("n1", lambda one: "discarded the relay log" in one["evidence"]["gate"]["why"], "it is not refused", LIMIT)
         self.holds_for(2, lambda: not self.baton.recoveries(), "Baton failed over")
 
-        # The master fails again before the replicas, which retry once a minute, have connected.
+        # The master fails again before the replicas have connected.
         self.sb.fault("n1", "start")
         self.wait(lambda: self.baton.instance("n1")["IsLastCheckValid"], LIMIT, "its return is not seen")
         self.sb.fault("n1", "kill9")
@@ -104,6 +105,7 @@ class Lossless(ThreeServers):
         self.holds_for(2, lambda: not self.baton.recoveries(), "Baton failed over")
 
         self.sb.fault("n1", "start")
+        self.sb.master.sql("SET sql_log_bin = 0; ALTER USER repl ACCOUNT UNLOCK")
         for name in ("n2", "n3"):
             self.sb.node(name).sql("STOP REPLICA IO_THREAD; START REPLICA IO_THREAD")
         self.assertIs(self.settled(LIMIT), self.sb.master)
