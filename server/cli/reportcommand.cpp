@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/reportcommand.h"
 
+#include "model/jobs/job.h"
+#include "model/json/jsontext.h"
 #include "model/planning/changes/changetext.h"
 #include "server/cli/doctorcommand.h"
 #include "server/cli/runcommand.h"
@@ -11,6 +13,7 @@
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/schema/schema.h"
+#include "server/store/tables/keyvaluetable.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -43,7 +46,8 @@ QString configurationText(const Settings &settings, bool hidesTexts)
         const bool isHidden =
             hasText && (hidesTexts || mayHaveSecrets.match(setting.key).hasMatch() || setting.value.contains(u'@'));
         if (!setting.isDefault)
-            lines << setting.key + u": "_s + (isHidden ? u"[omitted]"_s : setting.value);
+            lines << setting.key + u": "_s + (isHidden ? u"[omitted]"_s : setting.value)
+                    + (settings.isGiven(setting.key) ? QString() : u" (derived)"_s);
     }
     return block(lines.join(u'\n'));
 }
@@ -56,6 +60,18 @@ QString lossText(const Recovery &recovery, const Result<Plan> &plan)
     for (const InstanceKey &replica : recovery.lostReplicas)
         lines << u"Lost replica: "_s + replica.toString();
     return lines.isEmpty() ? u"Nothing is recorded."_s : lines.join(u'\n');
+}
+
+/// A step is recorded as done although a hook failed, unless that failure stops the recovery. Only the log tells.
+QList<QRegularExpressionMatch> failedHooks(const QList<RecoveryAuditLine> &log)
+{
+    static const QRegularExpression failedHook(uR"(^(\w+Processes): failed after [^:]*(?:: (exit code \d+))?)"_s);
+    QList<QRegularExpressionMatch> hooks;
+    for (const RecoveryAuditLine &line : log) {
+        if (const QRegularExpressionMatch hook = failedHook.match(line.message); hook.hasMatch())
+            hooks << hook;
+    }
+    return hooks;
 }
 
 QString summaryText(const Recovery &recovery, const QList<StepRecord> &steps, const QList<RecoveryAuditLine> &log)
@@ -72,12 +88,9 @@ QString summaryText(const Recovery &recovery, const QList<StepRecord> &steps, co
         if (!error.isEmpty())
             lines << u"Error: "_s + error.simplified();
     }
-    static const QRegularExpression failedHook(uR"(^(\w+Processes): failed after [^:]*(?:: (exit code \d+))?)"_s);
-    for (const RecoveryAuditLine &line : log) {
-        if (const QRegularExpressionMatch hook = failedHook.match(line.message); hook.hasMatch())
-            lines << u"A hook failed (%1): %2"_s.arg(hook.hasCaptured(2) ? hook.captured(2) : u"see the log"_s,
-                                                     hook.captured(1));
-    }
+    for (const QRegularExpressionMatch &hook : failedHooks(log))
+        lines << u"A hook failed (%1): %2"_s.arg(hook.hasCaptured(2) ? hook.captured(2) : u"see the log"_s,
+                                                 hook.captured(1));
     return lines.join(u'\n');
 }
 
@@ -93,12 +106,16 @@ Result<QString> recoveryText(Database &database, const Recovery &recovery)
         if (isAnalysis || line.message.startsWith(u"Evidence from "))
             evidence << line.message;
     }
+    QStringList failedLists;
+    for (const QRegularExpressionMatch &hook : failedHooks(log))
+        failedLists << hook.captured(1);
     for (const StepRecord &one : std::as_const(steps)) {
         const bool isHook = one.step.kind == StepKind::RunHooks;
-        timings << u"%1  %2  %3 %4 (%5): %6"_s.arg(
-            toIsoText(one.started), toHumanText(one.took).rightJustified(9), toString(one.step.kind),
-            one.step.target.isValid() ? one.step.target.toString() : QString(), toString(one.state),
-            isHook ? one.step.hooks : one.outcome.simplified());
+        const StepState state = isHook && failedLists.contains(one.step.hooks) ? StepState::Failed : one.state;
+        timings << u"%1  %2  %3 %4 (%5): %6"_s.arg(toIsoText(one.started), toHumanText(one.took).rightJustified(9),
+                                                   toString(one.step.kind),
+                                                   one.step.target.isValid() ? one.step.target.toString() : QString(),
+                                                   toString(state), isHook ? one.step.hooks : one.outcome.simplified());
     }
     const Result<Plan> plan = plans.plan(recovery.uid);
     const auto part = [](const QString &title, const QString &text) {
@@ -178,6 +195,19 @@ QString clusterText(const Cluster &cluster, const Settings &settings, const CliP
     return printed(u"topology"_s) + printed(u"explain"_s) + printed(u"doctor"_s);
 }
 
+/// The cluster's jobs that are scheduled, running or paused.
+Result<QString> jobsText(Database &database, const Cluster &cluster)
+{
+    BATON_TRY(stored, KeyValueTable(database).valuesUnder(kJobsUnder.toString()));
+    QStringList texts;
+    for (const QString &json : std::as_const(stored)) {
+        const Job job = jobFrom(jsonFrom(json));
+        if (!job.hasEnded() && (job.order.cluster == cluster.alias || cluster.find(job.plan.master)))
+            texts << publicJson(job).value(u"text").toString();
+    }
+    return texts.isEmpty() ? QString() : u"## Open jobs\n\n"_s + block(texts.join(u'\n'));
+}
+
 Result<QString> report(const Arguments &arguments, const Settings &settings, const CliPorts &ports)
 {
     BATON_TRY(database,
@@ -201,8 +231,11 @@ Result<QString> report(const Arguments &arguments, const Settings &settings, con
     QString text = u"# Baton report\n\n"_s
         + block(u"Written: %1\nCluster: %2\nSystem: %3, %4, Qt %5"_s.arg(
             toIsoText(stored.wallNow), cluster ? cluster->alias : u"no longer known"_s, QSysInfo::prettyProductName(),
-            QSysInfo::currentCpuArchitecture(), QLatin1StringView(qVersion())))
-        + (cluster ? clusterText(*cluster, settings, ports) : QString());
+            QSysInfo::currentCpuArchitecture(), QLatin1StringView(qVersion())));
+    if (cluster) {
+        BATON_TRY(jobs, jobsText(*database, *cluster));
+        text += clusterText(*cluster, settings, ports) + jobs;
+    }
     for (const Recovery &recovery : std::as_const(recoveries)) {
         BATON_TRY(part, recoveryText(*database, recovery));
         text += part;

@@ -227,7 +227,9 @@ QStringList outcomeLines(const Outcome &outcome)
                                                          one.differs() ? QString() : u" (no difference)"_s)
               << u"  orchestrator: promoted "_s + (one.promoted.isValid() ? one.promoted.toString() : u"no server"_s)
               << u"  Baton:        "_s
-                + (one.planned ? u"would have promoted "_s + one.planned->toString() : u"reached no verdict"_s)
+                + (one.planned         ? u"would have promoted "_s + one.planned->toString()
+                       : one.isRefused ? u"would have refused"_s
+                                       : u"reached no verdict"_s)
               << (one.reason.isEmpty() ? QString() : u"  "_s + one.reason);
     lines.removeAll(QString());
     return lines;
@@ -249,6 +251,7 @@ QJsonObject outcomeJson(const Outcome &outcome)
                                   {u"failed"_s, one.failed.toString()},
                                   {u"orchestrator"_s, keyOrNull(one.promoted)},
                                   {u"baton"_s, keyOrNull(one.planned.value_or(InstanceKey()))},
+                                  {u"refused"_s, one.isRefused},
                                   {u"differs"_s, one.differs()},
                                   {u"reason"_s, one.reason}};
     return {{u"servers"_s, outcome.servers},

@@ -192,8 +192,8 @@ private:
     QList<Difference> m_found;
 };
 
-/// The shadow records a plan once, when it has found the failure. orchestrator may be a little faster, or be blocked for a while.
-QJsonValue planFor(const ComparedRecovery &recovery, const QJsonArray &plans, const QJsonArray &recoveries)
+/// The shadow records a plan or a refusal once, when it has found the failure. orchestrator may be a little faster, or be blocked for a while.
+QJsonValue verdictFor(const ComparedRecovery &recovery, const QJsonArray &plans, const QJsonArray &recoveries)
 {
     constexpr Duration kShadowIsSlowerBy = 30s;
     Wall earliest = recovery.at - 10min;
@@ -204,10 +204,12 @@ QJsonValue planFor(const ComparedRecovery &recovery, const QJsonArray &plans, co
             earliest = std::max(earliest, startOf(other) + kShadowIsSlowerBy);
     }
     for (const QJsonValue one : plans) {
-        const Wall at = reportedTime(one[u"at"]);
-        if (reportedKey(one[u"plan"][u"failed"]) == recovery.failed && at <= recovery.at + kShadowIsSlowerBy
-            && at >= earliest)
-            return one[u"plan"];
+        const Wall at(std::chrono::milliseconds(
+            QDateTime::fromString(one[u"at"].toString(), Qt::ISODateWithMs).toMSecsSinceEpoch()));
+        // A later refusal may be due to what orchestrator had changed by then.
+        const Wall latest = one[u"refused"].toBool() ? recovery.at : recovery.at + kShadowIsSlowerBy;
+        if (reportedKey(one[u"plan"][u"failed"]) == recovery.failed && at <= latest && at >= earliest)
+            return one;
     }
     return {};
 }
@@ -265,7 +267,8 @@ QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJ
         if (one.at < reportedTime(shadow[u"since"]) || recovery[u"RecoveryEndTimestamp"].toString().isEmpty())
             continue;
         one.promoted = reportedKey(recovery[u"SuccessorKey"]);
-        const QJsonValue plan = planFor(one, shadow[u"plans"].toArray(), recoveries);
+        const QJsonValue verdict = verdictFor(one, shadow[u"plans"].toArray(), recoveries), plan = verdict[u"plan"];
+        one.isRefused = verdict[u"refused"].toBool();
         // A plan that only repoints replicas has no new master to compare.
         if (const InstanceKey planned = reportedKey(plan[u"successor"]); planned.isValid())
             one.planned = planned;
@@ -275,7 +278,7 @@ QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJ
             if (const InstanceKey key = reportedKey(replica[u"key"]); key == one.promoted || key == one.planned)
                 reasons << u"%1: %2."_s.arg(key.toString(), replica[u"why"].toString());
         }
-        one.reason = reasons.join(u' ');
+        one.reason = one.isRefused ? plan[u"summary"].toString() : reasons.join(u' ');
         compared.prepend(one);
     }
     return compared;

@@ -47,10 +47,11 @@ struct ComparedRecovery {
     Wall at;
     QString analysis;
     InstanceKey failed, promoted;
-    std::optional<InstanceKey> planned{}; ///< nothing: the shadow reached no verdict
-    QString reason{};                     ///< why the plan has another server
+    std::optional<InstanceKey> planned{}; ///< nothing: the shadow refused, or reached no verdict
+    bool isRefused = false;
+    QString reason{}; ///< why the shadow refused, or why its plan has another server
 
-    bool differs() const { return planned && *planned != promoted; }
+    bool differs() const { return isRefused ? promoted.isValid() : planned && *planned != promoted; }
 };
 
 /// When a TopologyRecovery began. Taken from its UID, because its timestamps have no time zone.

@@ -562,20 +562,25 @@ void Recoverer::recordShadowPlan(const FindingView &view, const Cluster &cluster
     if (!planner)
         return;
     const InstanceKey &failed = view.finding.key();
-    const Result<Plan> plan = planner->plan(treeLedBy(failed, withGuests(*m_parts.watch.fleet(), cluster)), failed,
-                                            settings()->policy, PlanPhase::Whole, FailoverTerms());
-    const QString text = plan.ok() ? plan->summary : plan.error().message;
+    const Result<Plan> planned = planner->plan(treeLedBy(failed, withGuests(*m_parts.watch.fleet(), cluster)), failed,
+                                               settings()->policy, PlanPhase::Whole, FailoverTerms());
+    Plan plan = planned.valueOr({});
+    if (!planned.ok()) {
+        plan.kind = planner->kind.toString();
+        plan.clusterName = cluster.name;
+        plan.oldMaster = failed;
+        plan.summary = planned.error().message;
+    }
     const bool tests = view.finding.evidence.asksForTests();
     logWarning(
-        QStringLiteral("Shadow mode: would %1recover %2 on %3: %4")
+        QStringLiteral("Shadow mode: would %1%2 %3 on %4: %5")
             .arg(tests ? QStringLiteral("restart IO threads as a test and, if they cannot connect, ") : QString(),
-                 toString(view.finding.code), view.finding.key().toString(), text));
-    if (!plan.ok())
-        return;
+                 planned.ok() ? QStringLiteral("recover") : QStringLiteral("refuse to recover"),
+                 toString(view.finding.code), failed.toString(), plan.summary));
     const Wall now = m_parts.clock.wall();
     const QString uid =
         QStringLiteral("shadow:%1:%2").arg(view.finding.key().toString()).arg(now.time_since_epoch().count());
-    if (const Status saved = m_parts.plans.savePlan(uid, *plan, now, PlanState::Shadow); !saved.ok())
+    if (const Status saved = m_parts.plans.savePlan(uid, plan, now, PlanState::Shadow); !saved.ok())
         logError(QStringLiteral("Cannot record the shadow plan: %1").arg(saved.error().message));
 }
 

@@ -96,7 +96,7 @@ public:
     void recordFound(const Server &demoted) const override;
     void reopen(const InstanceKey &master) const override;
     InstanceKey successorOf(const InstanceKey &master) const override;
-    /// Shadow mode: records the plan that would have been executed.
+    /// Shadow mode: records the plan that would have been executed. A refusal is a plan without stages, whose summary is the reason.
     void recordShadowPlan(const FindingView &view, const Cluster &cluster);
     /// Notes that a server has taken over from a master. Until its next answer the fleet shows it as a replica; it is to be replaced as a master
     /// if it dies before that.

@@ -174,7 +174,9 @@ void answerShadow(const HandlerParts &parts, Wall started, const Responder &resp
 {
     using Plans = QList<std::pair<Wall, Plan>>;
     const auto planJson = [](const std::pair<Wall, Plan> &one) {
-        return QJsonObject{{u"at"_s, toIsoText(one.first)}, {u"plan"_s, toJson(one.second)}};
+        return QJsonObject{{u"at"_s, toIsoText(one.first)},
+                           {u"refused"_s, one.second.stages.isEmpty()},
+                           {u"plan"_s, toJson(one.second)}};
     };
     answerFrom<Plans>(
         parts, responder, [records = parts.ports.records] { return records->shadowPlans(); },

@@ -62,6 +62,18 @@ class Comparing(Scenario):
         self.assertEqual(done.returncode, 1)
         self.assertIn(f"automatic-failover {self.sb.master.address}\n  orchestrator: on\n  Baton:        off\n", done.stdout)
 
+    def test_a_failover_that_the_shadow_would_refuse_is_a_difference(self):
+        shadow = self.start_shadow(PromotionIgnoreHostnameFilters=["."])
+        self.baton.api("disable-global-recoveries")
+        self.sb.fault("n1", "kill9")
+        self.wait(lambda: shadow.get("v2/shadow")["plans"], process.HANG_LIMIT, "the shadow records no refusal")
+        self.baton.api("enable-global-recoveries")
+        self.baton.wait_recovered("n1")
+        done = self.compare(shadow)
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stdout, r"Z\n  orchestrator: promoted \S+\n  Baton: +would have refused\n  no replica of \S+ can take over")
+        self.assertIn("refuse to recover DeadMaster", shadow.log_text())
+
     def test_only_a_shadow_is_written_to(self):
         done = self.compare(self.start_shadow(arguments=()), "-copy")
         self.assertEqual(done.returncode, 2)
@@ -106,7 +118,7 @@ class Reporting(Scenario):
     settings = {"PreFailoverProcesses": ["echo planted-1"], "PostFailoverProcesses": ["echo planted-2; echo planted-3; false"],
                 "OnFailureDetectionProcesses": ["echo planted-4"], "ReplicationCredentialsQuery": "SELECT 'repl', 'planted-5'",
                 "WebhookURLs": ["http://127.0.0.1:1/planted-6"], "WebhookSecret": "planted-7", "ConsulAclToken": "planted-8",
-                "HTTPAuthPassword": "planted-9"}
+                "HTTPAuthPassword": "planted-9", "RestartServerProcesses": ["echo planted-10; false"], "RollingRestartDrainSeconds": 0}
 
     def report(self, *flags: str, code: int = 0) -> str:
         done = subprocess.run([self.baton.binary, f"--config={self.baton.config}", "report", *flags], capture_output=True, text=True,
@@ -124,13 +136,23 @@ class Reporting(Scenario):
             text = self.report(*flags)
             for part in ("Version: ", "## `topology`", "## `doctor`", "## Recovery 1: DeadMaster", "Evidence from", "### Plan",
                          "set-writeable", "semi-sync was not active", "PostFailoverProcesses [omitted]",
-                         "A hook failed (exit code 1): PostFailoverProcesses"):
+                         "A hook failed (exit code 1): PostFailoverProcesses", "(failed): PostFailoverProcesses",
+                         "(done): PreFailoverProcesses", "ReasonableLockedSemiSyncMasterSeconds: 10 (derived)"):
                 self.assertIn(part, text)
+            self.assertRegex(text, r"Result: succeeded after (?!0 s)")
             self.assertNotIn("planted", text)
             self.assertNotIn(PASSWORD, text.replace(str(self.sb.folder), ""))
             self.assertEqual("127.0.0.1" in text, "-anonymize" not in flags)
         self.assertIn("no recovery '2'", self.report("-recovery", "2", code=1))
         self.assertIn("no cluster for 'nowhere'", self.report("-alias", "nowhere", code=1))
+
+    def test_a_paused_job_is_reported_without_its_hook(self):
+        master = self.sb.master.address
+        self.baton.get(f"rolling-restart/{master}")
+        self.wait(lambda: self.baton.get("v2/job/1")["state"] == "paused", process.HANG_LIMIT, "the job does not pause")
+        text = self.report("-i", master)
+        self.assertRegex(text, r"## Open jobs\n\n.*paused.*RestartServerProcesses")
+        self.assertNotIn("planted", text)
 
     def test_a_switchover_is_called_one(self):
         self.baton.get(f"graceful-master-takeover-auto/{self.sb.master.address.replace(':', '/')}", timeout=process.HANG_LIMIT)

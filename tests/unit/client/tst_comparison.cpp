@@ -55,6 +55,15 @@ class TstComparison : public QObject
         return instanceJson(u"db2"_s, 2, {{u"Problems"_s, QJsonArray{problem}}});
     }
 
+    /// Of db1, that many seconds after 2026-03-01T12:00Z.
+    static QJsonObject recovery(qint64 second, const QString &promoted)
+    {
+        return QJsonObject{{u"UID"_s, QString::number(1772366400 + second) + u"000000000:ab"_s},
+                           {u"SuccessorKey"_s, keyJson(promoted)},
+                           {u"RecoveryEndTimestamp"_s, u"2026-03-01 14:00:00"_s},
+                           {u"AnalysisEntry"_s, QJsonObject{{u"AnalyzedInstanceKey"_s, keyJson(u"db1"_s)}}}};
+    }
+
 private Q_SLOTS:
     void lagAndTheAgeOfAProbeAreNoDifference()
     {
@@ -92,12 +101,6 @@ private Q_SLOTS:
 
     void aRecoveryIsComparedWithThePlanOfItsTime()
     {
-        const auto recovery = [](qint64 second, const QString &promoted) {
-            return QJsonObject{{u"UID"_s, QString::number(1772366400 + second) + u"000000000:ab"_s},
-                               {u"SuccessorKey"_s, keyJson(promoted)},
-                               {u"RecoveryEndTimestamp"_s, u"2026-03-01 14:00:00"_s},
-                               {u"AnalysisEntry"_s, QJsonObject{{u"AnalyzedInstanceKey"_s, keyJson(u"db1"_s)}}}};
-        };
         const QJsonObject plan{{u"failed"_s, keyJson(u"db1"_s)}, {u"successor"_s, keyJson(u"db2"_s)}};
         const QJsonObject shadow{
             {u"since"_s, u"2026-03-01T12:00:00.000Z"_s},
@@ -110,6 +113,20 @@ private Q_SLOTS:
         QVERIFY2(!compared[1].planned, "the plan was for the failure before");
         QVERIFY(!compared[2].planned && !compared[2].differs());
         QVERIFY(compareRecoveries({recovery(240, u"db3"_s)}, shadow).first().differs());
+    }
+
+    void aRefusalDiffersFromAPromotion()
+    {
+        const QJsonObject plan{{u"failed"_s, keyJson(u"db1"_s)}, {u"summary"_s, u"no replica can take over"_s}};
+        const QJsonObject refusal{{u"at"_s, u"2026-03-01T12:01:00.400Z"_s}, {u"refused"_s, true}, {u"plan"_s, plan}};
+        const QJsonObject shadow{{u"since"_s, u"2026-03-01T12:00:00.000Z"_s}, {u"plans"_s, QJsonArray{refusal}}};
+        const auto compared = [&](qint64 second, const QString &promoted) {
+            return compareRecoveries({recovery(second, promoted)}, shadow).first();
+        };
+        QVERIFY(compared(61, u"db2"_s).differs());
+        QCOMPARE(compared(61, u"db2"_s).reason, u"no replica can take over"_s);
+        QVERIFY2(compared(61, {}).isRefused && !compared(61, {}).differs(), "neither promoted a server");
+        QVERIFY2(!compared(60, u"db2"_s).isRefused && !compared(60, u"db2"_s).differs(), "orchestrator had begun");
     }
 };
 
