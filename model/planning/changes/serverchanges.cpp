@@ -78,8 +78,8 @@ void warnOfMissingAcknowledgements(const Change &change)
     const int needed = std::max(1, semiSync.waitForReplicaCount);
     if (semiSync.clients - 1 < needed)
         change.writer.plan().warnings
-            << QStringLiteral("commits on %1 will wait: it needs %2 acknowledgements, and %3 replicas are "
-                              "left to give them")
+            << QStringLiteral(
+                   "commits on %1 will wait, because too few semi-sync replicas are left (needed: %2, left: %3)")
                    .arg(master->key().toString())
                    .arg(needed)
                    .arg(std::max(0, semiSync.clients - 1));
@@ -526,9 +526,11 @@ Status changeSemiSync(const Change &change)
                   : QStringLiteral("As replica: whether it acknowledges what it receives."))
         .text = QStringLiteral("%1 %2").arg(ofMaster ? u"master" : u"replica", on ? u"on" : u"off");
     if (on && ofMaster && semiSync.clients < std::max(1, semiSync.waitForReplicaCount))
-        change.writer.plan().warnings << QStringLiteral("%1 replicas acknowledge, and %2 are needed: commits will wait")
-                                             .arg(semiSync.clients)
-                                             .arg(std::max(1, semiSync.waitForReplicaCount));
+        change.writer.plan().warnings
+            << QStringLiteral(
+                   "commits will wait, because there are too few semi-sync replicas (connected: %1, needed: %2)")
+                   .arg(semiSync.clients)
+                   .arg(std::max(1, semiSync.waitForReplicaCount));
     return Done{};
 }
 

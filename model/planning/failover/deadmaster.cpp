@@ -87,6 +87,11 @@ Status checkOldLoss(const FailoverCase &c)
         : QStringLiteral(" Its IO thread had error %1: %2.").arg(QString::number(link.lastIoErrno), link.lastIoError);
     const QString size = c.received.counting == GtidUse::None ? QStringLiteral("a part of the binary log")
                                                               : transactionsText(c.more.old);
+    if (c.more.age == Duration::zero())
+        return cannotPlan(
+            QStringLiteral(
+                "%1 is the best replica and lacks %2 that %3 had written when it last responded (%4).%5 Bring %3 back, or its binary logs; or accept the loss: recover -i %3")
+                .arg(c.successor->key().toString(), size, c.failed->key().toString(), c.more.which, receiver));
     return cannotPlan(
         QStringLiteral(
             "%1 is the best replica and lacks %2 that %3 had written %4 before it last responded, or earlier "

@@ -239,8 +239,8 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
     if (willBe < needed)
         return cannotPlan(
             QStringLiteral(
-                "%1 waits for %2 acknowledgements, and %3 of its replicas may give them: those that replicate and "
-                "to which DetectSemiSyncEnforcedQuery gives a priority above 0")
+                "%1 has too few replicas for semi-sync (needed: %2, usable: %3). A replica is usable if it replicates "
+                "and DetectSemiSyncEnforcedQuery gives it a priority above 0")
                 .arg(master.toString(), QString::number(needed), QString::number(willBe)));
     Plan plan = planBegun(cluster, kSemiSyncKind);
     plan.oldMaster = plan.successor = master;

@@ -203,7 +203,7 @@ class Cloned(Diverging):
             self.assertFalse(asked.done(), asked.done() and asked.exception())
             self.wait(lambda: "start it, and Baton goes on" in self.baton.log_text(), 10, "somebody is told to start it")
             self.sb.fault("n1", "start")
-            asked.result()
+            self.assertEqual("{Hostname}:{Port}".format(**asked.result()["Details"]["MasterKey"]), successor.address)
         self.assert_follows(successor)
         self.assertFalse(self.has_its_own())
         self.assertEqual(self.sb.errant(successor.name), {})

@@ -112,6 +112,15 @@ private Q_SLOTS:
                                             "not received")});
     }
 
+    /// Baton has started since, and knows the master only from the backend.
+    void aRefusalGivesNoAgeThatIsNotKnown()
+    {
+        FleetBuilder fleet;
+        build(fleet, upTo(8), upTo(8), upTo(5));
+        fleet.find(m).with([](Server &s) { s.observation.lastComplete = kNever; });
+        refuses(planned(fleet), u"lacks 3 transactions that m:3306 had written when it last responded ("_s);
+    }
+
     /// Its receiver has been refused for a long time without being noticed.
     void whatWasMissingBeforeIsAPersonsDecision()
     {

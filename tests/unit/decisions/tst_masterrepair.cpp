@@ -252,7 +252,7 @@ private Q_SLOTS:
     void withoutPrioritiesNobodyMay()
     {
         refuses(counted(1, {{0, false}, {0, false}}, false),
-                u"m:3306 waits for 1 acknowledgements, and 0 of its replicas may give them"_s);
+                u"m:3306 has too few replicas for semi-sync (needed: 1, usable: 0)"_s);
     }
 };
 

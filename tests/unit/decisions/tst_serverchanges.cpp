@@ -261,8 +261,8 @@ private Q_SLOTS:
         };
         QCOMPARE(
             warnings(1),
-            QStringList{u"commits on m:3306 will wait: it needs 1 acknowledgements, and 0 replicas are left to give "
-                        "them"_s});
+            QStringList{
+                u"commits on m:3306 will wait, because too few semi-sync replicas are left (needed: 1, left: 0)"_s});
         QCOMPARE(warnings(2), QStringList());
     }
 
