@@ -37,6 +37,7 @@ using To = AppliesTo;
 using Part = ConfigPart;
 constexpr QStringView kUnreachableRule = u"unreachable";
 constexpr QStringView kEngineRule = u"binlog-engine";
+constexpr QStringView kLossLimitRule = u"loss-limit";
 constexpr QStringView kDetachedRule = u"detached";
 
 // Within one severity, results have this order.
@@ -64,6 +65,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"semi-sync-delayed", To::Replicas, Part::Variables, semiSyncDelayed, u"a delayed replica acknowledges"},
     {u"semi-sync-stall", To::All, Part::Variables, semiSyncStall, u"a replica without replicas waits for acknowledgements"},
     {u"semi-sync-restart", To::AsyncWriters, Part::Startup, semiSyncRestart, u"a restart weakens semi-sync"},
+    {kLossLimitRule, To::AsyncWriters, Part::Variables, lossLimit, u"semi-sync is lossless, but MaxLostTransactions is not set"},
     {u"writable-replica", To::Replicas, Part::Variables, writableReplica, u"a replica has read_only=OFF"},
     {u"read-only-restart", To::All, Part::Startup, readOnlyRestart, u"a server starts writable"},
     {u"master-restart", To::AsyncWriters, Part::Startup, masterRestart, u"a restarted master stays read-only"},
@@ -334,7 +336,8 @@ QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness)
             check.servers.removeIf(
                 [&](const InstanceKey &key) { return key == readiness.master || check.rule == u"semi-sync"; });
     }
-    checks.removeIf([](const Check &check) { return check.servers.isEmpty(); });
+    // The limit is one setting for all clusters, and would stand below each that is ready.
+    checks.removeIf([](const Check &check) { return check.servers.isEmpty() || check.rule == doctor::kLossLimitRule; });
     return checks;
 }
 

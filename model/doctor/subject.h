@@ -106,6 +106,7 @@ Verdict semiSyncReplicas(const Subject &s);
 Verdict semiSyncPlugin(const Subject &s);
 Verdict semiSyncWaitPoint(const Subject &s);
 Verdict semiSyncTimeout(const Subject &s);
+Verdict lossLimit(const Subject &s);
 Verdict semiSyncStall(const Subject &s);
 Verdict semiSyncRestart(const Subject &s);
 Verdict semiSyncDelayed(const Subject &s);

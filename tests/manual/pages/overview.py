@@ -124,7 +124,7 @@ class PreparingMariaDb(Prepared):
 
     def test_doctor_accepts_the_my_cnf(self):
         self.show("grants", has="GRANT PROCESS")
-        self.show("doctor", until="No problem found.")
+        self.show("doctor", until="OK: 0 critical, 0 warning, 0 unknown, 1 info")
 
 
 class PreparingMySql(Prepared):
@@ -152,7 +152,7 @@ class Doctor(Prepared):
                 self.await_semi_sync()
             for server in step["servers"] if step["action"] == "sql" else ():
                 self.sb.nodes[int(server.removeprefix("db").removesuffix(":3306")) - 1].sql("\n".join(step["lines"]))
-        self.show("doctor", until="No problem found.")
+        self.show("doctor", until="OK: 0 critical, 0 warning, 0 unknown, 1 info")
 
 
 class WithoutService(Page):

@@ -29,6 +29,7 @@ struct Patient {
     {
         policy.recoverMasterFilters = {u"*"_s};
         policy.recoverNonWriteableMaster = true;
+        policy.mostLostTransactions = 100;
         fleet.master(u"m"_s);
         fleet.replica(u"a"_s);
         fleet.replica(u"b"_s);
@@ -200,6 +201,8 @@ const QList<Defect> kDefects{
     {"", [](Patient &p) { p.policy.lacksMariaDbBinlog = true; }},
     {"unsaved-rebuild warning m", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = true; }},
     {"", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = p.policy.requireSavedTransactions = true; }},
+    {"loss-limit info m", [](Patient &p) { p.policy.mostLostTransactions = -1; }},
+    {"", [](Patient &p) { p.policy.mostLostTransactions = 0; }},
     {"failover-brake info m", [](Patient &p) { p.fleetSize = fleetSizeOf(QList<ClusterPtr>(20, std::make_shared<const Cluster>(p.fleet.cluster()))); }},
     {"", [](Patient &p) { p.fleetSize = {19, u"m:3306"_s}; }},
     {"", [](Patient &p) { p.fleetSize = {20, u"another:3306"_s}; }},
