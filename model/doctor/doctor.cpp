@@ -65,7 +65,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"semi-sync-delayed", To::Replicas, Part::Variables, semiSyncDelayed, u"a delayed replica acknowledges"},
     {u"semi-sync-stall", To::All, Part::Variables, semiSyncStall, u"a replica without replicas waits for acknowledgements"},
     {u"semi-sync-restart", To::AsyncWriters, Part::Startup, semiSyncRestart, u"a restart weakens semi-sync"},
-    {kLossLimitRule, To::AsyncWriters, Part::Variables, lossLimit, u"semi-sync is lossless, but MaxLostTransactions is not set"},
+    {kLossLimitRule, To::AsyncWriters, Part::Variables, lossLimit, u"semi-sync is lossless, but MaxLostTransactions is not 0"},
     {u"writable-replica", To::Replicas, Part::Variables, writableReplica, u"a replica has read_only=OFF"},
     {u"read-only-restart", To::All, Part::Startup, readOnlyRestart, u"a server starts writable"},
     {u"master-restart", To::AsyncWriters, Part::Startup, masterRestart, u"a restarted master stays read-only"},

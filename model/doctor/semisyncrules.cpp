@@ -245,14 +245,14 @@ Verdict semiSyncTimeout(const Subject &s)
 Verdict lossLimit(const Subject &s)
 {
     // With one replica, there is no failover once it has failed.
-    if (!s.isMaster || !s.failsOver() || s.all.policy.mostLostTransactions >= 0 || !hasLosslessSettings(s.server)
+    if (!s.isMaster || !s.failsOver() || s.all.policy.mostLostTransactions == 0 || !hasLosslessSettings(s.server)
         || s.all.replicas.size() < 2)
         return {};
     return Advice{
         QStringLiteral(
             "If a replica fails together with the master, it may be the only one with the last commits, and the failover then loses them."),
         QStringLiteral(
-            "Set MaxLostTransactions to 0. Baton then refuses such a failover, and no server accepts writes until one of the two is back."),
+            "Set MaxLostTransactions to 0. Baton then refuses such a failover, and writes may stop until the master is back or you accept the loss."),
         CheckSeverity::Info};
 }
 

@@ -26,10 +26,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Indented, so that no text can end the block. Hooks often have secrets in their commands and output, so a line ends at a hook list's name.
+/// Indented, so that no text can end the block. Hooks often have secrets in their commands and output, so a line ends at a hook list's name or exit code.
 QString block(const QString &text)
 {
-    static const QRegularExpression afterHookList(u"([a-z]Processes)\\b.+"_s);
+    static const QRegularExpression afterHookList(uR"(([a-z]Processes\b(?:: exit code \d+)?+).+)"_s);
     QStringList lines = text.trimmed().replace(afterHookList, u"\\1 [omitted]"_s).split(u'\n');
     for (QString &line : lines)
         line.prepend(line.isEmpty() ? QString() : u"    "_s);
@@ -82,7 +82,8 @@ QString summaryText(const Recovery &recovery, const QList<StepRecord> &steps, co
     const QString result = recovery.end == Wall{}
         ? u"still running"_s
         : u"%1 after %2"_s.arg(recovery.successful ? u"succeeded"_s : u"failed"_s, toHumanText(took));
-    QStringList lines{u"Began: "_s + toIsoText(recovery.start), u"Result: "_s + result,
+    QStringList lines{u"Began: "_s + toIsoText(steps.isEmpty() ? recovery.start : steps.first().started),
+                      u"Result: "_s + result,
                       u"New master: "_s + (recovery.successor.isValid() ? recovery.successor.toString() : u"none"_s)};
     for (const QString &error : recovery.errors) {
         if (!error.isEmpty())

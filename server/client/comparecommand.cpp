@@ -199,6 +199,12 @@ Result<Outcome> compare(Api &orchestrator, Api &baton, bool copies, Duration set
     }
     BATON_CHECK(compareFleets(orchestrator, baton, outcome));
     if (const QList<Difference> first = outcome.differences; outcome.unintended() > 0) {
+        // A downtime or rule may have changed while it was copied.
+        const auto isCopied = [](const Difference &one) {
+            return one.kind == u"downtime" || one.kind == u"promotion-rule";
+        };
+        if (copies && std::ranges::any_of(first, isCopied))
+            BATON_CHECK(copyToShadow(orchestrator, baton, shadow->toObject()));
         std::this_thread::sleep_for(settling);
         BATON_CHECK(compareFleets(orchestrator, baton, outcome));
         outcome.differences.removeIf([&first](const Difference &one) { return !first.contains(one); });

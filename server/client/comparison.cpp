@@ -192,26 +192,36 @@ private:
     QList<Difference> m_found;
 };
 
+Wall timeOf(const QJsonValue &verdict)
+{
+    const QDateTime time = QDateTime::fromString(verdict[u"at"].toString(), Qt::ISODateWithMs);
+    return Wall(std::chrono::milliseconds(time.toMSecsSinceEpoch()));
+}
+
 /// The shadow records a plan or a refusal once, when it has found the failure. orchestrator may be a little faster, or be blocked for a while.
-QJsonValue verdictFor(const ComparedRecovery &recovery, const QJsonArray &plans, const QJsonArray &recoveries)
+QJsonValue verdictFor(const ComparedRecovery &recovery, const QJsonArray &verdicts, const QJsonArray &recoveries)
 {
     constexpr Duration kShadowIsSlowerBy = 30s;
-    Wall earliest = recovery.at - 10min;
-    // The plan for an earlier failure of this server says nothing about this one.
-    for (const QJsonValue other : recoveries) {
-        if (startOf(other) < recovery.at && reportedKey(other[u"SuccessorKey"]).isValid()
-            && reportedKey(other[u"AnalysisEntry"][u"AnalyzedInstanceKey"]) == recovery.failed)
-            earliest = std::max(earliest, startOf(other) + kShadowIsSlowerBy);
+    const auto distance = [&](Wall at) { return std::chrono::abs(at - recovery.at); };
+    // A server can fail repeatedly. Only an earlier attempt that promoted no server may be about the same failure.
+    const auto belongsToAnother = [&](Wall at) {
+        return std::any_of(recoveries.begin(), recoveries.end(), [&](const QJsonValue &other) {
+            const Wall start = startOf(other);
+            return reportedKey(other[u"AnalysisEntry"][u"AnalyzedInstanceKey"]) == recovery.failed
+                && (start > recovery.at || reportedKey(other[u"SuccessorKey"]).isValid())
+                && at <= start + kShadowIsSlowerBy && std::chrono::abs(at - start) < distance(at);
+        });
+    };
+    QJsonValue nearest;
+    for (const QJsonValue one : verdicts) {
+        if (reportedKey(one[u"plan"][u"failed"]) != recovery.failed)
+            continue;
+        const Wall at = timeOf(one);
+        if (at >= recovery.at - 10min && at <= recovery.at + kShadowIsSlowerBy && !belongsToAnother(at)
+            && (nearest.isNull() || distance(at) < distance(timeOf(nearest))))
+            nearest = one;
     }
-    for (const QJsonValue one : plans) {
-        const Wall at(std::chrono::milliseconds(
-            QDateTime::fromString(one[u"at"].toString(), Qt::ISODateWithMs).toMSecsSinceEpoch()));
-        // A later refusal may be due to what orchestrator had changed by then.
-        const Wall latest = one[u"refused"].toBool() ? recovery.at : recovery.at + kShadowIsSlowerBy;
-        if (reportedKey(one[u"plan"][u"failed"]) == recovery.failed && at <= latest && at >= earliest)
-            return one;
-    }
-    return {};
+    return nearest;
 }
 
 } // namespace
@@ -267,8 +277,10 @@ QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJ
         if (one.at < reportedTime(shadow[u"since"]) || recovery[u"RecoveryEndTimestamp"].toString().isEmpty())
             continue;
         one.promoted = reportedKey(recovery[u"SuccessorKey"]);
-        const QJsonValue verdict = verdictFor(one, shadow[u"plans"].toArray(), recoveries), plan = verdict[u"plan"];
-        one.isRefused = verdict[u"refused"].toBool();
+        const QJsonValue verdict = verdictFor(one, shadow[u"plans"].toArray(), recoveries);
+        const QJsonValue plan = verdict[u"plan"];
+        // A later refusal may be due to what orchestrator had changed by then.
+        one.isRefused = verdict[u"refused"].toBool() && timeOf(verdict) <= one.at;
         // A plan that only repoints replicas has no new master to compare.
         if (const InstanceKey planned = reportedKey(plan[u"successor"]); planned.isValid())
             one.planned = planned;
@@ -278,7 +290,9 @@ QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJ
             if (const InstanceKey key = reportedKey(replica[u"key"]); key == one.promoted || key == one.planned)
                 reasons << u"%1: %2."_s.arg(key.toString(), replica[u"why"].toString());
         }
-        one.reason = one.isRefused ? plan[u"summary"].toString() : reasons.join(u' ');
+        one.reason = verdict[u"refused"].toBool()
+            ? u"The shadow refused at %1: %2"_s.arg(verdict[u"at"].toString(), plan[u"summary"].toString())
+            : reasons.join(u' ');
         compared.prepend(one);
     }
     return compared;

@@ -71,7 +71,7 @@ class Comparing(Scenario):
         self.baton.wait_recovered("n1")
         done = self.compare(shadow)
         self.assertEqual(done.returncode, 1)
-        self.assertRegex(done.stdout, r"Z\n  orchestrator: promoted \S+\n  Baton: +would have refused\n  no replica of \S+ can take over")
+        self.assertRegex(done.stdout, r"Z\n  orchestrator: promoted \S+\n  Baton: +would have refused\n  The shadow .*can take over")
         self.assertIn("refuse to recover DeadMaster", shadow.log_text())
 
     def test_only_a_shadow_is_written_to(self):
@@ -151,7 +151,7 @@ class Reporting(Scenario):
         self.baton.get(f"rolling-restart/{master}")
         self.wait(lambda: self.baton.get("v2/job/1")["state"] == "paused", process.HANG_LIMIT, "the job does not pause")
         text = self.report("-i", master)
-        self.assertRegex(text, r"## Open jobs\n\n.*paused.*RestartServerProcesses")
+        self.assertRegex(text, r"## Open jobs\n\n.*paused.*RestartServerProcesses: exit code 1")
         self.assertNotIn("planted", text)
 
     def test_a_switchover_is_called_one(self):

@@ -124,9 +124,28 @@ private Q_SLOTS:
             return compareRecoveries({recovery(second, promoted)}, shadow).first();
         };
         QVERIFY(compared(61, u"db2"_s).differs());
-        QCOMPARE(compared(61, u"db2"_s).reason, u"no replica can take over"_s);
+        QCOMPARE(compared(61, u"db2"_s).reason,
+                 u"The shadow refused at 2026-03-01T12:01:00.400Z: no replica can take over"_s);
         QVERIFY2(compared(61, {}).isRefused && !compared(61, {}).differs(), "neither promoted a server");
         QVERIFY2(!compared(60, u"db2"_s).isRefused && !compared(60, u"db2"_s).differs(), "orchestrator had begun");
+    }
+
+    void eachFailureOfAFlappingMasterHasItsOwnPlan()
+    {
+        const auto verdict = [](const QString &second, const QString &successor) {
+            return QJsonObject{
+                {u"at"_s, u"2026-03-01T12:00:%1Z"_s.arg(second)},
+                {u"plan"_s, QJsonObject{{u"failed"_s, keyJson(u"db1"_s)}, {u"successor"_s, keyJson(successor)}}}};
+        };
+        const QJsonObject shadow{
+            {u"since"_s, u"2026-03-01T12:00:00.000Z"_s},
+            {u"plans"_s, QJsonArray{verdict(u"29.900"_s, u"db3"_s), verdict(u"10.100"_s, u"db2"_s)}}};
+        const auto compared =
+            compareRecoveries({recovery(30, u"db3"_s), recovery(10, u"db2"_s), recovery(5, {})}, shadow);
+        QCOMPARE(compared.size(), 3);
+        QVERIFY2(!compared[0].planned, "both plans are nearer to later recoveries");
+        QVERIFY(compared[1].planned && !compared[1].differs());
+        QVERIFY(compared[2].planned && !compared[2].differs());
     }
 };
 

@@ -24,12 +24,12 @@ struct Patient {
     FleetSize fleetSize;
     Rehearsal rehearsal;
     QList<ProxyFacts> proxies;
+    QStringList accepted{u"loss-limit"_s}; ///< rules that are always silenced
 
     Patient()
     {
         policy.recoverMasterFilters = {u"*"_s};
         policy.recoverNonWriteableMaster = true;
-        policy.mostLostTransactions = 100;
         fleet.master(u"m"_s);
         fleet.replica(u"a"_s);
         fleet.replica(u"b"_s);
@@ -63,8 +63,8 @@ struct Patient {
     QList<Check> checks(const QStringList &silenced = {}) const
     {
         const Cluster cluster = fleet.cluster();
-        return checkCluster(
-            {cluster, configs, policy, silenced, fleetSize, problemsWithoutMarks(cluster, policy, rehearsal), proxies});
+        return checkCluster({cluster, configs, policy, accepted + silenced, fleetSize,
+                             problemsWithoutMarks(cluster, policy, rehearsal), proxies});
     }
     Cure cure() const
     {
@@ -201,8 +201,9 @@ const QList<Defect> kDefects{
     {"", [](Patient &p) { p.policy.lacksMariaDbBinlog = true; }},
     {"unsaved-rebuild warning m", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = true; }},
     {"", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = p.policy.requireSavedTransactions = true; }},
-    {"loss-limit info m", [](Patient &p) { p.policy.mostLostTransactions = -1; }},
-    {"", [](Patient &p) { p.policy.mostLostTransactions = 0; }},
+    {"loss-limit info m", [](Patient &p) { p.accepted.clear(); }},
+    {"loss-limit info m", [](Patient &p) { p.accepted.clear(); p.policy.mostLostTransactions = 5; }},
+    {"", [](Patient &p) { p.accepted.clear(); p.policy.mostLostTransactions = 0; }},
     {"failover-brake info m", [](Patient &p) { p.fleetSize = fleetSizeOf(QList<ClusterPtr>(20, std::make_shared<const Cluster>(p.fleet.cluster()))); }},
     {"", [](Patient &p) { p.fleetSize = {19, u"m:3306"_s}; }},
     {"", [](Patient &p) { p.fleetSize = {20, u"another:3306"_s}; }},
@@ -361,7 +362,7 @@ private Q_SLOTS:
             return outline(withoutRepeats(p.checks(), readiness.value_or(Readiness())));
         };
         const QRegularExpression said(
-            u"^(no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w)"_s);
+            u"^(loss-limit|no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w)"_s);
         for (const Defect &defect : kDefects) {
             Patient p;
             defect.cause(p);
