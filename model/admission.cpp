@@ -30,6 +30,7 @@ const QList<AdmissionRow> &admissionTable()
         {AutoAction::TrafficRelease, u"releasing held traffic", ShadowMode},
         {AutoAction::Job, u"jobs", kNode},
         {AutoAction::PlanResumption, u"finishing interrupted plans", kNode},
+        {AutoAction::Durability, u"durability policy", kNode},
     };
     return rows;
 }

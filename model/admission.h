@@ -28,6 +28,7 @@ enum class AutoAction {
     TrafficRelease,
     Job,
     PlanResumption,
+    Durability,
 };
 
 /// A condition that stops some automatic actions.

@@ -24,6 +24,13 @@ set(BATON_MODEL_DECISIONS
   doctor/restartrules.cpp
   doctor/semisyncrules.cpp
   doctor/subject.cpp
+  durability/durabilitypolicy.cpp
+  durability/eligibility.cpp
+  durability/lastcommit.cpp
+  durability/masterchange.cpp
+  durability/protection.cpp
+  durability/serverrecord.cpp
+  durability/upkeep.cpp
   admission.cpp
   isolation.cpp
   jobs/job.cpp
@@ -44,6 +51,8 @@ set(BATON_MODEL_DECISIONS
   planning/completehistory.cpp
   planning/failover/deadintermediate.cpp
   planning/failover/deadmaster.cpp
+  planning/failover/losschecks.cpp
+  planning/acknowledgersteps.cpp
   planning/changes/destinations.cpp
   planning/failover/donors.cpp
   planning/plan/plantexts.cpp

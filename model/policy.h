@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/binlog/logmatching.h"
+#include "model/durability/durabilitypolicy.h"
 #include "model/time.h"
 #include "model/topology/instancekey.h"
 
@@ -100,8 +101,11 @@ struct Policy {
     QStringList recoverIntermediateMasterFilters;   ///< RecoverIntermediateMasterClusterFilters
     QMap<QString, QString> clusterNameToAlias;      ///< ClusterNameToAlias: pattern → alias
     QList<ProxyUse> proxies;
-    Duration holdDrainTimeout = 2s; ///< HoldTrafficDrainSeconds
-    bool holdKillsSessions = true;  ///< HoldTrafficTimeoutAction
+    DurabilitySettings durability{};
+    bool hasSemiSyncPriorities = false; ///< DetectSemiSyncEnforcedQuery is set
+    InstanceKey backendServer{};        ///< MySQLOrchestratorHost and MySQLOrchestratorPort; invalid with SQLite
+    Duration holdDrainTimeout = 2s;     ///< HoldTrafficDrainSeconds
+    bool holdKillsSessions = true;      ///< HoldTrafficTimeoutAction
     VirtualNames virtualNames = VirtualNames::Checked;
     bool trustBinlogServerNames = true; ///< SkipBinlogServerUnresolveCheck
     QString lostDowntimeOwner = QStringLiteral("orchestrator");

@@ -3,9 +3,9 @@
 #include "model/readiness.h"
 
 #include "model/analysis/analyzer.h"
+#include "model/durability/lastcommit.h"
 #include "model/isolation.h"
 #include "model/planning/singlemaster.h"
-#include "model/topology/losslessness.h"
 
 #include <algorithm>
 
@@ -86,7 +86,7 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     readiness.clusterName = cluster.name;
     readiness.clusterAlias = cluster.alias;
     readiness.master = master->key();
-    const LossReason loss = lossReasonOf(cluster, *master);
+    const LossReason loss = lastCommitOf(cluster, *master).risk;
     readiness.whyMayLose = loss.text;
     readiness.lossRule = loss.rule;
     readiness.mayLose = !readiness.whyMayLose.isEmpty();

@@ -16,7 +16,6 @@ set(BATON_MODEL_VALUES
   topology/identity.cpp
   topology/lastseen.cpp
   topology/lineage.cpp
-  topology/losslessness.cpp
   topology/instance.cpp
   topology/instancekey.cpp
   gtid/mariadbgtid.cpp

@@ -30,7 +30,7 @@ void ForeignChange::refresh(const Changes &changes)
     QVariant latest = QVariant::fromValue(nullptr);
     const QList<KnownOperation> &operations = fleet().operations;
     for (auto one = operations.crbegin(); one != operations.crend(); ++one) {
-        const bool isBatons = one->by == kRejoinsByItself || one->by == kBatonItself;
+        const bool isBatons = ordererByName(one->by) != Orderer::Person;
         if (!own.removeOne(one->askedFor) && !isBatons && !one->undone)
             latest = toldOf(*one);
     }

@@ -130,7 +130,7 @@ struct OneReplicaRow {
     AnalysisCode code;
     QStringView sentence;
 };
-constexpr std::array kOneReplica{
+constexpr std::array kSingleReplicaTexts{
     OneReplicaRow{Code::DeadMaster, u"The master does not respond and its only replica does not replicate."},
     OneReplicaRow{Code::DeadMasterAndReplicas, u"Neither the master nor its only replica responds."},
     OneReplicaRow{Code::UnreachableMasterWithLaggingReplicas,
@@ -270,9 +270,9 @@ QString describe(AnalysisCode code, const Facts &facts)
     if (code == AnalysisCode::DeadReplicationGroupMemberWithReplicas && facts.lastCheckValid)
         return QStringLiteral("The server has left group %1, so its %2 replicas get no new writes.")
             .arg(facts.groupName, QString::number(facts.countReplicas));
-    const auto *one = std::ranges::find(kOneReplica, code, &OneReplicaRow::code);
+    const auto *one = std::ranges::find(kSingleReplicaTexts, code, &OneReplicaRow::code);
     // Not QString::arg(), because a sentence may lack some of the placeholders.
-    return (facts.countReplicas == 1 && one != kOneReplica.end() ? one->sentence : rowOf(code).sentence)
+    return (facts.countReplicas == 1 && one != kSingleReplicaTexts.end() ? one->sentence : rowOf(code).sentence)
         .toString()
         .replace(QStringLiteral("%1"), QString::number(facts.countReplicas))
         .replace(QStringLiteral("%2"), QString::number(facts.countValidReplicas))

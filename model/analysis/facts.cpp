@@ -4,12 +4,13 @@
 
 #include "model/analysis/analyzer.h"
 #include "model/analysis/receivererror.h"
+#include "model/durability/lastcommit.h"
+#include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/failover/restartingreplicas.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/fleetquestions.h"
 #include "model/topology/lineage.h"
-#include "model/topology/losslessness.h"
 #include "model/topology/multisource.h"
 #include "model/topology/restoredservers.h"
 
@@ -204,6 +205,17 @@ void takeOwnFacts(const Cluster &cluster, const Server &server, const ClusterFac
     facts.hasAutomatedIntermediateMasterRecovery = known.hasAutomatedIntermediateMasterRecovery;
 }
 
+void takeDurabilityFacts(const Server &server, Facts &facts)
+{
+    const DurabilityRecord *record = durabilityOf(server);
+    if (!record || record->successor.isValid() || !facts.isMaster)
+        return;
+    facts.durability = record->policy;
+    facts.wasRestartedUnderPolicy = server.instance.readOnly && server.instance.startedAt != 0
+        && !isSameRun(record->masterStartedAt, server.instance.startedAt) && !isLostInRecovery(server.marks)
+        && !isFenced(server.marks);
+}
+
 void countLogging(const Instance &replica, Facts &facts)
 {
     if (!replica.logBin || !replica.logReplicaUpdates)
@@ -311,12 +323,15 @@ Facts countFacts(const Cluster &cluster, const Server &server, const ClusterFact
     facts.otherMaster = otherMasterOf(cluster, server);
     facts.hasReplacedSource = hasReplacedSource(cluster, server);
     facts.isSilent = server.observation.isSilent();
-    facts.isLossless = facts.isSilent && whyWritesMayBeLost(cluster, server).isEmpty();
     facts.applierIsBehind = isApplierBehind(server.instance, policy);
     const QList<ServerPtr> replicas = known.replicasOf.value(server.key());
-    if (!server.observation.valid())
-        facts.awaitedReplica = awaitedReplica(server, replicas);
-    facts.wasRestarted = isClosedByRestart(server, !replicas.isEmpty());
+    if (!server.observation.valid() && !replicas.isEmpty()) {
+        const LastCommit last = lastCommitOf(cluster, server);
+        facts.isLossless = facts.isSilent && last.risk.text.isEmpty();
+        facts.awaitedReplica = last.awaited;
+    }
+    takeDurabilityFacts(server, facts);
+    facts.wasRestarted = isClosedByRestart(server, !replicas.isEmpty()) || facts.wasRestartedUnderPolicy;
     for (const ServerPtr &replica : replicas) {
         countReplica(*replica, policy, facts);
         if (const QString lacks = passedOver(replica->instance, server.instance);

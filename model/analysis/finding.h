@@ -4,6 +4,7 @@
 
 #include "model/analysis/evidence.h"
 #include "model/binlog/coordinates.h"
+#include "model/durability/durabilitypolicy.h"
 #include "model/time.h"
 #include "model/topology/instancekey.h"
 #include "model/writetrouble.h"
@@ -105,10 +106,12 @@ struct Facts {
     QString successorCluster;   ///< for a former master that stands alone: the cluster its successor leads; else empty
     QString aliasHolder;        ///< for a master: another cluster that has the alias which it suggests; else empty
     InstanceKey otherMaster;    ///< for a writable master: another one in what was the same cluster
-    InstanceKey awaitedReplica; ///< for an unreachable master: see awaitedReplica()
+    InstanceKey awaitedReplica; ///< for an unreachable master: see LastCommit::awaited
     bool hasReplacedSource = false; ///< its source is reachable, and was replaced in a recovery
     bool isSilent = false;          ///< see Observation::isSilent()
-    bool isLossless = false;        ///< for a silent server: see whyWritesMayBeLost()
+    bool isLossless = false;        ///< for a silent server: see LastCommit::risk
+    DurabilityPolicy durability = DurabilityPolicy::Unmanaged; ///< for a master: the policy in effect
+    bool wasRestartedUnderPolicy = false; ///< it is such a master, and has not been seen writable since it started
     bool lastCheckValid = false;
     bool lastCheckPartialSuccess = false;
     bool everSeen = false;

@@ -83,9 +83,12 @@ constexpr Condition kStale{u"stale", u"its binary log has stood still for Reason
 constexpr Condition kNotStale{u"!stale", u"its binary log has not stood still for so long yet",
                               [](const Facts &f, const Policy &) { return !f.staleBinlogCoordinates; }};
 constexpr Condition kEnforceExact{u"exact", u"EnforceExactSemiSyncReplicas is set",
-                                  [](const Facts &, const Policy &p) { return p.enforceExactSemiSync; }};
-constexpr Condition kRecoverReadOnly{u"recover read-only", u"RecoverNonWriteableMaster is set",
-                                     [](const Facts &, const Policy &p) { return p.recoverNonWriteableMaster; }};
+                                  [](const Facts &f, const Policy &p) {
+                                      return p.enforceExactSemiSync && f.durability == DurabilityPolicy::Unmanaged;
+                                  }};
+constexpr Condition kRecoverReadOnly{
+    u"recover read-only", u"RecoverNonWriteableMaster is set, or it has restarted under a durability policy",
+    [](const Facts &f, const Policy &p) { return p.recoverNonWriteableMaster || f.wasRestartedUnderPolicy; }};
 constexpr Condition kReadOnly{u"read-only", u"it is read-only",
                               [](const Facts &f, const Policy &) { return f.isReadOnly; }};
 constexpr Condition kWasWriter{

@@ -1,7 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/subject.h"
-#include "model/topology/losslessness.h"
+#include "model/durability/lastcommit.h"
+#include "model/durability/serverrecord.h"
 
 namespace baton::doctor {
 
@@ -245,8 +246,8 @@ Verdict semiSyncTimeout(const Subject &s)
 Verdict lossLimit(const Subject &s)
 {
     // With one replica, there is no failover once it has failed.
-    if (!s.isMaster || !s.failsOver() || s.all.policy.mostLostTransactions == 0 || !hasLosslessSettings(s.server)
-        || s.all.replicas.size() < 2)
+    if (!s.isMaster || !s.failsOver() || s.all.policy.mostLostTransactions == 0 || durabilityOf(s.server)
+        || !lastCommitOf(s.all.cluster, s.server).hasLosslessSettings || s.all.replicas.size() < 2)
         return {};
     return Advice{
         QStringLiteral(

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/binlog/coordinates.h"
+#include "model/durability/sharedrecord.h"
 #include "model/time.h"
 #include "model/topology/instancekey.h"
 #include "model/topology/serverversion.h"
@@ -83,12 +84,33 @@ struct SemiSync {
     /// Commits wait before they are visible (AFTER_SYNC), and also while no replica is connected.
     bool waitsAfterSync = false;
     bool sourceWords = false; ///< its variables are named `…_source_…` and `…_replica_…` (MySQL 8.0.26+ plugins)
+    bool isAfterSync = false; ///< this and the next are the two parts of waitsAfterSync; not stored
+    bool waitsWithoutReplicas = false;
     /// A master whose commits wait for more acknowledgements than it has replicas to give them.
     bool lacksReplicas() const
     {
         return masterEnabled && masterStatus && waitForReplicaCount > 0 && clients < waitForReplicaCount;
     }
     bool operator==(const SemiSync &) const = default;
+};
+
+/// A master's semi-sync counters. Not stored.
+struct CommitCounts {
+    qint64 waiting = 0;        ///< Rpl_semi_sync_master_wait_sessions
+    qint64 acknowledged = 0;   ///< Rpl_semi_sync_master_yes_tx
+    qint64 unacknowledged = 0; ///< Rpl_semi_sync_master_no_tx
+
+    bool operator==(const CommitCounts &) const = default;
+};
+
+/// What a server keeps when it crashes and restarts. Not stored.
+struct CrashSafety {
+    bool syncsBinlog = true;      ///< sync_binlog=1
+    bool flushesLog = true;       ///< innodb_flush_log_at_trx_commit is 1, or MariaDB's 3
+    bool truncatesBinlog = false; ///< MariaDB's init_rpl_role=SLAVE
+    bool keepsRelayLog = false;   ///< MySQL with relay_log_recovery=OFF and sync_relay_log=1
+
+    bool operator==(const CrashSafety &) const = default;
 };
 
 /// What one member of a group says of another (or of itself).
@@ -127,6 +149,7 @@ struct Instance {
     InstanceKey key;
     QString alias;
     qint64 uptimeSeconds = 0;
+    qint64 startedAt = 0; ///< Unix time by the server's own clock, so the same for all nodes; 0 if unknown. Not stored
     quint32 serverId = 0;
     QString serverUuid;    ///< empty on MariaDB
     QString reportedHost;  ///< @@hostname
@@ -165,6 +188,8 @@ struct Instance {
     /// The replication filters that a master would apply as a replica. Only queried when one of its replicas has filters; not stored.
     std::optional<QString> configuredFilters;
     SemiSync semiSync;
+    CommitCounts commits;
+    CrashSafety crashSafety;
     Group group;
     QList<InstanceKey> replicas;      ///< connected replicas as this server names them
     int binlogReaders = 0;            ///< connections that read its binary log, whether or not their address is known
@@ -227,6 +252,7 @@ struct Marks {
     QMap<QString, QString> tags; ///< by name; those that begin with `baton-` affect decisions
     QString virtualName;         ///< the host name that its replicas are given (hostname_unresolve); empty for none
     std::optional<FailoverPause> failoverPause{}; ///< active only
+    SharedRecord record{};
     bool operator==(const Marks &) const = default;
 };
 

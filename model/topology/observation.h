@@ -51,6 +51,8 @@ struct ServerPast {
     bool resumedAsReplica = false;
     bool lostSemiSync =
         false; ///< it was a semi-sync master until it restarted, and has been neither that nor a replica since
+    bool startsWritable = false; ///< it is known to have no read_only in its configuration
+    QString lostGtids{};         ///< transactions that it had as a master and no longer has, as after RESET MASTER
     bool operator==(const ServerPast &) const = default;
 };
 
@@ -91,6 +93,10 @@ struct Observation {
 
     /// Since when its semi-sync commits lack acknowledgements while its own binary log does not move; kNever when they do not.
     Mono semiSyncStuckSince = kNever;
+    /// For a writable semi-sync master: since when it has no semi-sync client, or commits wait and none has been acknowledged.
+    Mono unacknowledgedSince = kNever;
+    /// For a replica that has lost unapplied transactions with its relay log: what it had received, until it has that again.
+    QString discardedGtids;
 
     /// Set for a master that is read-only.
     Closing closing;

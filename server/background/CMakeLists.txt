@@ -7,6 +7,7 @@ baton_add_library(baton_background
     repair/attempts.cpp
     housekeeping/backendsync.cpp
     repair/brakekeeper.cpp
+    repair/durabilitykeeper.cpp
     repair/eventmover.cpp
     checks/checkups.cpp
     checks/failovertrials.cpp

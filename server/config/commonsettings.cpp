@@ -22,6 +22,8 @@ constexpr std::array kCommonKeys{
     u"DetectDataCenterQuery",
     u"DetectPromotionRuleQuery",
     u"DetectRegionQuery",
+    u"Durability",
+    u"DurabilityAcrossDataCenters",
     u"EnforceExactSemiSyncReplicas",
     u"FailMasterPromotionIfSQLThreadNotUpToDate",
     u"FailMasterPromotionOnLagMinutes",

@@ -105,6 +105,12 @@ void fillPolicy(Settings &s)
     p.recoverMasterFilters = s.recoverMasterClusterFilters;
     p.recoverIntermediateMasterFilters = s.recoverIntermediateMasterClusterFilters;
     p.clusterNameToAlias = s.clusterNameToAlias;
+    p.durability = {{}, s.durabilityAcrossDataCenters};
+    for (const auto &[filter, value] : s.durability.asKeyValueRange())
+        p.durability.byFilter.insert(filter, parseDurabilityPolicy(value).value_or(DurabilityPolicy::Unmanaged));
+    p.hasSemiSyncPriorities = !s.detectSemiSyncEnforcedQuery.isEmpty();
+    p.backendServer =
+        s.usesSqlite() ? InstanceKey() : InstanceKey{s.mySqlOrchestratorHost, int(s.mySqlOrchestratorPort)};
     p.proxies = proxyUses(s);
     p.holdDrainTimeout = seconds(s.holdTrafficDrainSeconds);
     p.holdKillsSessions = s.holdTrafficTimeoutAction.trimmed().compare(u"rollback", Qt::CaseInsensitive) != 0;

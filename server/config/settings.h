@@ -221,6 +221,8 @@ struct Settings {
     bool fenceMasterOnIsolation = false;
     bool moveEventsToNewMaster = false;
     qint64 maxLostTransactions = -1;
+    QMap<QString, QString> durability; ///< by cluster filter
+    QStringList durabilityAcrossDataCenters;
     bool detectUnwritableMaster = false;
     qint64 recoverUnwritableMasterAfterSeconds = 0;
     bool coMasterRecoveryMustPromoteOtherCoMaster = true;

@@ -26,10 +26,25 @@ Status BackendLease::renew()
     if (done.ok())
         done = compareWith(state.available);
     state.leadsUntil = m_leadsUntil;
+    state.nodesWithoutRecords = nodesWithoutRecords(state.available);
     state.leader = m_nodes.active().valueOr(std::nullopt);
     m_state.set(std::make_shared<const LeaderState>(std::move(state)));
     noticeChange(m_clock.now());
     return done;
+}
+
+/// Commands and nodes without discovery never lead, and report nothing. They count as well, unless they have this node's version.
+QStringList BackendLease::nodesWithoutRecords(const QList<Node> &available)
+{
+    QStringList hosts;
+    const auto stored = available.size() > 1 ? m_nodes.reports().valueOr({}) : QHash<QString, QString>();
+    for (const Node &node : available) {
+        const bool obeys = stored.contains(node.token) ? obeysRecords(nodeReportFrom(jsonFrom(stored[node.token])))
+                                                       : node.version == m_self.version;
+        if (node.token != m_self.token && !obeys)
+            hosts << node.host;
+    }
+    return hosts;
 }
 
 /// Exchanges reports with the other nodes, and passes the lease to one that is fitter. Nodes that never lead store no report.

@@ -37,6 +37,7 @@ private:
     Status elect();
     Status takePart();
     Status compareWith(const QList<Node> &available);
+    QStringList nodesWithoutRecords(const QList<Node> &available);
     Wall sharedNow() const;
 
     NodeTable m_nodes;

@@ -23,6 +23,8 @@ struct LeaderState {
     QString noQuorum{};            ///< with raft: why there is none; empty while there is one
     Mono nodesHeard = Mono::max(); ///< every raft node has answered since then
     QString unfit{};               ///< why this node is not healthy even if its backend works; empty otherwise
+    /// The other nodes that are not known to obey the records of servers: those of version 0.9.0 and earlier, and unreachable raft nodes.
+    QStringList nodesWithoutRecords{};
 
     bool leads(Mono now) const { return now < leadsUntil; }
 };

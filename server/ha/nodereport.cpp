@@ -77,6 +77,11 @@ NodeReport nodeReportFrom(const QJsonObject &json)
     return report;
 }
 
+bool obeysRecords(const NodeReport &report)
+{
+    return report.settings.contains(u"Durability"_s); // both came with the same version
+}
+
 QStringList settingsDifferences(const NodeReport &own, const NodeReports &others)
 {
     QStringList sentences;

@@ -33,6 +33,9 @@ QJsonObject toJson(const NodeReport &report);
 /// An older Baton reports nothing. It counts as healthy, and as reaching no server.
 NodeReport nodeReportFrom(const QJsonObject &json);
 
+/// Whether the node's version obeys the records of servers.
+bool obeysRecords(const NodeReport &report);
+
 /// One sentence for each node whose settings differ. Keys that only one side knows are not compared.
 QStringList settingsDifferences(const NodeReport &own, const NodeReports &others);
 

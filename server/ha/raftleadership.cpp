@@ -151,7 +151,10 @@ LeaderState RaftLeadership::state() const
     state.nodesHeard = now->allHeard;
     if (now->isLeader() && now->term == lease->term && now->noQuorum.isEmpty())
         state.leadsUntil = lease->until;
+    state.nodesWithoutRecords = now->members;
     for (const Greeting &member : now->answering) {
+        if (member.name == now->name || obeysRecords(member.report))
+            state.nodesWithoutRecords.removeAll(member.name);
         state.available << member.process;
         if (member.name == now->leader)
             state.leader = member.process;

@@ -89,6 +89,9 @@ bool PlanRunner::chooseAnother(const QList<Ended> &ended)
     }
     bool complete = true;
     for (const Ended &one : ended) {
+        if (one.record.step.kind
+            == StepKind::RecordAcknowledgers) // the next plan replaces it, or a rollback withdraws it
+            continue;
         StepRecord record = one.record;
         takeBackOne(record, complete);
         m_done.removeIf(

@@ -214,11 +214,11 @@ PlanRunner::Next PlanRunner::goOnWithout(int index, const QList<Ended> &ended)
     const bool promotes = m_result.plan.stages.at(index).pointOfNoReturn;
     if (!m_result.pastNoReturn && chooseAnother(ended))
         return Next::NewPlan;
-    if (promotes && acceptsWritesAllTheSame(ended)) {
+    if (promotes && (acceptsWritesAllTheSame(ended) || isMasterAllTheSame(index, ended))) {
         readSuccessor();
         return Next::Stage;
     }
-    if (promotes && promotesAnother(ended))
+    if (promotes && m_result.plan.masterChange.isEmpty() && promotesAnother(ended))
         return Next::NewPlan;
     endEarly(index, ended);
     // A change without a successor can stop here: no client waits for a new master, and later steps would build on the failed one.
@@ -345,7 +345,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
         }
         const auto beginning = std::make_shared<Beginning>();
         beginning->record = &record;
-        const StepOptions options{
+        StepOptions options{
             m_policy,
             [this, beginning](const QJsonObject &prior) -> Status {
                 const std::lock_guard lock(beginning->mutex);
@@ -362,6 +362,13 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
             [this](const QString &host) { return m_records.plans.virtualNameOf(host); },
             !m_result.plan.isChange() || m_result.plan.isSwitch(),
             m_result.plan.peers};
+        if (!m_result.plan.managedMasters.isEmpty()) {
+            options.guard = [records = durability(), plan = m_result.plan, step,
+                             isPromoted = m_result.pastNoReturn
+                                 && !m_result.plan.masterChange.isEmpty()](const Instance &target) -> Result<bool> {
+                return records.prepare(plan, step, target, isPromoted);
+            };
+        }
         StepOutcome outcome = runStep(m_jobs, step, options);
         const std::lock_guard lock(beginning->mutex);
         beginning->record = nullptr;
@@ -497,7 +504,7 @@ void PlanRunner::leave(const Ended &failed)
 /// Takes back what was done, newest first. An old master whose successor did not take over may take writes again.
 void PlanRunner::takeBack(QList<StepRecord> done)
 {
-    if (!mayTakeBack())
+    if (!mayTakeBack() || !withdrawMasterChange(done))
         return;
     if (!m_result.pastNoReturn && std::exchange(m_isAnnounced, false))
         m_delegate.notPassed();
@@ -535,7 +542,8 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         complete = false;
         return;
     }
-    const StepOutcome outcome = undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan));
+    const StepOutcome outcome =
+        undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo());
     if (was == StepState::Started)
         resumeOthers(record);
     note(QStringLiteral("Undo %1 %2: %3").arg(toString(record.step.kind), record.step.target.toString(), outcome.text));

@@ -5,6 +5,7 @@
 #include "model/planning/plan/plan.h"
 #include "model/policy.h"
 #include "server/core/events.h"
+#include "server/plans/durabilityrecords.h"
 #include "server/steps/serversteps.h"
 #include "server/store/decisions/decisionlog.h"
 #include "server/store/recoveries/plantable.h"
@@ -140,6 +141,12 @@ private:
     struct Beginning;
     StepOutcome carryOut(const Step &step, StepRecord &record);
     StepOutcome keepRecord(const Step &step);
+    DurabilityRecords durability() const
+    {
+        return {m_records.plans, m_records.decisions, m_records.clock, m_records.originator};
+    }
+    DurabilityGuard guardOfUndo() const;
+    bool withdrawMasterChange(const QList<StepRecord> &done);
     Outcome submit(const Step &step, const Decision &decision);
     Status begin(StepRecord &record);
     Status recordBegin(const StepRecord &record);
@@ -156,6 +163,7 @@ private:
     static bool isPromotion(const QList<Ended> &ended);
     bool acceptsWritesAllTheSame(const QList<Ended> &ended);
     bool promotesAnother(const QList<Ended> &ended);
+    bool isMasterAllTheSame(int index, const QList<Ended> &ended);
     void takeBack(QList<StepRecord> done);
     void note(const QString &message) { m_delegate.note(message); }
 

@@ -74,6 +74,10 @@ StepOutcome PlanRunner::keepRecord(const Step &step)
         return outcomeOfRenaming(
             submit(step, carryNamesOver(m_records.originator, now, m_result.plan, step.other.toString())),
             step.other.toString());
+    case StepKind::RecordAcknowledgers: {
+        const Status stored = durability().storeMasterChange(m_result.plan);
+        return {stored, stored.ok() ? QStringLiteral("recorded") : stored.error().message};
+    }
     case StepKind::HoldTraffic: return m_delegate.holdTraffic(step);
     case StepKind::ReleaseTraffic: return m_delegate.releaseTraffic(step.target);
     // Named one by one, so that the compiler asks where a new step belongs.

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/topology/losslessness.h"
+#include "model/durability/lastcommit.h"
+#include "model/durability/serverrecord.h"
 #include "server/core/log.h"
 #include "server/mysql/remedies.h"
 #include "server/recovery/recoverer.h"
@@ -35,7 +36,7 @@ struct Begun {
 };
 
 /// Stops the receiver once that is recorded. `record` is then as it was stored, and unchanged if the step never began.
-Status stopRecorded(ServerJobs &jobs, PlanLog &plans, const Policy &policy, StepRecord &record)
+Status stopRecorded(ServerJobs &jobs, PlanLog &plans, const Policy &policy, StepRecord &record, bool isManaged)
 {
     const auto shared = std::make_shared<Begun>();
     shared->record = record;
@@ -51,7 +52,10 @@ Status stopRecorded(ServerJobs &jobs, PlanLog &plans, const Policy &policy, Step
         shared->record = begun;
         return Done{};
     };
-    const Status stopped = runStep(jobs, record.step, {policy, begin}).status;
+    StepOptions options{policy, begin};
+    if (isManaged) // a failover must be able to end this session, whose START may come late
+        options.guard = [](const Instance &) { return false; };
+    const Status stopped = runStep(jobs, record.step, options).status;
     const std::lock_guard lock(shared->mutex);
     shared->isAwaited = false;
     record = shared->record;
@@ -79,7 +83,7 @@ bool isUrgent(const Cluster &cluster, const Server &replica, const Policy &polic
 {
     const ServerPtr master = cluster.find(replica.instance.replication.master);
     return master && master->observation.isSilent() && !replica.instance.version.isMariaDb()
-        && whyWritesMayBeLost(cluster, *master).isEmpty()
+        && lastCommitOf(cluster, *master).risk.text.isEmpty()
         && std::max(policy.failureConfirmation, policy.silentLosslessMasterWait) == Duration::zero();
 }
 
@@ -128,7 +132,8 @@ void Recoverer::testReceiver(const Cluster &cluster, const InstanceKey &replica)
         return;
     }
     const std::shared_ptr<ServerJobs> jobs = serverJobs();
-    Status restarted = stopRecorded(*jobs, m_parts.plans, settings()->policy, record);
+    const ServerPtr master = cluster.find(plan.oldMaster);
+    Status restarted = stopRecorded(*jobs, m_parts.plans, settings()->policy, record, master && durabilityOf(*master));
     // Nothing was changed if the step never began, or if Baton lacks the right.
     const bool isStopped =
         record.state == StepState::Started && (restarted.ok() || !isMissingPrivilege(restarted.error().native));

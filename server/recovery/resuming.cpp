@@ -164,7 +164,11 @@ bool Recoverer::resume(const UnfinishedPlan &found)
         return false;
     }
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings()->link, m_parts.connect);
-    const bool passed = decideToFinish(jobs, left, m_parts.plans.isReplicated());
+    // Under a policy a rollback begins with the records, and the promotion waits for its own: they tell which of the two may have happened.
+    const DurabilityRecords durability{m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost};
+    const bool passed = left.plan.masterChange.isEmpty()
+        ? decideToFinish(jobs, left, m_parts.plans.isReplicated())
+        : isPastReturn(left) && durability.isMasterChangeStored(left.plan);
     logWarning(
         QStringLiteral("A former process left \"%1\" unfinished; %2")
             .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("rolling it back")));

@@ -220,6 +220,19 @@ Status endClientSession(Session &session, qint64 id)
     return endSession(session, id);
 }
 
+Status checkAwaitsNoAcknowledgement(Session &session, qint64 id)
+{
+    BATON_TRY(sessions, sessionsOf(session));
+    for (const ServerSession &one : std::as_const(sessions.list)) {
+        if (one.id == id && awaitsAcknowledgement(one))
+            return Error{
+                ErrorCode::Refused,
+                QStringLiteral("%1 waits for a semi-sync acknowledgement: ending it could commit what no replica has")
+                    .arg(titleOf(one))};
+    }
+    return Done{};
+}
+
 Result<bool> isBeingClosed(Session &session)
 {
     BATON_TRY(sessions, sessionsOf(session));

@@ -58,6 +58,9 @@ Status endClientSession(Session &session, qint64 id);
 /// The same for a session that has just been listed.
 Status endListedSession(Session &session, const ServerSession &one);
 
+/// An error if the session waits for a semi-sync acknowledgement.
+Status checkAwaitsNoAcknowledgement(Session &session, qint64 id);
+
 /// Ends the scheduled events that are running.
 Status endEventBodies(Session &session);
 

@@ -45,8 +45,9 @@ StepOutcome makeReadOnly(ServerJob &job, const Policy &policy)
 
 StepOutcome setWriteable(ServerJob &job, const WriteGate &gate)
 {
-    const StepOutcome opened = job.instance.readOnly ? ended(gate.makeWritable(job), QStringLiteral("accepts writes"))
-                                                     : StepOutcome{Done{}, QStringLiteral("it was writable already")};
+    const StepOutcome opened = job.instance.readOnly || job.needsSemiSync
+        ? ended(gate.makeWritable(job), QStringLiteral("accepts writes"))
+        : StepOutcome{Done{}, QStringLiteral("it was writable already")};
     return job.instance.isReplica() ? opened : withItsEvents(job, opened);
 }
 

@@ -11,7 +11,40 @@ Status PermittedSession::execute(const QString &statement)
 {
     if (m_permit)
         BATON_CHECK(m_permit());
+    if (m_exclusive && m_exclusive != m_session->opened())
+        return Error{ErrorCode::Unreachable,
+                     QStringLiteral("the connection was lost, and with it the lock baton-change"), 0};
     return m_session->execute(statement);
+}
+
+Status PermittedSession::beginExclusive()
+{
+    constexpr int kNoSuchThread = 1094;
+    const auto take = [this](int seconds) {
+        return m_session->ask(
+            QStringLiteral("SELECT GET_LOCK('baton-change', %1) AS is_taken, IS_USED_LOCK('baton-change') AS holder")
+                .arg(seconds));
+    };
+    const bool wasOpen = m_session->opened().has_value();
+    Answer answer = take(0);
+    if (wasOpen && answer.error
+        && isConnectionError(answer.error->native)) // an idle connection may have been closed meanwhile
+        answer = take(0);
+    if (!answer.error && !answer.sets.first().flag(u"is_taken")) {
+        const Status ended = execute(QStringLiteral("KILL %1").arg(answer.sets.first().number(u"holder")));
+        if (!ended.ok() && ended.error().native != kNoSuchThread)
+            return ended.error().within(QStringLiteral("another session holds the lock baton-change"));
+        answer = take(2);
+    }
+    if (answer.error)
+        return *answer.error;
+    if (!answer.sets.first().flag(u"is_taken"))
+        return Error{ErrorCode::Conflict,
+                     QStringLiteral("session %1 holds the lock baton-change, and does not end")
+                         .arg(answer.sets.first().number(u"holder")),
+                     0};
+    m_exclusive = m_session->opened();
+    return Done{};
 }
 
 Status ServerJob::look(Extent extent)
@@ -35,6 +68,8 @@ std::shared_ptr<ServerJob> ServerJobs::take(const InstanceKey &key)
     m_inUse << key;
     const std::shared_ptr<ServerJob> job = m_free.contains(key) ? m_free.take(key) : newJob(key);
     job->channel.reset();
+    job->needsSemiSync = false;
+    job->link.endExclusive();
     job->link.permitBy(m_permit);
     return job;
 }

@@ -22,6 +22,17 @@ public:
     explicit PermittedSession(std::unique_ptr<Session> session) : m_session(std::move(session)) {}
     /// Empty: everything is permitted.
     void permitBy(Permit permit) { m_permit = std::move(permit); }
+    /// Takes the user lock that a session needs to change a server under a durability policy, and ends the session that has it. A
+    /// statement of a former leader, or one that was given up, can then no longer arrive. Until endExclusive(), statements are sent on
+    /// this connection or not at all.
+    Status beginExclusive();
+    /// The same for a connection that has taken the lock in earlier work; `connection` is its opened().
+    void continueExclusive(std::optional<std::chrono::steady_clock::time_point> connection)
+    {
+        m_exclusive = connection.value_or(std::chrono::steady_clock::time_point::min());
+    }
+    void endExclusive() { m_exclusive.reset(); }
+    bool isExclusive() const { return m_exclusive.has_value(); }
 
     Answer ask(const QString &statements) override { return m_session->ask(statements); }
     Status execute(const QString &statement) override;
@@ -34,6 +45,7 @@ public:
 
 private:
     const std::unique_ptr<Session> m_session;
+    std::optional<std::chrono::steady_clock::time_point> m_exclusive; ///< opened() of the connection with the lock
     Permit m_permit;
 };
 
@@ -45,7 +57,8 @@ struct ServerJob {
     /// For a server with several masters: the channel that the work is about; not set for the one
     /// that gives the server its place in the topology.
     std::optional<QString> channel;
-    bool holdsWriters = false; ///< this connection has locked all tables: see holdWriters()
+    bool holdsWriters = false;  ///< this connection has locked all tables: see holdWriters()
+    bool needsSemiSync = false; ///< a durability policy forbids making it writable without semi-sync
     /// The links' heartbeat periods by channel, in seconds, once read; an empty text where the server does not tell.
     QHash<QString, QString> heartbeatPeriods;
     ServerJob(const InstanceKey &key, std::unique_ptr<Session> session) : link(std::move(session))

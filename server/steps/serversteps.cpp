@@ -324,9 +324,10 @@ constexpr std::array kServerSteps{
 };
 
 /// Steps on Baton's own records, and those that PlanRunner does itself.
-constexpr std::array kOtherSteps{StepKind::RunHooks,      StepKind::PutTag,         StepKind::DeleteTag,
-                                 StepKind::BeginDowntime, StepKind::EndDowntime,    StepKind::RenameCluster,
-                                 StepKind::HoldTraffic,   StepKind::ReleaseTraffic, StepKind::Checkpoint};
+constexpr std::array kOtherSteps{StepKind::RunHooks,           StepKind::PutTag,         StepKind::DeleteTag,
+                                 StepKind::BeginDowntime,      StepKind::EndDowntime,    StepKind::RenameCluster,
+                                 StepKind::HoldTraffic,        StepKind::ReleaseTraffic, StepKind::Checkpoint,
+                                 StepKind::RecordAcknowledgers};
 
 constexpr const StepRow *rowOf(StepKind kind)
 {
@@ -350,11 +351,22 @@ constexpr bool hasEveryStepOneRow()
 }
 static_assert(hasEveryStepOneRow());
 
+Status lookBeforeStep(ServerJob &job, Extent extent, const DurabilityGuard &guard)
+{
+    if (!guard)
+        return job.look(extent);
+    BATON_CHECK(job.link.beginExclusive());
+    BATON_CHECK(job.look(extent));
+    BATON_TRY(needsSemiSync, guard(job.instance));
+    job.needsSemiSync = needsSemiSync;
+    return Done{};
+}
+
 StepOutcome carryOut(ServerJob &job, const Task &task)
 {
     const StepRow &row = *rowOf(task.step.kind);
     job.channel = task.step.channel;
-    if (const Status looked = job.look(row.reads); !looked.ok())
+    if (const Status looked = lookBeforeStep(job, row.reads, task.options.guard); !looked.ok())
         return failed(looked.error());
     // The caller has timed out: do not change the server now.
     if (task.deadline.passed(task.clock.now()))
@@ -377,11 +389,11 @@ StepOutcome carryOut(ServerJob &job, const Task &task)
     return row.run(job, task);
 }
 
-StepOutcome takeBack(ServerJob &job, const Undoing &undoing)
+StepOutcome takeBack(ServerJob &job, const Undoing &undoing, const DurabilityGuard &guard)
 {
     const StepRow &row = *rowOf(undoing.step.kind);
     job.channel = undoing.step.channel;
-    if (const Status looked = job.look(row.reads); !looked.ok())
+    if (const Status looked = lookBeforeStep(job, row.reads, guard); !looked.ok())
         return failed(looked.error());
     const StepOutcome undone = row.undo(job, undoing);
     // An account that was given with START REPLICA, or whose password has changed, worked only until the IO thread stopped.
@@ -539,7 +551,8 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
     return step.kind == StepKind::Clone && outcome.status.ok() ? cloneFrom(jobs, step, options, deadline) : outcome;
 }
 
-StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior, const QList<Peer> &peers)
+StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior, const QList<Peer> &peers,
+                     const DurabilityGuard &guard)
 {
     const StepRow *row = rowOf(step.kind);
     if (!row || !row->undo) // then the server need not even answer
@@ -547,8 +560,8 @@ StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prio
     const Clock &clock = jobs.clock();
     const WriteGate gate = row->undo == takeBackReadOnly ? WriteGate(jobs, step.target, peers) : WriteGate();
     const Deadline deadline{clock.now() + kUndoBudget};
-    return within(jobs, step.target, kUndoBudget + 100ms, [step, prior, &clock, deadline, gate](ServerJob &job) {
-        return takeBack(job, Undoing{step, prior, clock, deadline, gate});
+    return within(jobs, step.target, kUndoBudget + 100ms, [step, prior, &clock, deadline, gate, guard](ServerJob &job) {
+        return takeBack(job, Undoing{step, prior, clock, deadline, gate}, guard);
     });
 }
 

@@ -24,6 +24,11 @@ struct PromotionPoint {
     Coordinates executed;
 };
 
+/// For a step under a durability policy, which takes the server's lock (PermittedSession::beginExclusive()). Called after that with the
+/// server's state, on the thread that will change it. Returns whether the server may be writable only with semi-sync. After an error
+/// the step is not carried out.
+using DurabilityGuard = std::function<Result<bool>(const Instance &target)>;
+
 struct StepOptions {
     Policy policy;
     /// Called with the state found before anything is changed, on the thread that will change it.
@@ -43,6 +48,7 @@ struct StepOptions {
     std::function<Result<QString>(const QString &host)> virtualNameOf{};
     bool mayUseRealName = false; ///< if the virtual name is unusable: better than to lose the replica
     QList<Peer> peers{};         ///< asked before SetWriteable
+    DurabilityGuard guard{};
 };
 
 /// Carries out one step on its target server (every StepKind but RunHooks, Checkpoint and those on Baton's own records)
@@ -55,7 +61,8 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
 
 /// Restores what `prior` says was there before the step; an error for a kind that cannot be taken back. Blocks; any thread.
 /// `peers` are asked before the server becomes writable again.
-StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior, const QList<Peer> &peers = {});
+StepOutcome undoStep(ServerJobs &jobs, const Step &step, const QJsonObject &prior, const QList<Peer> &peers = {},
+                     const DurabilityGuard &guard = {});
 
 /// Whether a step had to stop links to other masters for a moment, by the state found before it: MariaDB's links share one GTID position.
 bool stopsOtherLinks(const QJsonObject &prior);

@@ -5,6 +5,7 @@
 #include "model/gtid/gtidset.h"
 #include "model/gtid/mariadbgtid.h"
 #include "model/gtid/transactions.h"
+#include "server/steps/clientsessions.h"
 #include "server/steps/waitingsteps.h"
 
 #include <QRegularExpression>
@@ -251,6 +252,10 @@ StepOutcome releaseCommits(ServerJob &job)
 
 StepOutcome endStatement(ServerJob &job, qint64 session)
 {
+    // MariaDB would tell the client that its commit has succeeded.
+    if (const Status safe = job.link.isExclusive() ? checkAwaitsNoAcknowledgement(job.link, session) : Status(Done{});
+        !safe.ok())
+        return failed(safe.error());
     return ended(job.link.execute(QStringLiteral("KILL QUERY %1").arg(session)),
                  QStringLiteral("the statement of session %1 is ended").arg(session));
 }

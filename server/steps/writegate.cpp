@@ -4,6 +4,7 @@
 
 #include "model/planning/singlemaster.h"
 #include "server/mysql/dialect.h"
+#include "server/steps/semisyncsettings.h"
 
 #include <future>
 
@@ -35,7 +36,13 @@ WriteGate::WriteGate(ServerJobs &jobs, const InstanceKey &target, const QList<Pe
 Status WriteGate::makeWritable(ServerJob &job) const
 {
     BATON_CHECK(m_verdict);
-    return job.link.execute(ReplicationWords(job.instance.version).setWriteable());
+    if (job.needsSemiSync)
+        BATON_CHECK(setSemiSync(job, kPolicySemiSync));
+    const Status opened = job.link.execute(ReplicationWords(job.instance.version).setWriteable());
+    // The SQL thread of a server that stays a replica would wait for acknowledgements.
+    if (!opened.ok() && opened.error().code == ErrorCode::Refused && job.needsSemiSync && job.instance.isReplica())
+        (void)job.link.execute(ReplicationWords::setSemiSyncMaster(job.instance.semiSync.sourceWords, false));
+    return opened;
 }
 
 PromotionLock::PromotionLock(ServerJobs &jobs, const QList<Peer> &peers)

@@ -12,6 +12,7 @@
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/maintenancetable.h"
 #include "server/store/tables/nodetable.h"
+#include "server/store/tables/serverrecordtable.h"
 
 #include <QCryptographicHash>
 #include <QIODevice>
@@ -314,6 +315,7 @@ Result<BackupSummary> restoreBackup(Database &database, QIODevice &file, Wall no
         BATON_CHECK(database.write(u"delete from kv_store"_s));
         BATON_TRY(loaded, loadRows(database, file, now));
         BATON_TRY(unverified, tagUnverifiedServers(database, now));
+        BATON_CHECK(ServerRecordTable(database).unconfirmAll(now));
         summary = loaded;
         summary.unverified = unverified;
         return endRunningPlans(database);

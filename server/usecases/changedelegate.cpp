@@ -37,7 +37,7 @@ Status ChangeDelegate::stillStands()
         return Done{};
     const Move &move = m_plan.moves.last();
     const QString server = move.server.toString();
-    const bool isRequired = m_policy.requireSavedTransactions && m_plan.order.by == kRejoinsByItself;
+    const bool isRequired = m_policy.requireSavedTransactions && m_plan.order.orderer != Orderer::Person;
     // A part of them is not saved then: each attempt would leave a file.
     const Result<bool> checked = isRequired ? checkSaving(m_jobs, move.server, move.to, m_policy) : Result<bool>(true);
     const Result<SavedTransactions> saved = checked.ok()

@@ -97,6 +97,7 @@ QList<BackgroundTask> Services::backgroundTasks()
         {u"rejoin of replicas"_s, Lead, routine(admitted(stragglers))},
         {u"IO threads"_s, Lead, routine(admitted(refusedReceivers))},
         {u"semi-sync"_s, Lead, routine(admitted(semiSync))},
+        {u"durability"_s, Lead, admitted(durability)},
         {u"source lists"_s, Lead, routine(admitted(sourceLists))},
         {u"scheduled events"_s, Lead, routine(admitted(eventMover))},
         {u"Pseudo-GTID"_s, Lead, admitted(pseudoGtids)},

@@ -56,8 +56,8 @@ JobSettings pseudoGtidWriting(const Settings &settings, const TlsRequirementsPtr
     return {settings.autoPseudoGtid, operationLink(settings, tlsRequirements), connect};
 }
 
-JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
-                                const ServerJobs::Connect &connect)
+JobSettings repairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                      const ServerJobs::Connect &connect)
 {
     return {true, operationLink(settings, tlsRequirements), connect};
 }

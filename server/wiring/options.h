@@ -21,8 +21,8 @@ using TlsRequirementsPtr = std::shared_ptr<TlsRequirements>;
 
 /// The settings as each part of the service takes them.
 LinkOptions probeLink(const Settings &settings, const TlsRequirementsPtr &tlsRequirements = {});
-JobSettings sourceListRepairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
-                                const ServerJobs::Connect &connect);
+JobSettings repairing(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
+                      const ServerJobs::Connect &connect);
 JobSettings eventMoving(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,
                         const ServerJobs::Connect &connect);
 JobSettings writeWatching(const Settings &settings, const TlsRequirementsPtr &tlsRequirements,

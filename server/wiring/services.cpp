@@ -164,7 +164,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , sourceLists(clock, serverWork, {database, clock},
                   {[this] { return watch.fleet(); },
                    [this](const QList<InstanceKey> &keys) { watch.awaitSeen(keys, clock.now()); }},
-                  settings.of(sourceLists, sourceListRepairing, tlsRequirements, environment.connect),
+                  settings.of(sourceLists, repairing, tlsRequirements, environment.connect),
                   settings.of(sourceLists, &Settings::policy))
     , eventMover(
           clock, serverWork, [this] { return watch.fleet(); }, database, decisionLog, self.host,
@@ -211,7 +211,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , rejoiner(
           clock, [this] { return watch.fleet(); },
           [this](const InstanceKey &former) {
-              return changes.carryOut({kRejoinCommand.toString(), former, {}, {}, kRejoinsByItself.toString()}).status;
+              return changes.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRejoinCommand.toString(), former))
+                  .status;
           },
           [this](const InstanceKey &former) -> std::optional<Status> {
               // In an upgrade, the old master cannot rejoin until its job has restarted it.
@@ -219,19 +220,19 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                   || plans.hasUnfinishedRebuild(former).valueOr(true))
                   return std::nullopt;
               const ChangeEnd end =
-                  changes.carryOut({kRebuildCommand.toString(), former, {}, {}, kRejoinsByItself.toString()});
+                  changes.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), former));
               return end.plan.stages.isEmpty() ? std::nullopt : std::optional(end.status);
           })
     , stragglers(clock, [this] { return watch.fleet(); },
                  {[this](const QString &command, const InstanceKey &replica, const InstanceKey &master) {
-                      const QStringView by = stragglers.isOn() ? kRejoinsByItself : kBatonItself;
-                      return changes.carryOut({command, replica, master, {}, by.toString()}).status;
+                      const Orderer orderer = stragglers.isOn() ? Orderer::RejoinOldMaster : Orderer::Baton;
+                      return changes.carryOut(automaticOrder(orderer, command, replica, master)).status;
                   },
                   [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); }})
     , refusedReceivers(
           clock, [this] { return watch.fleet(); },
           [this](const QString &command, const InstanceKey &replica) {
-              return changes.carryOut({command, replica, {}, {}, kBatonItself.toString()}).status;
+              return changes.carryOut(automaticOrder(Orderer::Baton, command, replica)).status;
           })
     , semiSync(
           clock, [this] { return watch.fleet(); },
@@ -249,10 +250,15 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
            [this](const InstanceKey &master) { return plans.lastPromotionOf(master); },
            [this](const InstanceKey &master) {
                return changes
-                   .carryOut({QStringLiteral("enable-semi-sync-master"), master, {}, {}, kBatonItself.toString()})
+                   .carryOut(automaticOrder(Orderer::Baton, QStringLiteral("enable-semi-sync-master"), master))
                    .status;
            }},
           settings.of(semiSync, &Settings::policy))
+    , durability({clock, serverWork, watch, plans, decisionLog, self.host,
+                  [this] { return leadership.state().nodesWithoutRecords.isEmpty(); },
+                  [this] { (void)backendSync.catchUp({}); }},
+                 settings.of(durability, repairing, tlsRequirements, environment.connect),
+                 settings.of(durability, &Settings::policy))
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
     , missingReplicas(settings.of(missingReplicas, &Settings::discoverByShowSlaveHosts))
     , topologyRecorder(database, clock, settings.of(topologyRecorder, recordsKept))
@@ -383,19 +389,18 @@ bool Services::admits(AutoAction action, const InstanceKey &key) const
 
 IsolationFence::Parts Services::isolationParts()
 {
-    return {
-        clock,
-        raft ? raft->options().dataDir + QStringLiteral("/baton-closed-masters.json") : QString(),
-        [this] { return raft->status(); },
-        [this](const QList<ClosedMaster> &masters) { raft->announce(masters); },
-        [this](const QList<InstanceKey> &keys) { watch.probeSoon(keys); },
-        [this] { return backendSync.node(); },
-        [this](const InstanceKey &key, int readTimeoutSeconds) { return connect(key, readTimeoutSeconds); },
-        [this](const InstanceKey &master) { return recoverer.standsReplaced(master); },
-        [this](const InstanceKey &master) { return plans.closedByHand(master); },
-        [this](const InstanceKey &master) {
-            return changes.carryOut({QStringLiteral("set-writeable"), master, {}, {}, kBatonItself.toString()}).status;
-        }};
+    return {clock,
+            raft ? raft->options().dataDir + QStringLiteral("/baton-closed-masters.json") : QString(),
+            [this] { return raft->status(); },
+            [this](const QList<ClosedMaster> &masters) { raft->announce(masters); },
+            [this](const QList<InstanceKey> &keys) { watch.probeSoon(keys); },
+            [this] { return backendSync.node(); },
+            [this](const InstanceKey &key, int readTimeoutSeconds) { return connect(key, readTimeoutSeconds); },
+            [this](const InstanceKey &master) { return recoverer.standsReplaced(master); },
+            [this](const InstanceKey &master) { return plans.closedByHand(master); },
+            [this](const InstanceKey &master) {
+                return changes.carryOut(automaticOrder(Orderer::Baton, QStringLiteral("set-writeable"), master)).status;
+            }};
 }
 
 MasterPublisher::Parts Services::publisherParts(const QString &nodeHost)
@@ -493,6 +498,7 @@ void Services::stop()
     refusedReceivers.stop();
     sourceLists.stop();
     semiSync.stop();
+    durability.stop();
     isolationFence.stop();
     graphite.stop();
     monitor.stop();

@@ -22,6 +22,7 @@
 #include "server/background/publishing/readerkeeper.h"
 #include "server/background/publishing/recoverycount.h"
 #include "server/background/repair/brakekeeper.h"
+#include "server/background/repair/durabilitykeeper.h"
 #include "server/background/repair/eventmover.h"
 #include "server/background/repair/isolationfence.h"
 #include "server/background/repair/recoverydispatcher.h"
@@ -133,6 +134,7 @@ struct Services final : public ConfigurationReload {
     Stragglers stragglers;
     RefusedReceivers refusedReceivers;
     SemiSyncKeeper semiSync;
+    DurabilityKeeper durability;
     IsolationFence isolationFence;
     SilentReplicaLog silentReplicas;
     MissingReplicaLog missingReplicas;

@@ -262,6 +262,12 @@ const QList<std::pair<QString, QString>> &itemsOf(const QString &text)
     return found->second;
 }
 
+qint64 unixTimeAt(Mono now)
+{
+    constexpr qint64 kEpoch = 1'800'000'000;
+    return kEpoch + (now == kNever ? 0 : now.time_since_epoch() / 1s);
+}
+
 /// As SELECT tells it, unlike SHOW.
 QString valueOf(const QString &variable)
 {
@@ -280,6 +286,8 @@ Answer select(const MemoryServer &server, const Neighbours &others, const QStrin
             std::find_if(facts.cbegin(), facts.cend(), [&name](const auto &one) { return one.first == name; });
         if (item.startsWith(u'\''))
             cells << std::pair(name, unquoted(item.section(u" AS "_s, 0, 0)));
+        else if (name == u"unix_now")
+            cells << std::pair(name, QString::number(unixTimeAt(others.now)));
         else if (item == u"1")
             cells << std::pair(item, item);
         else if (const auto m = matched(wait, item); m.hasMatch())
@@ -526,6 +534,8 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
     };
     if (statement.contains(u"_LOCK('baton-promotion'"))
         return done();
+    if (statement.startsWith(u"SELECT GET_LOCK('baton-change'"))
+        return done(row({{u"is_taken"_s, u"1"_s}, {u"holder"_s, u"1"_s}}));
     if (statement.startsWith(u"SELECT IS_USED_LOCK("))
         return done(row({{u"holder"_s, server.isLocked ? QString::number(kLockHolder) : QString()}}));
     if (const auto m = matched(u"^SELECT (.*?) FROM (\\S+)"_s, statement); m.hasMatch())

@@ -40,6 +40,30 @@ QString ChangeOrder::toString() const
     return words.join(u' ');
 }
 
+static QString nameOfOrderer(Orderer orderer)
+{
+    return orderer == Orderer::RejoinOldMaster ? QStringLiteral("RejoinOldMaster") : QStringLiteral("Baton itself");
+}
+
+ChangeOrder automaticOrder(Orderer orderer, const QString &command, const InstanceKey &server,
+                           const InstanceKey &destination)
+{
+    return {.command = command,
+            .server = server,
+            .destination = destination,
+            .by = nameOfOrderer(orderer),
+            .orderer = orderer};
+}
+
+Orderer ordererByName(const QString &by)
+{
+    for (const Orderer orderer : {Orderer::RejoinOldMaster, Orderer::Baton}) {
+        if (by == nameOfOrderer(orderer))
+            return orderer;
+    }
+    return Orderer::Person;
+}
+
 QJsonObject toJson(const ChangeOrder &order)
 {
     QJsonObject json{{QStringLiteral("command"), order.command},
@@ -51,14 +75,22 @@ QJsonObject toJson(const ChangeOrder &order)
                      {QStringLiteral("force"), order.force}};
     if (!order.from.isEmpty())
         json.insert(QStringLiteral("from"), order.from);
+    if (order.orderer != ordererByName(order.by))
+        json.insert(QStringLiteral("orderer"), int(order.orderer));
     return json;
 }
 
 ChangeOrder changeOrderFrom(const QJsonObject &json)
 {
-    return {json[u"command"].toString(), keyOfObject(json[u"server"]), keyOfObject(json[u"destination"]),
-            json[u"pattern"].toString(), json[u"by"].toString(),       json[u"value"].toString(),
-            json[u"force"].toBool(),     json[u"from"].toString()};
+    return {json[u"command"].toString(),
+            keyOfObject(json[u"server"]),
+            keyOfObject(json[u"destination"]),
+            json[u"pattern"].toString(),
+            json[u"by"].toString(),
+            json[u"value"].toString(),
+            json[u"force"].toBool(),
+            json[u"from"].toString(),
+            Orderer(json[u"orderer"].toInt(int(ordererByName(json[u"by"].toString()))))};
 }
 
 } // namespace baton

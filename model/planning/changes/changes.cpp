@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changes.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/binlogengine.h"
 #include "model/planning/changes/clusterfence.h"
@@ -169,6 +170,11 @@ Status makeCoMaster(const Change &change)
     if (change.fleet.find(above))
         return cannotPlan(
             QStringLiteral("%1 replicates from %2, and can have one master only").arg(masterName, above.toString()));
+    if (durabilityOf(*master))
+        return cannotPlan(
+            QStringLiteral(
+                "co-masters cannot have a durability policy; first set Durability to unmanaged for the cluster of %1")
+                .arg(masterName));
     if (!change.server->instance.readOnly)
         return cannotPlan(
             QStringLiteral(

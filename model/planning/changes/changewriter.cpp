@@ -3,6 +3,7 @@
 #include "model/planning/changes/changewriter.h"
 
 #include "model/gtid/transactions.h"
+#include "model/planning/acknowledgersteps.h"
 #include "model/planning/channels.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/donors.h"
@@ -383,6 +384,7 @@ void ChangeWriter::finish()
 {
     m_writer.dropEmptyStages();
     nameChannels(m_plan, [this](const InstanceKey &key) { return m_fleet.find(key); });
+    nameManagedMasters(m_plan, [this](const InstanceKey &key) { return m_fleet.find(key); });
     const QList<InstanceKey> targets = [this] {
         QList<InstanceKey> keys;
         for (const Stage &stage : std::as_const(m_plan.stages)) {

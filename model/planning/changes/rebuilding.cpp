@@ -201,7 +201,7 @@ Status rebuild(const Change &change)
     BATON_TRY(master, masterToFollow(change));
     BATON_CHECK(answersNow(*master));
     BATON_CHECK(canReplicateFrom(*change.server, *master, change.policy));
-    if (change.order.by == kRejoinsByItself && !needsCopy(*change.server, master))
+    if (change.order.orderer != Orderer::Person && !needsCopy(*change.server, master))
         return cannotPlan(
             QStringLiteral("nothing proves that %1 needs a rebuild, so Baton does not start one").arg(change.name()));
     BATON_TRY(lost, nameLoss(change, master));

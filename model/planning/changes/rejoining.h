@@ -9,14 +9,10 @@ namespace baton {
 /// The command by which a master that was replaced follows its successor.
 constexpr QStringView kRejoinCommand = u"rejoin";
 
-/// ChangeOrder::by of changes that Baton makes by itself: the setting that allows them. `undo` passes over them.
-constexpr QStringView kRejoinsByItself = u"RejoinOldMaster";
-/// The same for changes that no setting names.
-constexpr QStringView kBatonItself = u"Baton itself";
 /// Whether an operator's command ordered the change, and not Baton.
 inline bool isOrderedByPerson(const Plan &plan)
 {
-    return plan.isByHand() && plan.order.by != kRejoinsByItself && plan.order.by != kBatonItself;
+    return plan.isByHand() && plan.order.orderer == Orderer::Person;
 }
 
 /// The server that took over from `former`, as far as the former names of clusters tell; null when none is known.

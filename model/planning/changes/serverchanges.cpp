@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/serverchanges.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/transactions.h"
@@ -480,14 +481,14 @@ Status makeWriteable(const Change &change)
                 .arg(change.name(), successor->key().toString()));
     const Cluster cluster = clusterAround(change.fleet, change.server->key());
     const Status isOnlyMaster = checkNotReplaced(cluster, *change.server);
-    if (change.order.by == kBatonItself) {
+    if (change.order.orderer != Orderer::Person) {
         BATON_CHECK(isOnlyMaster);
         change.writer.plan().peers = peersBelow(cluster, change.server->key());
     } else if (!isOnlyMaster.ok()) {
         change.writer.plan().warnings << isOnlyMaster.error().message;
     }
     if (const Status complete = checkHasSentTransactions(cluster, *change.server); !complete.ok()) {
-        if (change.order.by == kBatonItself)
+        if (change.order.orderer != Orderer::Person)
             return complete;
         change.writer.plan().warnings << complete.error().message;
     }
@@ -498,7 +499,7 @@ Status makeWriteable(const Change &change)
     writeSemiSyncRestore(change.writer.stages(), cluster, *change.server);
     only(change, QStringLiteral("Allow writes"), StepKind::SetWriteable,
          QStringLiteral("The operator requested this change."));
-    if (change.order.by != kBatonItself && isUnverified(change.server->marks))
+    if (change.order.orderer == Orderer::Person && isUnverified(change.server->marks))
         endDoubt(change);
     const ServerPtr master = masterOf(change.fleet, change.server->key());
     if (master && !master->instance.readOnly)
@@ -516,6 +517,15 @@ Status changeSemiSync(const Change &change)
         return cannotPlan(QStringLiteral("%1 has no semi-sync: install its plugin").arg(change.name()));
     const bool on = change.order.command.startsWith(u"enable");
     const bool ofMaster = change.order.command.endsWith(u"master");
+    // A replica must be able to end its own waiting, which would block its SQL thread.
+    const ServerPtr source = masterOf(change.fleet, change.server->key());
+    const ServerPtr master = source ? source : change.server;
+    if (const DurabilityRecord *record = durabilityOf(*master); record && (!source || !ofMaster))
+        return cannotPlan(
+            QStringLiteral(
+                "Baton manages semi-sync for %1, because its cluster has the durability policy %2. To keep a replica from "
+                "acknowledging, give it priority 0 with DetectSemiSyncEnforcedQuery; to manage semi-sync yourself, set Durability to unmanaged")
+                .arg(master->key().toString(), toString(record->policy)));
     if (!on && !ofMaster)
         warnOfMissingAcknowledgements(change);
     say(change,

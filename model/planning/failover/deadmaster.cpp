@@ -3,11 +3,16 @@
 #include "model/planning/failover/deadmaster.h"
 
 #include "model/analysis/facts.h"
+#include "model/durability/lastcommit.h"
+#include "model/durability/masterchange.h"
+
+#include "model/planning/acknowledgersteps.h"
 #include "model/planning/binlogengine.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/logservers.h"
+#include "model/planning/failover/losschecks.h"
 #include "model/planning/failover/replicafates.h"
 #include "model/planning/failover/restartingreplicas.h"
 #include "model/planning/failover/strayreplicas.h"
@@ -17,7 +22,6 @@
 #include "model/planning/singlemaster.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/groups.h"
-#include "model/topology/losslessness.h"
 #include "model/topology/replicationfilters.h"
 #include "model/topology/restoredservers.h"
 
@@ -28,7 +32,7 @@ namespace {
 /// A hung master uses up the whole budget. With lossless semi-sync it acknowledges no write once the IO threads are stopped, so it gets less.
 Duration fenceBudget(const FailoverCase &c)
 {
-    return c.failed->observation.isSilent() && whyWritesMayBeLost(c.cluster, *c.failed).isEmpty() ? 50ms : 300ms;
+    return c.failed->observation.isSilent() && c.last.risk.text.isEmpty() ? 50ms : 300ms;
 }
 
 /// An IO thread that waits for disk space does not stop in time, and receives nothing meanwhile.
@@ -76,96 +80,13 @@ bool hasGotEverything(const FailoverCase &c)
         && !before->instance.isStalled();
 }
 
-/// Refuses to lose transactions that the master had long before it died, unless an operator accepts that: its disk may still hold them.
-Status checkOldLoss(const FailoverCase &c)
-{
-    if (c.more.old == 0 || c.terms.acceptsLoss)
-        return Done{};
-    const Replication &link = c.successor->instance.replication;
-    const QString receiver = link.lastIoErrno == 0
-        ? QString()
-        : QStringLiteral(" Its IO thread had error %1: %2.").arg(QString::number(link.lastIoErrno), link.lastIoError);
-    const QString size = c.received.counting == GtidUse::None ? QStringLiteral("a part of the binary log")
-                                                              : transactionsText(c.more.old);
-    if (c.more.age == Duration::zero())
-        return cannotPlan(
-            QStringLiteral(
-                "%1 is the best replica and lacks %2 that %3 had written when it last responded (%4).%5 Bring %3 back, or its binary logs; or accept the loss: recover -i %3")
-                .arg(c.successor->key().toString(), size, c.failed->key().toString(), c.more.which, receiver));
-    return cannotPlan(
-        QStringLiteral(
-            "%1 is the best replica and lacks %2 that %3 had written %4 before it last responded, or earlier "
-            "(%5).%6 Bring %3 back, or its binary logs; or accept the loss: recover -i %3")
-            .arg(c.successor->key().toString(), size, c.failed->key().toString(), toHumanText(c.more.age), c.more.which,
-                 receiver));
-}
-
-/// Refuses to lose more transactions than MaxLostTransactions allows, unless an operator accepts that.
-Status checkBudget(const FailoverCase &c)
-{
-    if (c.policy.mostLostTransactions < 0 || c.terms.acceptsLoss)
-        return Done{};
-    const QString successor = c.successor->key().toString();
-    const QString remedy = QStringLiteral("To accept it: recover -i %1").arg(c.failed->key().toString());
-    if (const qint64 lost = std::max(c.lost, c.more.transactions); lost > c.policy.mostLostTransactions)
-        return cannotPlan(
-            QStringLiteral("%1 is the best replica and would lose at least %2, more than "
-                           "MaxLostTransactions allows (%3). %4")
-                .arg(successor, transactionsText(lost), QString::number(c.policy.mostLostTransactions), remedy));
-    const SemiSync &semiSync = c.failed->instance.semiSync;
-    // A successor that got the rest of the master's binary logs has what the master acknowledged last.
-    const bool hasLogs = c.terms.lessons.askedForLogs.value(c.successor->key());
-    if (c.policy.mostLostTransactions > 0 || !semiSync.masterEnabled || hasLogs)
-        return Done{};
-    QStringList away, restarted;
-    for (const ServerPtr &replica : c.replicas) {
-        if (replica->instance.semiSync.replicaEnabled && !isReachable(*replica))
-            away << replica->key().toString();
-        else if (replica->instance.semiSync.replicaEnabled && mayHaveDiscardedRelayLog(*replica, *c.failed))
-            restarted << replica->key().toString();
-    }
-    if (away.size() + restarted.size() < std::max(1, semiSync.waitForReplicaCount))
-        return Done{};
-    if (!restarted.isEmpty())
-        return cannotPlan(QStringLiteral("what %1 acknowledged last may have been lost in the restart of %2 "
-                                         "(MaxLostTransactions is 0). Bring the master back. %3")
-                              .arg(c.failed->key().toString(), restarted.join(QStringLiteral(", ")), remedy));
-    return cannotPlan(QStringLiteral("what %1 acknowledged last may be on replicas only that do not respond: %2 "
-                                     "(MaxLostTransactions is 0). Bring one back. %3")
-                          .arg(c.failed->key().toString(), away.join(QStringLiteral(", ")), remedy));
-}
-
-/// Refuses to promote when no replica has kept what it acknowledged to a master with lossless semi-sync, as after a power failure. Whoever
-/// has set that up prefers an outage to a loss, unless MaxLostTransactions allows one.
-Status checkRelayLogs(const FailoverCase &c)
-{
-    if (c.policy.mostLostTransactions > 0 || c.terms.acceptsLoss || !hasLosslessSettings(*c.failed)
-        || c.terms.lessons.askedForLogs.value(c.successor->key()))
-        return Done{};
-    QStringList restarted;
-    for (const ServerPtr &replica : c.replicas) {
-        if (!isReachable(*replica))
-            continue;
-        // A restart can turn semi-sync off, so the setting does not tell whether the replica acknowledged before.
-        // The failover has waited for a replica that a job restarts, see awaitedReplica().
-        if (mayHaveDiscardedRelayLog(*replica, *c.failed) && claimHolder(*replica, ClaimKind::Restart).isEmpty())
-            restarted << replica->key().toString();
-        else if (replica->instance.semiSync.replicaEnabled)
-            return Done{};
-    }
-    if (restarted.isEmpty())
-        return Done{};
-    return cannotPlan(QStringLiteral("%1 may be the only server with its last commits, because the restart of %2 may "
-                                     "have discarded the relay log. Bring %1 back, or accept the loss: recover -i %1")
-                          .arg(c.failed->key().toString(), restarted.join(QStringLiteral(", "))));
-}
-
 /// Whether the dead master's binary logs are read first, so that the loss is only known afterwards. Not without GTID, since the successor
 /// could not tell what it got from them.
 bool readsLogs(const FailoverCase &c)
 {
-    return c.policy.hasHooksToFetch && c.policy.applyPromotion && c.received.counting != GtidUse::None
-        && !writeTroubleOf(*c.failed) && !c.terms.lessons.askedForLogs.contains(c.successor->key());
+    return c.policy.hasHooksToFetch && (!c.last.isManaged || c.terms.acceptsLoss) && c.policy.applyPromotion
+        && c.received.counting != GtidUse::None && !writeTroubleOf(*c.failed)
+        && !c.terms.lessons.askedForLogs.contains(c.successor->key());
 }
 
 /// Without GTID the other replicas cannot be moved below the successor. Then it is better to change nothing than to lose them silently.
@@ -249,6 +170,8 @@ void writeFeeding(PlanWriter &writer, const FailoverCase &c, OnFailure onFailure
 void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
 {
     writer.stage(QStringLiteral("Drain"));
+    if (c.last.isManaged)
+        writeRecordStep(writer, c.failed->key(), c.successor->key());
     const auto drain = [&](const Server &server, const QString &why) {
         writer.step(StepKind::Drain, server.key(), why, OnFailure::ChooseAnother, c.policy.drainTimeout).text =
             server.instance.replication.retrievedGtid;
@@ -335,10 +258,10 @@ void writePromotion(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
     writer.step(StepKind::SetWriteable, successor, QStringLiteral("It is the master from here on."), OnFailure::Abort);
 }
 
-void writeFollowing(PlanWriter &writer, const InstanceKey &key, const FailoverCase &c)
+void writeFollowing(PlanWriter &writer, const InstanceKey &key, const FailoverCase &c,
+                    OnFailure onFailure = OnFailure::LoseTarget)
 {
-    Step &step = writer.step(StepKind::PointTo, key, QStringLiteral("It replicates from the new master."),
-                             OnFailure::LoseTarget);
+    Step &step = writer.step(StepKind::PointTo, key, QStringLiteral("It replicates from the new master."), onFailure);
     step.other = c.successor->key();
     step.starts = threadsOf(key, c);
     step.text = lostDelayOf(key, c);
@@ -350,15 +273,79 @@ void writeFollowing(PlanWriter &writer, const InstanceKey &key, const FailoverCa
     }
 }
 
-void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
+/// The records of both masters. Every replica that can acknowledge for the new master is in the old one's record as well, because a
+/// rollback points it back.
+MasterChange planMasterChange(const FailoverCase &c, const AcknowledgerChoice &choice)
+{
+    const DurabilityRecord &record = *durabilityOf(*c.failed);
+    MasterChange change{record, choice.record, !c.terms.acceptsLoss, c.received.counting};
+    change.to.required = toGtidText(c.received);
+    change.from.successor = c.successor->key();
+    change.from.required = toGtidText(united(c.last.needed, c.received));
+    for (const ServerPtr &replica : c.replicas) {
+        if (c.last.intact.contains(replica->key()) || change.to.replicas.contains(replica->key()))
+            change.from.replicas.insert(replica->key(),
+                                        {replica->instance.serverId, replica->instance.startedAt, true});
+    }
+    return change;
+}
+
+/// Under a durability policy. A stopped IO thread starts again with its server, so every replica that can acknowledge gets another
+/// source before the promotion. Returns those that replicate from the new master by then.
+QList<InstanceKey> writeFencedPromotion(PlanWriter &writer, Plan &plan, const FailoverCase &c)
 {
     const InstanceKey successor = c.successor->key();
+    const QList<InstanceKey> reattached = keysWith(plan, ReplicaFate::Reattached);
+    QList<ServerPtr> receiving = c.cluster.replicasOf(successor), early;
+    for (const InstanceKey &key : reattached) {
+        if (const Threads threads = threadsOf(key, c); threads == Threads::Both || threads == Threads::Receiver)
+            receiving << c.cluster.find(key);
+    }
+    const AcknowledgerChoice choice = chooseForSuccessor(receiving, *c.successor, *durabilityOf(*c.failed), c.policy);
+    const MasterChange change = planMasterChange(c, choice);
+    plan.managedMasters = {c.failed->key(), successor};
+    plan.masterChange = toJson(change);
+    QList<InstanceKey> repointed;
+    for (const InstanceKey &key : reattached) {
+        if (change.from.replicas.contains(key) && !keepsMore(*c.cluster.find(key), c)) {
+            repointed << key;
+            early << c.cluster.find(key);
+        }
+    }
+
+    writeCatchingUp(writer, c);
+    writeSuccessorStop(writer, c);
+    if (readsLogs(c))
+        writeReadingOfLogs(writer, c);
+    writer.endSemiSyncWaits(early);
+    writeAcknowledgerChoice(writer, choice, OnFailure::Continue);
+    writer.stage(QStringLiteral("Take the replicas from the old master"));
+    const OnFailure onFailure = change.needsProof ? OnFailure::Abort : OnFailure::LoseTarget;
+    for (const ServerPtr &replica : c.replicas) {
+        if (repointed.contains(replica->key()))
+            writeFollowing(writer, replica->key(), c, onFailure);
+        else if (replica == c.successor || (change.from.replicas.contains(replica->key()) && isReachable(*replica)))
+            writer.step(StepKind::DetachMasterHost, replica->key(),
+                        QStringLiteral("It must not acknowledge for the old master again, even after a restart."),
+                        change.needsProof ? OnFailure::Abort : OnFailure::Continue);
+    }
+    writer.stage(QStringLiteral("Promote"), true);
+    writer.step(StepKind::SetWriteable, successor, QStringLiteral("It is the master from here on."), OnFailure::Abort);
+    return repointed;
+}
+
+/// `repointed`: replicas that need no further step.
+void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase &c, const QList<InstanceKey> &repointed)
+{
+    const InstanceKey successor = c.successor->key();
+    QList<InstanceKey> remaining = keysWith(plan, ReplicaFate::Reattached);
+    remaining.removeIf([&repointed](const InstanceKey &key) { return repointed.contains(key); });
     QList<ServerPtr> following;
-    for (const InstanceKey &key : keysWith(plan, ReplicaFate::Reattached))
+    for (const InstanceKey &key : std::as_const(remaining))
         following << c.cluster.find(key);
     writer.endSemiSyncWaits(following);
     writer.stage(QStringLiteral("Stop replication"));
-    for (const InstanceKey &key : keysWith(plan, ReplicaFate::Reattached)) {
+    for (const InstanceKey &key : std::as_const(remaining)) {
         if (isMatched(*c.cluster.find(key), c))
             writer.step(StepKind::StopReplication, key,
                         QStringLiteral("The position that is looked for must not move."), OnFailure::LoseTarget);
@@ -376,7 +363,7 @@ void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase 
                     OnFailure::Continue);
     }
     QList<InstanceKey> later;
-    for (const InstanceKey &key : keysWith(plan, ReplicaFate::Reattached)) {
+    for (const InstanceKey &key : std::as_const(remaining)) {
         if (keepsMore(*c.cluster.find(key), c))
             later << key;
         else
@@ -449,7 +436,7 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     plan.peers = peersBelow(c.cluster, c.failed->key());
     plan.knownLoss = std::max(c.lost, c.more.transactions);
     if (!isOnlyFed(c))
-        plan.unknownLoss = whyLossIsUnknown(*c.failed, c.cluster, c.terms.before ? *c.terms.before : c.cluster);
+        plan.unknownLoss = c.last.isManaged ? whyUnproven(c) : c.last.doubt;
     if (hasOtherFiltersThanMaster(c.cluster, *c.successor))
         plan.unknownLoss = QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
                                .arg(c.successor->key().toString(), c.successor->instance.replication.filters);
@@ -457,8 +444,13 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole)
         writeLookAgain(writer, c);
-    writePromotion(writer, plan, c);
-    writeReattachment(writer, plan, c);
+    if (c.last.isManaged) {
+        const QList<InstanceKey> repointed = writeFencedPromotion(writer, plan, c);
+        writeReattachment(writer, plan, c, repointed);
+    } else {
+        writePromotion(writer, plan, c);
+        writeReattachment(writer, plan, c, {});
+    }
     writeAccount(writer, plan, c);
     writer.dropEmptyStages();
     nameChannels(plan, [&c](const InstanceKey &key) { return c.cluster.find(key); });
@@ -521,11 +513,13 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
         c.received = united(c.received, receivedBy(*c.donor, c.replicas, c.failed.get()));
     if (!hasGotEverything(c))
         c.more = LossEstimate::between(*c.failed, c.received);
-    if (!readsLogs(c)) {
-        BATON_CHECK(checkOldLoss(c));
-        BATON_CHECK(checkBudget(c));
-        BATON_CHECK(checkRelayLogs(c));
+    c.last = lastCommitOf(durabilityOf(*server) ? known : cluster, *server, terms.before);
+    if (c.last.isManaged && whyUnproven(c).isEmpty()) { // what else exists was not acknowledged
+        c.lost = 0;
+        c.more = {};
     }
+    if (!readsLogs(c))
+        BATON_CHECK(checkLoss(c));
     BATON_CHECK(checkFeed(c));
     BATON_CHECK(checkSiblingsCanFollow(c));
     BATON_CHECK(checkApplied(c, phase));

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/lossestimate.h"
 
-#include "model/topology/losslessness.h"
-
 namespace baton {
 
 namespace {
@@ -39,45 +37,6 @@ LossEstimate LossEstimate::between(const Server &master, const Received &success
         more.age = seen.lastComplete - before.at;
     }
     return more;
-}
-
-bool mayHaveDiscardedRelayLog(const Server &replica, const Server &master)
-{
-    // Uptime comes in whole seconds, so the start may be a second earlier or later. A restart that Baton saw counts in case of doubt.
-    const std::chrono::seconds uptime(replica.instance.uptimeSeconds + (replica.observation.wasSeenToRestart ? -1 : 1));
-    const Wall started = replica.observation.lastSeenWall - uptime;
-    return master.observation.lastSeenWall != Wall{} && started > master.observation.lastSeenWall;
-}
-
-QString whyLossIsUnknown(const Server &master, const Cluster &now, const Cluster &before)
-{
-    const QString name = master.key().toString();
-    const SemiSync &semiSync = master.instance.semiSync;
-    if (!semiSync.masterEnabled || !semiSync.masterStatus)
-        return QStringLiteral("semi-sync was not active on %1, so its last transactions may be on no replica")
-            .arg(name);
-    if (semiSync.masterTimeoutMs < kLosslessTimeoutMs)
-        return QStringLiteral(
-                   "%1 may have fallen back to asynchronous replication: its semi-sync timeout is below one hour")
-            .arg(name);
-    int acknowledging = 0;
-    for (const ServerPtr &replica : now.replicasOf(master.key())) {
-        if (!replica->instance.semiSync.replicaEnabled)
-            continue;
-        if (!replica->observation.valid())
-            return QStringLiteral("the last transactions may be only on %1, a semi-sync replica that is unreachable")
-                .arg(replica->key().toString());
-        if (mayHaveDiscardedRelayLog(*replica, master))
-            return QStringLiteral("%1, a semi-sync replica, has restarted and may have discarded its relay log")
-                .arg(replica->key().toString());
-        // Without connected replicas a master may stop waiting (rpl_semi_sync_master_wait_no_slave).
-        const ServerPtr earlier = before.find(replica->key());
-        if (earlier && earlier->instance.replication.ioThread != ThreadState::Stopped)
-            ++acknowledging;
-    }
-    if (acknowledging < std::max({1, semiSync.clients, semiSync.waitForReplicaCount}))
-        return QStringLiteral("a semi-sync replica of %1 is stopped, or not known to Baton").arg(name);
-    return whyWritesMayBeLost(now, master);
 }
 
 } // namespace baton

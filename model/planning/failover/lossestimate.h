@@ -19,12 +19,4 @@ struct LossEstimate {
     static LossEstimate between(const Server &master, const Received &successor);
 };
 
-/// Whether a replica has restarted since its master last responded. relay_log_recovery, and MariaDB with GTID, then discard what it had
-/// acknowledged and not yet applied.
-bool mayHaveDiscardedRelayLog(const Server &replica, const Server &master);
-
-/// Why `master` may have acknowledged transactions that no reachable replica has; empty when semi-sync rules that out.
-/// `before`: the cluster before the failover stopped any IO thread.
-QString whyLossIsUnknown(const Server &master, const Cluster &now, const Cluster &before);
-
 } // namespace baton

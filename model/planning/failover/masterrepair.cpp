@@ -2,11 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/masterrepair.h"
 
+#include "model/durability/lastcommit.h"
+#include "model/durability/serverrecord.h"
+#include "model/planning/acknowledgersteps.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/groups.h"
-#include "model/topology/losslessness.h"
 
 #include <algorithm>
 #include <tuple>
@@ -41,7 +43,11 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
     BATON_CHECK(checkOutsideGroup(master.instance));
     if (isLostInRecovery(master.marks))
         return replaced(name);
-    if (master.instance.isReplica())
+    // Under a policy, a promotion may have ended before the new master forgot its detached source.
+    const DurabilityRecord *record = durabilityOf(master);
+    if (record && record->successor.isValid())
+        return replaced(name);
+    if (master.instance.isReplica() && !(record && master.instance.replication.master.isDetached()))
         return cannotPlan(QStringLiteral("%1 replicates from %2, so it is not the master")
                               .arg(name, master.instance.replication.master.toString()));
     if (!master.instance.readOnly)
@@ -190,14 +196,18 @@ void writeSemiSyncRestore(PlanWriter &writer, const Cluster &cluster, const Serv
     constexpr qint64 kRecentSeconds = 3600;
     const bool isPrepared = semiSync.waitsAfterSync && semiSync.masterTimeoutMs >= kLosslessTimeoutMs
         && master.instance.readOnly && !master.instance.isReplica() && master.instance.uptimeSeconds < kRecentSeconds;
-    if (!(master.observation.past.lostSemiSync || isPrepared) || !semiSync.available || semiSync.masterEnabled
-        || replicas.size() < needed)
+    const bool isManaged = durabilityOf(master) != nullptr; // then SetWriteable switches semi-sync on
+    if (isManaged ? replicas.isEmpty() || !master.instance.readOnly
+                  : !(master.observation.past.lostSemiSync || isPrepared) || !semiSync.available
+                || semiSync.masterEnabled || replicas.size() < needed)
         return;
     writer.stage(QStringLiteral("Keep semi-sync"));
     // The same steps whatever a replica does just now: the plan is made twice, and both must agree.
     for (const ServerPtr &replica : std::as_const(replicas))
         writer.step(StepKind::StartReplication, replica->key(), QStringLiteral("The master waits for it."),
                     OnFailure::Continue);
+    if (isManaged)
+        return;
     writer
         .step(StepKind::EnableSemiSync, master.key(),
               QStringLiteral("It waited for acknowledgements before its restart."), OnFailure::Continue)
@@ -223,7 +233,13 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
     writer.stage(QStringLiteral("Accept writes"), true);
     writer.step(StepKind::SetWriteable, master, QStringLiteral("It is the master, and no other server accepts writes."),
                 OnFailure::Abort);
+    if (server->instance.replication.master.isDetached()) {
+        writer.stage(QStringLiteral("Reset replication"));
+        writer.step(StepKind::ResetReplication, master, QStringLiteral("It has no master any more."),
+                    OnFailure::Continue);
+    }
     writer.finalHooks();
+    nameManagedMasters(plan, [&cluster](const InstanceKey &key) { return cluster.find(key); });
     plan.summary = QStringLiteral("Make %1 writable again: it is the master and read-only.").arg(master.toString());
     return plan;
 }
@@ -232,6 +248,9 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
                           const FailoverTerms &)
 {
     BATON_TRY(server, masterToRepair(cluster, master));
+    if (const DurabilityRecord *record = durabilityOf(*server))
+        return cannotPlan(QStringLiteral("the durability policy %1 decides which replicas acknowledge for %2")
+                              .arg(toString(record->policy), master.toString()));
     const int needed = std::max(1, server->instance.semiSync.waitForReplicaCount);
     const QList<Acknowledger> replicas = acknowledgersBelow(cluster, master);
     const QList<bool> wishes = wishesFor(replicas, needed, policy.enforceExactSemiSync);

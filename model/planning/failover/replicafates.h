@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/durability/lastcommit.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/lossestimate.h"
@@ -21,6 +22,7 @@ struct FailoverCase {
     Received received;   ///< by the successor, with what it fetches
     qint64 lost = 0;     ///< transactions that other replicas have received and the successor will never have
     LossEstimate more{}; ///< what only the failed master had
+    LastCommit last{};
 };
 
 /// Whether a server answers and can be changed.

@@ -8,7 +8,7 @@
 
 namespace baton {
 
-/// How long a failover waits for awaitedReplica(), from the master's failure.
+/// How long a failover waits for LastCommit::awaited, from the master's failure.
 constexpr Duration kRestartingReplicaWait = 1min;
 
 /// The tag of a replica that missed a failover because Baton had taken it down. Baton moves it below the new master when it is back.
@@ -17,9 +17,6 @@ constexpr QStringView kMissedFailoverTag = u"baton-missed-failover";
 
 /// Whether it is down while a job restarts it.
 bool isDownForRestart(const Server &replica);
-
-/// Such a replica, if it may be the only one that has received commits which the master acknowledged with semi-sync. Otherwise invalid.
-InstanceKey awaitedReplica(const Server &master, const QList<ServerPtr> &replicas);
 
 /// Whether it has that tag, and still replicates from the master that it names.
 bool hasMissedFailover(const Server &replica);

@@ -60,8 +60,9 @@ enum class StepKind {
     DeleteTag,      ///< `text`: its name
     BeginDowntime,
     EndDowntime,
-    RenameCluster, ///< alias and domain move to the cluster of `other`
-    Checkpoint,    ///< probe every server of the plan and plan again
+    RenameCluster,       ///< alias and domain move to the cluster of `other`
+    RecordAcknowledgers, ///< store Plan::masterChange: who acknowledges for the target, which replaces `other`
+    Checkpoint,          ///< probe every server of the plan and plan again
 };
 QString toString(StepKind kind);
 
@@ -197,6 +198,9 @@ struct Plan {
     /// Why more than `knownLoss` may be lost; empty when that is ruled out. std::nullopt: the plan makes no statement about loss.
     std::optional<QString> unknownLoss{};
     QList<Peer> peers{};
+    /// The masters with a durability policy whose records the steps may concern, including a new one.
+    QList<InstanceKey> managedMasters{};
+    QJsonObject masterChange{}; ///< see MasterChange; empty unless one of them is replaced
 
     // These move to the new master's cluster.
     QString clusterAlias{}, clusterDomain{};

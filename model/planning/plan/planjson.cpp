@@ -189,6 +189,10 @@ QJsonObject toJson(const Plan &plan)
                         return QJsonObject{{QStringLiteral("key"), keyJson(peer.key)},
                                            {QStringLiteral("writableReplica"), peer.wasWritableReplica}};
                     }));
+    if (!plan.managedMasters.isEmpty())
+        json.insert(QStringLiteral("managedMasters"), arrayOf(plan.managedMasters, keyJson));
+    if (!plan.masterChange.isEmpty())
+        json.insert(QStringLiteral("masterChange"), plan.masterChange);
     if (!plan.clusterAlias.isEmpty())
         json.insert(QStringLiteral("clusterAlias"), plan.clusterAlias);
     if (!plan.clusterDomain.isEmpty())
@@ -217,6 +221,9 @@ Result<Plan> planFromJson(const QJsonObject &json)
     if (json.value(u"unknownLoss").isString())
         plan.unknownLoss = json.value(u"unknownLoss").toString();
     readOrder(json, plan);
+    for (const QJsonValue item : json.value(u"managedMasters").toArray())
+        plan.managedMasters << keyFrom(item);
+    plan.masterChange = json.value(u"masterChange").toObject();
     for (const QJsonValue item : json.value(u"peers").toArray())
         plan.peers << Peer{keyFrom(item[u"key"]), item[u"writableReplica"].toBool()};
     for (const QJsonValue item : json.value(u"stages").toArray()) {

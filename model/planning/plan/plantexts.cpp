@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/plan/plantexts.h"
 
+#include "model/planning/acknowledgersteps.h"
+
 #include <algorithm>
 
 namespace baton {
@@ -56,7 +58,13 @@ QStringList warningsOf(const Plan &plan, const FailoverCase &c)
                                    "stopped (FailMasterPromotionIfSQLThreadNotUpToDate)")
                         .arg(successor);
     }
-    if (c.failed->instance.semiSync.masterEnabled && !keepsSemiSync(plan, c)) {
+    if (c.last.allowsSecondMaster)
+        warnings << QStringLiteral(
+                        "%1 may still be able to complete commits, so there can be two masters until Baton reaches it")
+                        .arg(c.failed->key().toString());
+    if (c.last.isManaged)
+        warnings << warningsOfMasterChange(plan);
+    else if (c.failed->instance.semiSync.masterEnabled && !keepsSemiSync(plan, c)) {
         warnings << QStringLiteral(
                         "semi-sync stays off on %1: too few replicas that acknowledge would replicate from it")
                         .arg(successor);

@@ -58,6 +58,7 @@ inline constexpr std::array kStepKinds{
     PlanWord<StepKind>{StepKind::BeginDowntime, u"begin-downtime"},
     PlanWord<StepKind>{StepKind::EndDowntime, u"end-downtime"},
     PlanWord<StepKind>{StepKind::RenameCluster, u"rename-cluster"},
+    PlanWord<StepKind>{StepKind::RecordAcknowledgers, u"record-acknowledgers"},
     PlanWord<StepKind>{StepKind::Checkpoint, u"checkpoint"},
 };
 inline constexpr std::array kReplicaFates{

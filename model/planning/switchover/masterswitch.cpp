@@ -2,7 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/switchover/masterswitch.h"
 
+#include "model/durability/masterchange.h"
 #include "model/gtid/missingtransactions.h"
+#include "model/planning/acknowledgersteps.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
 #include "model/planning/failover/deadmaster.h"
@@ -238,14 +240,49 @@ void writeStop(PlanWriter &stages, const Handover &h)
     stop.other = h.successor->key();
 }
 
+/// Under a durability policy: chooses the replicas that acknowledge for the successor, and plans both records.
+Result<AcknowledgerChoice> planAcknowledgers(ChangeWriter &writer, const Handover &h)
+{
+    const DurabilityRecord &record = *durabilityOf(*h.master);
+    const InstanceKey successor = h.successor->key();
+    QList<ServerPtr> replicas = writer.fleet().replicasOf(successor);
+    for (const InstanceKey &key : h.needed)
+        replicas << writer.fleet().find(key);
+    replicas.removeIf([](const ServerPtr &one) {
+        return one->observation.valid() && one->instance.replication.ioThread != ThreadState::Running;
+    });
+    if (h.startsMaster && canReplicateFrom(*h.master, *h.successor, h.policy).ok())
+        replicas << h.master;
+    const AcknowledgerChoice choice = chooseForSuccessor(replicas, *h.successor, record, h.policy);
+    if (!choice.isAnyChosen && (!h.forced || record.policy == DurabilityPolicy::Strict))
+        return cannotPlan(
+            QStringLiteral("no replica could acknowledge the commits of %1, which the durability policy %2 requires%3")
+                .arg(successor.toString(), toString(record.policy),
+                     h.startsMaster
+                         ? QString()
+                         : QStringLiteral("; %1 also starts replication on the old master").arg(kSwitchAutoCommand)));
+    MasterChange change{record, choice.record};
+    change.from.successor = successor;
+    Plan &plan = writer.plan();
+    plan.managedMasters = {h.master->key(), successor};
+    plan.masterChange = toJson(change);
+    plan.warnings << warningsOfMasterChange(plan);
+    return choice;
+}
+
 Status writeHandover(ChangeWriter &writer, const Handover &h)
 {
     PlanWriter &stages = writer.stages();
+    std::optional<AcknowledgerChoice> choice;
+    if (durabilityOf(*h.master)) {
+        BATON_TRY(chosen, planAcknowledgers(writer, h));
+        choice = chosen;
+    }
     const InstanceKey master = h.master->key();
     const InstanceKey successor = h.successor->key();
     const int wanted = wantedAcknowledgements(h);
     const int early = countAcknowledging(writer, h);
-    const bool keeps = keepsSemiSync(writer, h, early + int(h.needed.size()));
+    const bool keeps = !choice && keepsSemiSync(writer, h, early + int(h.needed.size()));
     const auto enableSemiSync = [&] {
         stages
             .step(StepKind::EnableSemiSync, successor,
@@ -264,9 +301,13 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
     Step &align = stages.step(StepKind::Align, successor, QStringLiteral("It applies everything that its master has."),
                               OnFailure::Abort, h.policy.drainTimeout);
     align.other = align.by = master;
+    if (choice)
+        writeRecordStep(stages, master, successor);
     // A replica that got the successor's first writes through the old master would not acknowledge them to the successor.
     if (!h.needed.isEmpty())
         BATON_CHECK(writer.move(h.needed, successor, MethodsAllowed::Any, Unable::EndsIt));
+    if (choice)
+        writeAcknowledgerChoice(stages, *choice, OnFailure::Abort);
     stages.stage(QStringLiteral("Pre-failover hooks"));
     stages.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the switchover."),
                  OnFailure::Abort);

@@ -3,6 +3,7 @@
 #include "server/background/repair/refusedreceivers.h"
 
 #include "model/analysis/receivererror.h"
+#include "model/durability/serverrecord.h"
 
 namespace baton {
 
@@ -24,7 +25,7 @@ void RefusedReceivers::activateSemiSync(const FleetSnapshot &fleet, const Server
     if (!own.replicaEnabled || own.replicaStatus || !replica.observation.valid() || !replica.instance.replicaRunning())
         return;
     const ServerPtr master = fleet.find(replica.instance.replication.master);
-    if (!master || !master->observation.valid() || !master->instance.semiSync.masterEnabled
+    if (!master || !master->observation.valid() || !master->instance.semiSync.masterEnabled || durabilityOf(*master)
         || !admit(AutoAction::IoThreadRestart, replica.key()))
         return;
     m_semiSync.begin(replica.key(), [this, key = replica.key()]() -> Attempts::End {

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/semisynckeeper.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/topology/fleetquestions.h"
 #include "server/store/sql/row.h"
 
@@ -51,7 +52,7 @@ void SemiSyncKeeper::tick(const Admit &admit)
             if (server != master || !isInOffice(*server))
                 m_attempts.isWell(server->key());
         }
-        if (!master || !isInOffice(*master) || !master->instance.semiSync.available
+        if (!master || !isInOffice(*master) || durabilityOf(*master) || !master->instance.semiSync.available
             || !clusterMatches(policy->recoverMasterFilters, cluster->name, cluster->alias, cluster->formerNames))
             continue;
         // A master with semi-sync is only noted, for its successors, so its downtime or maintenance does not matter.

@@ -235,6 +235,14 @@ const QList<SettingRow> &recoverySettingRows()
          SettingUse::AtStart, kAnyNumber, nullptr, true},
         {u"WebPageURL", &Settings::webPageUrl, u"Base of links in chat and pager messages; empty: this node's URL",
          SettingUse::AtStart},
+        {.key = u"Durability",
+         .member = &Settings::durability,
+         .help = u"unmanaged, lossless or strict: for all clusters, or by cluster filter",
+         .isByCluster = true},
+        {.key = u"DurabilityAcrossDataCenters",
+         .member = &Settings::durabilityAcrossDataCenters,
+         .help = u"Replicas in another data centre acknowledge: true for all clusters, or cluster filters",
+         .isByCluster = true},
     };
     return rows;
 }

@@ -33,6 +33,8 @@ struct SettingRow {
     qint64 least = kAnyNumber;       ///< numbers only
     const char16_t *other = nullptr; ///< OldName: the key to use instead
     bool secret = false;             ///< never printed
+    bool isByCluster =
+        false; ///< a map or list of cluster filters, for which one value, or `true`, stands for the filter `*`
 
     QString name() const { return QString::fromUtf16(key); }
 };

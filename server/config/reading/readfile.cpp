@@ -77,6 +77,10 @@ struct Setter {
     }
     QString operator()(QStringList Settings::*member) const
     {
+        if (row.isByCluster && node.kind == Kind::Bool) {
+            settings.*member = node.boolean ? QStringList{QStringLiteral("*")} : QStringList();
+            return {};
+        }
         if (node.kind != Kind::Array && node.kind != Kind::Null)
             return expected();
         QStringList list;
@@ -92,6 +96,10 @@ struct Setter {
     }
     QString operator()(QMap<QString, QString> Settings::*member) const
     {
+        if (row.isByCluster && node.kind == Kind::String) {
+            settings.*member = {{QStringLiteral("*"), node.text}};
+            return {};
+        }
         if (node.kind == Kind::Null) {
             (settings.*member).clear();
             return {};

@@ -3,6 +3,7 @@
 #include "server/discovery/probes/observing.h"
 
 #include "model/clienttrouble.h"
+#include "model/durability/lastcommit.h"
 #include "model/gtid/missingtransactions.h"
 #include "model/topology/stalledreplicas.h"
 #include "server/mysql/servererror.h"
@@ -69,6 +70,35 @@ void noteLock(const Server &before, const AttemptTimes &times, Server &after)
         since = kNever;
     else if (since == kNever || before.instance.binlog != after.instance.binlog)
         since = times.done;
+}
+
+void noteUnacknowledged(const Server &before, const AttemptTimes &times, Server &after)
+{
+    const Instance &now = after.instance;
+    Mono &since = after.observation.unacknowledgedSince;
+    if (!now.semiSync.masterEnabled || now.readOnly || (now.semiSync.clients > 0 && now.commits.waiting == 0))
+        since = kNever;
+    else if (since == kNever || before.instance.commits.acknowledged != now.commits.acknowledged)
+        since = times.done;
+}
+
+void noteDiscardedRelayLog(const Server &before, Server &after)
+{
+    const Replication &was = before.instance.replication;
+    const Replication &now = after.instance.replication;
+    QString &discarded = after.observation.discardedGtids;
+    if (was.masterGiven != now.masterGiven || !after.instance.usesGtid()) {
+        discarded.clear();
+        return;
+    }
+    // Comparing GTIDs at every probe would cost too much.
+    if (discarded.isEmpty() && !now.read.isEmpty() && !(now.read < was.read)
+        && (was.retrievedGtid.isEmpty() || !now.retrievedGtid.isEmpty()))
+        return;
+    const auto gtids = [&after](const QString &text) { return receivedFromText(text, gtidFormOf(after.instance)); };
+    const Received had = united(gtids(discarded), gtids(was.retrievedGtid));
+    const Received has = united(gtids(after.instance.gtidExecuted), gtids(now.retrievedGtid));
+    discarded = countMissing(has, had) > 0 ? toGtidText(had) : QString();
 }
 
 /// Uptimes are whole seconds.
@@ -167,6 +197,8 @@ void noteAnswer(const Server &before, const ProbeResult &result, const AttemptTi
         return;
     noteWitness(before, times, after);
     noteLock(before, times, after);
+    noteUnacknowledged(before, times, after);
+    noteDiscardedRelayLog(before, after);
     noteClosing(before, times, after);
     noteWritten(before, times, after);
     noteLag(after);

@@ -63,10 +63,12 @@ QString groupMembersQuestion(const Dialect &dialect)
 QString variablesQuestion(const Dialect &dialect)
 {
     if (groupMembersQuestion(dialect).isEmpty())
-        return QStringLiteral("SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN "
-                              "('wsrep_gtid_mode', 'binlog_storage_engine')");
-    return QStringLiteral("SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN ('%1', "
-                          "'%2', 'offline_mode')")
+        return QStringLiteral(
+            "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN "
+            "('wsrep_gtid_mode', 'binlog_storage_engine', 'sync_binlog', 'innodb_flush_log_at_trx_commit')");
+    return QStringLiteral(
+               "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN ('%1', "
+               "'%2', 'offline_mode', 'sync_binlog', 'innodb_flush_log_at_trx_commit', 'relay_log_recovery', 'sync_relay_log')")
         .arg(QLatin1StringView(kGroupName), QLatin1StringView(kSinglePrimary));
 }
 
@@ -88,6 +90,8 @@ QString variablesByName(const ResultSet &variables)
     add("offline_mode");
     add("wsrep_gtid_mode");
     add("binlog_storage_engine");
+    for (const char *name : {"sync_binlog", "innodb_flush_log_at_trx_commit", "relay_log_recovery", "sync_relay_log"})
+        add(name);
     // Servers with the same variables share one text.
     static std::mutex mutex;
     static QSet<QString> texts;

@@ -55,10 +55,34 @@ QByteArrayView semiSyncValue(const ResultSet &set, const char *SemiSyncWords::*n
     return newer ? *newer : set.named(semiSyncWords(false).*name).value_or(QByteArrayView());
 }
 
-void readStatus(const ResultSet &set, Instance &to)
+CommitCounts commitCountsIn(const ResultSet &set)
+{
+    const auto count = [&set](const char *newer, const char *older) {
+        const auto value = set.named(newer);
+        return (value ? value : set.named(older)).value_or(QByteArrayView()).toLongLong();
+    };
+    return {count("Rpl_semi_sync_source_wait_sessions", "Rpl_semi_sync_master_wait_sessions"),
+            count("Rpl_semi_sync_source_yes_tx", "Rpl_semi_sync_master_yes_tx"),
+            count("Rpl_semi_sync_source_no_tx", "Rpl_semi_sync_master_no_tx")};
+}
+
+void readCrashSafety(const ResultSet &variables, CrashSafety &to)
+{
+    const QByteArrayView flush = variables.named("innodb_flush_log_at_trx_commit").value_or("1");
+    to.syncsBinlog = variables.named("sync_binlog").value_or("1") == "1";
+    to.flushesLog = flush == "1" || flush == "3";
+    to.keepsRelayLog = !isOn(variables.named("relay_log_recovery").value_or("ON"))
+        && variables.named("sync_relay_log").value_or("0") == "1";
+}
+
+/// `unixNow`: the server's time a moment before; 0 if unknown.
+void readStatus(const ResultSet &set, qint64 unixNow, Instance &to)
 {
     const auto value = [&](const char *SemiSyncWords::*name) { return semiSyncValue(set, name); };
     to.uptimeSeconds = set.named("Uptime").value_or(QByteArrayView()).toLongLong();
+    to.startedAt = unixNow == 0 ? 0 : unixNow - to.uptimeSeconds;
+    to.commits = commitCountsIn(set);
+    to.crashSafety.truncatesBinlog = set.named("Rpl_status").value_or("AUTH_MASTER") != "AUTH_MASTER";
     if (const auto file = set.named("Binlog_snapshot_file")) {
         const auto position = set.named("Binlog_snapshot_position");
         to.binlog = {QString::fromUtf8(*file), position.value_or(QByteArrayView()).toLongLong()};
@@ -83,8 +107,9 @@ void readSemiSync(const ResultSet &set, Instance &to)
     to.semiSync.masterEnabled = isOn(master);
     to.semiSync.replicaEnabled = isOn(replica);
     to.semiSync.masterTimeoutMs = value(&SemiSyncWords::masterTimeout).toULongLong();
-    to.semiSync.waitsAfterSync =
-        value(&SemiSyncWords::waitPoint) == "AFTER_SYNC" && isOn(value(&SemiSyncWords::waitsWithoutReplicas));
+    to.semiSync.isAfterSync = value(&SemiSyncWords::waitPoint) == "AFTER_SYNC";
+    to.semiSync.waitsWithoutReplicas = isOn(value(&SemiSyncWords::waitsWithoutReplicas));
+    to.semiSync.waitsAfterSync = to.semiSync.isAfterSync && to.semiSync.waitsWithoutReplicas;
     // MariaDB waits for one replica and has no variable for it.
     const QByteArrayView count = value(&SemiSyncWords::waitForCount);
     to.semiSync.waitForReplicaCount = count.isEmpty() ? (to.semiSync.available ? 1 : 0) : count.toInt();
@@ -146,10 +171,11 @@ Instance readAnswers(const ProbeScript &script, const QList<ResultSet> &sets, co
             localNow = set.text(u"local_now");
             break;
         case Section::ReplicaStatus: readReplication(set, localNow, read); break;
-        case Section::GlobalStatus: readStatus(set, read); break;
+        case Section::GlobalStatus: readStatus(set, sets.first().number(u"unix_now"), read); break;
         case Section::BinlogStatus: read.binlog = {set.text(u"File"), set.number(u"Position")}; break;
         case Section::SemiSync:
             readSemiSync(set, read);
+            readCrashSafety(set, read.crashSafety);
             read.offlineMode = isOn(set.named("offline_mode").value_or(QByteArrayView()));
             read.hasInnoDbBinlog = !set.named("binlog_storage_engine").value_or(QByteArrayView()).isEmpty();
             variables = &set;

@@ -28,12 +28,14 @@ constexpr auto kIdentity =
     " @@global.datadir AS data_directory, @@global.log_bin AS log_bin, CURRENT_USER() AS account, ";
 // One row that every supported server answers. CONVERT_TZ gives the time zone in which the server writes its error times.
 constexpr auto kVital = "@@global.server_id AS server_id, @@global.read_only AS read_only,"
-                        " @@global.binlog_row_image AS binlog_row_image,"
+                        " @@global.binlog_row_image AS binlog_row_image, UNIX_TIMESTAMP() AS unix_now,"
                         " DATE_FORMAT(CONVERT_TZ(UTC_TIMESTAMP(), '+00:00', 'SYSTEM'), '%y%m%d %H:%i:%s') AS local_now";
 
 constexpr auto kStatus =
     "SHOW GLOBAL STATUS WHERE Variable_name IN ('Uptime', 'Slave_received_heartbeats', 'Binlog_snapshot_file',"
-    " 'Binlog_snapshot_position',"
+    " 'Binlog_snapshot_position', 'Rpl_status',"
+    " 'Rpl_semi_sync_master_wait_sessions', 'Rpl_semi_sync_master_yes_tx', 'Rpl_semi_sync_master_no_tx',"
+    " 'Rpl_semi_sync_source_wait_sessions', 'Rpl_semi_sync_source_yes_tx', 'Rpl_semi_sync_source_no_tx',"
     " 'wsrep_cluster_state_uuid', 'wsrep_cluster_status', 'wsrep_local_state', 'wsrep_incoming_addresses',"
     " 'Rpl_semi_sync_master_status', 'Rpl_semi_sync_master_clients', 'Rpl_semi_sync_slave_status',"
     " 'Rpl_semi_sync_source_status', 'Rpl_semi_sync_source_clients', 'Rpl_semi_sync_replica_status')";

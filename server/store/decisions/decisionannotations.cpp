@@ -75,6 +75,11 @@ static QJsonArray keyValuesJson(const QList<KeyValue> &pairs)
 Result<Outcome> applyPutKeyValues(Database &database, const Decision &decision)
 {
     KeyValueTable table(database);
+    for (const KeyValue &expected : keyValuesFrom(decision.body[u"expected"])) {
+        BATON_TRY(value, table.value(expected.key));
+        if (value.value_or(QString()) != expected.value)
+            return rejected(QStringLiteral("another operation has just changed it"));
+    }
     BATON_CHECK(table.put(keyValuesFrom(decision.body[u"pairs"]), decision.at));
     BATON_CHECK(table.remove(keyValuesFrom(decision.body[u"deleted"])));
     return applied();
@@ -155,6 +160,18 @@ Decision deleteKeyValues(const QString &originator, Wall at, const QList<KeyValu
 {
     return makeDecision(DecisionKind::PutKeyValues, originator, at,
                         {{QStringLiteral("deleted"), keyValuesJson(pairs)}});
+}
+
+Decision replaceKeyValues(const QString &originator, Wall at, const QList<KeyValue> &expected,
+                          const QList<KeyValue> &pairs)
+{
+    QList<KeyValue> kept = pairs, deleted = expected;
+    kept.removeIf([](const KeyValue &pair) { return pair.value.isEmpty(); });
+    deleted.removeIf([&pairs](const KeyValue &pair) { return !pairs.contains(KeyValue{pair.key, {}}); });
+    return makeDecision(DecisionKind::PutKeyValues, originator, at,
+                        {{QStringLiteral("expected"), keyValuesJson(expected)},
+                         {QStringLiteral("pairs"), keyValuesJson(kept)},
+                         {QStringLiteral("deleted"), keyValuesJson(deleted)}});
 }
 
 Decision registerAccessToken(const QString &originator, Wall at, const QString &publicToken, const QString &noise)

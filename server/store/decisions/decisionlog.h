@@ -151,6 +151,10 @@ Decision putKeyValues(const QString &originator, Wall at, const QList<KeyValue> 
 /// Deletes each record if it still has that value. Raft nodes of earlier versions take this for a putKeyValues() of nothing, and keep
 /// the records; so delete only what does no harm there.
 Decision deleteKeyValues(const QString &originator, Wall at, const QList<KeyValue> &pairs);
+/// Rejected unless each record still has its value in `expected`. An empty value stands for no record, in both lists. Raft nodes of
+/// version 0.9.0 and earlier do not check that, so it needs LeaderState::nodesWithoutRecords to have been empty.
+Decision replaceKeyValues(const QString &originator, Wall at, const QList<KeyValue> &expected,
+                          const QList<KeyValue> &pairs);
 /// Names that a cluster had before its master handed over, or was replaced.
 struct ClusterNames {
     QStringList formerly; ///< until now; not empty

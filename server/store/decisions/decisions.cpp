@@ -9,6 +9,7 @@
 #include "server/store/tables/maintenancetable.h"
 #include "server/store/tables/pausetable.h"
 #include "server/store/tables/pooltable.h"
+#include "server/store/tables/serverrecordtable.h"
 
 #include <array>
 
@@ -93,6 +94,9 @@ Result<StandingDecisions> DecisionTable::readAll(Wall now)
         BATON_CHECK(readServerMarks(m_database, now, d));
         BATON_CHECK(readClusterNames(m_database, d));
         BATON_CHECK(readPausesAndBrake(m_database, now, d));
+        BATON_TRY(records, ServerRecordTable(m_database).readAll());
+        for (const auto &[key, record] : records.asKeyValueRange())
+            d.marks[key].record = SharedRecord(record);
         BATON_CHECK(m_database.read(QStringLiteral("select hostname, unresolved_hostname from hostname_unresolve"), {},
                                     [&](const Row &row) { d.virtualNames.insert(row.text(0), row.text(1)); }));
         BATON_CHECK(m_database.read(QStringLiteral("select 1 from global_recovery_disable"), {},

@@ -7,6 +7,8 @@
 
 namespace baton {
 
+struct StoredRecord;
+
 /// Records what a running plan does. Every record also shows that the plan's process lives. Once another process has taken the plan
 /// over, or a raft node has ceased to lead, each function is Forbidden. It may wait for a disk, or for a quorum. Any thread.
 class PlanLog
@@ -31,6 +33,7 @@ public:
     virtual Result<Promotion> promotionOver(const InstanceKey &master) = 0;
     /// The name that replicas of this host are to be pointed to (register-hostname-unresolve); empty for none.
     virtual Result<QString> virtualNameOf(const QString &host) = 0;
+    virtual Result<StoredRecord> recordOf(const InstanceKey &server) = 0;
 };
 
 } // namespace baton

@@ -9,6 +9,7 @@
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/serverrecordtable.h"
 
 #include <array>
 
@@ -336,14 +337,23 @@ Result<Plan> PlanTable::plan(const QString &uid)
     return rows == 0 ? noPlan(uid) : planFromJson(jsonFrom(text));
 }
 
+Result<QList<Plan>> PlanTable::openPlans()
+{
+    QList<Plan> plans;
+    BATON_CHECK(m_database.read(QStringLiteral("select json from baton_plan where state = 'open'"), {},
+                                [&](const Row &row) { plans << planFromJson(jsonFrom(row.text(0))).valueOr({}); }));
+    return plans;
+}
+
 Result<bool> PlanTable::isBeingPromoted(const InstanceKey &server)
 {
-    bool found = false;
-    BATON_CHECK(
-        m_database.read(QStringLiteral("select json from baton_plan where state = 'open'"), {}, [&](const Row &row) {
-            found = found || planFromJson(jsonFrom(row.text(0))).valueOr({}).successor == server;
-        }));
-    return found;
+    BATON_TRY(plans, openPlans());
+    return std::ranges::any_of(plans, [&server](const Plan &plan) { return plan.successor == server; });
+}
+
+Result<StoredRecord> PlanTable::recordOf(const InstanceKey &server)
+{
+    return ServerRecordTable(m_database).read(server);
 }
 
 Status PlanTable::beginStep(const StepRecord &record)

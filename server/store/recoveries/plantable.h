@@ -75,6 +75,7 @@ public:
     bool isReplicated() const override { return m_database.isReplicated(); }
     Result<Promotion> promotionOver(const InstanceKey &master) override;
     Result<QString> virtualNameOf(const QString &host) override;
+    Result<StoredRecord> recordOf(const InstanceKey &server) override;
     /// Ends it, and lets go of its servers.
     Status closePlan(const QString &uid, PlanState state, Wall at);
 
@@ -83,6 +84,8 @@ public:
     Result<QList<RecordedPlan>> newest(int most, const QString &exceptKind);
     /// The newest revisions by uid, without those that are gone or unreadable.
     Result<QHash<QString, Plan>> plans(const QStringList &uids);
+    /// Those of any process.
+    Result<QList<Plan>> openPlans();
     /// Whether an open plan of any process makes `server` a master.
     Result<bool> isBeingPromoted(const InstanceKey &server);
     /// The newest change by hand that succeeded, was not undone, and moved `server` or a replica to or from it; NotFound when there

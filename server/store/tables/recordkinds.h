@@ -20,6 +20,8 @@ inline constexpr QLatin1StringView kEventsUnder("baton/events/");
 inline constexpr QLatin1StringView kSemiSyncUnder("baton/semi-sync/");
 /// Before a server's name, with raft: its address and identity as the leader has last seen them.
 inline constexpr QLatin1StringView kIdentitiesUnder("baton/identities/");
+/// Before a server's name: its ServerRecord.
+inline constexpr QLatin1StringView kServerRecordsUnder("baton/records/");
 /// Before a master's name: its cluster's failover pause.
 inline constexpr QLatin1StringView kPausesUnder("baton/pauses/");
 /// Before `id-` and the id of the first job that was stored there, or before a slot number that an earlier version chose.
@@ -79,6 +81,7 @@ inline constexpr std::array kRecordKinds{
     RecordKind{kEventsUnder,           true,      false,    Expiry::WhenServerIsForgotten},
     RecordKind{kSemiSyncUnder,         true,      false,    Expiry::Never}, // later masters inherit the newest one
     RecordKind{kIdentitiesUnder,       true,      false,    Expiry::WhenServerIsForgotten},
+    RecordKind{kServerRecordsUnder,    true,      true,     Expiry::WhenServerIsForgotten}, // a restore makes them unconfirmed
     RecordKind{kPausesUnder,           true,      true,     Expiry::WhenPauseHasEnded},
     RecordKind{kJobsUnder,             true,      false,    Expiry::WhenJobHasEnded},
     RecordKind{kEngagedKey,            true,      false,    Expiry::Never},

@@ -83,7 +83,7 @@ private Q_SLOTS:
 
     void onlyAServerThatCanNeverRejoinIsRebuiltAutomatically()
     {
-        const ChangeOrder order{kRebuildCommand.toString(), keyOf(m), {}, {}, kRejoinsByItself.toString()};
+        const ChangeOrder order = automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), keyOf(m));
         QCOMPARE(refusalOf(restored([](Instance &) {}), order), QString());
         QVERIFY(refusalOf(restored([](Instance &one) { one.serverId = 9; }), order).startsWith(u"nothing proves"));
     }
@@ -177,7 +177,7 @@ private Q_SLOTS:
         fleet.replica(a).gtids(upTo(100));
         const Result<Plan> plan = planChange(snapshotOf(fleet), {u"set-writeable"_s, keyOf(m)}, Policy());
         QVERIFY(plan.ok() && plan->warnings.join(u' ').contains(u"has lost transactions"));
-        const ChangeOrder automatic{u"set-writeable"_s, keyOf(m), {}, {}, kBatonItself.toString()};
+        const ChangeOrder automatic = automaticOrder(Orderer::Baton, u"set-writeable"_s, keyOf(m));
         QVERIFY(!planChange(snapshotOf(fleet), automatic, Policy()).ok());
     }
 };

@@ -103,12 +103,14 @@ private Q_SLOTS:
         QFETCH(Untidy, now);
         Policy policy;
         policy.hasHooksToRebuild = true;
-        const auto isPlanned = [&](QStringView command, QStringView by) {
-            return planChange(fleet(former, now), {command.toString(), keyOf(m), {}, {}, by.toString()}, policy).ok();
+        const auto isPlanned = [&](QStringView command, Orderer orderer) {
+            return planChange(fleet(former, now),
+                              {.command = command.toString(), .server = keyOf(m), .orderer = orderer}, policy)
+                .ok();
         };
-        QTEST(isPlanned(kRejoinCommand, kRejoinsByItself), "rejoins");
-        QTEST(isPlanned(kRebuildCommand, kRejoinsByItself), "rebuilds");
-        QVERIFY(isPlanned(kRebuildCommand, u"dba"));
+        QTEST(isPlanned(kRejoinCommand, Orderer::RejoinOldMaster), "rejoins");
+        QTEST(isPlanned(kRebuildCommand, Orderer::RejoinOldMaster), "rebuilds");
+        QVERIFY(isPlanned(kRebuildCommand, Orderer::Person));
     }
 
     void itIsCopiedFromAReplicaOfItsSuccessorAndFollowsThatOne()

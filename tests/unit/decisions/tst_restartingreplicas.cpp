@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/analyzer.h"
 #include "model/analysis/gate.h"
+#include "model/durability/lastcommit.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/restartingreplicas.h"
 #include "tests/unit/decisions/planscenario.h"
@@ -31,10 +32,7 @@ class TstRestartingReplicas : public QObject
         return fleet.cluster();
     }
 
-    static InstanceKey awaitedIn(const Cluster &cluster)
-    {
-        return awaitedReplica(*cluster.master(), cluster.replicasOf(keyOf(m)));
-    }
+    static InstanceKey awaitedIn(const Cluster &cluster) { return lastCommitOf(cluster, *cluster.master()).awaited; }
 
 private Q_SLOTS:
     void theFailoverWaitsForALimitedTime()

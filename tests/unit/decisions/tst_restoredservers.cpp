@@ -33,9 +33,9 @@ class TstRestoredServers : public QObject
         fleet.replica(b).gtids(upTo(100), upTo(100));
         return fleet;
     }
-    static Result<Plan> changed(const FleetBuilder &fleet, const QString &command, const QString &by = {})
+    static Result<Plan> changed(const FleetBuilder &fleet, const QString &command, Orderer orderer = Orderer::Person)
     {
-        return planChange(snapshotOf(fleet), {command, keyOf(m), {}, {}, by}, Policy());
+        return planChange(snapshotOf(fleet), {.command = command, .server = keyOf(m), .orderer = orderer}, Policy());
     }
     static QStringList stages(const Result<Plan> &plan)
     {
@@ -68,7 +68,7 @@ private Q_SLOTS:
     void setWriteableByAnOperatorRemovesTheTag()
     {
         FleetBuilder fleet = restored(u"a:3306");
-        QCOMPARE(stages(changed(fleet, u"set-writeable"_s, kBatonItself.toString())),
+        QCOMPARE(stages(changed(fleet, u"set-writeable"_s, Orderer::Baton)),
                  QStringList{u"Allow writes: set-writeable m"_s});
         fleet.master(a);
         const Result<Plan> plan = changed(fleet, u"set-writeable"_s);

@@ -77,7 +77,7 @@ void RuleMonitor::see(const Event &event)
 void RuleMonitor::seeChange(const Plan &plan)
 {
     const ChangeOrder &order = plan.order;
-    if (order.by == kRejoinsByItself)
+    if (order.orderer == Orderer::RejoinOldMaster)
         forbid(order.toString(), m_world.clock.wall(), {Switch::Disabled, Switch::Paused});
     for (const QString &host : std::as_const(m_site.runningHooks)) {
         const InstanceKey key{host, 3306};

@@ -120,7 +120,9 @@ private Q_SLOTS:
     void whatBatonDoesByItselfIsNobodysLastMove()
     {
         VERIFY_OK(m_here->closePlan(u"a"_s, PlanState::Done, at(2)));
-        VERIFY_OK(m_here->savePlan(u"b"_s, moveOf("db3", "db5", {}, kRejoinsByItself.toString()), at(3)));
+        Plan own = moveOf("db3", "db5");
+        own.order.orderer = Orderer::RejoinOldMaster;
+        VERIFY_OK(m_here->savePlan(u"b"_s, own, at(3)));
         VERIFY_OK(m_here->closePlan(u"b"_s, PlanState::Done, at(4)));
         const Result<Plan> last = m_here->lastMoveOf(key("db3"));
         QVERIFY(last.ok());

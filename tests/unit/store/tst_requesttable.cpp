@@ -103,9 +103,10 @@ private Q_SLOTS:
     {
         VERIFY_OK(begin(kWithout, u"there"_s, "db1", 0));
         VERIFY_OK(m_plans->closePlan(u"there"_s, PlanState::Done, at(1)));
-        for (const QStringView by : {kRejoinsByItself, kBatonItself}) {
+        for (const Orderer orderer : {Orderer::RejoinOldMaster, Orderer::Baton}) {
+            const int by = int(orderer);
             Plan own = orderFor("db1");
-            own.order.by = by.toString();
+            own.order.orderer = orderer;
             VERIFY_OK(m_plans->savePlan(u"own %1"_s.arg(by), own, at(2)));
             VERIFY_OK(m_plans->closePlan(u"own %1"_s.arg(by), PlanState::Done, at(3)));
             QCOMPARE(earlier(kWithout), u"there"_s);

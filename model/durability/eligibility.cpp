@@ -1,0 +1,120 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/eligibility.h"
+
+#include "model/gtid/transactions.h"
+#include "model/topology/stalledreplicas.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+ConfiguredDurability configuredDurability(const Cluster &cluster, const Policy &policy)
+{
+    const DurabilitySettings &settings = policy.durability;
+    const auto matches = [&cluster](const QStringList &filters) {
+        return clusterMatches(filters, cluster.name, cluster.alias, cluster.formerNames);
+    };
+    ConfiguredDurability found{settings.byFilter.value(u"*"_s), false, matches(settings.acrossDataCenters)};
+    for (const auto &[filter, value] : settings.byFilter.asKeyValueRange()) {
+        if (filter != u"*" && matches({filter}))
+            found.policy = std::exchange(found.isNamed, true) ? std::max(found.policy, value) : value;
+    }
+    return found;
+}
+
+QString whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &policy)
+{
+    const Instance &instance = master.instance;
+    const QString name = master.key().toString();
+    if (instance.belongsToGroup())
+        return u"%1 belongs to a replication group or Galera cluster"_s.arg(name);
+    if (master.isCoMaster)
+        return u"%1 is a co-master"_s.arg(name);
+    if (instance.replication.master.isValid())
+        return u"%1 replicates from %2"_s.arg(name, instance.replication.master.toString());
+    if (!instance.logBin || countingBetween(instance, instance) == GtidUse::None)
+        return u"%1 does not use GTID"_s.arg(name);
+    if (instance.hasInnoDbBinlog || (!instance.version.isMariaDb() && !instance.version.isAtLeast(5, 7)))
+        return u"%1 does not support semi-sync with AFTER_SYNC"_s.arg(name);
+    if (!instance.semiSync.available)
+        return u"%1 lacks a semi-sync plugin"_s.arg(name);
+    if (!policy.applyPromotion)
+        return u"ApplyMySQLPromotionAfterMasterFailover is off, so Baton does not make a new master writable"_s;
+    const auto isBackend = [&policy](const ServerPtr &server) {
+        return policy.backendServer.isValid()
+            && (server->key() == policy.backendServer
+                || InstanceKey{server->observation.address, server->key().port} == policy.backendServer);
+    };
+    if (std::ranges::any_of(cluster.servers, isBackend))
+        return u"it holds Baton's backend, so Baton could not store a decision while commits wait"_s;
+    return {};
+}
+
+QString whyUnfit(const Server &replica, const Policy &policy)
+{
+    const Instance &instance = replica.instance;
+    if (instance.isBinlogServer() || !instance.logBin || !instance.logReplicaUpdates)
+        return u"it does not write what it replicates to a binary log"_s;
+    if (!instance.semiSync.available)
+        return u"it lacks a semi-sync plugin"_s;
+    if (instance.isReplica() && !instance.usesGtid())
+        return u"it does not replicate by GTID"_s;
+    if (leavesOutData(instance) || instance.isMultiSource())
+        return u"it has replication filters or several sources"_s;
+    if (instance.replication.sqlDelay > 0)
+        return u"it is delayed"_s;
+    if (cannotCatchUp(instance))
+        return u"it cannot store what it receives"_s;
+    const bool isBanned = replica.marks.promotionRule == PromotionRule::MustNot
+        || hostMatches(policy.promotionIgnoreHosts, replica.key());
+    if (isBanned && !instance.gtidErrant.isEmpty())
+        return u"it must not be promoted, and has errant transactions"_s;
+    return {};
+}
+
+bool hasNoPriority(const Server &replica, const Policy &policy)
+{
+    return policy.hasSemiSyncPriorities && replica.instance.semiSync.priority <= 0;
+}
+
+bool isRemote(const Server &replica, const Server &master)
+{
+    const QString &own = replica.instance.dataCenter;
+    return !own.isEmpty() && !master.instance.dataCenter.isEmpty() && own != master.instance.dataCenter;
+}
+
+bool keepsUp(const Server &replica, qint64 maxLagSeconds)
+{
+    constexpr qint64 kSoonApplied = 1000;
+    const Instance &instance = replica.instance;
+    // A stopped SQL thread reports no lag.
+    if (instance.replication.sqlThread == ThreadState::Stopped)
+        return instance.replication.lastSqlErrno == 0 && countUnapplied(instance) <= kSoonApplied;
+    return instance.lagSeconds.value_or(0) <= maxLagSeconds;
+}
+
+bool isAcknowledging(const Server &replica)
+{
+    return replica.observation.valid() && replica.instance.semiSync.replicaStatus
+        && replica.instance.replication.ioThread == ThreadState::Running;
+}
+
+bool mayAcknowledge(const Server &replica, const Server &master, const DurabilityRecord &record, const Policy &policy)
+{
+    const bool needsRemote = record.acrossDataCenters && record.policy == DurabilityPolicy::Strict;
+    return whyUnfit(replica, policy).isEmpty() && !hasNoPriority(replica, policy)
+        && (!needsRemote || isRemote(replica, master));
+}
+
+QList<ServerPtr> chooseAcknowledgers(QList<ServerPtr> replicas, const Server &master, const DurabilityRecord &record,
+                                     const Policy &policy)
+{
+    replicas.removeIf([&](const ServerPtr &replica) { return !mayAcknowledge(*replica, master, record, policy); });
+    const auto isLocal = [&master](const ServerPtr &replica) { return !isRemote(*replica, master); };
+    if (record.acrossDataCenters && !std::ranges::all_of(replicas, isLocal))
+        replicas.removeIf(isLocal);
+    return replicas;
+}
+
+} // namespace baton

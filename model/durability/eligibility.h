@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/durability/serverrecord.h"
+#include "model/policy.h"
+
+namespace baton {
+
+// Which clusters get a durability policy, and which replicas acknowledge under it.
+
+/// What the configuration asks for one cluster.
+struct ConfiguredDurability {
+    DurabilityPolicy policy = DurabilityPolicy::Unmanaged;
+    bool isNamed = false; ///< a filter other than `*` matches
+    bool acrossDataCenters = false;
+};
+
+/// A filter that names the cluster wins over `*`. Of several such filters, the strictest policy wins.
+ConfiguredDurability configuredDurability(const Cluster &cluster, const Policy &policy);
+
+/// Why the cluster of this master cannot have a policy at all; empty if it can.
+QString whyNoPolicy(const Cluster &cluster, const Server &master, const Policy &policy);
+
+/// Why what this replica acknowledges could not be used in a failover; empty if it could.
+QString whyUnfit(const Server &replica, const Policy &policy);
+
+/// Whether DetectSemiSyncEnforcedQuery keeps it from acknowledging.
+bool hasNoPriority(const Server &replica, const Policy &policy);
+
+/// Whether both data centres are known, and differ.
+bool isRemote(const Server &replica, const Server &master);
+
+/// Whether a failover could soon apply what it has received.
+bool keepsUp(const Server &replica, qint64 maxLagSeconds);
+
+/// Whether it acknowledges now, as far as its own response tells.
+bool isAcknowledging(const Server &replica);
+
+/// Whether the policy lets the replica acknowledge for this master at all.
+bool mayAcknowledge(const Server &replica, const Server &master, const DurabilityRecord &record, const Policy &policy);
+
+/// Those of `replicas` that are to acknowledge for a new master.
+QList<ServerPtr> chooseAcknowledgers(QList<ServerPtr> replicas, const Server &master, const DurabilityRecord &record,
+                                     const Policy &policy);
+
+} // namespace baton

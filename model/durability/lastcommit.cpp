@@ -1,0 +1,281 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/lastcommit.h"
+
+#include "model/durability/serverrecord.h"
+#include "model/planning/claims.h"
+#include "model/planning/failover/restartingreplicas.h"
+#include "model/topology/fleetquestions.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// ---- Under a policy: the record names the holders.
+
+/// Whether a reachable replica of the record still has everything that it has acknowledged, or the record requires that anyway.
+bool isIntact(const Server &replica, const AckReplica &recorded, const InstanceKey &master)
+{
+    const Instance &instance = replica.instance;
+    const bool keptAtRestart = recorded.startedAt != 0 && instance.crashSafety.keepsRelayLog;
+    if (instance.serverId != recorded.serverId || !(isSameRun(recorded.startedAt, instance.startedAt) || keptAtRestart))
+        return false;
+    return recorded.mayHaveMoved
+        || (instance.replication.master == master && replica.observation.discardedGtids.isEmpty());
+}
+
+/// Sorts the recorded replicas, and the reachable ones that can acknowledge although they are not recorded yet.
+void sortRecordedHolders(const Cluster &cluster, const Server &master, const DurabilityRecord &record, LastCommit &last)
+{
+    for (const auto &[key, recorded] : record.replicas.asKeyValueRange()) {
+        const ServerPtr replica = cluster.find(key);
+        if (!replica || !replica->observation.valid())
+            last.unreachable << key;
+        else
+            (isIntact(*replica, recorded, master.key()) ? last.intact : last.discarded) << key;
+    }
+    for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
+        const SemiSync &semiSync = replica->instance.semiSync;
+        if (!record.replicas.contains(replica->key()) && replica->observation.valid()
+            && (semiSync.replicaEnabled || semiSync.replicaStatus))
+            (replica->observation.discardedGtids.isEmpty() ? last.intact : last.discarded) << replica->key();
+    }
+}
+
+/// Why the master may complete commits that no holder has received.
+LossReason masterDoubt(const Server &master, const DurabilityRecord &record, qsizetype holders)
+{
+    const QString name = master.key().toString();
+    if (record.successor.isValid())
+        return {u"replaced", u"%1 has been replaced by %2"_s.arg(name, record.successor.toString())};
+    if (record.phase == DurabilityPhase::Alone)
+        return {u"alone", u"%1 commits alone, because no replica could acknowledge"_s.arg(name)};
+    if (record.phase != DurabilityPhase::Protected)
+        return {u"unconfirmed", u"it is not confirmed that the replicas have every commit of %1"_s.arg(name)};
+    if (master.observation.past.startsWritable)
+        return {u"starts-writable",
+                u"%1 has no read_only in its configuration, so it commits alone after a restart"_s.arg(name)};
+    // A row of the backend lacks the counters, and so has no startedAt.
+    const Instance &instance = master.instance;
+    if (instance.startedAt == 0 || instance.readOnly || record.masterStartedAt == 0
+        || master.observation.lastSeenWall <= record.confirmed)
+        return {};
+    if (!hasPolicySettings(instance.semiSync) || instance.commits.unacknowledged > record.unacknowledgedCommits)
+        return {u"unacknowledged", u"%1 may have completed commits without an acknowledgement"_s.arg(name)};
+    if (instance.semiSync.clients > holders)
+        return {u"unknown-client", u"%1 has a semi-sync client that is not in its record"_s.arg(name)};
+    return {};
+}
+
+/// Sets `last.needed`, and says why the reachable replicas may not have it.
+LossReason gtidDoubt(const Cluster &cluster, const Server &master, const DurabilityRecord &record, LastCommit &last)
+{
+    const QList<ServerPtr> replicas = cluster.replicasOf(master.key());
+    last.needed = receivedFromText(record.required, gtidFormOf(master.instance));
+    Received present = receivedFromText({}, last.needed.counting);
+    for (const ServerPtr &replica : replicas) {
+        if (!replica->observation.valid())
+            continue;
+        const std::optional<Received> received = receivedByGtid(*replica, replicas, &master);
+        const bool isHolder = last.intact.contains(replica->key());
+        if (!received && isHolder)
+            return {u"no-gtid", u"%1 does not report the GTIDs that it has received"_s.arg(replica->key().toString())};
+        present = united(present, received.value_or(present));
+        if (isHolder)
+            last.needed = united(last.needed, *received);
+    }
+    if (countMissing(present, last.needed) > 0)
+        return {u"replicas-behind",
+                u"no replica has received these commits of %1: %2"_s.arg(master.key().toString(),
+                                                                         describeMissing(present, last.needed))};
+    return {};
+}
+
+LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, const DurabilityRecord &record)
+{
+    LastCommit last{.isManaged = true, .hasLosslessSettings = record.phase == DurabilityPhase::Protected};
+    sortRecordedHolders(cluster, master, record, last);
+    const QString name = master.key().toString();
+    const LossReason ofGtids = gtidDoubt(cluster, master, record, last);
+    last.risk = masterDoubt(master, record, last.intact.size() + last.unreachable.size() + last.discarded.size());
+    last.allowsSecondMaster = !last.risk.text.isEmpty() || !last.unreachable.isEmpty();
+    last.remedy = u"Bring %1 back"_s.arg(name);
+    if (last.risk.text.isEmpty() && !last.discarded.isEmpty()) {
+        last.risk = {
+            u"relay-log-lost",
+            u"the last commits of %1 may have been only in the relay log of %2, which was restarted or repointed"_s.arg(
+                name, serverNames(last.discarded))};
+    } else if (last.risk.text.isEmpty() && !last.unreachable.isEmpty()) {
+        last.risk = {u"replica-unreachable",
+                     u"the last commits of %1 may be only on %2, which can acknowledge and does not respond"_s.arg(
+                         name, serverNames(last.unreachable))};
+        last.remedy += u", or %1 without a restart"_s.arg(serverNames(last.unreachable));
+    } else if (last.risk.text.isEmpty()) {
+        last.risk = ofGtids;
+    }
+    last.doubt = last.risk.text;
+    return last;
+}
+
+// ---- Without a policy: the holders are the replicas that had semi-sync enabled when they were last seen.
+
+LossReason settingsRisk(const SemiSync &semiSync)
+{
+    if (!semiSync.masterEnabled || !semiSync.masterStatus)
+        return {u"semi-sync", QStringLiteral("no semi-sync")};
+    if (semiSync.masterTimeoutMs < kLosslessTimeoutMs)
+        return {u"semi-sync-timeout", QStringLiteral("the semi-sync timeout is less than an hour")};
+    if (!semiSync.waitsAfterSync)
+        return {u"semi-sync-wait-point", QStringLiteral("semi-sync needs wait_point=AFTER_SYNC and wait_no_slave=ON")};
+    return {};
+}
+
+/// relay_log_recovery, and MariaDB with GTID, discard at a restart what the replica had acknowledged and not yet applied.
+bool hasRestartedAfter(const Server &replica, const Server &master)
+{
+    // Uptime comes in whole seconds, so the start may be a second earlier or later. A restart that Baton saw counts in case of doubt.
+    const std::chrono::seconds uptime(replica.instance.uptimeSeconds + (replica.observation.wasSeenToRestart ? -1 : 1));
+    const Wall started = replica.observation.lastSeenWall - uptime;
+    return master.observation.lastSeenWall != Wall{} && started > master.observation.lastSeenWall;
+}
+
+/// Whether a reachable replica has read as far as the master had written at some time after `since`.
+bool isReceivedElsewhere(const Server &master, const QList<ServerPtr> &replicas, Mono since)
+{
+    const Observation &seen = master.observation;
+    for (const LogMark &mark :
+         {seen.writtenBefore, seen.written, LogMark{seen.lastComplete, {}, master.instance.binlog}}) {
+        const auto hasRead = [&mark](const ServerPtr &one) {
+            return one->observation.valid() && !(one->instance.replication.read < mark.binlog);
+        };
+        if (mark.at > since && std::ranges::any_of(replicas, hasRead))
+            return true;
+    }
+    return false;
+}
+
+void sortObservedHolders(const QList<ServerPtr> &replicas, const Server &master, LastCommit &last)
+{
+    bool isAnyKept = false;
+    for (const ServerPtr &replica : replicas) {
+        const Observation &seen = replica->observation;
+        const bool isHolder = replica->instance.semiSync.replicaEnabled;
+        const bool hasRestarted = seen.valid() && hasRestartedAfter(*replica, master);
+        if (isHolder)
+            (!seen.valid() ? last.unreachable : hasRestarted ? last.discarded : last.intact) << replica->key();
+        // A restart can turn semi-sync off, so the setting does not tell whether the replica acknowledged before. The failover has
+        // waited for a replica that a job restarts.
+        if (hasRestarted && claimHolder(*replica, ClaimKind::Restart).isEmpty())
+            last.allRestarted << replica->key();
+        else
+            isAnyKept = isAnyKept || (isHolder && seen.valid());
+        if (isHolder && !last.awaited.isValid() && isDownForRestart(*replica)
+            && !isReceivedElsewhere(master, replicas, std::max(seen.failingSince, seen.lastAnswered)))
+            last.awaited = replica->key();
+    }
+    if (isAnyKept || !last.hasLosslessSettings)
+        last.allRestarted.clear();
+    const SemiSync &semiSync = master.instance.semiSync;
+    if (!semiSync.masterEnabled || !semiSync.masterStatus || last.unreachable.size() < semiSync.waitForReplicaCount)
+        last.awaited = {};
+}
+
+QString observedDoubt(const LastCommit &last, const Server &master, const Cluster &before)
+{
+    const QString name = master.key().toString();
+    const SemiSync &semiSync = master.instance.semiSync;
+    if (!semiSync.masterEnabled || !semiSync.masterStatus)
+        return QStringLiteral("semi-sync was not active on %1, so its last transactions may be on no replica")
+            .arg(name);
+    if (semiSync.masterTimeoutMs < kLosslessTimeoutMs)
+        return QStringLiteral(
+                   "%1 may have fallen back to asynchronous replication: its semi-sync timeout is below one hour")
+            .arg(name);
+    if (!last.unreachable.isEmpty())
+        return QStringLiteral("the last transactions may be only on %1, a semi-sync replica that is unreachable")
+            .arg(last.unreachable.first().toString());
+    if (!last.discarded.isEmpty())
+        return QStringLiteral("%1, a semi-sync replica, has restarted and may have discarded its relay log")
+            .arg(last.discarded.first().toString());
+    // Without connected replicas a master may stop waiting (rpl_semi_sync_master_wait_no_slave).
+    const auto connected = std::ranges::count_if(last.intact, [&before](const InstanceKey &key) {
+        const ServerPtr earlier = before.find(key);
+        return earlier && earlier->instance.replication.ioThread != ThreadState::Stopped;
+    });
+    if (connected < std::max({1, semiSync.clients, semiSync.waitForReplicaCount}))
+        return QStringLiteral("a semi-sync replica of %1 is stopped, or not known to Baton").arg(name);
+    return last.risk.text;
+}
+
+LastCommit observedLastCommit(const Cluster &cluster, const Server &master, const Cluster &before)
+{
+    const SemiSync &semiSync = master.instance.semiSync;
+    LastCommit last{.risk = settingsRisk(semiSync)};
+    last.hasLosslessSettings = last.risk.text.isEmpty();
+    sortObservedHolders(cluster.replicasOf(master.key()), master, last);
+    // Each commit is on this many replicas, so one fewer may be missing. The master also counts replicas that Baton does not know.
+    const int copies = std::max(1, semiSync.waitForReplicaCount);
+    const qsizetype reachable = last.intact.size() + last.discarded.size();
+    if (last.hasLosslessSettings
+        && (reachable == 0 || std::max(last.unreachable.size(), semiSync.clients - reachable) >= copies))
+        last.risk.text = QStringLiteral("a semi-sync replica is not reachable");
+    last.mayBeOnNoReplica = semiSync.masterEnabled && last.unreachable.size() + last.discarded.size() >= copies;
+    last.doubt = observedDoubt(last, master, before);
+    return last;
+}
+
+} // namespace
+
+LastCommit lastCommitOf(const Cluster &cluster, const Server &master, const Cluster *before)
+{
+    const DurabilityRecord *record = durabilityOf(master);
+    return record ? recordedLastCommit(cluster, master, *record)
+                  : observedLastCommit(cluster, master, before ? *before : cluster);
+}
+
+GtidUse gtidFormOf(const Instance &server)
+{
+    return server.version.isMariaDb() ? GtidUse::MariaDb : GtidUse::MySql;
+}
+
+Received committedOn(const Instance &master)
+{
+    Received all = receivedFromText(master.gtidExecuted, gtidFormOf(master));
+    all.set = all.set.subtracted(GtidSet::parse(master.gtidPurged).valueOr({}));
+    return all;
+}
+
+Received receivedFromText(const QString &gtids, GtidUse form)
+{
+    if (form == GtidUse::MariaDb)
+        return {GtidUse::MariaDb, {}, MariaDbGtidPosition::parse(gtids).valueOr({}), {}};
+    return {GtidUse::MySql, GtidSet::parse(gtids).valueOr({}), {}, {}};
+}
+
+QString toGtidText(const Received &received)
+{
+    return received.counting == GtidUse::MariaDb ? received.position.toString() : received.set.toString();
+}
+
+std::optional<Received> receivedByGtid(const Server &replica, const QList<ServerPtr> &siblings, const Server *master)
+{
+    const Received received = receivedBy(replica, siblings, master);
+    if (received.counting != GtidUse::None)
+        return received.readable ? std::optional(received) : std::nullopt;
+    // A MariaDB that replicates by coordinates reports a GTID only once it has applied it.
+    if (replica.instance.version.isMariaDb() && hasAppliedAll(replica.instance))
+        return receivedFromText(replica.instance.gtidExecuted, GtidUse::MariaDb);
+    return std::nullopt;
+}
+
+QString serverNames(const QList<InstanceKey> &keys)
+{
+    QStringList names;
+    for (const InstanceKey &key : keys)
+        names << key.toString();
+    return names.join(u", ");
+}
+
+} // namespace baton

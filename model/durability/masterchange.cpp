@@ -1,0 +1,161 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/masterchange.h"
+
+#include "model/durability/lastcommit.h"
+#include "model/durability/upkeep.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+void require(DurabilityRecord &record, const Received &received)
+{
+    const Received required = receivedFromText(record.required, received.counting);
+    if (countMissing(required, received) > 0)
+        record.required = toGtidText(united(required, received));
+}
+
+bool mayDiscardRelayLog(const Step &step, const Instance &target)
+{
+    const Replication &link = target.replication;
+    const bool onlyStarts =
+        step.kind == StepKind::StartReplication || (step.kind == StepKind::PointTo && step.other == link.master);
+    if (onlyStarts || step.kind == StepKind::ChangeSemiSync)
+        return forgetsOnRestart(target);
+    return step.kind != StepKind::Attach && step.kind != StepKind::SetWriteable;
+}
+
+bool connectsTo(const InstanceKey &master, const Plan &plan, const Step &step)
+{
+    if (step.kind == StepKind::ReattachMasterHost)
+        return std::ranges::any_of(plan.moves,
+                                   [&](const Move &move) { return move.server == step.target && move.to == master; });
+    return step.other == master
+        && (step.kind == StepKind::PointTo || step.kind == StepKind::Match || step.kind == StepKind::Attach);
+}
+
+/// Requires what the replica has received, so that it can lose its relay log and still count.
+void accountFor(DurabilityRecord &record, const InstanceKey &key, const Instance &replica)
+{
+    AckReplica &entry = record.replicas[key];
+    Server server;
+    server.instance = replica;
+    const std::optional<Received> received = receivedByGtid(server, {}, nullptr);
+    const bool hasRestarted = !isSameRun(entry.startedAt, replica.startedAt) && !replica.crashSafety.keepsRelayLog;
+    // While its IO thread runs, it may acknowledge more than it has just reported.
+    if (!received || hasRestarted || replica.replication.ioThread != ThreadState::Stopped)
+        entry.startedAt = 0;
+    else
+        require(record, *received);
+    entry.mayHaveMoved = true;
+}
+
+Result<DurabilityRecord> recordBeforeWrites(DurabilityRecord record, const Plan &plan, const Instance &master)
+{
+    const bool isByPerson = plan.isChange() && plan.order.orderer == Orderer::Person;
+    if (record.successor.isValid() && !isByPerson)
+        return Error{ErrorCode::Refused,
+                     u"%1 has been replaced by %2"_s.arg(master.key.toString(), record.successor.toString())};
+    if (std::exchange(record.successor, {}).isValid() && record.phase == DurabilityPhase::Protected)
+        record.phase = DurabilityPhase::Unconfirmed;
+    require(record, committedOn(master));
+    return record;
+}
+
+} // namespace
+
+QJsonObject toJson(const MasterChange &change)
+{
+    return {{u"from"_s, toJson(change.from)},
+            {u"to"_s, toJson(change.to)},
+            {u"needsProof"_s, change.needsProof},
+            {u"form"_s, int(change.form)}};
+}
+
+MasterChange masterChangeFrom(const QJsonObject &json)
+{
+    return {durabilityRecordFrom(json[u"from"].toObject()), durabilityRecordFrom(json[u"to"].toObject()),
+            json[u"needsProof"].toBool(), GtidUse(json[u"form"].toInt())};
+}
+
+DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server &successor,
+                                    const QList<ServerPtr> &replicas)
+{
+    DurabilityRecord record{former.policy, former.acrossDataCenters, former.settingsDigest};
+    record.phase = replicas.isEmpty() && former.policy == DurabilityPolicy::Lossless ? DurabilityPhase::Alone
+                                                                                     : DurabilityPhase::Protected;
+    for (const ServerPtr &replica : replicas)
+        record.replicas.insert(replica->key(), confirmedEntry(replica->instance))->mayHaveMoved = true;
+    record.unacknowledgedCommits = successor.instance.commits.unacknowledged;
+    record.formerSettings = former.formerSettings;
+    record.formerReplicas = former.formerReplicas;
+    record.revision = former.revision + 1;
+    return record;
+}
+
+Result<DurabilityRecord> recordOfReplaced(const std::optional<DurabilityRecord> &stored, const MasterChange &change)
+{
+    DurabilityRecord record = stored.value_or(change.from);
+    record.successor = change.from.successor;
+    if (!change.needsProof)
+        return record;
+    // An earlier attempt may have required more, without a new revision.
+    const bool requiresMore =
+        countMissing(receivedFromText(change.to.required, change.form), receivedFromText(record.required, change.form))
+        > 0;
+    const auto isPlanned = [&change](const InstanceKey &key) { return change.from.replicas.contains(key); };
+    if (!stored || stored->revision != change.from.revision || requiresMore
+        || !std::ranges::all_of(record.replicas.keys(), isPlanned))
+        return Error{ErrorCode::Conflict,
+                     u"the record of the acknowledging replicas has changed since the plan was made"_s};
+    record.replicas = change.from.replicas;
+    require(record, receivedFromText(change.from.required, change.form));
+    return record;
+}
+
+bool concernsDurability(StepKind kind)
+{
+    using enum StepKind;
+    constexpr std::array kKinds{Fetch,
+                                PointTo,
+                                Match,
+                                Attach,
+                                DetachMasterHost,
+                                ReattachMasterHost,
+                                ResetReplication,
+                                StartReplication,
+                                SkipTransaction,
+                                ChangeGtidUse,
+                                SetDelay,
+                                EraseErrant,
+                                Clone,
+                                ChangeSemiSync,
+                                SetWriteable};
+    return std::ranges::find(kKinds, kind) != kKinds.end();
+}
+
+Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const InstanceKey &master, const Plan &plan,
+                                          const Step &step, const Instance &target)
+{
+    if (step.target == master)
+        return step.kind == StepKind::SetWriteable ? recordBeforeWrites(record, plan, target) : record;
+    const DurabilityRecord before = record;
+    const bool isIncoming = master == plan.successor && master != plan.oldMaster;
+    if (record.replicas.contains(step.target) && !isIncoming && mayDiscardRelayLog(step, target))
+        accountFor(record, step.target, target);
+    if (record.successor.isValid()) {
+        if (record != before && plan.masterChange[u"needsProof"].toBool())
+            return Error{ErrorCode::Conflict,
+                         u"%1 has restarted, or replicated from %2 again, since Baton stopped its IO thread"_s.arg(
+                             step.target.toString(), master.toString())};
+        return before;
+    }
+    if (!record.replicas.contains(step.target) && target.semiSync.replicaEnabled && connectsTo(master, plan, step))
+        record.replicas.insert(step.target, confirmedEntry(target))->mayHaveMoved = true;
+    return record;
+}
+
+} // namespace baton

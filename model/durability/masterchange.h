@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/durability/serverrecord.h"
+#include "model/planning/plan/plan.h"
+
+namespace baton {
+
+// How the steps of a plan change the records of masters that have a durability policy.
+
+/// The records of both masters in a failover or switchover, as they are planned.
+struct MasterChange {
+    DurabilityRecord from; ///< of the old master, with its successor
+    DurabilityRecord to;
+    /// The promotion rests on the proof of lastCommitOf(), so the plan must end if anything that it relied on changes.
+    bool needsProof = false;
+    GtidUse form = GtidUse::None; ///< of the required GTIDs, with `needsProof`
+};
+
+QJsonObject toJson(const MasterChange &change);
+MasterChange masterChangeFrom(const QJsonObject &json);
+
+/// The record of a new master, for which `replicas` can acknowledge. Without any, it is alone under `lossless`.
+DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server &successor,
+                                    const QList<ServerPtr> &replicas);
+
+/// The old master's record from the step RecordAcknowledgers on. An error if `stored` no longer supports the plan.
+Result<DurabilityRecord> recordOfReplaced(const std::optional<DurabilityRecord> &stored, const MasterChange &change);
+
+/// Whether recordBeforeStep() can change a record for a step of this kind.
+bool concernsDurability(StepKind kind);
+
+/// The record of `master` as it must be stored before the step changes `target`, which has just responded. An error stops the step.
+Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const InstanceKey &master, const Plan &plan,
+                                          const Step &step, const Instance &target);
+
+} // namespace baton

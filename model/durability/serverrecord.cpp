@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/serverrecord.h"
+
+#include <QJsonArray>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// In the order of DurabilityPhase.
+const QStringList kPhaseNames{u"protected"_s, u"alone"_s, u"unconfirmed"_s, u"ending"_s};
+
+QJsonObject withServer(const InstanceKey &key, QJsonObject json = {})
+{
+    json.insert(u"host", key.host);
+    json.insert(u"port", key.port);
+    return json;
+}
+
+InstanceKey serverIn(const QJsonValue &json)
+{
+    return {json[u"host"].toString(), json[u"port"].toInt()};
+}
+
+QJsonObject formerSettingsJson(const DurabilityRecord &record)
+{
+    QJsonArray replicas;
+    for (const auto &[key, enabled] : record.formerReplicas.asKeyValueRange())
+        replicas << withServer(key, {{u"enabled"_s, enabled}});
+    const SemiSyncSettings &former = record.formerSettings;
+    return {{u"enabled"_s, former.enabled},
+            {u"timeoutMs"_s, QString::number(former.timeoutMs)},
+            {u"waitCount"_s, former.waitCount},
+            {u"afterSync"_s, former.isAfterSync},
+            {u"waitsWithoutReplicas"_s, former.waitsWithoutReplicas},
+            {u"replicas"_s, replicas}};
+}
+
+void readFormerSettings(const QJsonValue &json, DurabilityRecord &record)
+{
+    record.formerSettings = {json[u"enabled"].toBool(), json[u"timeoutMs"].toString().toULongLong(),
+                             json[u"waitCount"].toInt(), json[u"afterSync"].toBool(),
+                             json[u"waitsWithoutReplicas"].toBool()};
+    for (const QJsonValue replica : json[u"replicas"].toArray())
+        record.formerReplicas.insert(serverIn(replica), replica[u"enabled"].toBool());
+}
+
+} // namespace
+
+SharedRecord::SharedRecord(ServerRecord record)
+    : m_record(record == ServerRecord() ? nullptr : std::make_shared<const ServerRecord>(std::move(record)))
+{
+}
+
+const ServerRecord &SharedRecord::operator*() const
+{
+    static const ServerRecord kEmpty;
+    return m_record ? *m_record : kEmpty;
+}
+
+bool SharedRecord::operator==(const SharedRecord &other) const
+{
+    return m_record == other.m_record || **this == *other;
+}
+
+SemiSyncSettings SemiSyncSettings::of(const SemiSync &semiSync)
+{
+    return {semiSync.masterEnabled, semiSync.masterTimeoutMs, semiSync.waitForReplicaCount, semiSync.isAfterSync,
+            semiSync.waitsWithoutReplicas};
+}
+
+bool hasPolicySettings(const SemiSync &semiSync)
+{
+    return semiSync.masterStatus && SemiSyncSettings::of(semiSync) == kPolicySemiSync;
+}
+
+QJsonObject toJson(const DurabilityRecord &record)
+{
+    QJsonArray replicas;
+    for (const auto &[key, replica] : record.replicas.asKeyValueRange())
+        replicas << withServer(key,
+                               {{u"serverId"_s, qint64(replica.serverId)},
+                                {u"startedAt"_s, replica.startedAt},
+                                {u"mayHaveMoved"_s, replica.mayHaveMoved}});
+    return {{u"policy"_s, toString(record.policy)},
+            {u"acrossDataCenters"_s, record.acrossDataCenters},
+            {u"settings"_s, record.settingsDigest},
+            {u"phase"_s, kPhaseNames.at(int(record.phase))},
+            {u"replicas"_s, replicas},
+            {u"required"_s, record.required},
+            {u"successor"_s, withServer(record.successor)},
+            {u"confirmed"_s, qint64(record.confirmed.time_since_epoch().count())},
+            {u"masterStartedAt"_s, record.masterStartedAt},
+            {u"unacknowledgedCommits"_s, record.unacknowledgedCommits},
+            {u"former"_s, formerSettingsJson(record)},
+            {u"revision"_s, record.revision}};
+}
+
+DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
+{
+    DurabilityRecord record;
+    record.policy = parseDurabilityPolicy(json[u"policy"].toString()).value_or(DurabilityPolicy::Strict);
+    record.acrossDataCenters = json[u"acrossDataCenters"].toBool();
+    record.settingsDigest = json[u"settings"].toString();
+    if (const qsizetype phase = kPhaseNames.indexOf(json[u"phase"].toString()); phase >= 0)
+        record.phase = DurabilityPhase(phase);
+    for (const QJsonValue replica : json[u"replicas"].toArray())
+        record.replicas.insert(serverIn(replica),
+                               {quint32(replica[u"serverId"].toInteger()), replica[u"startedAt"].toInteger(),
+                                replica[u"mayHaveMoved"].toBool()});
+    record.required = json[u"required"].toString();
+    record.successor = serverIn(json[u"successor"]);
+    record.confirmed = Wall(Duration(json[u"confirmed"].toInteger()));
+    record.masterStartedAt = json[u"masterStartedAt"].toInteger();
+    record.unacknowledgedCommits = json[u"unacknowledgedCommits"].toInteger();
+    readFormerSettings(json[u"former"], record);
+    record.revision = json[u"revision"].toInteger();
+    return record;
+}
+
+QJsonObject toJson(const ServerRecord &record)
+{
+    QJsonObject json;
+    if (record.durability)
+        json.insert(u"durability", toJson(*record.durability));
+    return json;
+}
+
+ServerRecord serverRecordFrom(const QJsonObject &json)
+{
+    ServerRecord record;
+    if (json.contains(u"durability"))
+        record.durability = durabilityRecordFrom(json[u"durability"].toObject());
+    return record;
+}
+
+const DurabilityRecord *durabilityOf(const Server &master)
+{
+    const std::optional<DurabilityRecord> &record = master.marks.record->durability;
+    return record && record->phase != DurabilityPhase::Ending ? &*record : nullptr;
+}
+
+bool isSameRun(qint64 startedAt, qint64 other)
+{
+    // The time and the uptime come from two statements, between which a second may end.
+    return startedAt != 0 && other != 0 && std::abs(startedAt - other) <= 1;
+}
+
+} // namespace baton

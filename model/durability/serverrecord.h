@@ -1,0 +1,89 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/durability/durabilitypolicy.h"
+#include "model/topology/fleet.h"
+
+#include <QJsonObject>
+
+namespace baton {
+
+/// A replica that can acknowledge commits of its master.
+struct AckReplica {
+    quint32 serverId = 0;
+    /// Instance::startedAt at a time when no commit depended on a relay log that it had lost. 0: it may have lost one since.
+    qint64 startedAt = 0;
+    /// Baton may have repointed it or discarded its relay log. What it had received by then is in DurabilityRecord::required.
+    bool mayHaveMoved = false;
+
+    bool operator==(const AckReplica &) const = default;
+};
+
+/// The semi-sync settings of a master.
+struct SemiSyncSettings {
+    bool enabled = false;
+    quint64 timeoutMs = 0;
+    int waitCount = 0;
+    bool isAfterSync = false;
+    bool waitsWithoutReplicas = false;
+
+    static SemiSyncSettings of(const SemiSync &semiSync);
+    bool operator==(const SemiSyncSettings &) const = default;
+};
+
+/// What a durability policy sets. The timeout, 49 days, is the largest that every server accepts.
+constexpr SemiSyncSettings kPolicySemiSync{true, 4'294'967'295, 1, true, true};
+
+/// Whether no commit on this server completes before a replica has acknowledged it, however long that takes.
+bool hasPolicySettings(const SemiSync &semiSync);
+
+enum class DurabilityPhase {
+    Protected,   ///< every acknowledged commit is in `required`, or was acknowledged by one of `replicas`
+    Alone,       ///< Baton may have switched semi-sync off
+    Unconfirmed, ///< commits may have completed that the record does not account for
+    Ending,      ///< the cluster is unmanaged again, and the former settings are being restored
+};
+
+/// Who can acknowledge the commits of a master. It is written before the servers are changed.
+struct DurabilityRecord {
+    DurabilityPolicy policy = DurabilityPolicy::Lossless;
+    bool acrossDataCenters = false;
+    QString settingsDigest{}; ///< of the configuration that these two come from
+    DurabilityPhase phase = DurabilityPhase::Unconfirmed;
+    QMap<InstanceKey, AckReplica> replicas{};
+    QString required{};      ///< GTIDs that any new master must have
+    InstanceKey successor{}; ///< set before another server is promoted; from then on this one never goes on alone
+
+    /// When the master was seen writable with the next two values. Older responses of the master say nothing against the record.
+    Wall confirmed{};
+    qint64 masterStartedAt = 0;       ///< 0 until Baton has seen it writable
+    qint64 unacknowledgedCommits = 0; ///< Rpl_semi_sync_master_no_tx
+
+    SemiSyncSettings formerSettings{};        ///< of the master, before the policy
+    QMap<InstanceKey, bool> formerReplicas{}; ///< whether the replica side was enabled then
+    qint64 revision = 0;                      ///< grows with each change, except those of a failover or switchover
+
+    bool operator==(const DurabilityRecord &) const = default;
+};
+
+/// Lasting facts about one server on which a promotion or a fence depends. Raft replicates it. The JSON is a stored format.
+struct ServerRecord {
+    std::optional<DurabilityRecord> durability{}; ///< for a master under a policy
+
+    bool operator==(const ServerRecord &) const = default;
+};
+
+QJsonObject toJson(const DurabilityRecord &record);
+/// What cannot be read becomes a record that proves nothing.
+DurabilityRecord durabilityRecordFrom(const QJsonObject &json);
+QJsonObject toJson(const ServerRecord &record);
+ServerRecord serverRecordFrom(const QJsonObject &json);
+
+/// The record of a master whose policy is in effect; otherwise null. It lives as long as `master`.
+const DurabilityRecord *durabilityOf(const Server &master);
+
+/// Whether two values of Instance::startedAt are known, and belong to the same run of a server.
+bool isSameRun(qint64 startedAt, qint64 other);
+
+} // namespace baton

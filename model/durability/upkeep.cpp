@@ -1,0 +1,478 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/upkeep.h"
+
+#include "model/durability/eligibility.h"
+#include "model/durability/lastcommit.h"
+#include "model/topology/fleetquestions.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using Action = DurabilityAction;
+using Phase = DurabilityPhase;
+
+/// The rules for a master that has a record. Each returns its step, or none.
+class Upkeep
+{
+public:
+    Upkeep(const DurabilityView &view, const DurabilityRecord &record)
+        : m_view(view)
+        , m_record(record)
+        , m_master(view.master.instance)
+        , m_name(view.master.key().toString())
+        , m_replicas(view.cluster.replicasOf(view.master.key()))
+    {
+        m_replicas.removeIf([](const ServerPtr &replica) { return !replica->observation.valid(); });
+    }
+
+    DurabilityStep next() const
+    {
+        DurabilityStep waiting;
+        for (const auto rule : {&Upkeep::followSettings, &Upkeep::noteDoubt, &Upkeep::endStall, &Upkeep::confirm,
+                                &Upkeep::addReplicas, &Upkeep::enableReplica, &Upkeep::switchOn, &Upkeep::noteMaster,
+                                &Upkeep::disableReplica, &Upkeep::disconnect}) {
+            DurabilityStep step = (this->*rule)();
+            if (step.action > Action::Look)
+                return step;
+            waiting.action = std::max(waiting.action, step.action);
+        }
+        return waiting;
+    }
+
+private:
+    DurabilityRecord inPhase(Phase phase) const
+    {
+        DurabilityRecord record = m_record;
+        record.phase = phase;
+        return record;
+    }
+
+    static DurabilityStep store(const DurabilityRecord &record, const QString &why = {})
+    {
+        return {Action::Store, record, {}, {}, why};
+    }
+
+    bool isStrict() const { return m_record.policy == DurabilityPolicy::Strict; }
+
+    /// Whether its response is newer than the master's.
+    bool isFresh(const Server &replica) const
+    {
+        return m_view.connected && replica.observation.valid()
+            && replica.observation.lastComplete >= m_view.master.observation.lastAnswered;
+    }
+
+    bool isListed(const InstanceKey &key, quint32 serverId) const
+    {
+        if (m_view.connected)
+            return m_view.connected->contains(serverId);
+        const ServerPtr replica = m_view.cluster.find(key);
+        return replica && isDirect(*replica) && isAcknowledging(*replica);
+    }
+
+    bool isDirect(const Server &server) const { return server.instance.replication.master == m_view.master.key(); }
+
+    static bool hasSemiSync(const Server &replica)
+    {
+        return replica.instance.semiSync.replicaEnabled || replica.instance.semiSync.replicaStatus;
+    }
+
+    /// Whether the master lists the replica, and its connection may be a semi-sync one.
+    bool mayBeClient(const InstanceKey &key, const AckReplica &entry) const
+    {
+        const auto explainsListing = [&](const ServerPtr &one) {
+            const bool isAsynchronous =
+                !hasSemiSync(*one) && one->instance.replication.ioThread == ThreadState::Running;
+            return one->instance.serverId == entry.serverId
+                && (one->key() == key ? isAsynchronous : !m_view.cluster.find(key)); // or renamed
+        };
+        return isListed(key, entry.serverId) && std::ranges::none_of(m_replicas, explainsListing);
+    }
+
+    /// Whether it acknowledges, and has received everything that the master had written at its response.
+    bool isCaughtUp(const Server &replica) const
+    {
+        if (!isFresh(replica) || !isAcknowledging(replica) || replica.instance.isStalled()
+            || replica.instance.replication.read < m_master.binlog
+            || !m_view.master.observation.past.lostGtids.isEmpty())
+            return false;
+        const std::optional<Received> received = receivedByGtid(replica, m_replicas, &m_view.master);
+        return received && countMissing(*received, committedOn(m_master)) == 0;
+    }
+
+    bool isWanted(const Server &replica) const
+    {
+        return mayAcknowledge(replica, m_view.master, m_record, m_view.policy);
+    }
+
+    /// Only replicas of the lowest rank that works acknowledge.
+    int rankOf(const Server &replica) const
+    {
+        if (!isWanted(replica))
+            return kNoRank;
+        const bool isLocal = m_record.acrossDataCenters && !isRemote(replica, m_view.master);
+        return (isLocal ? kLocalRank : 0) + (keepsUp(replica, m_view.policy.reasonableLagSeconds) ? 0 : 1);
+    }
+
+    int lowestRank(const std::function<bool(const Server &)> &among) const
+    {
+        int lowest = kNoRank;
+        for (const ServerPtr &replica : m_replicas) {
+            if (among(*replica))
+                lowest = std::min(lowest, rankOf(*replica));
+        }
+        return lowest;
+    }
+
+    bool isFree(const Server &replica) const
+    {
+        return !m_view.busy.contains(replica.key()) && !m_view.triedLately.contains(replica.key())
+            && !replica.marks.inMaintenance;
+    }
+
+    /// The best replica that could acknowledge, and does not.
+    ServerPtr spareReplica() const
+    {
+        const auto isSpare = [this](const Server &one) {
+            return isFree(one) && one.instance.replication.ioThread == ThreadState::Running
+                && !(one.instance.semiSync.replicaEnabled && one.instance.semiSync.replicaStatus);
+        };
+        const int rank = lowestRank(isSpare);
+        const auto found = std::ranges::find_if(
+            m_replicas, [&](const ServerPtr &one) { return isSpare(*one) && rankOf(*one) == rank; });
+        return rank == kNoRank ? nullptr : *found;
+    }
+
+    /// The record before the IO thread of this replica is restarted. The store makes a new revision even if nothing else changes.
+    DurabilityRecord beforeRestartOf(const Server &replica) const
+    {
+        DurabilityRecord record = m_record;
+        if (!record.replicas.contains(replica.key()))
+            record.replicas.insert(replica.key(), confirmedEntry(replica.instance));
+        else if (forgetsOnRestart(replica.instance))
+            record.replicas[replica.key()].startedAt = 0;
+        return record;
+    }
+
+    DurabilityStep enable(const Server &replica) const
+    {
+        return {Action::EnableReplica,
+                beforeRestartOf(replica),
+                replica.key(),
+                {},
+                u"%1 begins to acknowledge for %2"_s.arg(replica.key().toString(), m_name)};
+    }
+
+    DurabilityStep goAlone() const
+    {
+        return {
+            Action::GoAlone,
+            inPhase(Phase::Alone),
+            {},
+            {},
+            u"%1 commits alone, because no replica can acknowledge. It is not replaced until a replica has caught up"_s
+                .arg(m_name)};
+    }
+
+    /// Whether more replicas acknowledge than this record has connected.
+    bool hasUnknownClient(const DurabilityRecord &record) const
+    {
+        int known = 0;
+        for (const auto &[key, entry] : record.replicas.asKeyValueRange())
+            known += int(mayBeClient(key, entry));
+        return m_master.semiSync.clients > known;
+    }
+
+    /// The record with all known replicas that can acknowledge.
+    DurabilityRecord withOutsiders() const
+    {
+        DurabilityRecord record = m_record;
+        for (const ServerPtr &replica : m_view.cluster.replicasOf(m_view.master.key())) {
+            const bool isThere = replica->observation.valid() || isListed(replica->key(), replica->instance.serverId);
+            if (isThere && hasSemiSync(*replica) && !record.replicas.contains(replica->key()))
+                record.replicas.insert(replica->key(), {replica->instance.serverId});
+        }
+        return record;
+    }
+
+    /// Whether a recorded replica should leave, once the master no longer lists it.
+    bool isGone(const InstanceKey &key) const
+    {
+        const ServerPtr replica = m_view.cluster.find(key);
+        if (m_view.busy.contains(key))
+            return false;
+        if (!replica)
+            return true;
+        const Observation &seen = replica->observation;
+        if (!seen.valid())
+            return seen.contact != Contact::Never
+                && (seen.lastComplete == kNever
+                    || m_view.now - std::max(seen.lastComplete, seen.failingSince) >= kLeavesAfter);
+        return (isFresh(*replica) || !m_view.connected) && (!isDirect(*replica) || !hasSemiSync(*replica));
+    }
+
+    bool mayConfirm(const Server &replica) const
+    {
+        const bool isOlderThanResponse = !m_view.connected
+            || (isFresh(replica) && !hasStartedSince(replica, m_view.master.observation.lastComplete));
+        return isOlderThanResponse && !m_view.busy.contains(replica.key())
+            && replica.observation.discardedGtids.isEmpty() && confirmedEntry(replica.instance).startedAt != 0;
+    }
+
+    void takeMasterFacts(DurabilityRecord &record) const
+    {
+        if (m_master.readOnly)
+            return;
+        record.confirmed = m_view.master.observation.lastSeenWall;
+        record.masterStartedAt = m_master.startedAt;
+        record.unacknowledgedCommits = m_master.commits.unacknowledged;
+    }
+
+    // ---- The rules
+
+    DurabilityStep followSettings() const
+    {
+        const ConfiguredDurability wanted = configuredDurability(m_view.cluster, m_view.policy);
+        const QString digest = m_view.policy.durability.digest();
+        // A filter can cease to match without a change of the key, as when a new master has not got the alias yet.
+        const bool isKeyChanged = digest != m_record.settingsDigest;
+        DurabilityRecord record = m_record;
+        record.settingsDigest = digest;
+        record.policy = isKeyChanged || wanted.isNamed ? wanted.policy : m_record.policy;
+        record.acrossDataCenters = wanted.acrossDataCenters || (!isKeyChanged && m_record.acrossDataCenters);
+        if (record.policy == DurabilityPolicy::Unmanaged || m_view.master.isCoMaster)
+            return store(inPhase(Phase::Ending), u"The durability policy of %1 ends"_s.arg(m_name));
+        if (record.policy == DurabilityPolicy::Strict && record.phase == Phase::Alone)
+            record.phase = Phase::Unconfirmed;
+        return record == m_record ? DurabilityStep() : store(record);
+    }
+
+    DurabilityStep noteDoubt() const
+    {
+        if (m_record.phase != Phase::Protected)
+            return {};
+        if (!m_master.readOnly
+            && (!hasPolicySettings(m_master.semiSync)
+                || m_master.commits.unacknowledged > m_record.unacknowledgedCommits))
+            return store(
+                inPhase(Phase::Unconfirmed),
+                u"%1 may have completed commits without an acknowledgement. Baton sets semi-sync again"_s.arg(m_name));
+        if (hasUnknownClient(withOutsiders()))
+            return store(inPhase(Phase::Unconfirmed),
+                         u"%1 has a semi-sync client that Baton does not know"_s.arg(m_name));
+        return {};
+    }
+
+    DurabilityStep endStall() const
+    {
+        const Observation &seen = m_view.master.observation;
+        if (seen.unacknowledgedSince == kNever || seen.lastAnswered <= seen.unacknowledgedSince)
+            return {};
+        const Duration stalled = seen.lastAnswered - seen.unacknowledgedSince;
+        // A replica does not acknowledge what it received before its semi-sync was enabled.
+        const bool isUnreleased =
+            m_master.commits.waiting > 0 && stalled >= 1s && m_view.now - m_view.lastHelp >= kAloneAfter;
+        if (isUnreleased && std::ranges::any_of(m_replicas, [this](const ServerPtr &one) { return isCaughtUp(*one); }))
+            return {Action::ReleaseCommits};
+        const auto isReceiving = [this](const ServerPtr &one) {
+            return isAcknowledging(*one) && one->observation.readUnchangedSince != kNever
+                && m_view.now - one->observation.readUnchangedSince < kAloneAfter / 2;
+        };
+        if (stalled < kAloneAfter || (m_master.semiSync.clients > 0 && std::ranges::any_of(m_replicas, isReceiving)))
+            return {Action::Look};
+        const bool hasTimeLeft = stalled < kAloneAfter + 1s;
+        if (const ServerPtr spare = spareReplica(); spare && (hasTimeLeft || isStrict()))
+            return enable(*spare);
+        if (isStrict() || (hasTimeLeft && m_view.lastHelp > seen.unacknowledgedSince + kAloneAfter))
+            return {Action::Look};
+        return goAlone();
+    }
+
+    /// Once one replica has everything, it does not matter what the others have acknowledged and lost, or taken with them.
+    DurabilityStep confirm() const
+    {
+        if (!hasPolicySettings(m_master.semiSync))
+            return {};
+        DurabilityStep step = store(withOutsiders());
+        DurabilityRecord &record = *step.record;
+        record.phase = Phase::Protected;
+        for (const InstanceKey &key : record.replicas.keys()) {
+            const ServerPtr replica = m_view.cluster.find(key);
+            const bool isReachable = replica && replica->observation.valid();
+            if (isGone(key) && !mayBeClient(key, record.replicas[key])) {
+                record.replicas.remove(key);
+                if (isReachable && isDirect(*replica))
+                    step.disabled << key;
+            } else if (isReachable && isDirect(*replica) && mayConfirm(*replica)) {
+                const AckReplica before = std::exchange(record.replicas[key], confirmedEntry(replica->instance));
+                if (isSameRun(before.startedAt, replica->instance.startedAt))
+                    record.replicas[key].startedAt = before.startedAt;
+            }
+        }
+        const auto staysAcknowledging = [&](const ServerPtr &one) { return isAcknowledging(*one) && mayConfirm(*one); };
+        if (record == m_record || hasUnknownClient(record) || std::ranges::none_of(m_replicas, staysAcknowledging))
+            return {};
+        if (std::ranges::none_of(m_replicas,
+                                 [&](const ServerPtr &one) { return staysAcknowledging(one) && isCaughtUp(*one); }))
+            return {Action::Look};
+        record.required = toGtidText(committedOn(m_master));
+        takeMasterFacts(record);
+        if (m_record.phase != Phase::Protected || record.replicas.keys() != m_record.replicas.keys())
+            step.why =
+                u"Commits on %1 wait for one of these replicas: %2"_s.arg(m_name, serverNames(record.replicas.keys()));
+        return step;
+    }
+
+    DurabilityStep addReplicas() const
+    {
+        const DurabilityRecord all = withOutsiders();
+        const DurabilityRecord record = withDiscardedRelayLogs(m_view.cluster, all).value_or(all);
+        return record == m_record ? DurabilityStep() : store(record);
+    }
+
+    DurabilityStep enableReplica() const
+    {
+        const ServerPtr spare = spareReplica();
+        if (!spare)
+            return {};
+        const int rank = rankOf(*spare);
+        const int working = lowestRank(isAcknowledging);
+        // While commits flow, local replicas wait for endStall(): until then the other data centre has every commit.
+        if (rank >= kLocalRank && working == kNoRank && m_record.phase == Phase::Protected)
+            return {};
+        // A replica that lags leaves above the limit, and returns below half of it.
+        const bool isWellAhead = keepsUp(*spare, m_view.policy.reasonableLagSeconds / 2);
+        return rank < working || (rank == working && isWellAhead) ? enable(*spare) : DurabilityStep();
+    }
+
+    DurabilityStep switchOn() const
+    {
+        if (hasPolicySettings(m_master.semiSync))
+            return {};
+        const auto any = [this](auto holds) {
+            return std::ranges::any_of(m_replicas, [&](const ServerPtr &one) { return isWanted(*one) && holds(*one); });
+        };
+        if (isStrict() || (m_master.readOnly && m_record.phase != Phase::Alone)
+            || any([this](const Server &one) { return isCaughtUp(one); }))
+            return {Action::SwitchOn};
+        if (any(isAcknowledging))
+            return {Action::Look};
+        return m_record.phase == Phase::Alone ? DurabilityStep() : goAlone();
+    }
+
+    DurabilityStep noteMaster() const
+    {
+        const bool isCounterReset = m_master.commits.unacknowledged < m_record.unacknowledgedCommits;
+        if (m_master.readOnly || m_master.startedAt == 0
+            || (isSameRun(m_record.masterStartedAt, m_master.startedAt) && !isCounterReset))
+            return {};
+        DurabilityRecord record = m_record;
+        takeMasterFacts(record);
+        return store(record);
+    }
+
+    DurabilityStep disableReplica() const
+    {
+        const int working = lowestRank(isAcknowledging);
+        const int caughtUp = lowestRank([this](const Server &one) { return isCaughtUp(one); });
+        DurabilityStep waiting;
+        for (const ServerPtr &replica : m_replicas) {
+            if (!hasSemiSync(*replica) || !isFree(*replica))
+                continue;
+            // Priorities and data centres are unknown for a moment after Baton's start, which must not leave the master without replicas.
+            const QString &place = replica->instance.dataCenter;
+            const bool isBarred = !whyUnfit(*replica, m_view.policy).isEmpty()
+                || (isStrict() && m_record.acrossDataCenters && !place.isEmpty() && place == m_master.dataCenter);
+            if (isBarred || caughtUp < rankOf(*replica))
+                return {Action::DisableReplica,
+                        beforeRestartOf(*replica),
+                        replica->key(),
+                        {},
+                        u"%1 stops acknowledging for %2"_s.arg(replica->key().toString(), m_name)};
+            if (working < rankOf(*replica))
+                waiting.action = Action::Look;
+        }
+        return waiting;
+    }
+
+    /// The master lists a replica that has died, or whose host has, until a write to its connection fails. One that lives reconnects.
+    DurabilityStep disconnect() const
+    {
+        for (const auto &[key, entry] : m_record.replicas.asKeyValueRange()) {
+            if (isGone(key) && (!m_view.connected || mayBeClient(key, entry)) && !m_view.triedLately.contains(key))
+                return {Action::Disconnect, std::nullopt, key};
+        }
+        // Replicas are probed less often than the master, whose count may be the first sign of a change.
+        const auto acknowledging =
+            std::ranges::count_if(m_replicas, [](const ServerPtr &one) { return isAcknowledging(*one); });
+        return {!m_view.connected && acknowledging != m_master.semiSync.clients ? Action::Look : Action::None};
+    }
+
+    static constexpr int kLocalRank = 2;
+    static constexpr int kNoRank = 4;
+
+    const DurabilityView &m_view;
+    const DurabilityRecord &m_record;
+    const Instance &m_master;
+    const QString m_name;
+    QList<ServerPtr> m_replicas; ///< the reachable direct ones
+};
+
+/// A policy begins only with a replica that can acknowledge, so that it does not stop the commits of a standalone server.
+DurabilityStep beginPolicy(const DurabilityView &view)
+{
+    const ConfiguredDurability wanted = configuredDurability(view.cluster, view.policy);
+    if (wanted.policy == DurabilityPolicy::Unmanaged || !view.mayBegin || view.master.instance.readOnly
+        || isLostInRecovery(view.master.marks) || !whyNoPolicy(view.cluster, view.master, view.policy).isEmpty())
+        return {};
+    DurabilityRecord record{wanted.policy, wanted.acrossDataCenters, view.policy.durability.digest()};
+    const auto canAcknowledge = [&](const ServerPtr &replica) {
+        return replica->observation.valid() && replica->instance.isReplicating()
+            && mayAcknowledge(*replica, view.master, record, view.policy);
+    };
+    if (std::ranges::none_of(view.cluster.replicasOf(view.master.key()), canAcknowledge))
+        return {};
+    record.formerSettings = SemiSyncSettings::of(view.master.instance.semiSync);
+    for (const ServerPtr &server : view.cluster.servers)
+        record.formerReplicas.insert(server->key(), server->instance.semiSync.replicaEnabled);
+    return {Action::Store,
+            record,
+            {},
+            {},
+            u"The durability policy %1 begins for %2"_s.arg(toString(wanted.policy), view.master.key().toString())};
+}
+
+} // namespace
+
+DurabilityStep nextDurabilityStep(const DurabilityView &view)
+{
+    const std::optional<DurabilityRecord> &record = view.master.marks.record->durability;
+    if (!record)
+        return beginPolicy(view);
+    if (record->successor.isValid())
+        return {};
+    return record->phase == Phase::Ending ? DurabilityStep{Action::Restore} : Upkeep(view, *record).next();
+}
+
+std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, const DurabilityRecord &record)
+{
+    DurabilityRecord changed = record;
+    for (auto entry = changed.replicas.begin(); entry != changed.replicas.end(); ++entry) {
+        const ServerPtr replica = cluster.find(entry.key());
+        if (replica && !entry->mayHaveMoved && !replica->observation.discardedGtids.isEmpty())
+            entry->startedAt = 0;
+    }
+    return changed == record ? std::nullopt : std::optional(changed);
+}
+
+AckReplica confirmedEntry(const Instance &replica)
+{
+    // isSameRun() could take a run that follows a shorter one for the same.
+    constexpr qint64 kShortestRunSeconds = 3;
+    return {replica.serverId, replica.uptimeSeconds >= kShortestRunSeconds ? replica.startedAt : 0};
+}
+
+} // namespace baton

@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/durability/serverrecord.h"
+#include "model/policy.h"
+
+#include <QSet>
+
+namespace baton {
+
+// What Baton does to keep a durability policy while the master is reachable, one step at a time.
+
+/// After this long without an acknowledgement, other replicas take over, or the master goes on alone.
+constexpr Duration kAloneAfter = 3s;
+/// How long a replica that does not respond stays in the record, at least.
+constexpr Duration kLeavesAfter = 5s;
+
+struct DurabilityView {
+    const Cluster &cluster;
+    const Server &master;
+    const Policy &policy;
+    Mono now;
+    /// The server_ids of the replicas that the master listed just before or just after its response. They were read after the record,
+    /// under the lock of the master. Without them the view is only good for telling whether there may be something to do.
+    std::optional<QSet<quint32>> connected{};
+    QSet<InstanceKey> busy{};        ///< servers that an open plan changes
+    QSet<InstanceKey> triedLately{}; ///< replicas that Baton could not change, or has just disconnected
+    Mono lastHelp = kNever;          ///< of the last EnableReplica or ReleaseCommits
+    bool mayBegin = true;            ///< every node obeys the record
+};
+
+enum class DurabilityAction {
+    None,
+    Look,     ///< nothing yet; ask the servers again soon
+    Store,    ///< only the record changes
+    GoAlone,  ///< switch the master side of semi-sync off
+    SwitchOn, ///< set kPolicySemiSync on the master
+    EnableReplica,
+    DisableReplica,
+    ReleaseCommits, ///< write an event whose acknowledgement covers the commits that wait
+    Disconnect,     ///< end the replica's dump thread on the master
+    Restore,        ///< set the former settings, and then delete the record
+};
+
+struct DurabilityStep {
+    DurabilityAction action = DurabilityAction::None;
+    /// Is stored first, provided that the stored record is still the one of the view. Otherwise the step is dropped.
+    std::optional<DurabilityRecord> record{};
+    InstanceKey replica{};
+    QList<InstanceKey> disabled{}; ///< reachable replicas that leave the record, because their semi-sync is off
+    QString why{};                 ///< for the log; empty for routine changes
+};
+
+/// The master must be reachable, and no failover or switchover may be under way.
+DurabilityStep nextDurabilityStep(const DurabilityView &view);
+
+/// The record after this node has seen one of its replicas lose a relay log; nothing if that changes nothing. For a master that is down.
+std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, const DurabilityRecord &record);
+
+/// The entry for a replica that has not acknowledged anything yet, or whose earlier acknowledgements are accounted for.
+AckReplica confirmedEntry(const Instance &replica);
+
+} // namespace baton

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/planning/failover/replicafates.h"
+
+namespace baton {
+
+/// Under a durability policy: why it is not proven that the new master gets every acknowledged commit; empty if it is.
+QString whyUnproven(const FailoverCase &failover);
+
+/// The refusals of a failover because of lost writes. None applies if an operator accepts the loss.
+Status checkLoss(const FailoverCase &failover);
+
+} // namespace baton

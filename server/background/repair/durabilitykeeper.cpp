@@ -1,0 +1,357 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/background/repair/durabilitykeeper.h"
+
+#include "model/durability/eligibility.h"
+#include "server/core/log.h"
+#include "server/steps/semisyncsettings.h"
+#include "server/steps/tending.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// When a data centre fails, many masters lose their replicas at once.
+constexpr int kPoliciesAtOnce = 32;
+constexpr Duration kStatementBudget = 3s;
+constexpr Duration kRetryReplicaAfter = 30s;
+
+/// Runs `work` with the server's lock, after a new look at the server.
+Status withLock(ServerJobs &jobs, const InstanceKey &key, const std::function<Status(ServerJob &)> &work)
+{
+    return jobs.with<Done>(key, kStatementBudget, [work](ServerJob &job) -> Status {
+        BATON_CHECK(job.link.beginExclusive());
+        BATON_CHECK(job.look());
+        return work(job);
+    });
+}
+
+/// The servers that open plans change. Nothing while one of them replaces this master, or promotes it.
+std::optional<QSet<InstanceKey>> busyServers(const QList<Plan> &plans, const InstanceKey &master)
+{
+    QSet<InstanceKey> busy;
+    for (const Plan &plan : plans) {
+        if (plan.successor.isValid() && plan.successor != plan.oldMaster
+            && (plan.oldMaster == master || plan.successor == master))
+            return std::nullopt;
+        for (const Stage &stage : plan.stages) {
+            for (const Step &step : stage.steps)
+                busy << step.target;
+        }
+    }
+    return busy;
+}
+
+QList<ServerPtr> reachableReplicas(const Cluster &cluster, const InstanceKey &master)
+{
+    QList<ServerPtr> replicas = cluster.replicasOf(master);
+    replicas.removeIf([](const ServerPtr &replica) { return !replica->observation.valid(); });
+    return replicas;
+}
+
+/// A record that a former master, or a candidate that was not promoted, no longer needs.
+bool hasLeftoverRecord(const Server &server)
+{
+    const Instance &instance = server.instance;
+    return server.marks.record->durability && server.observation.valid() && instance.readOnly
+        && instance.replication.master.isValid() && !server.isCoMaster;
+}
+
+} // namespace
+
+/// The work for one master, until there is nothing left to do.
+struct DurabilityKeeper::Round {
+    InstanceKey master;
+    const Policy &policy;
+    ServerJobs &jobs;
+    StoredRecord stored{};
+    QSet<InstanceKey> silent{}; ///< replicas that have not responded in time once, and are not waited for again
+    /// opened() of the connection that had the master's lock when the record was read.
+    std::optional<std::chrono::steady_clock::time_point> locked{};
+
+    /// Runs `work` on that connection, or not at all.
+    Status onMaster(const std::function<Status(ServerJob &)> &work, Duration budget = kStatementBudget) const
+    {
+        return jobs.with<Done>(master, budget, [work, connection = locked](ServerJob &job) -> Status {
+            BATON_CHECK(job.look());
+            job.link.continueExclusive(connection);
+            return work(job);
+        });
+    }
+};
+
+DurabilityKeeper::DurabilityKeeper(Parts parts, const JobSettings &settings, const Policy &policy)
+    : m_parts(std::move(parts))
+    , m_settings(std::make_shared<const JobSettings>(settings))
+    , m_policy(std::make_shared<const Policy>(policy))
+    , m_attempts(m_parts.clock, kPoliciesAtOnce, "durability")
+{
+}
+
+void DurabilityKeeper::stop()
+{
+    m_isStopping = true;
+    m_attempts.stop();
+}
+
+DurabilityKeeper::History DurabilityKeeper::historyOf(const InstanceKey &master)
+{
+    const std::lock_guard lock(m_mutex);
+    return m_histories.value(master);
+}
+
+DurabilityView DurabilityKeeper::viewOf(const Cluster &cluster, const Server &master, const Policy &policy)
+{
+    const History history = historyOf(master.key());
+    DurabilityView view{.cluster = cluster,
+                        .master = master,
+                        .policy = policy,
+                        .now = m_parts.clock.now(),
+                        .lastHelp = history.lastHelp};
+    view.mayBegin = !master.marks.record->durability && m_parts.mayBegin();
+    for (const auto &[key, at] : history.tried.asKeyValueRange()) {
+        if (view.now - at < kRetryReplicaAfter)
+            view.triedLately << key;
+    }
+    return view;
+}
+
+void DurabilityKeeper::tick(const Admit &admit)
+{
+    if (!admit(AutoAction::Durability, {}))
+        return;
+    const auto policy = m_policy.get();
+    const FleetPtr fleet = m_parts.watch.fleet();
+    const bool isConfigured = std::ranges::any_of(
+        policy->durability.byFilter, [](DurabilityPolicy one) { return one != DurabilityPolicy::Unmanaged; });
+    for (const ClusterPtr &cluster : fleet->clusters) {
+        for (const ServerPtr &server : cluster->servers) {
+            const std::optional<DurabilityRecord> &record = server->marks.record->durability;
+            if (!record && (!isConfigured || server->depth > 0))
+                continue;
+            const InstanceKey key = server->key();
+            const bool isMaster = server->isCoMaster || !server->instance.replication.master.isValid();
+            if (hasLeftoverRecord(*server)
+                || (record && !server->observation.valid() && withDiscardedRelayLogs(*cluster, *record))) {
+                m_attempts.begin(key, [this, key]() -> Attempts::End {
+                    const Status done = tidyRecord(key);
+                    return {1s, done.ok() ? QString() : done.error().message};
+                });
+            } else if (isMaster && server->observation.valid()
+                       && nextDurabilityStep(viewOf(*cluster, *server, *policy)).action != DurabilityAction::None) {
+                m_attempts.begin(key, [this, key, &admit] { return keep(key, admit); });
+            }
+        }
+    }
+}
+
+/// For a server with a record that is no reachable master.
+Status DurabilityKeeper::tidyRecord(const InstanceKey &key)
+{
+    BATON_TRY(stored, m_parts.plans.recordOf(key));
+    BATON_TRY(plans, m_parts.plans.openPlans());
+    const auto busy = busyServers(plans, key);
+    if (!stored.record.durability || !busy || busy->contains(key))
+        return Done{};
+    // It may have been promoted since its last probe.
+    const Mono asked = m_parts.clock.now();
+    m_parts.watch.awaitSeen({key}, asked);
+    const ClusterPtr cluster = m_parts.watch.fleet()->clusterOf(key);
+    const ServerPtr server = cluster ? cluster->find(key) : nullptr;
+    if (!server)
+        return Done{};
+    if (hasLeftoverRecord(*server) && server->observation.lastComplete >= asked)
+        return store(stored, std::nullopt);
+    const std::optional<DurabilityRecord> noted = withDiscardedRelayLogs(*cluster, *stored.record.durability);
+    return noted ? store(stored, noted) : Status(Done{});
+}
+
+Attempts::End DurabilityKeeper::keep(const InstanceKey &master, const Admit &admit)
+{
+    const auto policy = m_policy.get();
+    const auto settings = m_settings.get();
+    ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, settings->connect,
+                    [this](const InstanceKey &key) { return m_parts.watch.recall(key); });
+    Round round{master, *policy, jobs};
+    const Mono began = m_parts.clock.now();
+    while (!m_isStopping && m_parts.clock.now() - began < 2 * kAloneAfter && admit(AutoAction::Durability, master)) {
+        const Result<DurabilityAction> action = runRound(round);
+        if (!action.ok())
+            return {500ms,
+                    u"Cannot keep the durability policy of %1: %2"_s.arg(master.toString(), action.error().message)};
+        if (*action == DurabilityAction::None)
+            break;
+        if (*action == DurabilityAction::Look)
+            std::this_thread::sleep_for(200ms);
+    }
+    return {500ms};
+}
+
+/// The cluster with the stored record, a response of the master that is newer than that, and even newer ones of the other servers.
+/// Nothing if the master does not respond.
+Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32> &connected)
+{
+    using Listed = std::pair<QSet<quint32>, std::optional<std::chrono::steady_clock::time_point>>;
+    BATON_TRY(first, round.jobs.with<Listed>(round.master, kStatementBudget, [](ServerJob &job) -> Result<Listed> {
+        BATON_CHECK(job.link.beginExclusive());
+        BATON_CHECK(job.look());
+        BATON_TRY(ids, connectedReplicas(job));
+        return Listed{ids, job.link.opened()};
+    }));
+    round.locked = first.second;
+    BATON_TRY(stored, m_parts.plans.recordOf(round.master));
+    round.stored = stored;
+
+    const Mono asked = m_parts.clock.now();
+    m_parts.watch.awaitSeen({round.master}, asked);
+    const ClusterPtr known = m_parts.watch.fleet()->clusterOf(round.master);
+    const ServerPtr seen = known ? known->find(round.master) : nullptr;
+    if (!seen || !seen->observation.valid() || seen->observation.partial || seen->observation.lastComplete < asked)
+        return std::optional<Cluster>();
+    BATON_TRY(second, round.jobs.with<QSet<quint32>>(round.master, kStatementBudget, connectedReplicas));
+    connected = first.first + second;
+
+    QList<InstanceKey> others;
+    for (const ServerPtr &server : known->servers) {
+        const bool isRecorded = stored.record.durability && stored.record.durability->replicas.contains(server->key());
+        if ((isRecorded || server->instance.replication.master == round.master)
+            && !round.silent.contains(server->key()))
+            others << server->key();
+    }
+    const Mono later = m_parts.clock.now();
+    m_parts.watch.awaitSeen(others, later);
+    const FleetPtr fleet = m_parts.watch.fleet();
+    Server master = *seen;
+    master.marks.record = SharedRecord(stored.record);
+    Cluster cluster = *known;
+    for (ServerPtr &server : cluster.servers) {
+        const ServerPtr newest = fleet->find(server->key());
+        server = server == seen ? std::make_shared<const Server>(master) : newest ? newest : server;
+        if (others.contains(server->key()) && server->observation.lastComplete < later)
+            round.silent << server->key();
+    }
+    return std::optional(cluster);
+}
+
+Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
+{
+    // Taking the master's lock would end the session of a plan that works there.
+    BATON_TRY(earlier, m_parts.plans.openPlans());
+    const auto wasBusy = busyServers(earlier, round.master);
+    const ServerPtr known = m_parts.watch.fleet()->find(round.master);
+    if (!known || !wasBusy || (wasBusy->contains(round.master) && known->observation.unacknowledgedSince == kNever))
+        return DurabilityAction::None;
+    QSet<quint32> connected;
+    BATON_TRY(cluster, look(round, connected));
+    // A plan changes the record before it changes a replica, so its replicas are either busy here, or the record is not stored.
+    BATON_TRY(plans, m_parts.plans.openPlans());
+    const auto busy = busyServers(plans + earlier, round.master);
+    const ServerPtr master = cluster ? cluster->find(round.master) : nullptr;
+    if (!master || !busy || (master->instance.replication.master.isValid() && !master->isCoMaster))
+        return DurabilityAction::None;
+    DurabilityView view = viewOf(*cluster, *master, round.policy);
+    view.connected = connected;
+    view.busy = *busy;
+    const DurabilityStep step = nextDurabilityStep(view);
+    const Status done = carryOut(round, step, *cluster);
+    if (!done.ok() && done.error().code == ErrorCode::Conflict)
+        return DurabilityAction::Look;
+    BATON_CHECK(done);
+    if (!step.why.isEmpty())
+        (step.action == DurabilityAction::GoAlone ? logWarning : logInfo)(step.why + u'.');
+    return step.action;
+}
+
+Status DurabilityKeeper::store(const StoredRecord &before, std::optional<DurabilityRecord> record)
+{
+    if (record)
+        ++record->revision;
+    return changeRecords(m_parts.decisions, m_parts.nodeHost, m_parts.clock.wall(),
+                         {withDurability(before, std::move(record))});
+}
+
+Status DurabilityKeeper::carryOut(Round &round, const DurabilityStep &step, const Cluster &cluster)
+{
+    using enum DurabilityAction;
+    if (step.action == EnableReplica || step.action == ReleaseCommits || step.action == Disconnect) {
+        const std::lock_guard lock(m_mutex);
+        History &history = m_histories[round.master];
+        (step.action == Disconnect ? history.tried[step.replica] : history.lastHelp) = m_parts.clock.now();
+    }
+    // With the lock, no earlier statement can enable semi-sync there after the replica has left the record.
+    for (const InstanceKey &key : step.disabled) {
+        BATON_CHECK(withLock(round.jobs, key, [](ServerJob &job) -> Status {
+            const SemiSync &semiSync = job.instance.semiSync;
+            return semiSync.replicaEnabled || semiSync.replicaStatus
+                ? Status(Error{ErrorCode::Conflict, u"its semi-sync is on again"_s})
+                : Status(Done{});
+        }));
+    }
+    if (step.record && !step.replica.isValid())
+        BATON_CHECK(store(round.stored, step.record));
+    Status done = Done{};
+    if (step.action == GoAlone)
+        done = round.onMaster([](ServerJob &job) { return changeSemiSync(job, u"master off"_s).status; });
+    else if (step.action == SwitchOn)
+        done = round.onMaster([](ServerJob &job) { return setSemiSync(job, kPolicySemiSync); });
+    else if (step.action == EnableReplica || step.action == DisableReplica)
+        done = changeReplica(round, step);
+    else if (step.action == ReleaseCommits) // the statement may have to wait itself
+        (void)round.onMaster([](ServerJob &job) { return releaseCommits(job).status; }, 500ms);
+    else if (step.action == Disconnect)
+        done = round.onMaster([key = step.replica, replica = cluster.find(step.replica),
+                               others = reachableReplicas(cluster, round.master)](ServerJob &job) {
+            return endDumpThreads(job, key, replica, others);
+        });
+    else if (step.action == Restore)
+        done = restore(round, cluster);
+    if (step.record || step.action == Restore)
+        m_parts.showRecords();
+    return done;
+}
+
+Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
+{
+    const QString change = step.action == DurabilityAction::EnableReplica ? u"replica on"_s : u"replica off"_s;
+    Status done = withLock(round.jobs, step.replica,
+                           [this, stored = round.stored, record = step.record, change](ServerJob &job) -> Status {
+                               BATON_CHECK(store(stored, record));
+                               return changeSemiSync(job, change).status;
+                           });
+    if (!done.ok() && done.error().code != ErrorCode::Conflict && done.error().code != ErrorCode::Storage) {
+        const std::lock_guard lock(m_mutex);
+        m_histories[round.master].tried.insert(step.replica, m_parts.clock.now());
+    }
+    return done;
+}
+
+/// Former masters have kept the policy's timeout, so they get the former settings too.
+Status DurabilityKeeper::restore(Round &round, const Cluster &cluster)
+{
+    const DurabilityRecord &record = *round.stored.record.durability;
+    BATON_CHECK(round.onMaster([former = record.formerSettings](ServerJob &job) { return setSemiSync(job, former); }));
+    for (const ServerPtr &server : cluster.servers) {
+        const bool wasEnabled = record.formerReplicas.value(server->key(), server->instance.semiSync.replicaEnabled);
+        const auto restoreReplica = [former = record.formerSettings, wasEnabled](ServerJob &job) -> Status {
+            SemiSyncSettings settings = former;
+            settings.enabled = job.instance.semiSync.masterEnabled;
+            if (job.instance.semiSync.masterTimeoutMs == kPolicySemiSync.timeoutMs)
+                BATON_CHECK(setSemiSync(job, settings));
+            return changeSemiSync(job, wasEnabled ? u"replica on"_s : u"replica off"_s).status;
+        };
+        if (!server->instance.semiSync.available)
+            continue;
+        const Status restored = !server->observation.valid()
+            ? Status(Error{ErrorCode::Unreachable, u"it does not respond"_s})
+            : server->key() == round.master ? round.onMaster(restoreReplica)
+                                            : withLock(round.jobs, server->key(), restoreReplica);
+        if (!restored.ok())
+            logWarning(u"The former semi-sync settings of %1 are not restored: %2."_s.arg(server->key().toString(),
+                                                                                          restored.error().message));
+    }
+    return store(round.stored, std::nullopt);
+}
+
+} // namespace baton

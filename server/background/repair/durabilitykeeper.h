@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/durability/upkeep.h"
+#include "server/background/jobcontext.h"
+#include "server/background/repair/attempts.h"
+#include "server/core/mailbox.h"
+#include "server/discovery/fleetwatch.h"
+#include "server/store/recoveries/plantable.h"
+#include "server/store/tables/serverrecordtable.h"
+#include "server/usecases/admitting.h"
+
+namespace baton {
+
+/// Keeps the durability policies: carries out what nextDurabilityStep() decides. A cluster in which nothing changes costs no statement.
+class DurabilityKeeper
+{
+public:
+    struct Parts {
+        const Clock &clock;
+        WorkerPool &pool; ///< for work on servers
+        FleetWatch &watch;
+        PlanTable &plans;
+        DecisionLog &decisions;
+        QString nodeHost;
+        std::function<bool()> mayBegin;    ///< see DurabilityView
+        std::function<void()> showRecords; ///< returns when the fleet has the stored records
+    };
+    DurabilityKeeper(Parts parts, const JobSettings &settings, const Policy &policy);
+
+    /// Once a second. `admit` outlives this object.
+    void tick(const Admit &admit);
+    /// For work that begins from now on. Any thread.
+    void reconfigure(const JobSettings &settings) { m_settings.set(std::make_shared<const JobSettings>(settings)); }
+    void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
+    /// Waits for what is under way.
+    void stop();
+
+private:
+    /// What Baton has lately tried for one master.
+    struct History {
+        QHash<InstanceKey, Mono> tried;
+        Mono lastHelp = kNever;
+    };
+    struct Round;
+
+    History historyOf(const InstanceKey &master);
+    DurabilityView viewOf(const Cluster &cluster, const Server &master, const Policy &policy);
+    Attempts::End keep(const InstanceKey &master, const Admit &admit);
+    Result<DurabilityAction> runRound(Round &round);
+    Result<std::optional<Cluster>> look(Round &round, QSet<quint32> &connected);
+    Status carryOut(Round &round, const DurabilityStep &step, const Cluster &cluster);
+    Status store(const StoredRecord &before, std::optional<DurabilityRecord> record);
+    Status changeReplica(Round &round, const DurabilityStep &step);
+    Status restore(Round &round, const Cluster &cluster);
+    Status tidyRecord(const InstanceKey &key);
+
+    const Parts m_parts;
+    Published<JobSettings> m_settings;
+    Published<Policy> m_policy;
+    std::atomic<bool> m_isStopping = false;
+    std::mutex m_mutex; ///< guards m_histories
+    QHash<InstanceKey, History> m_histories;
+    Attempts m_attempts; ///< last: they use everything above
+};
+
+} // namespace baton

@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/plans/durabilityrecords.h"
+
+#include "model/durability/masterchange.h"
+#include "model/planning/changes/rejoining.h"
+#include "server/store/tables/serverrecordtable.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using RecordChanges = Result<QList<RecordChange>>;
+
+/// The steps of a stage run in parallel, so the records may change between reading and writing.
+Status changeUntilStored(const DurabilityRecords &records, const std::function<RecordChanges()> &makeChanges)
+{
+    constexpr int kAttempts = 20;
+    for (int attempt = 1;; ++attempt) {
+        BATON_TRY(changes, makeChanges());
+        Status stored = changeRecords(records.decisions, records.originator, records.clock.wall(), changes);
+        if (stored.ok() || stored.error().code != ErrorCode::Conflict || attempt == kAttempts)
+            return stored;
+    }
+}
+
+bool requiresSemiSync(const std::optional<DurabilityRecord> &record)
+{
+    return record && record->phase != DurabilityPhase::Alone && record->phase != DurabilityPhase::Ending;
+}
+
+} // namespace
+
+Status DurabilityRecords::storeMasterChange(const Plan &plan) const
+{
+    const MasterChange change = masterChangeFrom(plan.masterChange);
+    return changeUntilStored(*this, [&]() -> RecordChanges {
+        BATON_TRY(from, plans.recordOf(plan.oldMaster));
+        BATON_TRY(to, plans.recordOf(plan.successor));
+        BATON_TRY(replaced, recordOfReplaced(from.record.durability, change));
+        QList<RecordChange> changes{withDurability(from, replaced), withDurability(to, change.to)};
+        // An earlier revision of the plan may have chosen another server. One that a former plan has promoted keeps its record.
+        const InstanceKey earlier = from.record.durability ? from.record.durability->successor : InstanceKey();
+        if (earlier.isValid() && earlier != plan.successor) {
+            BATON_TRY(other, plans.recordOf(earlier));
+            if (other.record.durability && other.record.durability->masterStartedAt == 0)
+                changes << withDurability(other, std::nullopt);
+        }
+        return changes;
+    });
+}
+
+Status DurabilityRecords::withdrawMasterChange(const Plan &plan) const
+{
+    return changeUntilStored(*this, [&]() -> RecordChanges {
+        BATON_TRY(from, plans.recordOf(plan.oldMaster));
+        std::optional<DurabilityRecord> record = from.record.durability;
+        if (!record || !record->successor.isValid())
+            return QList<RecordChange>();
+        BATON_TRY(to, plans.recordOf(std::exchange(record->successor, {})));
+        return QList{withDurability(from, record), withDurability(to, std::nullopt)};
+    });
+}
+
+bool DurabilityRecords::isMasterChangeStored(const Plan &plan) const
+{
+    const Result<StoredRecord> from = plans.recordOf(plan.oldMaster);
+    return !from.ok() || (from->record.durability && from->record.durability->successor == plan.successor);
+}
+
+Result<bool> DurabilityRecords::prepare(const Plan &plan, const Step &step, const Instance &target,
+                                        bool isPromoted) const
+{
+    if (!concernsDurability(step.kind))
+        return false;
+    bool needs = false;
+    const Status stored = changeUntilStored(*this, [&]() -> RecordChanges {
+        QList<RecordChange> changes;
+        for (const InstanceKey &master : plan.managedMasters) {
+            if (isPromoted && master != plan.successor)
+                continue;
+            BATON_TRY(before, plans.recordOf(master));
+            const std::optional<DurabilityRecord> &record = before.record.durability;
+            if (!record && master == step.target && step.kind == StepKind::SetWriteable && !isOrderedByPerson(plan))
+                return Error{ErrorCode::Refused, u"%1 no longer has the record of a master"_s.arg(master.toString())};
+            if (!record)
+                continue;
+            BATON_TRY(after, recordBeforeStep(*record, master, plan, step, target));
+            needs = needs || (master == step.target && requiresSemiSync(after));
+            if (after != *record) {
+                ++after.revision;
+                changes << withDurability(before, after);
+            }
+        }
+        return changes;
+    });
+    // Clients wait for the replicas of a new master. One that the record lacks is added as soon as the plan has ended.
+    if (!stored.ok() && (!isPromoted || step.kind == StepKind::SetWriteable))
+        return stored.error();
+    return needs;
+}
+
+bool DurabilityRecords::needsSemiSync(const InstanceKey &server) const
+{
+    const Result<StoredRecord> stored = plans.recordOf(server);
+    return !stored.ok() || requiresSemiSync(stored->record.durability);
+}
+
+} // namespace baton

@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// What a runner does differently under a durability policy.
+#include "server/core/log.h"
+#include "server/plans/planrunner.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+/// Its replicas can acknowledge from before the promotion on, so a promotion that may have happened is never rolled back. If the new
+/// master is down, a failover of its own replaces it; if it is read-only, it is made writable as after a restart.
+bool PlanRunner::isMasterAllTheSame(int index, const QList<Ended> &ended)
+{
+    if (m_result.plan.masterChange.isEmpty() || !isPromotion(ended)
+        || (index == m_passedAt && didNothing(ended.first())))
+        return false;
+    m_result.errors.append(
+        u"%1 may have accepted writes, so it stays the new master"_s.arg(m_result.plan.successor.toString()));
+    note(m_result.errors.last());
+    return true;
+}
+
+/// Comes first in a rollback. Otherwise both servers could have the record of a master.
+bool PlanRunner::withdrawMasterChange(const QList<StepRecord> &done)
+{
+    if (std::ranges::none_of(done,
+                             [](const StepRecord &one) { return one.step.kind == StepKind::RecordAcknowledgers; }))
+        return true;
+    const Status withdrawn = durability().withdrawMasterChange(m_result.plan);
+    if (withdrawn.ok())
+        return true;
+    m_handedOver = true;
+    m_result.errors.append(
+        u"nothing was rolled back: %1; the leader does it when the backend is back"_s.arg(withdrawn.error().message));
+    logError(m_result.errors.last());
+    return false;
+}
+
+DurabilityGuard PlanRunner::guardOfUndo() const
+{
+    if (m_result.plan.managedMasters.isEmpty())
+        return {};
+    return [records = durability(), uid = m_uid](const Instance &target) -> Result<bool> {
+        // Asked while this session has the server's lock: a later owner of the plan ends the session before it relies on the server.
+        if (const Status ours = records.plans.stillOurs(uid); !ours.ok() && ours.error().code == ErrorCode::Forbidden)
+            return ours.error();
+        return records.needsSemiSync(target.key);
+    };
+}
+
+} // namespace baton

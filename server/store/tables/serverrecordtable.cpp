@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/store/tables/serverrecordtable.h"
+
+#include "model/json/jsontext.h"
+#include "server/store/tables/instancecolumns.h"
+#include "server/store/tables/keyvaluetable.h"
+#include "server/store/tables/recordkinds.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+static KeyValue recordRow(const InstanceKey &key, const ServerRecord &record)
+{
+    return {kServerRecordsUnder + keyToText(key), record == ServerRecord() ? QString() : jsonText(toJson(record))};
+}
+
+Result<StoredRecord> ServerRecordTable::read(const InstanceKey &key)
+{
+    BATON_TRY(value, KeyValueTable(m_database).value(recordRow(key, {}).key));
+    const QString text = value.value_or(QString());
+    return StoredRecord{key, serverRecordFrom(jsonFrom(text)), text};
+}
+
+Result<QHash<InstanceKey, ServerRecord>> ServerRecordTable::readAll()
+{
+    BATON_TRY(rows, KeyValueTable(m_database).valuesUnder(kServerRecordsUnder));
+    QHash<InstanceKey, ServerRecord> records;
+    for (const auto &[key, text] : rows.asKeyValueRange())
+        records.insert(keyFromText(key.mid(kServerRecordsUnder.size())), serverRecordFrom(jsonFrom(text)));
+    return records;
+}
+
+Status ServerRecordTable::unconfirmAll(Wall now)
+{
+    BATON_TRY(records, readAll());
+    QList<KeyValue> rows;
+    for (const auto &[key, stored] : records.asKeyValueRange()) {
+        if (!stored.durability || stored.durability->phase != DurabilityPhase::Protected)
+            continue;
+        ServerRecord record = stored;
+        record.durability->phase = DurabilityPhase::Unconfirmed;
+        rows << recordRow(key, record);
+    }
+    return KeyValueTable(m_database).put(rows, now);
+}
+
+Status changeRecords(DecisionLog &log, const QString &originator, Wall now, const QList<RecordChange> &changes)
+{
+    QList<KeyValue> expected, rows;
+    for (const RecordChange &change : changes) {
+        rows << recordRow(change.before.key, change.after);
+        expected << KeyValue{rows.last().key, change.before.text};
+    }
+    if (rows == expected)
+        return Done{};
+    const Outcome outcome = log.submit(decision::replaceKeyValues(originator, now, expected, rows));
+    if (outcome.applied())
+        return Done{};
+    return Error{outcome.state == Outcome::State::Rejected ? ErrorCode::Conflict : ErrorCode::Storage,
+                 u"cannot store the record of %1: %2"_s.arg(changes.first().before.key.toString(), outcome.message)};
+}
+
+RecordChange withDurability(const StoredRecord &before, std::optional<DurabilityRecord> durability)
+{
+    RecordChange change{before, before.record};
+    change.after.durability = std::move(durability);
+    return change;
+}
+
+} // namespace baton
