@@ -116,6 +116,25 @@ Result<DurabilityRecord> recordOfReplaced(const std::optional<DurabilityRecord> 
     return record;
 }
 
+DurabilityRecord recordAfterRollback(DurabilityRecord record)
+{
+    record.successor = {};
+    record.isRolledBack = true;
+    return record;
+}
+
+ServerPtr masterToReattachTo(const FleetSnapshot &fleet, const Server &replica)
+{
+    const InstanceKey &source = replica.instance.replication.master;
+    if (!source.isDetached() || !replica.observation.valid() || !replica.instance.readOnly)
+        return nullptr;
+    const ServerPtr master = fleet.find({source.host.mid(2), source.port});
+    const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;
+    const bool isLeftOver =
+        record && record->isRolledBack && !record->successor.isValid() && record->replicas.contains(replica.key());
+    return isLeftOver ? master : nullptr;
+}
+
 bool concernsDurability(StepKind kind)
 {
     using enum StepKind;
@@ -133,13 +152,21 @@ bool concernsDurability(StepKind kind)
                                 EraseErrant,
                                 Clone,
                                 ChangeSemiSync,
-                                SetWriteable};
+                                SetWriteable,
+                                SetReadOnly,
+                                EndWriting};
     return std::ranges::find(kKinds, kind) != kKinds.end();
 }
 
 Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const InstanceKey &master, const Plan &plan,
                                           const Step &step, const Instance &target)
 {
+    const bool stopsWrites = step.kind == StepKind::SetReadOnly || step.kind == StepKind::EndWriting;
+    // If the rollback cannot reach the master, it is made writable later, as after a restart.
+    if (stopsWrites && step.target == master && plan.isSwitch())
+        record.masterStartedAt = 0;
+    if (stopsWrites)
+        return record;
     if (step.target == master)
         return step.kind == StepKind::SetWriteable ? recordBeforeWrites(record, plan, target) : record;
     const DurabilityRecord before = record;

@@ -35,4 +35,10 @@ bool concernsDurability(StepKind kind);
 Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const InstanceKey &master, const Plan &plan,
                                           const Step &step, const Instance &target);
 
+/// The record of a master whose failover or switchover is being rolled back.
+DurabilityRecord recordAfterRollback(DurabilityRecord record);
+
+/// The master of a replica that such a rollback could not reattach. Null for all other servers.
+ServerPtr masterToReattachTo(const FleetSnapshot &fleet, const Server &replica);
+
 } // namespace baton

@@ -96,7 +96,8 @@ QJsonObject toJson(const DurabilityRecord &record)
             {u"masterStartedAt"_s, record.masterStartedAt},
             {u"unacknowledgedCommits"_s, record.unacknowledgedCommits},
             {u"former"_s, formerSettingsJson(record)},
-            {u"revision"_s, record.revision}};
+            {u"revision"_s, record.revision},
+            {u"rolledBack"_s, record.isRolledBack}};
 }
 
 DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
@@ -118,6 +119,7 @@ DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
     record.unacknowledgedCommits = json[u"unacknowledgedCommits"].toInteger();
     readFormerSettings(json[u"former"], record);
     record.revision = json[u"revision"].toInteger();
+    record.isRolledBack = json[u"rolledBack"].toBool();
     return record;
 }
 

@@ -64,6 +64,8 @@ struct DurabilityRecord {
     QMap<InstanceKey, bool> formerReplicas{}; ///< whether the replica side was enabled then
     qint64 revision = 0;                      ///< grows with each change, except those of a failover or switchover
 
+    bool isRolledBack = false; ///< a failover was, and may have left one of `replicas` detached
+
     bool operator==(const DurabilityRecord &) const = default;
 };
 

@@ -208,7 +208,7 @@ private:
             return true;
         const Observation &seen = replica->observation;
         if (!seen.valid())
-            return seen.contact != Contact::Never
+            return seen.contact != Contact::Never && !m_view.reconnecting.contains(key)
                 && (seen.lastComplete == kNever
                     || m_view.now - std::max(seen.lastComplete, seen.failingSince) >= kLeavesAfter);
         return (isFresh(*replica) || !m_view.connected) && (!isDirect(*replica) || !hasSemiSync(*replica));
@@ -299,6 +299,7 @@ private:
         DurabilityStep step = store(withOutsiders());
         DurabilityRecord &record = *step.record;
         record.phase = Phase::Protected;
+        record.isRolledBack = false;
         for (const InstanceKey &key : record.replicas.keys()) {
             const ServerPtr replica = m_view.cluster.find(key);
             const bool isReachable = replica && replica->observation.valid();

@@ -16,6 +16,9 @@ constexpr Duration kAloneAfter = 3s;
 /// How long a replica that does not respond stays in the record, at least.
 constexpr Duration kLeavesAfter = 5s;
 
+/// A replica that lives connects again this soon after its dump thread was killed.
+constexpr Duration kReconnectsWithin = 6s;
+
 struct DurabilityView {
     const Cluster &cluster;
     const Server &master;
@@ -24,10 +27,11 @@ struct DurabilityView {
     /// The server_ids of the replicas that the master listed just before or just after its response. They were read after the record,
     /// under the lock of the master. Without them the view is only good for telling whether there may be something to do.
     std::optional<QSet<quint32>> connected{};
-    QSet<InstanceKey> busy{};        ///< servers that an open plan changes
-    QSet<InstanceKey> triedLately{}; ///< replicas that Baton could not change, or has just disconnected
-    Mono lastHelp = kNever;          ///< of the last EnableReplica or ReleaseCommits
-    bool mayBegin = true;            ///< every node obeys the record
+    QSet<InstanceKey> busy{};         ///< servers that an open plan changes
+    QSet<InstanceKey> triedLately{};  ///< replicas that Baton could not change, or has just disconnected
+    QSet<InstanceKey> reconnecting{}; ///< those of the last kReconnectsWithin
+    Mono lastHelp = kNever;           ///< of the last EnableReplica or ReleaseCommits
+    bool mayBegin = true;             ///< every node obeys the record
 };
 
 enum class DurabilityAction {

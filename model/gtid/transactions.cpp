@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/transactions.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
 
 #include <QSet>
@@ -44,6 +45,10 @@ Received receivedByMySql(const Server &replica, const QList<ServerPtr> &siblings
     }
     if (failed)
         own = own.subtracted(setOf(failed->instance.gtidExecuted));
+    // The record of a new master is newer than its last probe.
+    if (const DurabilityRecord *record = failed ? durabilityOf(*failed) : nullptr)
+        own = own.subtracted(setOf(record->required));
+
     received.errant = own.count();
     received.set = received.set.subtracted(own);
     return received;

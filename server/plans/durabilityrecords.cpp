@@ -56,11 +56,11 @@ Status DurabilityRecords::withdrawMasterChange(const Plan &plan) const
 {
     return changeUntilStored(*this, [&]() -> RecordChanges {
         BATON_TRY(from, plans.recordOf(plan.oldMaster));
-        std::optional<DurabilityRecord> record = from.record.durability;
+        const std::optional<DurabilityRecord> &record = from.record.durability;
         if (!record || !record->successor.isValid())
             return QList<RecordChange>();
-        BATON_TRY(to, plans.recordOf(std::exchange(record->successor, {})));
-        return QList{withDurability(from, record), withDurability(to, std::nullopt)};
+        BATON_TRY(to, plans.recordOf(record->successor));
+        return QList{withDurability(from, recordAfterRollback(*record)), withDurability(to, std::nullopt)};
     });
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changewriter.h"
 
+#include "model/durability/masterchange.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/channels.h"
@@ -374,7 +375,8 @@ Status ChangeWriter::reattach(const InstanceKey &key)
                               .arg(master.toString(), key.toString()));
     m_writer.stage(QStringLiteral("Attach again"));
     m_writer.step(StepKind::ReattachMasterHost, key, QStringLiteral("It continues from its former master."),
-                  OnFailure::Abort);
+                  masterToReattachTo(m_fleet, *server) ? OnFailure::Continue
+                                                       : OnFailure::Abort); // that master may be down
     m_plan.stays << master;
     m_plan.moves << Move{key, detached, master};
     return Done{};

@@ -397,7 +397,7 @@ void writeAccount(PlanWriter &writer, const Plan &plan, const FailoverCase &c)
                 .step(StepKind::BeginDowntime, key, QStringLiteral("It could not replicate from the new master."),
                       OnFailure::Continue)
                 .text = reason;
-        if (lost && isDownForRestart(*lost))
+        if (lost && (isDownForRestart(*lost) || (durabilityOf(*c.failed) && !isReachable(*lost))))
             writer
                 .step(StepKind::PutTag, key, QStringLiteral("Baton moves it below the new master when it is back."),
                       OnFailure::Continue)

@@ -11,8 +11,8 @@ namespace baton {
 /// How long a failover waits for LastCommit::awaited, from the master's failure.
 constexpr Duration kRestartingReplicaWait = 1min;
 
-/// The tag of a replica that missed a failover because Baton had taken it down. Baton moves it below the new master when it is back.
-/// The value is the replaced master.
+/// The tag of a replica that missed a failover because Baton had taken it down, or under a durability policy.
+/// Baton moves it below the new master when it is back. The value is the replaced master.
 constexpr QStringView kMissedFailoverTag = u"baton-missed-failover";
 
 /// Whether it is down while a job restarts it.

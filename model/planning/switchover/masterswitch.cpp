@@ -315,6 +315,12 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
         stages.stage(QStringLiteral("Keep semi-sync"));
         enableSemiSync();
     }
+    if (choice) {
+        stages.stage(QStringLiteral("Detach"));
+        stages.step(StepKind::DetachMasterHost, successor,
+                    QStringLiteral("If it fails once it is the master, it must not be taken for a replica."),
+                    OnFailure::Abort);
+    }
     stages.stage(QStringLiteral("Promote"), true);
     stages.step(StepKind::SetWriteable, successor, QStringLiteral("It is the master from here on."), OnFailure::Abort);
     return Done{};

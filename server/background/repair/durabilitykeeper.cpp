@@ -16,7 +16,7 @@ namespace {
 /// When a data centre fails, many masters lose their replicas at once.
 constexpr int kPoliciesAtOnce = 32;
 constexpr Duration kStatementBudget = 3s;
-constexpr Duration kRetryReplicaAfter = 30s;
+constexpr Duration kRetryReplicaAfter = 20s;
 
 /// Runs `work` with the server's lock, after a new look at the server.
 Status withLock(ServerJobs &jobs, const InstanceKey &key, const std::function<Status(ServerJob &)> &work)
@@ -114,6 +114,8 @@ DurabilityView DurabilityKeeper::viewOf(const Cluster &cluster, const Server &ma
     for (const auto &[key, at] : history.tried.asKeyValueRange()) {
         if (view.now - at < kRetryReplicaAfter)
             view.triedLately << key;
+        if (view.now - at < kReconnectsWithin)
+            view.reconnecting << key;
     }
     return view;
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/stragglers.h"
 
+#include "model/durability/masterchange.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/restartingreplicas.h"
 #include "model/planning/failover/stragglers.h"
@@ -23,6 +24,8 @@ void Stragglers::tick(const Admit &admit)
 {
     const FleetPtr fleet = m_fleet();
     for (const ServerPtr &server : fleet->servers) {
+        if (masterToReattachTo(*fleet, *server) && admit(AutoAction::Durability, server->key()))
+            reattach(server->key());
         if ((!m_on && !hasMissedFailover(*server)) || !claimHolder(*server, ClaimKind::Restart).isEmpty())
             continue;
         const ServerPtr master = masterMissedBy(*fleet, *server);
@@ -41,6 +44,17 @@ void Stragglers::tick(const Admit &admit)
                                     .arg(replica.toString(), done.error().message)};
         });
     }
+}
+
+void Stragglers::reattach(const InstanceKey &replica)
+{
+    m_attempts.begin(replica, [this, replica]() -> Attempts::End {
+        const Status done = m_callbacks.carryOut(QStringLiteral("reattach-replica-master-host"), replica, {});
+        return {5s,
+                done.ok() ? QString()
+                          : QStringLiteral("%1 is still detached after a failover was rolled back: %2")
+                                .arg(replica.toString(), done.error().message)};
+    });
 }
 
 Status Stragglers::move(const InstanceKey &replica, const InstanceKey &master) const

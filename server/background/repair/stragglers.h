@@ -9,7 +9,7 @@
 namespace baton {
 
 /// RejoinOldMaster: lets replicas that were away while their master was replaced follow its successor, too.
-/// Without that setting, only those that Baton itself had taken down.
+/// Without that setting, only those with kMissedFailoverTag. Also reattaches what the rollback of a failover could not reach.
 class Stragglers
 {
 public:
@@ -31,6 +31,8 @@ public:
     void stop() { m_attempts.stop(); }
 
 private:
+    void reattach(const InstanceKey &replica);
+
     Status move(const InstanceKey &replica, const InstanceKey &master) const;
 
     const std::function<FleetPtr()> m_fleet;

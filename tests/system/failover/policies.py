@@ -1,0 +1,200 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The durability policies, while servers die, hang and restart."""
+
+import contextlib
+import json
+
+from sandbox.writer import Writer, now
+
+from .. import servers
+from ..stage import Scenario
+
+FOREVER = "4294967295"
+# As the manual recommends. Each server ignores the other flavour's names.
+RECOMMENDED = ("--read-only=1", "--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1", "--relay-log-recovery=1",
+               "--loose-rpl-semi-sync-master-enabled=0", "--loose-rpl-semi-sync-source-enabled=0",
+               "--loose-rpl-semi-sync-slave-enabled=1", "--loose-rpl-semi-sync-replica-enabled=1")
+
+
+def semi_sync_of(node) -> dict[str, str]:
+    """Its variables and status variables, by MariaDB's names without `rpl_semi_sync_`."""
+    rows = [row for kind in ("VARIABLES", "STATUS") for row in servers.asked(node, f"SHOW GLOBAL {kind} LIKE 'rpl_semi_sync%'")]
+    return {row["Variable_name"].lower().removeprefix("rpl_semi_sync_").replace("source", "master").replace("replica", "slave"): row["Value"]
+            for row in rows}
+
+
+class Managed(Scenario):
+    """A cluster whose policy is in effect when the test begins."""
+
+    nodes, semi_sync, timeouts, options = 3, True, "tuned", RECOMMENDED
+    flavors = ("mariadb", "mariadb118", "mysql97", "mysql84", "mysql80")
+    settings = {"Durability": "lossless", "RejoinOldMaster": True, "ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY}
+    first_set: tuple[str, ...] = ()  # empty: all replicas
+
+    def prepare(self) -> None:
+        """Changes the servers before Baton starts."""
+
+    def begin(self, **overrides) -> None:
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        self.prepare()
+        super().begin(**overrides)
+        self.await_set("n1", *(self.first_set or [node.name for node in self.sb.nodes[1:]]))
+
+    def record(self, master: str) -> dict:
+        rows = self.store("SELECT store_value FROM kv_store WHERE store_key = ?", f"baton/records/{self.sb.node(master).address}")
+        return json.loads(rows[0][0]).get("durability", {}) if rows else {}
+
+    def await_set(self, master: str, *replicas: str, seconds: float = 30) -> None:
+        """Waits until exactly these replicas are confirmed in the master's record."""
+        wanted = sorted(self.sb.node(name).address for name in replicas)
+
+        def is_recorded() -> bool:
+            record = self.record(master)
+            entries = record.get("replicas", [])
+            return (record.get("phase") == "protected" and record["masterStartedAt"]
+                    and all(one["startedAt"] and not one["mayHaveMoved"] for one in entries)
+                    and sorted(f"{one['host']}:{one['port']}" for one in entries) == wanted)
+        self.wait(is_recorded, seconds, f"the record of {master} has {replicas}")
+
+    def await_phase(self, master: str, phase: str) -> None:
+        self.wait(lambda: self.record(master).get("phase") == phase, 30, f"{master} is {phase}")
+
+    def await_refusal(self, *words: str) -> None:
+        """Waits until Baton refuses to replace n1 with these words, and checks that it has promoted nobody."""
+        self.wait_finding("n1", lambda one: all(word in one["evidence"]["gate"]["why"] for word in words), f"a refusal with {words}", 40)
+        self.assertEqual([one for one in self.baton.recoveries() if one["IsSuccessful"]], [])
+
+    def assert_has_all(self, writer: Writer, master) -> None:
+        self.assertEqual(writer.lost(master.name), [], f"acknowledged rows that {master.name} lacks")
+
+    def replaced(self, writer: Writer, old: str):
+        """Kills that master, and returns the new one once it has taken a write."""
+        ack = writer.await_ack(self.sb.fault(old, "kill9"), 40, other_than=old)
+        self.baton.wait_recovered(old)
+        master = next(node for node in self.sb.nodes if node.address == ack.node)
+        self.assert_has_all(writer, master)
+        return master
+
+    def evidence(self) -> str:
+        records = ""
+        with contextlib.suppress(Exception):
+            records = "\n".join(f"record of {node.name}: {self.record(node.name)}" for node in self.sb.nodes)
+        return f"{super().evidence()}\n{records}"
+
+
+class Beginning(Managed):
+    def prepare(self) -> None:
+        self.sb.master.sql(self.kind.semi_sync_switch(False))
+        for node in self.sb.nodes[1:]:
+            node.sql(f"SET GLOBAL rpl_semi_sync_{'slave' if self.kind.family == 'mariadb' else 'replica'}_enabled = 0")
+            node.sql(f"STOP {self.kind.replica_word} IO_THREAD; START {self.kind.replica_word} IO_THREAD")
+        self.before = [self.settings_of(node) for node in self.sb.nodes]
+
+    @staticmethod
+    def settings_of(node) -> dict:
+        return {name: value for name, value in semi_sync_of(node).items() if name in ("master_enabled", "master_timeout", "slave_enabled")}
+
+    def test_semi_sync_is_set_up_kept_and_put_back(self):
+        master = self.sb.master
+        self.assertEqual(self.settings_of(master) | {"slave_enabled": ""}, {"master_enabled": "ON", "master_timeout": FOREVER, "slave_enabled": ""})
+        self.assertIn("Baton manages semi-sync", self.said(1, "disable-semi-sync-master", "-i", master.address).stderr)
+        revision = self.record("n1")["revision"]
+        with self.sb.writer(rate=50):
+            self.holds_for(3, lambda: self.record("n1")["revision"] == revision, "a healthy cluster's record is written")
+            master.sql(self.kind.semi_sync_switch(False))
+            self.wait(lambda: self.record("n1")["revision"] > revision + 1 and servers.waits_for_replicas(master), 20, "it is switched on again")
+        self.await_set("n1", "n2", "n3")
+        self.baton.restart(Durability="unmanaged")
+        self.wait(lambda: not self.record("n1"), 20, "the policy ends")
+        self.assertEqual([self.settings_of(node) for node in self.sb.nodes], self.before)
+
+
+class FailingServers(Managed):
+    def test_two_masters_die_in_turn_and_the_last_server_commits_alone(self):
+        with self.sb.writer(rate=100) as writer:
+            second = self.replaced(writer, "n1")
+            self.assertEqual(self.baton.dossier(self.baton.recoveries()[0]["UID"])["plan"]["unknownLoss"], "")
+            last = self.replaced(writer, second.name)
+            self.assertEqual(self.record(last.name)["phase"], "alone")
+
+    def test_a_dead_replica_leaves_the_set_and_the_master_is_replaced(self):
+        with self.sb.writer(rate=100) as writer:
+            self.sb.fault("n3", "kill9")
+            self.await_set("n1", "n2")
+            self.replaced(writer, "n1")
+            self.sb.fault("n3", "start")
+            self.await_set("n2", "n3", seconds=60)
+
+    def test_a_master_without_replicas_goes_on_alone_and_is_not_replaced(self):
+        with self.sb.writer(rate=100) as writer:
+            self.sb.fault("n3", "kill9")
+            self.await_set("n1", "n2")
+            self.sb.fault("n2", "hang")
+            self.await_phase("n1", "alone")
+            writer.await_ack(now(), 10)
+            self.sb.fault("n1", "kill9")
+            self.sb.fault("n2", "resume")
+            self.sb.fault("n3", "start")
+            self.await_refusal("commits alone", f"Bring {self.sb.master.address} back")
+            writer.await_ack(self.sb.fault("n1", "start"), 60, node="n1")
+            self.await_set("n1", "n2", "n3", seconds=60)
+            self.replaced(writer, "n1")
+
+    def test_a_relay_log_that_a_restart_has_discarded_is_not_counted(self):
+        with self.sb.writer(rate=100) as writer:
+            for name in ("n2", "n3"):
+                self.sb.node(name).sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+            writer.await_ack(now(), 10)
+            self.baton.suspend()
+            for fault, name in (("kill9", "n1"), ("kill9", "n2"), ("kill9", "n3"), ("start", "n2"), ("start", "n3")):
+                self.sb.fault(name, fault)
+            self.baton.kill9()
+            self.baton.start()
+            self.await_refusal("relay log")
+            writer.await_ack(self.sb.fault("n1", "start"), 60, node="n1")
+            self.assertEqual(semi_sync_of(self.sb.master)["master_timeout"], FOREVER)
+            self.assert_has_all(writer, self.sb.master)
+
+    def test_a_person_accepts_the_loss_and_is_told_of_a_second_master(self):
+        self.baton.suspend()
+        self.sb.fault("n3", "kill9")
+        self.sb.fault("n1", "kill9")
+        self.baton.resume()
+        self.await_refusal(self.sb.node("n3").address, "risk of a second master")
+        self.assertIn("there can be two masters", self.command("recover", "-i", self.sb.master.address, "-dry-run"))
+        self.command("recover", "-i", self.sb.master.address)
+        self.assertEqual(self.record("n2")["phase"], "alone")
+        with self.sb.writer(rate=50):
+            self.assertTrue(servers.writeable(self.sb.node("n2")))
+
+    def test_a_switchover_and_a_move_keep_the_cluster_protected(self):
+        address = {node.name: node.address for node in self.sb.nodes}
+        with self.sb.writer(rate=100) as writer:
+            self.command("graceful-master-takeover-auto", "-i", address["n1"], "-d", address["n2"])
+            self.await_set("n2", "n1", "n3")
+            self.wait(lambda: not self.record("n1"), 20, "the old master's record is removed")
+            self.command("relocate", "-i", address["n3"], "-d", address["n1"])
+            self.await_set("n2", "n1")
+            self.assertNotIn("commits alone", self.baton.log_text())
+            self.assertEqual(self.replaced(writer, "n2").name, "n1")
+            self.await_set("n1", "n3")
+
+
+class Strict(Managed):
+    settings = Managed.settings | {"Durability": "strict"}
+
+    def test_commits_wait_until_a_replica_is_back(self):
+        with self.sb.writer(rate=100, timeout=60) as writer:
+            for name in ("n2", "n3"):
+                self.sb.fault(name, "kill9")
+            self.wait(lambda: semi_sync_of(self.sb.master)["master_wait_sessions"] != "0", 20, "a commit waits")
+            stalled = now()
+            waiting = self.sb.master.value("SELECT ID FROM information_schema.PROCESSLIST WHERE STATE LIKE 'Waiting for semi-sync%'")
+            self.assertIn("waits for a semi-sync acknowledgement", self.said(1, "kill-query", "-i", self.sb.master.address, "-session", str(waiting)).stderr)
+            self.holds_for(6, lambda: not writer.first_ack_after(stalled), "a commit has completed without a replica")
+            writer.await_ack(self.sb.fault("n2", "start"), 30)
+            self.await_set("n1", "n2")
+            self.sb.fault("n3", "start")
+            self.await_set("n1", "n2", "n3")
+            self.replaced(writer, "n1")

@@ -1,0 +1,10 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+baton_add_test(unit/durability OPTIMISED
+  SOURCES
+    checker.cpp
+    modeldecisions.cpp
+    modelleader.cpp
+    modelworld.cpp
+    tst_checker.cpp
+  LINK baton_model)
