@@ -59,6 +59,17 @@ Result<DurabilityRecord> recordBeforeWrites(DurabilityRecord record, const Plan 
     if (record.successor.isValid() && !isByPerson)
         return Error{ErrorCode::Refused,
                      u"%1 has been replaced by %2"_s.arg(master.key.toString(), record.successor.toString())};
+    const Received has = receivedFromText(master.gtidExecuted, gtidFormOf(master));
+    const Received required = receivedFromText(record.required, has.counting);
+    const bool isLossAccepted =
+        isByPerson || (!plan.masterChange.isEmpty() && !plan.masterChange[u"needsProof"].toBool());
+    if (countMissing(has, required) > 0) {
+        if (!isLossAccepted)
+            return Error{
+                ErrorCode::Refused,
+                u"%1 lacks acknowledged transactions: %2"_s.arg(master.key.toString(), describeMissing(has, required))};
+        record.required.clear();
+    }
     if (std::exchange(record.successor, {}).isValid() && record.phase == DurabilityPhase::Protected)
         record.phase = DurabilityPhase::Unconfirmed;
     require(record, committedOn(master));

@@ -11,7 +11,7 @@ lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # These build Baton themselves, on another platform.
 lanes_elsewhere="debian13 arm64 docker kubernetes"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual unit-asan unit-tsan fuzz install image $lanes_elsewhere"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation checker raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual unit-asan unit-tsan fuzz install image $lanes_elsewhere"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -290,6 +290,13 @@ lane_simulation() {
   counted env PYTHONPATH="$root/tests" PYTHONDONTWRITEBYTECODE=1 "$python" -u -m year.inmemory --seed 1 --acts 100000 \
     --tests "$(bin_of dev)/tst_unit_service"
 }
+
+check_large_bounds() {
+  BATON_CHECKER_BOUNDS="2 3 2,2 2 1 switchover,3 2 1,3 2 1 across,3 2 1 strict across,3 2 1 keeps-relay-logs,4 1 2 across" \
+    BATON_TEST_CLASS=TstChecker QTEST_FUNCTION_TIMEOUT=7200000 "$(bin_of dev)/tst_unit_durability" theGuaranteeHolds \
+    | sed -E 's/^Totals: ([0-9]+ passed, [0-9]+ failed).*/\1/; /^\*\*\*/d'
+}
+lane_checker() { counted check_large_bounds; }
 
 # sanitized PRESET COMMAND...: with what the sanitizers of that preset are told, for it and whatever it starts.
 sanitized() {

@@ -35,6 +35,7 @@ class Plan:
     bind: str | None
     folder: pathlib.Path
     options: tuple[str, ...] = ()
+    distinct_ports: bool = False
 
     def check(self, grants_file: str | None, baton: str | None) -> list[str]:
         """Checks that the plan is possible, before anything is made; returns the grants for Baton's account."""
@@ -105,7 +106,7 @@ def _nodes(plan: Plan, claims: Claims) -> list[Node]:
     parents, roles = shapes.sources(plan.shape, plan.count), shapes.roles(plan.shape, plan.count)
     if plan.netns:
         wires = network.Network(plan.name, names)
-        addresses = [(wires.address(name), 3306) for name in names]
+        addresses = [(wires.address(name), plan.base_port + number if plan.distinct_ports else 3306) for number, name in enumerate(names)]
     else:
         members = shapes.MEMBERS if plan.shape == "group" else 0
         ports = claims.take(plan.count + members, plan.base_port, plan.bind or "127.0.0.1", sandbox_root())

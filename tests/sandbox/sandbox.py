@@ -35,14 +35,16 @@ class Sandbox:
     def up(cls, name: str, flavor: str = "mariadb", nodes: int = 4, shape: str = "star", gtid: bool = True,
            semi_sync: bool = False, timeouts: str = "shipped", netns: bool = False, base_port: int = 22001,
            grants: str | None = None, baton: str | None = None, bind: str | None = None, replace: bool = False,
-           options: tuple[str, ...] = (), say=lambda text: None) -> "Sandbox":
+           options: tuple[str, ...] = (), distinct_ports: bool = False, say=lambda text: None) -> "Sandbox":
         """Starts servers and returns when all of them replicate. On an error nothing is left behind.
 
         grants/baton: where Baton's rights are taken from (see grants.py). bind: another address to listen on than
         127.0.0.1. replace: end a sandbox of this name first. options: more of every server's, to encrypt for example. say: is told what happens.
+        distinct_ports: also with netns, where each server otherwise has 3306.
         """
         plan = Plan(name=name, flavor=flavor, count=nodes, shape=shape, gtid=gtid, semi_sync=semi_sync,
-                    timeouts=timeouts, netns=netns, base_port=base_port, bind=bind, folder=folder_of(name), options=tuple(options))
+                    timeouts=timeouts, netns=netns, base_port=base_port, bind=bind, folder=folder_of(name), options=tuple(options),
+                    distinct_ports=distinct_ports)
         if replace and plan.folder.exists():
             cls.get(name).down()
         rights = plan.check(grants, baton)

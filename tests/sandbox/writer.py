@@ -39,30 +39,30 @@ class Writer:
     _newest_id = 0
 
     def __init__(self, sandbox, rate: float = 100.0, nodes: list[str] | None = None, first_id: int | None = None,
-                 timeout: float = 1.0, home: str = "ctl") -> None:
+                 timeout: float = 1.0, home: str = "ctl", retry: float = 0.005) -> None:
         """nodes: names of the candidates (default: all); first_id: by default a number that no other writer uses; home:
-        the member on whose machine it runs, where the sandbox has namespaces."""
+        the member on whose machine it runs, where the sandbox has namespaces; retry: seconds between attempts on a server that refuses."""
         self._sandbox, self._rate, self._timeout = sandbox, rate, timeout
         self._candidates = [sandbox.node(name) for name in nodes] if nodes else list(sandbox.nodes)
         if first_id is None:  # the numbers of two writers lie farther apart than one writer ever counts
             first_id = Writer._newest_id = max(time.time_ns() // 1_000_000 * 1000, Writer._newest_id + 1_000_000)
-        self._first_id, self._home = first_id, home
+        self._first_id, self._home, self._retry = first_id, home, retry
         self._process: subprocess.Popen | None = None
         self._file: pathlib.Path | None = None
         self._read, self._acks, self._errors = 0, [], []
 
     def start(self, seconds: float = 10) -> "Writer":
-        """Starts it and waits for its first acknowledgement."""
+        """Starts it and waits for its first acknowledgement, unless `seconds` is 0."""
         folder = pathlib.Path(tempfile.mkdtemp(prefix="writer-", dir=self._sandbox.folder))
         self._file, log = folder / "acknowledged.jsonl", folder / "log"
         self._file.touch()
         argv = [sys.executable, str(pathlib.Path(__file__).with_name("writer_process.py")), str(self._file),
-                str(self._rate), str(self._first_id), str(self._timeout), *(node.address for node in self._candidates)]
+                str(self._rate), str(self._first_id), str(self._timeout), str(self._retry), *(node.address for node in self._candidates)]
         with open(log, "wb") as output:
             self._process = subprocess.Popen(self._sandbox.argv_in(self._home, argv), stdin=subprocess.PIPE, stdout=output,
                                              stderr=output, start_new_session=True)
         try:
-            wait_until(lambda: self.acks() or self._process.poll() is not None, seconds, "the writer's first row")
+            wait_until(lambda: not seconds or self.acks() or self._process.poll() is not None, seconds, "the writer's first row")
             if self._process.poll() is not None:
                 raise SandboxError("the writer ended")
         except SandboxError as error:

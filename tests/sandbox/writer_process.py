@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The writer's own process: writer_process.py FILE RATE FIRST_ID TIMEOUT HOST:PORT...
+"""The writer's own process: writer_process.py FILE RATE FIRST_ID TIMEOUT RETRY HOST:PORT...
 
 Appends to FILE one JSON line per acknowledged row, {"id", "sent", "at", "node"}, and one per failure of the
 connection in use, {"at", "node", "errno", "text"}; times are CLOCK_MONOTONIC. Ends when its standard input does.
@@ -17,7 +17,6 @@ import time
 import pymysql
 
 ACCOUNT = {"user": "writer", "password": "writer-sandbox"}
-RETRY_SECONDS = 0.005
 CANNOT_WRITE = (1290, 1836, 1792)  # read-only in its flavours
 
 
@@ -71,7 +70,7 @@ def errno_of(error: Exception) -> int:
     return error.args[0] if error.args and isinstance(error.args[0], int) else 0
 
 
-def search(addresses: list[str], make) -> Target:
+def search(addresses: list[str], make, retry: float) -> Target:
     """Tries all servers at once, each in a thread of its own, until one accepts a row; returns that one."""
     found, winner, lock = threading.Event(), [], threading.Lock()
 
@@ -80,7 +79,7 @@ def search(addresses: list[str], make) -> Target:
             try:
                 target.write()
             except (pymysql.MySQLError, OSError):
-                found.wait(RETRY_SECONDS)
+                found.wait(retry)
                 continue
             with lock:
                 if not winner:
@@ -97,14 +96,14 @@ def search(addresses: list[str], make) -> Target:
 
 
 def main() -> None:
-    path, rate, first, timeout, *addresses = sys.argv[1:]
+    path, rate, first, timeout, retry, *addresses = sys.argv[1:]
     journal, ids = Journal(path), itertools.count(int(first))
 
     def make(address: str) -> Target:
         return Target(address, float(timeout), journal, ids)
 
     threading.Thread(target=lambda: (sys.stdin.buffer.read(), os._exit(0)), daemon=True).start()
-    target, due = search(addresses, make), time.monotonic()
+    target, due = search(addresses, make, float(retry)), time.monotonic()
     while True:
         due = max(due + 1 / float(rate), time.monotonic() - 0.1)  # after an outage it does not catch up
         time.sleep(max(0.0, due - time.monotonic()))
@@ -113,7 +112,7 @@ def main() -> None:
         except (pymysql.MySQLError, OSError) as error:
             journal.add(at=time.monotonic(), node=target.address, errno=errno_of(error), text=str(error))
             target.close()
-            target = search(addresses, make)
+            target = search(addresses, make, float(retry))
 
 
 if __name__ == "__main__":

@@ -488,16 +488,17 @@ Answer show(const MemoryServer &server, const Neighbours &others, const QString 
         return done(row({{u"File"_s, u"binlog.000001"_s}, {u"Position"_s, placeAfter(server.log.size())}}));
     if (statement == QLatin1StringView(words.replicaHosts)) {
         QList<ResultSet::Row> rows;
-        for (const InstanceKey &replica : others.replicas)
-            rows << ResultSet::Row{replica.host, QString::number(replica.port)};
-        return done(ResultSet({u"Host"_s, u"Port"_s}, rows));
+        for (const MemoryServer *replica : others.replicas)
+            rows << ResultSet::Row{QString::number(replica->serverId), replica->key.host,
+                                   QString::number(replica->key.port)};
+        return done(ResultSet({u"Server_id"_s, u"Host"_s, u"Port"_s}, rows));
     }
     if (statement == u"SHOW GRANTS")
         return done(row({{u"Grants for baton@%"_s, u"GRANT ALL PRIVILEGES ON *.* TO `baton`@`%`"_s}}));
     if (statement == u"SHOW BINARY LOGS")
         return done(row({{u"Log_name"_s, u"binlog.000001"_s}}));
     if (statement == u"SHOW FULL PROCESSLIST")
-        return done(processListOf(server, others.now));
+        return done(processListOf(server, others));
     if (statement.startsWith(u"SHOW GLOBAL STATUS"))
         return done(globalStatus(server, others));
     if (statement == u"SHOW STATUS LIKE 'Slave_heartbeat_period'" && server.isMariaDb())

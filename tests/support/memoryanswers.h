@@ -13,7 +13,7 @@ inline constexpr int kLacksKey = 2061;
 /// What a server in memory knows of the world when it answers.
 struct Neighbours {
     const MemoryServer *source = nullptr; ///< what its link leads to; null when there is no such server
-    QList<InstanceKey> replicas;          ///< those that read its binary log
+    QList<const MemoryServer *> replicas; ///< those that read its binary log
     int acknowledging = 0;                ///< how many of them acknowledge its commits
     Mono now = kNever;
 };
@@ -41,8 +41,10 @@ struct MemoryWords {
 };
 const MemoryWords &memoryWords(const MemoryServer &server);
 
-/// SHOW FULL PROCESSLIST: the session that has locked tables, idle clients, one that closes the server, and the applier while it is busy.
-ResultSet processListOf(const MemoryServer &server, Mono now);
+/// SHOW FULL PROCESSLIST: the session that has locked tables, idle clients, one that closes the server, dump threads, and the applier while it is busy.
+ResultSet processListOf(const MemoryServer &server, const Neighbours &others);
+/// The session of a replica's dump thread is this plus its server_id.
+inline constexpr qint64 kDumpThreads = 50'000;
 
 Error errorOf(int number, const QString &text);
 /// The statements of a text; a compound one stays whole.

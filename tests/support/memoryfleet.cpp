@@ -318,7 +318,7 @@ Neighbours MemoryFleet::neighboursOf(const MemoryServer &server)
         const MemoryServer::Link &link = replica.link;
         if (!replica.runs || link.source != server.key || link.receiver != Thread::Running)
             continue;
-        others.replicas << key;
+        others.replicas << &replica;
         others.acknowledging += int(link.acknowledges && !replica.hangs && !replica.isCutOff);
     }
     return others;
@@ -439,8 +439,16 @@ bool MemoryFleet::apply(MemoryServer &replica)
 
 Answer MemoryFleet::answer(MemoryServer &server, const QString &statement)
 {
-    // The uptime and the state of a waiting applier change by themselves.
-    if (!isQuestion(statement) || statement.startsWith(u"SHOW GLOBAL STATUS") || server.waitsForLock())
+    if (const qint64 replicaId = statement.startsWith(u"KILL ") ? statement.mid(5).toLongLong() - kDumpThreads : 0;
+        replicaId > 0) {
+        for (auto &[key, replica] : m_servers) {
+            if (replica.serverId == replicaId && replica.link.receiver == Thread::Running)
+                replica.link.receiver = Thread::Connecting;
+        }
+    }
+    // The time and the state of a waiting applier change by themselves.
+    if (!isQuestion(statement) || statement.startsWith(u"SHOW GLOBAL STATUS") || statement.contains(u"unix_now")
+        || server.waitsForLock())
         return answerTo(server, neighboursOf(server), statement);
     const auto [found, isNew] = m_answers.try_emplace({server.key, statement});
     if (isNew)

@@ -80,7 +80,9 @@ MemoryServer::MemoryServer(InstanceKey address, Flavor family, quint32 id, bool 
     variables = {{u"read_only"_s, closed},
                  {semiSync(*this, &SemiSyncWords::masterEnabled), u"OFF"_s},
                  {semiSync(*this, &SemiSyncWords::replicaEnabled), u"OFF"_s},
-                 {semiSync(*this, &SemiSyncWords::masterTimeout), u"10000"_s}};
+                 {semiSync(*this, &SemiSyncWords::masterTimeout), u"10000"_s},
+                 {semiSync(*this, &SemiSyncWords::waitPoint), isMariaDb() ? u"AFTER_COMMIT"_s : u"AFTER_SYNC"_s},
+                 {semiSync(*this, &SemiSyncWords::waitsWithoutReplicas), u"ON"_s}};
     if (isMariaDb()) {
         variables[u"gtid_strict_mode"_s] = u"OFF"_s;
     } else {

@@ -15,7 +15,7 @@ static QString stateOfApplier(const MemoryServer &server)
     return server.listsOfSessions++ % 4 == 0 ? u"Opening tables"_s : u"Waiting for table metadata lock"_s;
 }
 
-ResultSet processListOf(const MemoryServer &server, Mono now)
+ResultSet processListOf(const MemoryServer &server, const Neighbours &others)
 {
     QList<ResultSet::Row> rows;
     if (server.locksTables)
@@ -23,6 +23,14 @@ ResultSet processListOf(const MemoryServer &server, Mono now)
     for (const auto &[id, user] : server.clients)
         rows << ResultSet::Row{QString::number(id), user,        u"10.0.0.8:4712"_s, u"Sleep"_s, u"5"_s,
                                QString(),           std::nullopt};
+    for (const MemoryServer *replica : others.replicas)
+        rows << ResultSet::Row{QString::number(kDumpThreads + replica->serverId),
+                               u"repl"_s,
+                               replica->ip + u":4714"_s,
+                               u"Binlog Dump"_s,
+                               u"5"_s,
+                               QString(),
+                               std::nullopt};
     if (server.isClosing && server.diskIsFull)
         rows << ResultSet::Row{u"9"_s,
                                u"baton"_s,
@@ -32,7 +40,7 @@ ResultSet processListOf(const MemoryServer &server, Mono now)
                                u"Waiting for commit lock"_s,
                                u"SET GLOBAL read_only = 'ON'"_s};
     const bool applies = server.link.applier == MemoryServer::Thread::Running && !server.link.relayLog.isEmpty();
-    if (server.waitsForLock() || (applies && now < server.appliesAt))
+    if (server.waitsForLock() || (applies && others.now < server.appliesAt))
         rows << ResultSet::Row{u"5"_s, u"system user"_s,       QString(),   u"Connect"_s,
                                u"5"_s, stateOfApplier(server), std::nullopt};
     return ResultSet({u"Id"_s, u"User"_s, u"Host"_s, u"Command"_s, u"Time"_s, u"State"_s, u"Info"_s}, rows);

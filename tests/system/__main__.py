@@ -33,12 +33,12 @@ from .publishing import pointing
 
 LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hanging", "choosing", "hooks", "sampling", "crashing", "gates", "mistaking",
         "splitbrain", "serversettings", "membership", "doctor",
-        "marking", "naming", "joining", "backing", "restoring", "refusing", "perishing", "sharing", "electing", "regrouping",
+        "marking", "naming", "joining", "backing", "restoring", "refusing", "perishing", "sharing", "electing", "regrouping", "protecting",
         "initializing", "quickstart", "comparing", "allclear", "migrating", "deploying", "enduring", "unfit", "clustered",
         "matching", "channels", "seeding", "adding",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-        "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies")
+        "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability")
 PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging"), ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
@@ -48,7 +48,7 @@ _BY_SERVER = ("discovery", "asking", "logs", "inventory", "killing", "hanging", 
               "matching", "channels",
               "splitbrain", "serversettings", "membership", "doctor",
               "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-              "histories", "allclear", "policies")
+              "histories", "allclear", "policies", "semisyncfacts")
 SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",

@@ -12,6 +12,7 @@ ON_EVERY_SERVER = (
     "switching.Switching.test_a_master_hands_over",
     "moving.Moving.test_a_move_is_seen",
     "returning.Alone.",
+    "policies.FailingServers.test_a_switchover_and_a_move",
 )
 ON_MARIADB = (
     "judging.",
@@ -36,6 +37,7 @@ ON_MARIADB = (
     "electing.Electing.test_a_leader_that_dies",
     "electing.Electing.test_without_a_quorum",
     "finding.Finding.",
+    "policies.FailingServers.test_a_master_without_replicas",
 )
 IN_THE_CONSOLE = (
     "window.Window.test_a_master_that_dies_right_after",

@@ -37,7 +37,8 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--seed", type=int, action="append", help="may be repeated; without it one is drawn")
     parser.add_argument("--acts", type=int, default=50, help="how many, for each seed (default: %(default)s)")
     parser.add_argument("--seconds", type=float, default=math.inf, help="for each seed: begin no other act after that time")
-    parser.add_argument("--flavor", choices=("mariadb", "mysql97"), default="mariadb")
+    parser.add_argument("--flavor", choices=("mariadb", "mysql84", "mysql97"), default="mariadb")
+    parser.add_argument("--durability", choices=("lossless", "strict"), default="", help="under that policy, with partitions between two sites; needs root")
     parser.add_argument("--raft", action="store_true", help="three Batons joined by raft, and acts that befall them")
     parser.add_argument("--replay", metavar="LIFE", help="these acts in the fleet of that seed: ; after a rest, as soon as the last one ends with a comma, & together")
     parser.add_argument("--all", action="store_true", help="what Baton is known to do wrong, too")
@@ -48,7 +49,7 @@ def arguments() -> argparse.Namespace:
     if not options.baton and not options.list:
         parser.error("which Baton? Give --baton, or set BATON_BIN")
     try:
-        options.replay = read(options.replay, [act.name for act in acts_of(options.raft)]) if options.replay else ()
+        options.replay = read(options.replay, [act.name for act in acts_of(options.raft, options.durability)]) if options.replay else ()
     except ValueError as error:
         parser.error(str(error))
     return options
@@ -58,8 +59,8 @@ def life_of(seed: int, given: Circumstances, options: argparse.Namespace) -> Lif
     if options.replay:
         return options.replay
     if options.all:
-        return draw(seed, options.acts, given.servers, acts_of(given.raft))
-    return draw(seed, options.acts, given.servers, held(acts_of(given.raft)), held(JOINTS))
+        return draw(seed, options.acts, given.servers, acts_of(given.raft, given.policy))
+    return draw(seed, options.acts, given.servers, held(acts_of(given.raft, given.policy)), held(JOINTS))
 
 
 def tell(seed: int, given: Circumstances, outcome: Outcome) -> None:
@@ -67,7 +68,8 @@ def tell(seed: int, given: Circumstances, outcome: Outcome) -> None:
     say(f"\nVIOLATION after {len(outcome.lived)} acts:")
     for complaint in outcome.complaints:
         say(f"  {complaint}")
-    say(f"again:  ./dev year --flavor {given.flavor}{' --raft' if given.raft else ''} --seed {seed} --replay '{written(outcome.lived)}'")
+    mode = (" --raft" if given.raft else "") + (f" --durability {given.policy}" if given.policy else "")
+    say(f"again:  ./dev year --flavor {given.flavor}{mode} --seed {seed} --replay '{written(outcome.lived)}'")
     say("typed:")
     for line in outcome.lines[-LAST_LINES:]:
         say(f"  {line}")
@@ -97,7 +99,7 @@ def main() -> int:
     options = arguments()
     if options.list:
         questions = [(f"question {row.number}", row.not_yet) for row in QUESTIONS + (GROUP_QUESTIONS if options.raft else ())]
-        for name, not_yet in [(row.name, row.not_yet) for row in acts_of(options.raft)] + questions:
+        for name, not_yet in [(row.name, row.not_yet) for row in acts_of(options.raft, options.durability)] + questions:
             say(f"{name:20} {not_yet}".rstrip())
         return 0
     try:
@@ -107,7 +109,7 @@ def main() -> int:
         return error.exit_code
     passed = failed = skipped = 0
     for seed in options.seed or [time.time_ns() // 1_000_000 % 1_000_000]:
-        given = circumstances(seed, options.flavor, options.raft)
+        given = circumstances(seed, options.flavor, options.raft, options.durability)
         say(f"seed {seed}: {given}")
         try:
             outcome = live(given, life_of(seed, given, options), options.baton, say, options.seconds, options.all)

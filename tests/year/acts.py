@@ -7,7 +7,7 @@ from collections.abc import Callable
 from functools import partial
 from typing import Any, NamedTuple
 
-from . import deeds, faults, interference, mishaps, operations
+from . import deeds, faults, interference, mishaps, operations, sites
 from .steps import AT_ONCE, AT_REST, BESIDE, CLOCKS, DISKS, RELAYS, Imagined, Life
 
 
@@ -136,11 +136,15 @@ RAFT_ACTS = (
     Act("fill-in-switch", 3, partial(mishaps.in_switch, mishaps.out_of_space), 16, _follower, _changes, needs=DISKS),
     Act("fill-in-rebuild", 2, partial(mishaps.in_rebuild, mishaps.out_of_space), 4, _two_followers, needs=DISKS),
 )
-BY_NAME = {act.name: act for act in ACTS + RAFT_ACTS}
+POLICY_ACTS = (
+    Act("partition", 16, sites.partition, 4, _two_followers, _goes),
+    Act("kill-replicas", 3, sites.kill_replicas, 0, _follower),
+)
+BY_NAME = {act.name: act for act in ACTS + RAFT_ACTS + POLICY_ACTS}
 
 
-def acts_of(raft: bool) -> tuple[Act, ...]:
-    return ACTS + RAFT_ACTS if raft else ACTS
+def acts_of(raft: bool, policy: str = "") -> tuple[Act, ...]:
+    return ACTS + (RAFT_ACTS if raft else ()) + (POLICY_ACTS if policy else ())
 
 
 def fittings_for(life: Life) -> frozenset[str]:

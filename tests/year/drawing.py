@@ -12,9 +12,11 @@ from .steps import AT_REST, Circumstances, Imagined, Life, Step
 Row = TypeVar("Row", Act, Joint)
 
 
-def circumstances(seed: int, flavor: str, raft: bool = False) -> Circumstances:
+def circumstances(seed: int, flavor: str, raft: bool = False, policy: str = "") -> Circumstances:
     chance = random.Random(f"circumstances {seed}")
     drawn = Circumstances(flavor, chance.choice((3, 4, 4, 5)), chance.random() < 0.5, chance.random() < 0.5, chance.random() < 0.5)
+    if policy:
+        drawn = drawn._replace(servers=4, semi_sync=True, policy=policy, across=seed % 2 == 0)
     return drawn._replace(raft=True, over_http=True) if raft else drawn  # raft refuses commands on the backend
 
 

@@ -101,7 +101,7 @@ def downtime(fleet: Fleet, _: int) -> None:
         fleet.fault(master, "start")
         if fleet.alone and any(node is not master for node in fleet.writers()):
             fleet.complain(4, f"{master.name} was replaced, though it was in downtime")
-        if fleet.given.semi_sync:  # its own configuration is a replica's
+        if fleet.given.semi_sync and not fleet.given.policy:  # its own configuration is a replica's
             fleet.within(lambda: servers.source_of(master) or fleet.attempt("enable-semi-sync-master", "-i", master.address).code == 0, BY_ITSELF)
     fleet.command("end-downtime", "-i", master.address)
 

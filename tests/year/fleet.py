@@ -69,7 +69,8 @@ class Fleet:
     def __init__(self, given: Circumstances, baton: str, name: str, strictly: bool = False) -> None:
         self.given, self.kind, self.strictly = given, flavour(given.flavor), strictly
         self.sb = Sandbox.up(name, flavor=given.flavor, nodes=given.servers, semi_sync=given.semi_sync, timeouts="tuned",
-                             options=("--event-scheduler=ON",), baton=baton, replace=True, base_port=BASE_PORT)
+                             options=("--event-scheduler=ON",), baton=baton, replace=True, base_port=BASE_PORT,
+                             netns=bool(given.policy), distinct_ports=True)
         self.lines: list[str] = []  # what people typed
         self.complaints: list[Complaint] = []  # of acts; the questions are asked at rest
         self.stopped: set[str] = set()  # replicas whose threads were stopped by hand
@@ -84,6 +85,8 @@ class Fleet:
         self.baton = self.batons[0]
         self.at_baton = threading.Lock()  # held by the thread that ends Baton, until it runs again
         self.application = self.sb.writer(rate=RATE)
+        # Under a policy, each server has a client beside it that writes whenever it can, also during a partition.
+        self.local_clients = [self.sb.writer(rate=10, nodes=[node.name], home=node.name, retry=0.1) for node in self.sb.nodes if given.policy]
         self._notes = itertools.count(1)
         self.secret = ""  # of the replication account, since it was changed
         self.doublings = 0  # of the table that takes a while
@@ -103,7 +106,8 @@ class Fleet:
             stack.callback(self.fitted.close)
             for baton in self.batons:
                 stack.callback(baton.stop_surely)
-            stack.callback(self.application.stop)
+            for client in (self.application, *self.local_clients):
+                stack.callback(client.stop)
 
     def _new_batons(self, binary: str) -> list[Baton]:
         return [Baton(self.sb, binary, self._settings())]
@@ -112,6 +116,9 @@ class Fleet:
         settings: dict[str, Any] = {"RejoinOldMaster": self.given.rejoins, "RecoverNonWriteableMaster": True,
                                     "ReplicationCredentialsQuery": "SELECT name, secret FROM test_baton.account",
                                     "RestartServerProcesses": [Restarter(self.sb).hook]}
+        if self.given.policy:
+            settings |= {"Durability": self.given.policy, "DurabilityAcrossDataCenters": self.given.across, "RecoverNonWriteableMaster": False,
+                         "DetectDataCenterQuery": "SELECT IF(@@report_host REGEXP '[12]$', 'east', 'west')"}
         if self.kind.family == "mariadb":
             settings["RebuildOldMasterProcesses"] = [f"{tool(self.sb)} {{failedPort}} {{donorPort}}"]
         return settings
@@ -131,6 +138,10 @@ class Fleet:
             master.sql(statement)
         self._start_watching()
         self.application.start(60)
+        if self.given.policy:
+            self.wait(self.is_protected, 60, "the policy begins")
+        for client in self.local_clients:
+            client.start(0)
         self.variables = {node.name: variables(node) for node in self.sb.nodes}
 
     def _start_watching(self) -> None:
@@ -301,6 +312,9 @@ class Fleet:
         with contextlib.suppress(ApiError):
             return client.get(path) if (client := self.active().client) else None
         return None
+
+    def is_protected(self) -> bool:
+        return any(one["protection"]["state"] == "protected" for one in self.ask("v2/readiness") or [])
 
     def wait(self, condition: Callable[[], Any], seconds: float, what: str) -> Any:
         return process.wait_until(condition, seconds, what, 0.05)

@@ -15,7 +15,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 
 ACTS = 50  # of each life
-LIVES = 12  # of each process, on MySQL and on MariaDB
+LIVES = 12  # of each process, on MySQL and on MariaDB, without a durability policy and with one
 QUICK = "/dev/shm"  # for the backends of all these Batons
 
 
@@ -24,7 +24,7 @@ def lived(binary: str, seed: int, nodes: int) -> list[str]:
     given = {"BATON_TEST_CLASS": "TstLivesInMemory", "BATON_LIFE_SEED": str(seed), "BATON_LIVES": str(LIVES), "BATON_ACTS": str(ACTS),
              "BATON_LIFE_NODES": str(nodes), "QT_QPA_PLATFORM": "offscreen", "TMPDIR": QUICK if os.path.isdir(QUICK) else tempfile.gettempdir()}
     given["QTEST_FUNCTION_TIMEOUT"] = str(3600 * 1000)  # the search for the shortest list can exceed Qt Test's five minutes
-    done = subprocess.run([binary, "allIsWellAfterEachAct"], env=os.environ | given, capture_output=True, text=True, check=False)
+    done = subprocess.run([binary, "allIsWellAfterEachAct", "allIsWellUnderAPolicy"], env=os.environ | given, capture_output=True, text=True, check=False)
     if done.returncode < 0:
         return [f"FAIL!  : the process ended with signal {-done.returncode}, lives {seed} to {seed + LIVES - 1}: {done.stderr[-2000:]}"]
     return done.stdout.splitlines()
@@ -53,7 +53,7 @@ def main() -> int:
     parser.add_argument("--raft", action="store_const", dest="nodes", const=3, help="the same as --nodes 3")
     parser.add_argument("--tests", required=True, help=argparse.SUPPRESS)
     options = parser.parse_args()
-    each = 2 * LIVES
+    each = 4 * LIVES
     seeds = range(options.seed, options.seed + -(-options.acts // (each * ACTS)) * LIVES, LIVES)
     print(f"seeds {seeds.start} to {seeds.stop - 1}, {len(seeds) * each * ACTS} acts", flush=True)
     began = time.monotonic()

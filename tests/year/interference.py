@@ -50,6 +50,8 @@ def backend_in_failover(fleet: Fleet, steps: int) -> None:
 def second_baton(fleet: Fleet, _: int) -> None:
     """Another Baton with its own backend is active while the master dies. It is a little slower."""
     _require_single_node(fleet)
+    if fleet.given.policy:
+        raise Impossible("a Baton with another backend does not know the policy")
     master = fleet.master()
     with Baton(fleet.sb, fleet.baton.binary, {"PreFailoverProcesses": ["sleep 2"]}) as other:
         other.discover(master.name)

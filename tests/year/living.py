@@ -21,6 +21,7 @@ from .fleet import Complaint, Fleet, Impossible, Together
 from .group import RaftFleet
 from .groupquestions import GROUP_QUESTIONS
 from .questions import QUESTIONS
+from .sites import follow_remedy
 from .steps import BESIDE, Circumstances, Life, Step, groups, written
 
 REST = 90  # seconds in which all must be well again
@@ -118,6 +119,8 @@ def at_rest(fleet: Fleet) -> list[Complaint]:
         nonlocal well, last
         wrong = next(complaints(fleet, acks), None)
         well, last = (0, wrong) if wrong else (well + 1, last)
+        if fleet.given.policy and wrong and wrong.question == 1:
+            follow_remedy(fleet)
         if well < 2:
             return False
         try:

@@ -52,6 +52,18 @@ def all_rows(fleet: Fleet, acks: list[Ack]) -> Iterator[str]:
             yield f"transactions {missing} were committed, and are missing on {node.name}"
 
 
+def all_local_rows(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
+    master = fleet.master()
+    for client in fleet.local_clients:
+        if lost := client.lost(master.name):
+            yield f"{len(lost)} rows that {client.acks()[0].node} has acknowledged are missing on the master {master.name}, {lost[0]} to {lost[-1]}"
+
+
+def is_protected(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
+    if fleet.given.policy and fleet.replicas(fleet.master()) and not fleet.is_protected():
+        yield f"the cluster is not protected: {[one['text'] for one in fleet.ask('v2/readiness') or []]}"
+
+
 def losses_are_named(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
     """As soon as the server is back that has them."""
     for node in fleet.running:
@@ -122,6 +134,7 @@ def commits_wait(fleet: Fleet, _: list[Ack]) -> Iterator[str]:
 QUESTIONS = (
     Question(1, "exactly one server accepts writes", one_writer),
     Question(2, "every acknowledged row is on the master and on each replica that replicates", all_rows),
+    Question(2, "under a policy, so is every row that any server acknowledged to its own client", all_local_rows),
     Question(2, "what a master took with it is recorded", losses_are_named),
     Question(2, "no replica has rows that the master has not", nothing_alone),
     Question(3, "every name of the cluster leads to the writer", names_lead_to_the_writer),
@@ -129,6 +142,7 @@ QUESTIONS = (
     Question(6, "every server follows, or Baton says that it does not", all_follow),
     Question(7, "nothing is left behind: plans, claims, marks, sessions, settings", nothing_is_left),
     Question(7, "with semi-sync a master waits for acknowledgements", commits_wait),
+    Question(7, "under a policy, a master with a replica is protected", is_protected),
 )
 
 

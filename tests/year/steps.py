@@ -35,11 +35,14 @@ class Circumstances(NamedTuple):
     over_http: bool  # whether people use the client, or commands on the backend
     raft: bool = False  # three Batons instead of one
     fittings: frozenset[str] = frozenset()  # what the acts need of them
+    policy: str = ""  # the value of Durability. With one, the servers are in two sites, each in its own network namespace
+    across: bool = False  # DurabilityAcrossDataCenters
 
     def __str__(self) -> str:
         return (f"{self.servers} × {self.flavor}, {'semi-sync' if self.semi_sync else 'asynchronous'}, RejoinOldMaster "
                 f"{'on' if self.rejoins else 'off'}, commands {'over HTTP' if self.over_http else 'on the backend'}"
-                f"{', three Batons with raft' if self.raft else ''}")
+                f"{', three Batons with raft' if self.raft else ''}"
+                f"{f', Durability {self.policy}' if self.policy else ''}{' across data centres' if self.across else ''}")
 
 
 @dataclasses.dataclass(frozen=True)

@@ -283,7 +283,8 @@ MasterChange planMasterChange(const FailoverCase &c, const AcknowledgerChoice &c
     change.from.successor = c.successor->key();
     change.from.required = toGtidText(united(c.last.needed, c.received));
     for (const ServerPtr &replica : c.replicas) {
-        if (c.last.intact.contains(replica->key()) || change.to.replicas.contains(replica->key()))
+        if (replica == c.successor || c.last.intact.contains(replica->key())
+            || change.to.replicas.contains(replica->key()))
             change.from.replicas.insert(replica->key(),
                                         {replica->instance.serverId, replica->instance.startedAt, true});
     }

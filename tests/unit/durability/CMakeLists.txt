@@ -7,4 +7,7 @@ baton_add_test(unit/durability OPTIMISED
     modelleader.cpp
     modelworld.cpp
     tst_checker.cpp
+    tst_lastcommit.cpp
+    tst_masterchange.cpp
+    tst_upkeep.cpp
   LINK baton_model)

@@ -255,7 +255,7 @@ private:
         for (const auto &[key, entry] : record.replicas.asKeyValueRange()) {
             const Index index = Decisions::indexOf(key);
             const ModelServer &replica = world.servers[index];
-            if (!world.reaches(index) || entry.startedAt == 0
+            if (!world.reaches(index) || replica.source == kNobody || entry.startedAt == 0
                 || (entry.startedAt != Decisions::startedAt(replica) && !world.keepsRelayLogs))
                 return false;
             present |= replica.has();

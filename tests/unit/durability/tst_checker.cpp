@@ -64,7 +64,7 @@ private Q_SLOTS:
         QTest::newRow("every replica reached") << boundsFrom(u"3 1 1"_s, EveryReplicaReached);
         QTest::newRow("required GTIDs") << boundsFrom(u"3 2 1"_s, RequiredGtids);
         QTest::newRow("lasting fence") << boundsFrom(u"3 2 1"_s, LastingFence);
-        QTest::newRow("fence check") << boundsFrom(u"3 3 1"_s, FenceCheck);
+        QTest::newRow("fence check") << boundsFrom(u"3 2 1"_s, FenceCheck);
         QTest::newRow("semi-sync before writes") << boundsFrom(u"2 2 1"_s, SemiSyncBeforeWrites);
         QTest::newRow("caught-up replica") << boundsFrom(u"2 2 1"_s, CaughtUpReplica);
         QTest::newRow("disconnected before leaving") << boundsFrom(u"3 2 1"_s, DisconnectedBeforeLeaving);

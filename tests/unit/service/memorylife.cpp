@@ -157,7 +157,9 @@ static QStringList hostsOf(quint32 seed)
     return QStringList{u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s}.first(3 + seed % 3);
 }
 
-MemoryLife::MemoryLife(Flavor flavor, quint32 seed, int nodes) : m_random(seed), m_world(hostsOf(seed), flavor, seed)
+MemoryLife::MemoryLife(Flavor flavor, quint32 seed, int nodes, DurabilityPolicy policy)
+    : m_random(seed)
+    , m_world(hostsOf(seed), flavor, seed)
 {
     if (nodes == 3)
         m_world.group.emplace();
@@ -173,6 +175,9 @@ MemoryLife::MemoryLife(Flavor flavor, quint32 seed, int nodes) : m_random(seed),
             server.lag = kLags[size_t(m_random.bounded(int(kLags.size())))];
         });
     chooseFeatures(seed);
+    if (policy != DurabilityPolicy::Unmanaged)
+        beginPolicy(policy);
+
     m_service = startNode(nullptr, u"node"_s);
     if (m_policy.brakeMasters > 0)
         m_service->discover(kOtherMaster.toString());
@@ -351,6 +356,7 @@ QString MemoryLife::switchTo(const QString &server, const QString &)
 
 QString MemoryLife::forceTo(const QString &server, const QString &)
 {
+    m_mayAcceptLoss = !m_isAlone; // the master may die first
     return change(u"force-master-takeover"_s, look().master, server);
 }
 

@@ -17,7 +17,7 @@ class MemoryLife
 {
 public:
     /// The seed decides about the fleet, the settings and the acts. `nodes`: 1; 2, which share a backend; or 3, with raft.
-    MemoryLife(Flavor flavor, quint32 seed, int nodes);
+    MemoryLife(Flavor flavor, quint32 seed, int nodes, DurabilityPolicy policy);
     /// Whether the first part of the act could be drawn now.
     bool isPossible(const QString &act);
     /// An act that is possible now.
@@ -98,6 +98,12 @@ private:
     QStringList wrongReaders(const Seen &seen) const;
     QStringList proxyAndJobs(const Seen &seen);
 
+    // Under a durability policy (memorydurability.cpp).
+    void beginPolicy(DurabilityPolicy policy);
+    bool hasPolicy() const { return !m_policy.durability.byFilter.isEmpty(); }
+    void bringNamedServersBack();
+    QStringList policyComplaints(const Seen &seen);
+
     // Faults of names and addresses (memorynames.cpp).
     QString renumber(const QString &server, const QString &other);
     QString unname(const QString &server, const QString &other);
@@ -139,13 +145,14 @@ private:
     int m_addresses = 0;    ///< how many new IP addresses were given out
     bool m_isAlone = false; ///< nothing else happens beside the present act
     bool m_hasSemiSync = false;
-    GtidSet m_acknowledged;                   ///< each of these must be on the master
-    GtidSet m_lost;                           ///< acknowledged, and then on no server that runs
-    GtidSet m_told;                           ///< on a replica alone, and Baton has told of it (MariaDB)
-    QSet<QString> m_stopped;                  ///< replicas that an act stopped
-    QSet<QString> m_outside;                  ///< servers that were away, until they follow again
-    QSet<QString> m_leftBehind;               ///< those of them that a restore has made Baton forget about
-    std::unique_ptr<MemoryService> m_peer;    ///< the second node on a shared backend
+    bool m_mayAcceptLoss = false;          ///< under a policy: a person has ordered a failover since all was last well
+    GtidSet m_acknowledged;                ///< each of these must be on the master
+    GtidSet m_lost;                        ///< acknowledged, and then on no server that runs
+    GtidSet m_told;                        ///< on a replica alone, and Baton has told of it (MariaDB)
+    QSet<QString> m_stopped;               ///< replicas that an act stopped
+    QSet<QString> m_outside;               ///< servers that were away, until they follow again
+    QSet<QString> m_leftBehind;            ///< those of them that a restore has made Baton forget about
+    std::unique_ptr<MemoryService> m_peer; ///< the second node on a shared backend
     std::unique_ptr<MemoryService> m_service; ///< the leader; last, since its hooks and events use everything above
 };
 

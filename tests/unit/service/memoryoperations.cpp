@@ -112,12 +112,15 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
 /// Called again and again while something has been wrong for this long. At first the operator only watches that Baton keeps still.
 void MemoryLife::helpAfter(Duration time)
 {
+    if (hasPolicy() && time >= 30s)
+        bringNamedServersBack();
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
         return;
     if (time >= 20s) {
         (void)lift({}, {});
     } else if (look().writers.isEmpty()) {
-        m_rules.recoversByHand = true;
+        m_rules.recoversByHand = m_mayAcceptLoss = true;
+        countLosses();
         (void)m_service->recover(m_lastMaster);
         m_rules.recoversByHand = false;
     }
@@ -221,6 +224,8 @@ QString MemoryLife::forget(const QString &server, const QString & /*other*/)
 /// An old master returns from a copy that lacks its last transactions.
 QString MemoryLife::bootOlder(const QString &server, const QString & /*other*/)
 {
+    if (hasPolicy()) // the guarantee assumes that disks keep what was synced
+        return boot(server, {});
     m_world.servers.with(server, [](MemoryServer &one) {
         const auto isOwn = [&one](const QString &gtid) { return gtid.startsWith(one.uuid); };
         for (int count = 0; count < 3 && !one.link.exists() && one.log.size() > 1 && isOwn(one.log.last()); ++count)

@@ -15,7 +15,9 @@ using namespace Qt::StringLiterals;
 void MemoryLife::write()
 {
     const QStringList writers = look().writers;
-    GtidSet &written = writers.size() == 1 && !m_outside.contains(writers.first()) ? m_acknowledged : m_lost;
+    const bool mustKeep =
+        (hasPolicy() && !m_mayAcceptLoss) || (writers.size() == 1 && !m_outside.contains(writers.first()));
+    GtidSet &written = mustKeep ? m_acknowledged : m_lost;
     for (const QString &host : writers) {
         if (m_world.servers.write(host) > 0)
             written = written.united(setOf(m_world.servers.state(host).log.last()));
@@ -26,6 +28,8 @@ void MemoryLife::write()
 /// Without semi-sync a master takes with it what no other server has received.
 void MemoryLife::countLosses()
 {
+    if (hasPolicy() && !m_mayAcceptLoss)
+        return;
     GtidSet there;
     const Seen seen = look();
     for (const auto &[host, server] : seen.servers)
@@ -96,6 +100,7 @@ void MemoryLife::settle()
     const Seen seen = look();
     m_outside.remove(seen.master);
     m_lastMaster = seen.master;
+    m_mayAcceptLoss = false;
     if (m_marked != seen.master) // a recovery may replace its downtime
         m_rules.markedServer.clear();
     const MemoryServer &master = seen.servers.at(seen.master);
@@ -147,7 +152,8 @@ QStringList MemoryLife::complaints()
         wrong << u"a plan is open: "_s + one.plan.summary;
     if (!m_service->real.backendSync.node().isLeader)
         wrong << u"no node leads"_s;
-    return wrong + namesLeadToTheWriter(seen) + commitsWait(seen) + proxyAndJobs(seen);
+    return wrong + namesLeadToTheWriter(seen) + (hasPolicy() ? policyComplaints(seen) : commitsWait(seen))
+        + proxyAndJobs(seen);
 }
 
 /// What /api/master/ answers for the alias, and for the address of the master and of each server that follows it.

@@ -16,7 +16,11 @@ class TstLivesInMemory : public QObject
 
 private Q_SLOTS:
     void initTestCase_data() { addFlavorsOfService(); }
-    void init() { setLogLevel(LogLevel::Fatal); }
+    void init()
+    {
+        setLogLevel(LogLevel::Fatal);
+        s_policy = DurabilityPolicy::Unmanaged;
+    }
     void cleanup() { setLogLevel(LogLevel::Error); }
     void allIsWellAfterEachAct_data()
     {
@@ -42,6 +46,14 @@ private Q_SLOTS:
         if (!given.isEmpty())
             setLogLevel(LogLevel::Info);
         live(quint32(seed), nodes, acts, given);
+    }
+
+    void allIsWellUnderAPolicy_data() { allIsWellAfterEachAct_data(); }
+    void allIsWellUnderAPolicy()
+    {
+        QFETCH(int, seed);
+        s_policy = seed % 5 == 4 ? DurabilityPolicy::Strict : DurabilityPolicy::Lossless;
+        allIsWellAfterEachAct();
     }
 
     /// Lives that have found a fault: a server stood alone for good, or semi-sync stayed off.
@@ -98,6 +110,8 @@ private Q_SLOTS:
     }
 
 private:
+    static inline DurabilityPolicy s_policy = DurabilityPolicy::Unmanaged;
+
     struct Outcome {
         QStringList acts{}; ///< up to the one after which something was wrong
         QString wrong{};
@@ -114,7 +128,7 @@ private:
     /// `given`: the acts; empty: as the seed draws them. With `skipsImpossible`, those that make no sense at their turn are left out.
     static Outcome run(quint32 seed, int nodes, qsizetype acts, const QStringList &given, bool skipsImpossible)
     {
-        MemoryLife life(flavorOfRun(), seed, nodes);
+        MemoryLife life(flavorOfRun(), seed, nodes, s_policy);
         Outcome outcome;
         QStringList pictures;
         for (qsizetype number = 0; number < acts && outcome.wrong.isEmpty(); ++number) {

@@ -1,0 +1,171 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/eligibility.h"
+#include "model/durability/upkeep.h"
+#include "tests/support/testmain.h"
+#include "tests/unit/durability/protectedcluster.h"
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+class TstUpkeep : public QObject
+{
+    Q_OBJECT
+
+    struct C : ProtectedCluster {
+        QSet<quint32> connected{2, 3};
+        QSet<InstanceKey> busy{}, disconnected{};
+
+        void stopAcknowledging(const char *name)
+        {
+            instance(name).semiSync.replicaEnabled = instance(name).semiSync.replicaStatus = false;
+            --instance("m").semiSync.clients;
+        }
+        void drop(const char *name)
+        {
+            lose(name);
+            connected.remove(instance(name).serverId);
+            --instance("m").semiSync.clients;
+        }
+        void stall(Duration time) { server("m").observation.unacknowledgedSince = at(-time); }
+        void configure(DurabilityPolicy wanted, bool isAcross)
+        {
+            policy.durability = {{{u"*"_s, wanted}}, isAcross ? QStringList{u"*"_s} : QStringList()};
+            record.settingsDigest = policy.durability.digest();
+            record.policy = wanted;
+            record.acrossDataCenters = isAcross;
+            instance("m").dataCenter = instance("a").dataCenter = u"east"_s;
+            instance("b").dataCenter = u"west"_s;
+        }
+    };
+
+    /// The action and its replica, then the phase and the replicas of the record. `?` marks one that may have lost its relay log.
+    static QString after(const std::function<void(C &)> &change)
+    {
+        C c;
+        change(c);
+        const Cluster cluster = c.cluster();
+        const DurabilityStep step = nextDurabilityStep({.cluster = cluster,
+                                                        .master = *cluster.find(keyOf(u"m"_s)),
+                                                        .policy = c.policy,
+                                                        .now = at(0s),
+                                                        .connected = c.connected,
+                                                        .busy = c.busy,
+                                                        .triedLately = c.disconnected,
+                                                        .reconnecting = c.disconnected});
+        const QStringList actions = u"none look store alone on enable disable release disconnect restore"_s.split(u' ');
+        QString text = (actions.at(int(step.action)) + u' ' + step.replica.host).trimmed();
+        if (!step.record)
+            return text;
+        text += u": "_s + toJson(*step.record)[u"phase"].toString();
+        for (const auto &[key, entry] : step.record->replicas.asKeyValueRange())
+            text += u' ' + key.host + (entry.startedAt == 0 ? u"?"_s : QString());
+        return text;
+    }
+
+private Q_SLOTS:
+    void aReplicaLeavesWhenTheMasterNoLongerListsItAndAnotherHasEverything()
+    {
+        QCOMPARE(after([](C &) {}), u"none");
+        QCOMPARE(after([](C &c) { c.drop("b"); }), u"store: protected a");
+        QCOMPARE(after([](C &c) { c.lose("b"); }), u"disconnect b");
+        QCOMPARE(after([](C &c) { c.drop("b"), c.disconnected << keyOf(u"b"_s); }), u"none");
+        QCOMPARE(after([](C &c) { c.drop("b"), c.busy << keyOf(u"b"_s); }), u"none");
+        QCOMPARE(after([](C &c) { c.drop("b"), c.server("b").observation.failingSince = at(-1s); }), u"none");
+        QCOMPARE(after([](C &c) { c.drop("b"), c.instance("a").gtidExecuted = C::upTo(9); }), u"look");
+        QCOMPARE(after([](C &c) { c.drop("b"), c.instance("m").binlog.position = 2000; }), u"look");
+        QCOMPARE(after([](C &c) { c.drop("b"), c.server("a").observation.lastComplete = at(-1s); }), u"none");
+    }
+
+    void aReplicaIsRecordedBeforeItAcknowledges()
+    {
+        const auto leave = [](C &c) { c.record.replicas.remove(keyOf(u"b"_s)); };
+        QCOMPARE(after(leave), u"store: protected a b");
+        QCOMPARE(after([&](C &c) { leave(c), c.instance("m").gtidExecuted = C::upTo(11); }), u"store: protected a b?");
+        QCOMPARE(after([&](C &c) { leave(c), c.stopAcknowledging("b"); }), u"enable b: protected a b");
+        QCOMPARE(after([&](C &c) { leave(c), c.stopAcknowledging("b"), c.instance("b").replication.sqlDelay = 60; }),
+                 u"none");
+        QCOMPARE(after([&](C &c) { leave(c), c.stopAcknowledging("b"), c.server("b").marks.inMaintenance = true; }),
+                 u"none");
+    }
+
+    void aLostRelayLogIsRecordedUntilAReplicaHasCaughtUp()
+    {
+        QCOMPARE(after([](C &c) { c.server("b").observation.discardedGtids = C::upTo(11); }), u"store: protected a b?");
+        QCOMPARE(after([](C &c) { c.entry("b").startedAt = 0; }), u"store: protected a b");
+        QCOMPARE(after([](C &c) { c.entry("b").startedAt = 0, c.instance("b").uptimeSeconds = 2; }), u"none");
+    }
+
+    void anUnfitReplicaStopsAcknowledging()
+    {
+        QCOMPARE(after([](C &c) { c.instance("b").logReplicaUpdates = false; }), u"disable b: protected a b");
+        QCOMPARE(after([](C &c) { c.instance("b").lagSeconds = 100; }), u"disable b: protected a b");
+        QCOMPARE(after([](C &c) { c.instance("a").lagSeconds = c.instance("b").lagSeconds = 100; }), u"none");
+        QCOMPARE(after([](C &c) { c.policy.hasSemiSyncPriorities = true, c.instance("a").semiSync.priority = 1; }),
+                 u"disable b: protected a b");
+        QCOMPARE(after([](C &c) { c.configure(DurabilityPolicy::Lossless, true); }), u"disable a: protected a b");
+    }
+
+    void theMasterGoesOnAloneOnlyUnderLossless()
+    {
+        QCOMPARE(after([](C &c) { c.stall(2s); }), u"look");
+        QCOMPARE(after([](C &c) { c.stall(3s); }), u"alone: alone a b");
+        QCOMPARE(after([](C &c) { c.stall(3s), c.server("a").observation.readUnchangedSince = at(-1s); }), u"look");
+        QCOMPARE(after([](C &c) { c.stall(3s), c.instance("m").commits.waiting = 1; }), u"release");
+        QCOMPARE(after([](C &c) { c.stall(1min), c.configure(DurabilityPolicy::Strict, false); }), u"look");
+        QCOMPARE(after([](C &c) { c.stall(1min), c.record.successor = keyOf(u"a"_s); }), u"none");
+    }
+
+    void aLocalReplicaTakesOverOnlyUnderLossless()
+    {
+        const auto loseRemote = [](C &c, DurabilityPolicy policy) {
+            c.configure(policy, true);
+            c.record.replicas.remove(keyOf(u"a"_s));
+            c.stopAcknowledging("a");
+            c.drop("b");
+            c.disconnected << keyOf(u"b"_s);
+            c.stall(3s);
+        };
+        QCOMPARE(after([&](C &c) { loseRemote(c, DurabilityPolicy::Lossless); }), u"enable a: protected a b");
+        QCOMPARE(after([&](C &c) { loseRemote(c, DurabilityPolicy::Strict); }), u"look");
+    }
+
+    void protectionEndsWithAnyDoubtAndReturnsInOrder()
+    {
+        QCOMPARE(after([](C &c) { c.instance("m").semiSync.masterEnabled = false; }), u"store: unconfirmed a b");
+        QCOMPARE(after([](C &c) { c.instance("m").commits.unacknowledged = 1; }), u"store: unconfirmed a b");
+        QCOMPARE(after([](C &c) { c.instance("m").semiSync.clients = 3; }), u"store: unconfirmed a b");
+        const auto alone = [](C &c) { c.record.phase = DurabilityPhase::Alone; };
+        QCOMPARE(after([&](C &c) { alone(c), c.instance("m").semiSync.masterEnabled = false; }), u"on");
+        QCOMPARE(after([&](C &c) { alone(c), c.instance("m").gtidExecuted = C::upTo(11); }), u"look");
+        QCOMPARE(after([&](C &c) { alone(c), c.instance("m").semiSync.clients = 3; }), u"none");
+        QCOMPARE(after(alone), u"store: protected a b");
+    }
+
+    void onlyAChangeOfTheKeyEndsThePolicy()
+    {
+        const auto useFilter = [](C &c) {
+            c.policy.durability.byFilter = {{u"alias=other"_s, DurabilityPolicy::Lossless}};
+        };
+        QCOMPARE(after(useFilter), u"store: ending a b");
+        QCOMPARE(after([&](C &c) { useFilter(c), c.record.settingsDigest = c.policy.durability.digest(); }), u"none");
+        QCOMPARE(after([](C &c) { c.record.phase = DurabilityPhase::Ending; }), u"restore");
+    }
+
+    void aFilterThatNamesTheClusterWinsAndThenTheStrictest()
+    {
+        using enum DurabilityPolicy;
+        const auto chosen = [](const QMap<QString, DurabilityPolicy> &byFilter) {
+            C c;
+            c.policy.durability.byFilter = byFilter;
+            return configuredDurability(c.cluster(), c.policy).policy;
+        };
+        QCOMPARE(chosen({{u"*"_s, Strict}, {u"alias=main"_s, Unmanaged}}), Unmanaged);
+        QCOMPARE(chosen({{u"alias=main"_s, Strict}, {u"alias~=ma"_s, Lossless}}), Strict);
+        QCOMPARE(chosen({{u"*"_s, Lossless}, {u"alias=other"_s, Strict}}), Lossless);
+    }
+};
+
+BATON_TEST(TstUpkeep)
+#include "tst_upkeep.moc"

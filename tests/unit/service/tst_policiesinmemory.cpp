@@ -1,0 +1,227 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/protection.h"
+#include "model/durability/serverrecord.h"
+#include "server/core/log.h"
+#include "tests/support/memoryservice.h"
+#include "tests/support/testmain.h"
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// The whole service under a durability policy, with the servers a, b and c in memory.
+class TstPoliciesInMemory : public QObject
+{
+    Q_OBJECT
+
+    struct Site {
+        explicit Site(DurabilityPolicy wanted = DurabilityPolicy::Lossless)
+        {
+            for (const QString &host : world.hosts)
+                world.servers.with(host, [](MemoryServer &server) { server.configured[u"read_only"_s] = u"ON"_s; });
+            start(wanted);
+        }
+
+        void start(DurabilityPolicy wanted)
+        {
+            policy.durability.byFilter = {{u"*"_s, wanted}};
+            std::unique_ptr<MemoryRemains> left;
+            if (service) {
+                if (!service->isKilled())
+                    service->kill();
+                left = service->takeRemains();
+            }
+            service.reset();
+            service = std::make_unique<MemoryService>(world, policy, left.get());
+        }
+
+        /// `protected b c`, `alone` or the reason why it is not protected.
+        QString state(const QString &host) const
+        {
+            const ClusterPtr cluster = service->watch.fleet()->clusterOf({host, 3306});
+            const Protection protection = protectionOf(*cluster, *cluster->find({host, 3306}), policy);
+            QStringList words{protection.reason.isEmpty() ? toString(protection.state) : protection.reason};
+            for (const InstanceKey &key : protection.reason.isEmpty() ? protection.acknowledgers : QList<InstanceKey>())
+                words << key.host;
+            return words.join(u' ');
+        }
+
+        QString becomes(const QString &host, const QString &wanted) const
+        {
+            return service->until([&] { return state(host) == wanted; }) ? wanted
+                                                                         : state(host) + u'\n' + service->described();
+        }
+
+        void set(const QString &host, bool MemoryServer::*flag, bool value)
+        {
+            world.servers.with(host, [=](MemoryServer &server) { server.*flag = value; });
+        }
+
+        MemoryWorld world{{u"a"_s, u"b"_s, u"c"_s}, flavorOfRun()};
+        MemoryFleet &servers = world.servers;
+        Policy policy = MemoryService::everywhere();
+        std::unique_ptr<MemoryService> service;
+    };
+
+    static inline const QString kBoth = u"protected b c"_s;
+
+private Q_SLOTS:
+    void initTestCase_data() { addFlavorsOfService(); }
+    void init() { setLogLevel(qEnvironmentVariableIsSet("BATON_LIFE") ? LogLevel::Info : LogLevel::Fatal); }
+    void cleanup() { setLogLevel(LogLevel::Error); }
+
+    void aHealthyClusterCostsNoChangeAndNoRecord()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        VirtualTime::pass(10s);
+        const auto stored = [&site] { return site.service->plans.recordOf({u"a"_s, 3306})->record; };
+        const ServerRecord before = stored();
+        site.servers.refuseChange(0);
+        for (int second = 0; second < 30; ++second) {
+            QCOMPARE(site.servers.write(u"a"_s), 1);
+            VirtualTime::pass(1s);
+        }
+        QVERIFY(stored() == before);
+        QCOMPARE(site.servers.changes(), 0);
+    }
+
+    void theMasterGoesOnAloneAndIsThenNotReplaced()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.servers.kill(u"b"_s);
+        site.set(u"c"_s, &MemoryServer::hangs, true);
+        QCOMPARE(site.servers.write(u"a"_s), 0);
+        VirtualTime::pass(5s);
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        QCOMPARE(site.state(u"a"_s), u"alone"_s);
+        site.servers.kill(u"a"_s);
+        site.servers.start(u"b"_s);
+        site.set(u"c"_s, &MemoryServer::hangs, false);
+        VirtualTime::pass(1min);
+        QCOMPARE(site.servers.picture(), u"(b<a) (c<a)"_s);
+        site.servers.start(u"a"_s);
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        QCOMPARE(site.service->becomesQuiet(), u"a* b<a c<a"_s);
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+    }
+
+    void underStrictCommitsWait()
+    {
+        Site site(DurabilityPolicy::Strict);
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.servers.kill(u"b"_s);
+        site.servers.kill(u"c"_s);
+        VirtualTime::pass(1min);
+        QCOMPARE(site.servers.write(u"a"_s), 0);
+        site.servers.start(u"b"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+    }
+
+    void aDeadReplicaLeavesSoThatTheMasterCanBeReplaced()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.set(u"c"_s, &MemoryServer::hangs, true);
+        VirtualTime::pass(30s);
+        QCOMPARE(site.state(u"a"_s), u"protected b"_s);
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.service->becomes(u"b* (c<a)"_s), u"b* (c<a)"_s);
+        QCOMPARE(site.servers.write(u"b"_s), 1);
+        site.set(u"c"_s, &MemoryServer::hangs, false);
+        QCOMPARE(site.becomes(u"b"_s, u"protected c"_s), u"protected c"_s);
+    }
+
+    void aFailoverWaitsForTheReplicaThatMayHaveTheLastCommit()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.set(u"b"_s, &MemoryServer::isCutOff, true);
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        site.set(u"c"_s, &MemoryServer::hangs, true);
+        site.servers.kill(u"a"_s);
+        site.set(u"b"_s, &MemoryServer::isCutOff, false);
+        site.start(DurabilityPolicy::Lossless); // a new process knows that too
+        VirtualTime::pass(1min);
+        QVERIFY(!site.servers.picture().contains(u'*'));
+        site.set(u"c"_s, &MemoryServer::hangs, false);
+        QCOMPARE(site.service->becomesQuiet().count(u'*'), 1);
+        QCOMPARE(site.servers.state(u"b"_s).executed.toString(), site.servers.state(u"a"_s).executed.toString());
+    }
+
+    void aReplicaThatHasRestartedProvesNothing()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.servers.kill(u"a"_s);
+        site.servers.start(u"c"_s);
+        VirtualTime::pass(1min);
+        QCOMPARE(site.servers.picture(), u"(b<a) (c<a)"_s);
+        QCOMPARE(site.service->recover(u"a"_s), QString());
+        QCOMPARE(site.servers.picture().count(u'*'), 1);
+    }
+
+    void semiSyncThatIsSwitchedOffByHandIsSwitchedOnAgain()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        QVERIFY(site.service->make(u"disable-semi-sync-master"_s, u"a"_s).contains(u"durability policy"));
+        site.servers.with(u"a"_s, [](MemoryServer &server) {
+            server.variables = server.configured;
+            server.variables[u"read_only"_s] = u"OFF"_s;
+        });
+        QVERIFY(site.service->until([&] { return site.servers.state(u"a"_s).awaitsReplicas(); }));
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+    }
+
+    void theEndOfThePolicyRestoresTheSettings()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.start(DurabilityPolicy::Unmanaged);
+        QCOMPARE(site.becomes(u"a"_s, u"unmanaged"_s), u"unmanaged"_s);
+        QVERIFY(site.service->until([&] { return !site.service->plans.recordOf({u"a"_s, 3306})->record.durability; }));
+        for (const QString &host : site.world.hosts) {
+            MemoryServer server = site.servers.state(host);
+            server.variables[u"read_only"_s] = u"ON"_s;
+            QVERIFY2(server.variables == server.configured, qPrintable(host));
+        }
+    }
+
+    /// Baton is killed at one statement after another, and the next process finds what is left.
+    void anInterruptedChangeOfMasterEndsProtected_data()
+    {
+        QTest::addColumn<bool>("isSwitchover");
+        QTest::newRow("failover") << false;
+        QTest::newRow("switchover") << true;
+    }
+    void anInterruptedChangeOfMasterEndsProtected()
+    {
+        QFETCH(bool, isSwitchover);
+        for (int statement = 1; statement < 400; statement += everyNth()) {
+            Site site;
+            QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+            QCOMPARE(site.servers.write(u"a"_s, 3), 3);
+            site.service->killAt(statement);
+            if (isSwitchover)
+                (void)site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s);
+            else
+                site.servers.kill(u"a"_s);
+            QVERIFY(site.service->until([&] { return site.service->isKilled(); }));
+            site.start(DurabilityPolicy::Lossless);
+            const QString picture = site.service->becomesQuiet();
+            const QString master = picture.section(u'*', 0, 0).right(1);
+            QVERIFY2(site.service->until([&] { return site.state(master).startsWith(u"protected"); }),
+                     qPrintable(u"%1: %2"_s.arg(statement).arg(picture)));
+            QCOMPARE(site.servers.state(master).executed.count(), 3);
+            QCOMPARE(site.servers.write(master), 1);
+            QCOMPARE(site.servers.mostWriters(), 1);
+        }
+    }
+};
+
+BATON_TEST(TstPoliciesInMemory)
+#include "tst_policiesinmemory.moc"
