@@ -306,10 +306,47 @@ struct Checker {
     }
 };
 
+/// A wrong filter or value is never skipped, because the cluster would then silently have no policy.
+void checkDurability(Draft &draft)
+{
+    const Settings &s = draft.settings;
+    const QString key = QStringLiteral("Durability"), across = QStringLiteral("DurabilityAcrossDataCenters");
+    const auto checkFilters = [&draft](const QString &name, const QStringList &filters) {
+        for (const QString &filter : filters) {
+            const QString wrong = filter.isEmpty() ? QStringLiteral("\"\" matches no cluster; write * for all")
+                                                   : clusterFilterProblem(filter);
+            if (!wrong.isEmpty())
+                draft.wrongValue(name, wrong);
+        }
+    };
+    checkFilters(key, s.durability.keys());
+    checkFilters(across, s.durabilityAcrossDataCenters);
+    for (const auto &[filter, value] : s.durability.asKeyValueRange()) {
+        const QString place = filter == u"*" ? QString() : QStringLiteral(" for \"%1\"").arg(shownValue(filter));
+        if (!parseDurabilityPolicy(value))
+            draft.wrongValue(
+                key,
+                QStringLiteral("expected unmanaged, lossless or strict%1, found \"%2\"").arg(place, shownValue(value)));
+    }
+    if (hasDurabilityPolicy(s) && !s.applyMySqlPromotionAfterMasterFailover)
+        draft.warn(key,
+                   QStringLiteral("all clusters stay unmanaged, because a policy needs Baton to make the new master "
+                                  "writable; set ApplyMySQLPromotionAfterMasterFailover to true"));
+    if (s.durabilityAcrossDataCenters.isEmpty())
+        return;
+    if (!hasDurabilityPolicy(s))
+        draft.warn(across, QStringLiteral("it has no effect until you set Durability to lossless or strict"));
+    if (s.preventCrossDataCenterMasterFailover)
+        draft.warn(across,
+                   QStringLiteral("no replica takes over when the master's data centre is lost; set "
+                                  "PreventCrossDataCenterMasterFailover to false"));
+}
+
 } // namespace
 
 void checkValues(Draft &draft)
 {
+    checkDurability(draft);
     const Settings &s = draft.settings;
     for (const SettingRow &row : settingRows()) {
         const ValueRule *rule = valueRule(row.name());

@@ -65,6 +65,23 @@ static bool hasHooks(const Settings &settings)
     });
 }
 
+bool hasDurabilityPolicy(const Settings &settings)
+{
+    return std::ranges::any_of(settings.durability,
+                               [](const QString &value) { return value != toString(DurabilityPolicy::Unmanaged); });
+}
+
+QString overriddenByDurability(const QString &key)
+{
+    if (key == u"MaxLostTransactions")
+        return QStringLiteral("it is ignored, because Baton fails over only if nothing is lost");
+    if (key == u"RecoverLockedSemiSyncMaster" || key == u"EnforceExactSemiSyncReplicas")
+        return QStringLiteral("it is ignored, because the policy chooses the replicas that acknowledge");
+    if (key == u"FetchFromOldMasterProcesses")
+        return QStringLiteral("these hooks run only for `recover`, and not in an automatic failover");
+    return {};
+}
+
 QString whyUnused(const QString &key, const Settings &settings)
 {
     if (key.startsWith(u"MySQLOrchestrator") && settings.usesSqlite())
@@ -76,6 +93,8 @@ QString whyUnused(const QString &key, const Settings &settings)
         || key == u"StaleSeedFailMinutes" || key == u"SeedWaitSecondsBeforeSend";
     if (needsAgents && !settings.serveAgentsHttp)
         return QStringLiteral("ServeAgentsHttp is not set");
+    if (key == u"DurabilityAcrossDataCenters" && !hasDurabilityPolicy(settings))
+        return QStringLiteral("Durability is unmanaged");
     if (key == u"ProcessesShellCommand" && !hasHooks(settings))
         return QStringLiteral("there are no hooks");
     return {};

@@ -24,4 +24,10 @@ KeyEffect effectOf(const QString &key);
 /// Why nothing reads a key that works otherwise, `BackendDB is sqlite`; empty when something does.
 QString whyUnused(const QString &key, const Settings &settings);
 
+/// Whether Durability gives any cluster a policy.
+bool hasDurabilityPolicy(const Settings &settings);
+
+/// How a durability policy overrides this key; empty if it does not.
+QString overriddenByDurability(const QString &key);
+
 } // namespace baton

@@ -37,6 +37,17 @@ QString mapText(const QMap<QString, QString> &map)
     return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
 
+/// A value that is the same for all clusters is written without a filter.
+QString shortForm(const QString &json)
+{
+    static const QRegularExpression forAll(QStringLiteral(R"(^\{"\*":("\w*")\}$)"));
+    static const QHash<QString, QString> forms{
+        {QStringLiteral("{}"), stringText(toString(DurabilityPolicy::Unmanaged))},
+        {QStringLiteral("[]"), QStringLiteral("false")},
+        {arrayText({QStringLiteral("*")}), QStringLiteral("true")}};
+    return forms.value(json, QString(json).replace(forAll, QStringLiteral("\\1")));
+}
+
 } // namespace
 
 const QList<SettingRow> &settingRows()
@@ -118,6 +129,10 @@ QString typeText(const SettingRow &row)
         QStringLiteral("boolean"),          QStringLiteral("whole number"),      QStringLiteral("string"),
         QStringLiteral("array of strings"), QStringLiteral("object of strings"), QStringLiteral("array of objects")};
     const QString name = names[row.member.index()];
+    if (row.isByCluster)
+        return std::holds_alternative<QStringList Settings::*>(row.member)
+            ? QStringLiteral("boolean, or array of cluster filters")
+            : QStringLiteral("string, or object with a string for each cluster filter");
     return row.least == kAnyNumber ? name : QStringLiteral("%1, %2 or more").arg(name).arg(row.least);
 }
 
@@ -139,6 +154,8 @@ QString valueText(const SettingRow &row, const Settings &settings)
         }
     };
     const QString text = std::visit(Printer{settings}, row.member);
+    if (row.isByCluster)
+        return shortForm(text);
     return row.secret && text != u"\"\"" && text != u"[]" ? QStringLiteral("\"***\"") : text;
 }
 

@@ -215,6 +215,26 @@ static QStringList furtherProblems(const Draft &draft, const SupportCheck &suppo
     return problems;
 }
 
+/// A line for each key that is set, but does less than it says.
+static QString notesOnKeys(const Settings &settings, const QProcessEnvironment &environment)
+{
+    Draft untouched;
+    adjust(untouched, environment);
+    QString text;
+    for (const SettingRow &row : settingRows()) {
+        if (!settings.isGiven(row.name()) || isSame(row, settings, untouched.settings))
+            continue;
+        const auto note = [&](const QString &what) {
+            text += QStringLiteral("note: %1\n").arg(settings.sentence(row.name(), what));
+        };
+        if (const KeyEffect effect = effectOf(row.name()); effect.effect != Effect::Works)
+            note(QStringLiteral("no effect: %1").arg(effect.reason));
+        if (const QString how = overriddenByDurability(row.name()); !how.isEmpty() && hasDurabilityPolicy(settings))
+            note(QStringLiteral("for clusters with a durability policy, %1").arg(how));
+    }
+    return text;
+}
+
 FileCheck checkFiles(const QStringList &files, const QProcessEnvironment &environment, const SupportCheck &supports)
 {
     FileCheck check;
@@ -235,15 +255,7 @@ FileCheck checkFiles(const QStringList &files, const QProcessEnvironment &enviro
         if (!draft.mistakes.contains(warning))
             check.text += QStringLiteral("warning: %1\n").arg(warning);
     }
-    Draft untouched;
-    adjust(untouched, environment);
-    for (const SettingRow &row : settingRows()) {
-        if (!settings->isGiven(row.name()) || isSame(row, *settings, untouched.settings))
-            continue;
-        if (const KeyEffect effect = effectOf(row.name()); effect.effect != Effect::Works)
-            check.text += QStringLiteral("note: %1\n")
-                              .arg(settings->sentence(row.name(), QStringLiteral("no effect: %1").arg(effect.reason)));
-    }
+    check.text += notesOnKeys(*settings, environment);
     if (!check.good)
         return check;
     const QString backend = settings->usesSqlite()

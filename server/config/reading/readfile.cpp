@@ -97,7 +97,10 @@ struct Setter {
     QString operator()(QMap<QString, QString> Settings::*member) const
     {
         if (row.isByCluster && node.kind == Kind::String) {
-            settings.*member = {{QStringLiteral("*"), node.text}};
+            (settings.*member).clear();
+            if (node.text
+                != toString(DurabilityPolicy::Unmanaged)) // the default, which must equal a key that is not set
+                (settings.*member).insert(QStringLiteral("*"), node.text);
             return {};
         }
         if (node.kind == Kind::Null) {

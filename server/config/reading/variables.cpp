@@ -100,6 +100,20 @@ QString mistakeIn(const SettingRow &row, const QString &text)
                       : QString();
 }
 
+Result<JsonNode> nodeFromJson(const QString &text, bool isList)
+{
+    // The reader's message would quote the text, which may be a secret. It also ignores what follows the first value,
+    // so the brackets make sure that nothing follows.
+    const Result<JsonNode> wrapped = readJson('[' + withoutQuotes(text).toUtf8() + "\n]");
+    if (!wrapped || wrapped->items.size() != 1)
+        return Error{ErrorCode::InvalidArgument,
+                     isList ? uR"(expected a JSON array, such as ["a", "b"], or one value without a comma)"_s
+                            : u"expected JSON, as in the configuration file"_s};
+    JsonNode node = wrapped->items.first();
+    clearLines(node);
+    return node;
+}
+
 /// The text as the key's type if it has that form, else as a string, which setKey() then reports. `row` is null for kAccountsKey.
 Result<JsonNode> variableNode(const SettingRow *row, const QString &text)
 {
@@ -111,9 +125,14 @@ Result<JsonNode> variableNode(const SettingRow *row, const QString &text)
     if (row && std::holds_alternative<QString Settings::*>(row->member))
         return node;
     const QString word = text.trimmed().toLower();
-    if (row && std::holds_alternative<bool Settings::*>(row->member)) {
-        node.boolean = word == u"true" || word == u"1";
-        if (node.boolean || word == u"false" || word == u"0")
+    const bool isList = row && std::holds_alternative<QStringList Settings::*>(row->member);
+    const bool isByCluster = row && row->isByCluster;
+    if (isByCluster && !isList && !word.contains(u'{'))
+        return node;
+    node.boolean = word == u"true" || word == u"1";
+    const bool isFlag = node.boolean || word == u"false" || word == u"0";
+    if ((row && std::holds_alternative<bool Settings::*>(row->member)) || (isByCluster && isFlag)) {
+        if (isFlag)
             node.kind = Kind::Bool;
         return node;
     }
@@ -123,7 +142,6 @@ Result<JsonNode> variableNode(const SettingRow *row, const QString &text)
             node.kind = Kind::Number;
         return node;
     }
-    const bool isList = row && std::holds_alternative<QStringList Settings::*>(row->member);
     if (isList && !isJsonArray(text) && !word.contains(u',')) {
         JsonNode list;
         list.kind = Kind::Array;
@@ -134,16 +152,7 @@ Result<JsonNode> variableNode(const SettingRow *row, const QString &text)
         list.line = 0;
         return list;
     }
-    // The reader's message would quote the text, which may be a secret. It also ignores what follows the first value,
-    // so the brackets make sure that nothing follows.
-    const Result<JsonNode> wrapped = readJson('[' + withoutQuotes(text).toUtf8() + "\n]");
-    if (!wrapped || wrapped->items.size() != 1)
-        return Error{ErrorCode::InvalidArgument,
-                     isList ? uR"(expected a JSON array, such as ["a", "b"], or one value without a comma)"_s
-                            : u"expected JSON, as in the configuration file"_s};
-    node = wrapped->items.first();
-    clearLines(node);
-    return node;
+    return nodeFromJson(text, isList);
 }
 
 Status applyVariable(Draft &draft, const QString &key, const QString &value, bool namesFile)

@@ -19,5 +19,6 @@ baton_add_test(unit/config
     tst_sqlitefile.cpp
     tst_values.cpp
     tst_variables.cpp
+    tst_durabilitysettings.cpp
   LINK baton_config)
 target_compile_definitions(tst_unit_config PRIVATE BATON_TEST_DATA="tests/data")
