@@ -1813,8 +1813,24 @@
             <translation>在 %1 中设置时限，或手动故障切换：recover -i %2</translation>
         </message>
         <message>
-            <source>Start the semi-sync replicas, or disable semi-sync on the master.</source>
-            <translation>启动半同步从库，或在主库上关闭半同步。</translation>
+            <source>Start or add a replica that can acknowledge.</source>
+            <translation>启动或添加一个可以发送确认的从库。</translation>
+        </message>
+        <message>
+            <source>Start replication on one of %1.</source>
+            <translation>在 %1 中的任意一台上启动复制。</translation>
+        </message>
+        <message>
+            <source>In an emergency, disable semi-sync on the master. A failover can then lose commits.</source>
+            <translation>紧急情况下可在主库上关闭半同步，此后故障切换可能丢失提交。</translation>
+        </message>
+        <message>
+            <source>The leader lets the master commit alone after a few seconds. Without a leader, disable semi-sync on the master; a failover can then lose commits.</source>
+            <translation>几秒后 Leader 会让主库单独提交。若没有 Leader，请在主库上关闭半同步；此后故障切换可能丢失提交。</translation>
+        </message>
+        <message>
+            <source>In an emergency, set Durability to lossless and reload. The master then commits alone, and is not replaced until a replica has caught up.</source>
+            <translation>紧急情况下可将 Durability 设为 lossless 并重新加载。此后主库单独提交，在有从库追平之前不会被替换。</translation>
         </message>
         <message>
             <source>Set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to 0 there; a master needs it, a replica does not.</source>
@@ -2356,6 +2372,10 @@
         <message>
             <source>Move the cluster alias to the new master</source>
             <translation>将集群别名指向新主库</translation>
+        </message>
+        <message>
+            <source>Record which replicas acknowledge for %1</source>
+            <translation>记录哪些从库为 %1 发送确认</translation>
         </message>
         <message>
             <source>Probe all servers and update the plan</source>

@@ -1813,8 +1813,24 @@
             <translation>在 %1 中設定時限，或手動容錯移轉：recover -i %2</translation>
         </message>
         <message>
-            <source>Start the semi-sync replicas, or disable semi-sync on the master.</source>
-            <translation>啟動半同步副本，或在主節點上關閉半同步。</translation>
+            <source>Start or add a replica that can acknowledge.</source>
+            <translation>啟動或新增一個可以傳送確認的副本。</translation>
+        </message>
+        <message>
+            <source>Start replication on one of %1.</source>
+            <translation>在 %1 中的任一部上啟動複寫。</translation>
+        </message>
+        <message>
+            <source>In an emergency, disable semi-sync on the master. A failover can then lose commits.</source>
+            <translation>緊急時可在主節點上關閉半同步，此後容錯移轉可能遺失提交。</translation>
+        </message>
+        <message>
+            <source>The leader lets the master commit alone after a few seconds. Without a leader, disable semi-sync on the master; a failover can then lose commits.</source>
+            <translation>幾秒後 Leader 會讓主節點單獨提交。若沒有 Leader，請在主節點上關閉半同步；此後容錯移轉可能遺失提交。</translation>
+        </message>
+        <message>
+            <source>In an emergency, set Durability to lossless and reload. The master then commits alone, and is not replaced until a replica has caught up.</source>
+            <translation>緊急時可將 Durability 設為 lossless 並重新載入。此後主節點單獨提交，在有副本追平之前不會被取代。</translation>
         </message>
         <message>
             <source>Set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to 0 there; a master needs it, a replica does not.</source>
@@ -2356,6 +2372,10 @@
         <message>
             <source>Move the cluster alias to the new master</source>
             <translation>將叢集別名指向新主節點</translation>
+        </message>
+        <message>
+            <source>Record which replicas acknowledge for %1</source>
+            <translation>記錄哪些副本為 %1 傳送確認</translation>
         </message>
         <message>
             <source>Probe all servers and update the plan</source>

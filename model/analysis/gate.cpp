@@ -4,6 +4,7 @@
 
 #include "model/admission.h"
 #include "model/analysis/analyzer.h"
+#include "model/durability/lastcommit.h"
 #include "model/isolation.h"
 #include "model/planning/failover/restartingreplicas.h"
 
@@ -222,6 +223,32 @@ GateVerdict evidenceGate(const Question &q)
                   {}, ready - q.now);
 }
 
+/// How to release waiting commits when no replica can be brought back, and at which price.
+Phrases emergencyExit(DurabilityPolicy policy)
+{
+    if (policy == DurabilityPolicy::Strict)
+        return say("leave-strict");
+    return policy == DurabilityPolicy::Lossless ? say("goes-alone") : say("semi-sync-off");
+}
+
+/// The recovery only enables semi-sync on replicas that replicate. Under a durability policy Baton does that anyway.
+GateVerdict lockedGate(const Question &q)
+{
+    const Facts &facts = q.finding.facts;
+    const bool hasSpare = facts.countValidReplicatingReplicas > facts.semiSyncMasterClients;
+    const bool isAllowed = q.policy.enforceExactSemiSync || q.policy.recoverLockedSemiSync;
+    if (facts.durability == DurabilityPolicy::Unmanaged && hasSpare) {
+        const QString setting = QStringLiteral("RecoverLockedSemiSyncMaster");
+        return isAllowed ? GateVerdict{}
+                         : closed(Gate::NotActionable, say("not-set", {setting}), say("set-it", {setting}));
+    }
+    const Phrases start = facts.replicas.isEmpty() || hasSpare ? say("start-acknowledging")
+                                                               : say("start-one-of", {serverNames(facts.replicas)});
+    const bool lacksOnlyReplicas = isAllowed && facts.durability == DurabilityPolicy::Unmanaged;
+    return closed(lacksOnlyReplicas ? Gate::NoCandidate : Gate::NotActionable,
+                  say("unacknowledged", {q.finding.key().toString()}), start + emergencyExit(facts.durability));
+}
+
 /// A master that cannot write is replaced only if another server could write, and if the operator has set after how long.
 GateVerdict unwritableGate(const Question &q)
 {
@@ -232,7 +259,8 @@ GateVerdict unwritableGate(const Question &q)
     if (trouble.hindrance == WriteHindrance::Lock)
         return closed(Gate::NotActionable, say("locked", {key}), say("end-lock", {key}));
     if (trouble.hindrance == WriteHindrance::Acknowledgement)
-        return closed(Gate::NotActionable, say("unacknowledged", {key}), say("start-acknowledging"));
+        return closed(Gate::NotActionable, say("unacknowledged", {key}),
+                      say("start-acknowledging") + emergencyExit(q.finding.facts.durability));
     const QString setting = QStringLiteral("RecoverUnwritableMasterAfterSeconds");
     return q.policy.recoverUnwritableAfter > Duration::zero() || q.context.forced
         ? GateVerdict{}
@@ -246,11 +274,7 @@ GateVerdict recoveryGate(const Question &q)
         return noRecovery(q);
     if (q.finding.code == AnalysisCode::UnwritableMaster)
         return unwritableGate(q);
-    const bool isAllowed = q.finding.code != AnalysisCode::LockedSemiSyncMaster || q.policy.enforceExactSemiSync
-        || q.policy.recoverLockedSemiSync;
-    return isAllowed ? GateVerdict{}
-                     : closed(Gate::NotActionable, say("not-set", {QStringLiteral("RecoverLockedSemiSyncMaster")}),
-                              say("set-it", {QStringLiteral("RecoverLockedSemiSyncMaster")}));
+    return q.finding.code == AnalysisCode::LockedSemiSyncMaster ? lockedGate(q) : GateVerdict{};
 }
 
 GateVerdict historyGate(const Question &q)

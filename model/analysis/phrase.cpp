@@ -55,7 +55,17 @@ constexpr std::array kRows{
     // What opens it.
     Row{u"set-it", u"set %1 to true"},
     Row{u"set-seconds", u"set %1 to how long that may last, or replace the master yourself: recover -i %2"},
-    Row{u"start-acknowledging", u"start replicas that acknowledge, or switch semi-sync off on the master"},
+    Row{u"start-acknowledging", u"start or add a replica that can acknowledge"},
+    Row{u"start-one-of", u"start replication on one of %1"},
+    Row{u"semi-sync-off",
+        u"in an emergency, set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to OFF on the master, after which a "
+        u"failover can lose commits"},
+    Row{u"goes-alone",
+        u"Baton's leader lets the master commit alone after a few seconds; without a leader, set rpl_semi_sync_master_enabled "
+        u"(rpl_semi_sync_source_enabled) to OFF there, after which a failover can lose commits"},
+    Row{u"leave-strict",
+        u"in an emergency, set Durability to lossless and reload, because under strict Baton switches semi-sync on again; the master "
+        u"then commits alone, and is not replaced until a replica has caught up"},
     Row{u"end-downtime", u"end the downtime, or force the recovery"},
     Row{u"end-maintenance", u"end the maintenance, or force the recovery"},
     Row{u"restore-quorum", u"start the other raft nodes, or fix the network to them"},

@@ -65,7 +65,11 @@ QtObject {
         switch (code) {
         case "set-it": return qsTr("Set %1 to true.")
         case "set-seconds": return qsTr("Set a time limit in %1, or fail over manually: recover -i %2")
-        case "start-acknowledging": return qsTr("Start the semi-sync replicas, or disable semi-sync on the master.")
+        case "start-acknowledging": return qsTr("Start or add a replica that can acknowledge.")
+        case "start-one-of": return qsTr("Start replication on one of %1.")
+        case "semi-sync-off": return qsTr("In an emergency, disable semi-sync on the master. A failover can then lose commits.")
+        case "goes-alone": return qsTr("The leader lets the master commit alone after a few seconds. Without a leader, disable semi-sync on the master; a failover can then lose commits.")
+        case "leave-strict": return qsTr("In an emergency, set Durability to lossless and reload. The master then commits alone, and is not replaced until a replica has caught up.")
         case "end-downtime": return qsTr("End the downtime, or force the recovery.")
         case "end-maintenance": return qsTr("End the maintenance, or force the recovery.")
         case "restore-quorum": return qsTr("Start the other raft nodes, or fix the network to them.")

@@ -159,6 +159,7 @@ QtObject {
         case "begin-downtime": return qsTr("Begin downtime for %1").arg(target)
         case "end-downtime": return qsTr("End downtime for %1").arg(target)
         case "rename-cluster": return qsTr("Move the cluster alias to the new master")
+        case "record-acknowledgers": return qsTr("Record which replicas acknowledge for %1").arg(target)
         case "checkpoint": return qsTr("Probe all servers and update the plan")
         default: return [kind, target, other].filter(word => word !== "").join(" ")
         }

@@ -63,7 +63,7 @@ class SemiSync(Scenario):
         self.assertTrue(locked["analysis"]["LastCheckValid"])
         self.assertFalse(blocked.acknowledged.is_set(), "somebody acknowledged")
         refused = self.wait_finding("n1", lambda one: one["evidence"]["gate"]["gate"] == "no-candidate", "nobody may acknowledge")
-        self.assertIn("DetectSemiSyncEnforcedQuery", refused["evidence"]["gate"]["why"])
+        self.assertIn("start replication on one of", refused["evidence"]["gate"]["remedy"])
 
         self.start_receivers()
         self.wait(blocked.acknowledged.is_set, 10, "the commit still waits")

@@ -35,6 +35,8 @@ public:
         facts.nobodyWrites = has("nobody");
         facts.isFollowed = has("followed");
         facts.wasRestarted = has("restarted");
+        facts.wasRestartedUnderPolicy = has("policy") && has("restarted");
+        facts.durability = has("policy") ? DurabilityPolicy::Lossless : DurabilityPolicy::Unmanaged;
         if (has("other"))
             facts.otherWriter = {QStringLiteral("other"), 3306};
         if (has("separated"))

@@ -51,6 +51,26 @@ class TstGate : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void waitingCommitsGetARemedyThatWorks()
+    {
+        Request r;
+        Facts &facts = r.finding.facts;
+        r.finding.code = AnalysisCode::LockedSemiSyncMaster;
+        facts.lastCheckValid = facts.staleBinlogCoordinates = true;
+        facts.replicas = {keyOf(QStringLiteral("a")), keyOf(QStringLiteral("b"))};
+        r.policy.recoverLockedSemiSync = true;
+        QVERIFY(
+            r.admitted().remedy.startsWith(u"start replication on one of a:3306, b:3306; in an emergency, set rpl"));
+        facts.countValidReplicatingReplicas = 1;
+        QVERIFY(r.admitted().open());
+        facts.durability = DurabilityPolicy::Lossless;
+        QVERIFY(r.admitted().remedy.contains(u"commit alone after a few seconds"));
+        facts.durability = DurabilityPolicy::Strict;
+        r.policy.recoverLockedSemiSync = false;
+        QVERIFY(r.admitted().remedy.contains(u"set Durability to lossless"));
+        QVERIFY(!r.admitted().why.contains(u"RecoverLockedSemiSyncMaster"));
+    }
+
     void noFencingIsPromisedWithoutABackend()
     {
         Request r;
@@ -78,6 +98,7 @@ private Q_SLOTS:
             [](Request &r) {
                 r.finding.code = AnalysisCode::LockedSemiSyncMaster;
                 r.finding.facts.lastCheckValid = r.finding.facts.staleBinlogCoordinates = true;
+                r.finding.facts.countValidReplicatingReplicas = 1;
             },
             "not-actionable", "not-actionable", "RecoverLockedSemiSyncMaster is not set");
         row(

@@ -62,6 +62,7 @@ private Q_SLOTS:
         Finding locked;
         locked.code = AnalysisCode::LockedSemiSyncMaster;
         locked.actionable = locked.facts.lastCheckValid = locked.facts.staleBinlogCoordinates = true;
+        locked.facts.countValidReplicatingReplicas = 1;
         GateContext context;
         context.standsFor = 0s;
         Policy policy;
