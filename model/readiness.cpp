@@ -5,6 +5,7 @@
 #include "model/analysis/analyzer.h"
 #include "model/durability/lastcommit.h"
 #include "model/isolation.h"
+#include "model/planning/completehistory.h"
 #include "model/planning/singlemaster.h"
 
 #include <algorithm>
@@ -74,30 +75,61 @@ std::optional<GateVerdict> lastFailure(const Server &master, const QList<Recover
                      QStringLiteral("fix that; recover -i %1 tries again at once").arg(master.key().toString()));
 }
 
-} // namespace
-
-std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &context, const Policy &policy, Mono now,
-                                     const Rehearsal &rehearsal, const QList<Recovery> &attempts)
+/// What a failover could lose, and whether the master takes writes now.
+Readiness stateOfMaster(const Cluster &cluster, const Server &master, const Policy &policy)
 {
-    const ServerPtr master = cluster.master();
-    if (!master || master->instance.group.isMember() || isLostInRecovery(master->marks))
-        return std::nullopt;
     Readiness readiness;
     readiness.clusterName = cluster.name;
     readiness.clusterAlias = cluster.alias;
-    readiness.master = master->key();
-    const LossReason loss = lastCommitOf(cluster, *master).risk;
+    readiness.master = master.key();
+    readiness.protection = protectionOf(cluster, master, policy);
+    const LossReason loss = lastCommitOf(cluster, master).risk;
     readiness.whyMayLose = loss.text;
     readiness.lossRule = loss.rule;
     readiness.mayLose = !readiness.whyMayLose.isEmpty();
     readiness.silentWait = readiness.mayLose ? policy.silentMasterWait : policy.silentLosslessMasterWait;
     // It has to apply its whole relay log within the failover's time limit.
-    if (!readiness.mayLose && std::ranges::any_of(cluster.replicasOf(master->key()), isDelayedAndAcknowledges)) {
+    if (!readiness.mayLose && std::ranges::any_of(cluster.replicasOf(master.key()), isDelayedAndAcknowledges)) {
         readiness.mayLose = true;
         readiness.whyMayLose = QStringLiteral("a delayed replica acknowledges");
     }
-    readiness.nobodyWrites =
-        countFacts(cluster, *master, policy).nobodyWrites && checkNotReplaced(cluster, *master).ok();
+    readiness.nobodyWrites = countFacts(cluster, master, policy).nobodyWrites && checkNotReplaced(cluster, master).ok();
+    readiness.lacksTransactions = readiness.nobodyWrites && !checkHasSentTransactions(cluster, master).ok();
+    return readiness;
+}
+
+QString noWriterText(const Readiness &readiness)
+{
+    if (!readiness.nobodyWrites)
+        return {};
+    return (readiness.lacksTransactions
+                ? QStringLiteral(
+                    " No server is writable now: %1 is read-only, and has lost transactions that a replica "
+                    "has; baton doctor -i %1 says how to keep them.")
+                : QStringLiteral(" No server is writable now: %1 is read-only; set-writeable -i %1 ends that."))
+        .arg(readiness.master.toString());
+}
+
+QString lossText(const Readiness &readiness)
+{
+    const QString state = stateText(readiness.protection);
+    if (readiness.mayLose)
+        return QStringLiteral("%1: the last writes may be lost (%2)").arg(state, readiness.whyMayLose);
+    return readiness.protection.policy == DurabilityPolicy::Unmanaged
+        ? state + QStringLiteral(": semi-sync covers only a single failure")
+        : state;
+}
+
+} // namespace
+
+std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &context, const Policy &policy, Mono now,
+                                     const Rehearsal &rehearsal, const QList<Recovery> &attempts)
+{
+    const Cluster cluster = asRecorded(known);
+    const ServerPtr master = cluster.master();
+    if (!master || master->instance.group.isMember() || isLostInRecovery(master->marks))
+        return std::nullopt;
+    Readiness readiness = stateOfMaster(cluster, *master, policy);
     const Finding death = deathOf(cluster, *master, policy, now);
     readiness.blockers = obstaclesTo(death, context, policy, now);
     if (!death.facts.everSeen) {
@@ -133,6 +165,18 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
     return readiness;
 }
 
+void adoptProtection(Readiness &readiness, const Protection &leaders)
+{
+    readiness.protection = leaders;
+    if (!leaders.blocksFailover || readiness.mayLose)
+        return;
+    readiness.mayLose = true;
+    readiness.whyMayLose = leaders.why;
+    readiness.successor = {};
+    readiness.expected = readiness.worst = Duration::zero();
+    readiness.blockers << nobodyCan(leaders.why);
+}
+
 bool hasAutomaticFailover(const Cluster &cluster, const Policy &policy)
 {
     const ServerPtr master = cluster.master();
@@ -157,9 +201,7 @@ QString toText(const Readiness &readiness)
 {
     const QString cluster = readiness.clusterAlias.isEmpty() ? readiness.clusterName : readiness.clusterAlias;
     const QString master = readiness.master.toString();
-    const QString now = readiness.nobodyWrites
-        ? QStringLiteral(" No server is writable now: %1 is read-only; set-writeable -i %1 ends that.").arg(master)
-        : QString();
+    const QString now = noWriterText(readiness);
     if (!readiness.ready()) {
         QStringList reasons;
         for (const GateVerdict &blocker : readiness.blockers)
@@ -172,8 +214,7 @@ QString toText(const Readiness &readiness)
     QStringList beside = readiness.warnings;
     if (readiness.silentWait > Duration::zero())
         beside.prepend(QStringLiteral("an unresponsive master gets %1").arg(toHumanText(readiness.silentWait)));
-    beside.prepend(readiness.mayLose ? QStringLiteral("the last writes may be lost (%1)").arg(readiness.whyMayLose)
-                                     : QStringLiteral("semi-sync is lossless"));
+    beside.prepend(lossText(readiness));
     beside.prepend(QStringLiteral("%1: %2 would take over from %3 in about %4, at worst %5")
                        .arg(cluster, readiness.successor.toString(), master, toHumanText(readiness.expected),
                             toHumanText(readiness.worst)));
@@ -193,7 +234,8 @@ bool saysTheSame(const Readiness &a, const Readiness &b)
     };
     return a.master == b.master && a.successor == b.successor && a.mayLose == b.mayLose && a.whyMayLose == b.whyMayLose
         && a.silentWait == b.silentWait && a.nobodyWrites == b.nobodyWrites && a.clusterAlias == b.clusterAlias
-        && a.warnings == b.warnings && a.checks == b.checks
+        && a.warnings == b.warnings && a.checks == b.checks && a.protection == b.protection
+        && a.lacksTransactions == b.lacksTransactions
         && std::equal(a.blockers.cbegin(), a.blockers.cend(), b.blockers.cbegin(), b.blockers.cend(), isSame);
 }
 

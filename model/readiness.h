@@ -4,6 +4,7 @@
 
 #include "model/analysis/gate.h"
 #include "model/doctor/check.h"
+#include "model/durability/protection.h"
 #include "model/policy.h"
 #include "model/recovery.h"
 #include "model/serverproblems.h"
@@ -32,14 +33,19 @@ struct Readiness {
 
     QList<ServerProblem> problems{}; ///< those of the blockers and warnings that lie in the servers
     QStringView lossRule{};          ///< the doctor's name for whyMayLose
+    Protection protection{};
+    bool lacksTransactions = false; ///< with nobodyWrites: a replica has transactions that the master has lost
     bool ready() const { return blockers.isEmpty(); }
 };
 
 /// std::nullopt for a cluster without a master, for a master that was replaced in a recovery, and for a replication group, which elects
 /// its own primary. `context` is that of the node that would recover the cluster. `attempts`: recoveries from a failure of its master,
 /// newest first; they count only while the master does not answer.
-std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &context, const Policy &policy, Mono now,
+std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &context, const Policy &policy, Mono now,
                                      const Rehearsal &rehearsal = {}, const QList<Recovery> &attempts = {});
+
+/// Replaces the protection that was judged from rows of the backend with the leader's own result.
+void adoptProtection(Readiness &readiness, const Protection &leaders);
 
 /// Whether the configuration lets Baton replace the cluster's master when it dies.
 bool hasAutomaticFailover(const Cluster &cluster, const Policy &policy);

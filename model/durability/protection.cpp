@@ -4,6 +4,9 @@
 
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
+#include "model/text/printable.h"
+
+#include <QJsonArray>
 
 namespace baton {
 
@@ -18,10 +21,13 @@ struct Shortfall {
 Shortfall withoutPolicy(const Cluster &cluster, const Server &master, const Policy &policy,
                         const ConfiguredDurability &configured)
 {
+    const QString why = whyNoPolicy(cluster, master, policy);
     if (configured.policy == DurabilityPolicy::Unmanaged)
-        return {u"unmanaged"_s, u"the cluster has no durability policy"_s, u"Set Durability to lossless."_s};
-    if (const QString why = whyNoPolicy(cluster, master, policy); !why.isEmpty())
-        return {u"unsupported"_s, u"the cluster stays unmanaged, because %1"_s.arg(why), {}};
+        return {u"unmanaged"_s, u"it has no durability policy"_s,
+                why.isEmpty() ? u"Set Durability to lossless."_s : QString()};
+    if (!why.isEmpty())
+        return {u"unsupported"_s, u"it stays unmanaged, because %1"_s.arg(why),
+                u"Change that, or set Durability to unmanaged for this cluster."_s};
     const DurabilityRecord record{configured.policy, configured.acrossDataCenters};
     const auto canAcknowledge = [&](const ServerPtr &replica) {
         return replica->observation.valid() && replica->instance.isReplicating()
@@ -49,9 +55,9 @@ Shortfall crashRisk(const Instance &master)
     return {};
 }
 
-Shortfall underPolicy(const Cluster &cluster, const Server &master, const DurabilityRecord &record)
+Shortfall underPolicy(const Cluster &cluster, const Server &master, const DurabilityRecord &record,
+                      const LastCommit &last)
 {
-    const LastCommit last = lastCommitOf(cluster, master);
     const QString reason = last.risk.rule.toString();
     if (reason == u"starts-writable")
         return {reason, last.risk.text, u"Set read_only=ON in my.cnf."_s};
@@ -70,6 +76,58 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
     return crashRisk(master.instance);
 }
 
+/// Two probes in a row have found waiting commits, and none was acknowledged between them.
+bool hasWaitingCommits(const Server &master)
+{
+    const Observation &seen = master.observation;
+    return seen.valid() && master.instance.commits.waiting > 0 && seen.unacknowledgedSince != kNever
+        && seen.lastAnswered - seen.unacknowledgedSince >= 1s;
+}
+
+/// What happens to commits once no replica is left to acknowledge them.
+QString withoutAcknowledgers(DurabilityPolicy policy)
+{
+    return policy == DurabilityPolicy::Strict ? u"commits wait"_s : u"the master commits alone after a few seconds"_s;
+}
+
+QString lossOfServer(const Protection &protection, const LastCommit &last, qsizetype usable)
+{
+    if (!last.isManaged)
+        return last.risk.text.isEmpty()
+            ? u"If the master fails together with a replica, or is cut off with one, acknowledged writes can be lost."_s
+            : u"If the master fails, acknowledged writes can be lost."_s;
+    if (protection.blocksFailover)
+        return u"If the master fails, writes stop until it is back or you accept a possible loss."_s;
+    if (usable == 0)
+        return u"If the master fails, there may be no replica that can take over."_s;
+    const QString master = u"If the master fails, a failover loses nothing."_s;
+    return usable > 1 ? master + u" If a replica fails, another one acknowledges."_s
+                      : u"%1 If the only replica that can acknowledge fails, %2."_s.arg(
+                          master, withoutAcknowledgers(protection.policy));
+}
+
+QString lossOfDataCenter(const Protection &protection, const Cluster &cluster, const Server &master)
+{
+    const QString &site = master.instance.dataCenter;
+    if (std::ranges::none_of(cluster.servers, [&master](const ServerPtr &one) { return isRemote(*one, master); }))
+        return {};
+    if (protection.policy == DurabilityPolicy::Unmanaged)
+        return u"If the data centre %1 is lost, acknowledged writes can be lost."_s.arg(site);
+    return protection.survivesDataCenter
+        ? u"If the data centre %1 is lost, a failover loses nothing, provided that Baton runs elsewhere."_s.arg(site)
+        : u"If the data centre %1 is lost, writes stop until it is back or you accept a possible loss."_s.arg(site);
+}
+
+/// The replicas that acknowledge, or that Baton could make acknowledge.
+qsizetype countUsable(const Cluster &cluster, const Server &master, const DurabilityRecord &record,
+                      const Policy &policy)
+{
+    return std::ranges::count_if(cluster.replicasOf(master.key()), [&](const ServerPtr &replica) {
+        return replica->observation.valid() && replica->instance.replication.ioThread != ThreadState::Stopped
+            && replica->instance.replication.lastSqlErrno == 0 && mayAcknowledge(*replica, master, record, policy);
+    });
+}
+
 } // namespace
 
 QString toString(ProtectionState state)
@@ -83,24 +141,134 @@ Protection protectionOf(const Cluster &cluster, const Server &master, const Poli
 {
     const ConfiguredDurability configured = configuredDurability(cluster, policy);
     const DurabilityRecord *record = durabilityOf(master);
+    const LastCommit last = lastCommitOf(cluster, master);
     const Shortfall shortfall =
-        record ? underPolicy(cluster, master, *record) : withoutPolicy(cluster, master, policy, configured);
-    Protection protection{
-        configured.policy, DurabilityPolicy::Unmanaged, ProtectionState::NotProtected, shortfall.reason, shortfall.why,
-        shortfall.remedy};
-    if (!record)
-        return protection;
-    protection.policy = record->policy;
-    if (record->phase == DurabilityPhase::Alone) {
+        record ? underPolicy(cluster, master, *record, last) : withoutPolicy(cluster, master, policy, configured);
+    Protection protection{.configured = configured.policy,
+                          .policy = record ? record->policy : DurabilityPolicy::Unmanaged,
+                          .reason = shortfall.reason,
+                          .why = shortfall.why,
+                          .remedy = shortfall.remedy,
+                          .blocksFailover = record && !last.doubt.isEmpty(),
+                          .commitsWait = hasWaitingCommits(master)};
+    if (record && record->phase == DurabilityPhase::Alone)
         protection.state = ProtectionState::Alone;
-        return protection;
-    }
-    protection.acknowledgers = record->replicas.keys();
+    else if (record)
+        protection.acknowledgers = record->replicas.keys();
     if (shortfall.reason.isEmpty()) {
         protection.state = ProtectionState::Protected;
+        // A replica that is not recorded yet can acknowledge too.
         protection.survivesDataCenter = std::ranges::all_of(
-            protection.acknowledgers, [&](const InstanceKey &key) { return isRemote(*cluster.find(key), master); });
+            last.intact, [&](const InstanceKey &key) { return isRemote(*cluster.find(key), master); });
     }
+    protection.ifServerFails =
+        lossOfServer(protection, last, record ? countUsable(cluster, master, *record, policy) : 0);
+    protection.ifDataCenterFails = lossOfDataCenter(protection, cluster, master);
+    return protection;
+}
+
+Protection withoutLeader(Protection protection)
+{
+    if (protection.policy == DurabilityPolicy::Unmanaged)
+        return protection;
+    return {.configured = protection.configured,
+            .policy = protection.policy,
+            .state = protection.state == ProtectionState::Alone ? protection.state : ProtectionState::NotProtected,
+            .reason = u"no-leader"_s,
+            .why = u"no Baton node is the leader, so nobody keeps the policy"_s,
+            .remedy = u"Start Baton's service."_s,
+            .acknowledgers = protection.acknowledgers,
+            .ifServerFails = protection.state == ProtectionState::Alone
+                ? protection.ifServerFails
+                : u"If the master fails, it is not replaced. If no replica acknowledges, commits wait."_s};
+}
+
+bool isKnownOnlyFromBackend(const Server &master)
+{
+    return master.instance.startedAt == 0 && durabilityOf(master) != nullptr;
+}
+
+Cluster asRecorded(Cluster cluster)
+{
+    const ServerPtr master = cluster.master();
+    const auto wasProbed = [](const ServerPtr &server) { return server->instance.startedAt != 0; };
+    if (!master || !isKnownOnlyFromBackend(*master) || std::ranges::any_of(cluster.servers, wasProbed))
+        return cluster;
+    ServerRecord record = *master->marks.record;
+    DurabilityRecord durability = *durabilityOf(*master);
+    durability.required.clear(); // the rows may be older than the record
+    record.durability = durability;
+    for (ServerPtr &server : cluster.servers) {
+        Server changed = *server;
+        if (server == master)
+            changed.marks.record = SharedRecord(record);
+        else
+            changed.instance.startedAt = durability.replicas.value(server->key()).startedAt;
+        server = std::make_shared<const Server>(std::move(changed));
+    }
+    return cluster;
+}
+
+QString stateText(const Protection &protection)
+{
+    return protection.state == ProtectionState::NotProtected
+        ? u"not protected (%1)"_s.arg(protection.reason)
+        : u"%1 (%2)"_s.arg(toString(protection.state), toString(protection.policy));
+}
+
+QStringList protectionLines(const Protection &protection)
+{
+    const QString why = protection.state == ProtectionState::Protected
+        ? u"commits wait for one of %1"_s.arg(serverNames(protection.acknowledgers))
+        : protection.why;
+    QStringList lines{u"The cluster is %1: %2."_s.arg(stateText(protection), why),
+                      protection.remedy.isEmpty() ? QString() : u"Remedy: "_s + protection.remedy,
+                      protection.ifServerFails, protection.ifDataCenterFails};
+    lines.removeAll(QString());
+    for (QString &line : lines)
+        line = u"  "_s + printable(line);
+    return lines;
+}
+
+QJsonObject toJson(const Protection &protection)
+{
+    QJsonArray acknowledgers;
+    for (const InstanceKey &key : protection.acknowledgers)
+        acknowledgers << key.toString();
+    return {{u"configured"_s, toString(protection.configured)},
+            {u"policy"_s, toString(protection.policy)},
+            {u"state"_s, toString(protection.state)},
+            {u"reason"_s, protection.reason},
+            {u"why"_s, protection.why},
+            {u"remedy"_s, protection.remedy},
+            {u"acknowledgers"_s, acknowledgers},
+            {u"survivesDataCenter"_s, protection.survivesDataCenter},
+            {u"blocksFailover"_s, protection.blocksFailover},
+            {u"commitsWait"_s, protection.commitsWait},
+            {u"ifServerFails"_s, protection.ifServerFails},
+            {u"ifDataCenterFails"_s, protection.ifDataCenterFails}};
+}
+
+Protection protectionFrom(const QJsonObject &json)
+{
+    const auto text = [&json](QStringView name) { return json[name].toString(); };
+    Protection protection{.configured =
+                              parseDurabilityPolicy(text(u"configured")).value_or(DurabilityPolicy::Unmanaged),
+                          .policy = parseDurabilityPolicy(text(u"policy")).value_or(DurabilityPolicy::Unmanaged),
+                          .reason = text(u"reason"),
+                          .why = text(u"why"),
+                          .remedy = text(u"remedy"),
+                          .survivesDataCenter = json[u"survivesDataCenter"].toBool(),
+                          .blocksFailover = json[u"blocksFailover"].toBool(),
+                          .commitsWait = json[u"commitsWait"].toBool(),
+                          .ifServerFails = text(u"ifServerFails"),
+                          .ifDataCenterFails = text(u"ifDataCenterFails")};
+    for (const ProtectionState state : {ProtectionState::Protected, ProtectionState::Alone}) {
+        if (toString(state) == text(u"state"))
+            protection.state = state;
+    }
+    for (const QJsonValue key : json[u"acknowledgers"].toArray())
+        protection.acknowledgers << InstanceKey::fromString(key.toString()).valueOr({});
     return protection;
 }
 

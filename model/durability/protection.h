@@ -6,6 +6,8 @@
 #include "model/policy.h"
 #include "model/topology/fleet.h"
 
+#include <QJsonObject>
+
 namespace baton {
 
 enum class ProtectionState { Protected, Alone, NotProtected };
@@ -23,10 +25,32 @@ struct Protection {
     QString remedy{}; ///< empty if Baton ends that by itself, or nothing can
     QList<InstanceKey> acknowledgers{};
     bool survivesDataCenter = false; ///< it is protected, and only replicas in other data centres acknowledge
+    bool blocksFailover = false;     ///< the policy would refuse an automatic failover now
+    bool commitsWait = false;        ///< commits on the master wait, and no replica acknowledges them
+    QString ifServerFails{};         ///< sentences on the loss of one more server
+    QString ifDataCenterFails{};     ///< the same for a data centre; empty if the cluster is not known to be in several
 
+    /// Whether a policy is configured or in effect.
+    bool isWanted() const { return std::max(configured, policy) != DurabilityPolicy::Unmanaged; }
     bool operator==(const Protection &) const = default;
 };
 
 Protection protectionOf(const Cluster &cluster, const Server &master, const Policy &policy);
+
+/// The same cluster while no Baton node is the leader.
+Protection withoutLeader(Protection protection);
+
+/// Whether this master has a policy, and comes from a row of the backend, which lacks what lastCommitOf() needs.
+bool isKnownOnlyFromBackend(const Server &master);
+/// Such a cluster, with the master's record taken for true where the rows cannot confirm it.
+Cluster asRecorded(Cluster cluster);
+
+/// `protected (lossless)`, `alone (lossless)`, or `not protected (REASON)`
+QString stateText(const Protection &protection);
+/// Indented lines: the state with its reason and remedy, and what further losses would mean.
+QStringList protectionLines(const Protection &protection);
+
+QJsonObject toJson(const Protection &protection);
+Protection protectionFrom(const QJsonObject &json);
 
 } // namespace baton

@@ -27,10 +27,11 @@ class StoredView final : public FleetView
 {
 public:
     StoredView(const StoredFleet &stored, const Policy &policy, const NodeFacts &leader,
-               QHash<InstanceKey, FindingView> noted)
+               QHash<InstanceKey, FindingView> noted, QHash<QString, Protection> protection)
         : m_stored(stored)
         , m_policy(policy)
         , m_noted(std::move(noted))
+        , m_protection(std::move(protection))
     {
         m_context.isLeader = leader.isLeader;
         m_context.globallyDisabled = leader.globallyDisabled;
@@ -52,11 +53,23 @@ public:
         }
         return cluster ? inNotedWords(views, *cluster, m_noted, m_policy) : views;
     }
+    /// Only the protection, which is all that an explanation reads.
+    QList<Readiness> readiness() const override
+    {
+        QList<Readiness> all;
+        for (const auto &[cluster, protection] : m_protection.asKeyValueRange()) {
+            Readiness &one = all.emplaceBack();
+            one.clusterName = cluster;
+            one.protection = protection;
+        }
+        return all;
+    }
 
 private:
     const StoredFleet &m_stored;
     const Policy &m_policy;
     const QHash<InstanceKey, FindingView> m_noted;
+    const QHash<QString, Protection> m_protection;
     GateContext m_context;
 };
 
@@ -118,10 +131,24 @@ void printReadiness(const CommandContext &context, Readiness told, const QList<C
         return;
     }
     context.out << toText(told) << u'\n';
+    for (const QString &line : told.protection.isWanted() ? protectionLines(told.protection) : QStringList())
+        context.out << line << u'\n';
     if (!told.ready()) // its text has no warnings then
         told.warnings.clear();
     for (const QString &line : checkLines(withoutRepeats(checks, told)))
         context.out << line << u'\n';
+}
+
+void adoptBlockers(Readiness &told, const Server &master, const QHash<InstanceKey, FindingView> &noted)
+{
+    for (GateVerdict &blocker : told.blockers) {
+        if (blocker.gate == Gate::NotLeader)
+            blocker = nobodyLeads();
+    }
+    // The leader knows more of a dead master than the backend's rows show, such as what it had written and when.
+    if (const GateVerdict refusal = noted.value(told.master).gate;
+        told.ready() && refusal.gate == Gate::NoCandidate && !master.observation.valid())
+        told.blockers << refusal;
 }
 
 Status readiness(const CommandContext &context)
@@ -135,6 +162,7 @@ Status readiness(const CommandContext &context)
     BATON_TRY(clusters, clustersMeant(context));
     BATON_TRY(standing, RecoveryTable(context.database).standing());
     const Policy &policy = context.settings.policy;
+    BATON_TRY(protection, loadProtection(context.database, context.stored, policy));
     int notReady = 0;
     JsonWriter json;
     json.beginArray();
@@ -148,14 +176,8 @@ Status readiness(const CommandContext &context)
         auto told = readinessOf(*cluster, gates, policy, context.stored.now, rehearsal, attempts);
         if (!told)
             continue;
-        for (GateVerdict &blocker : told->blockers) {
-            if (blocker.gate == Gate::NotLeader)
-                blocker = nobodyLeads();
-        }
-        // The leader knows more of a dead master than the backend's rows show, such as what it had written and when.
-        if (const GateVerdict refusal = noted.value(told->master).gate;
-            told->ready() && refusal.gate == Gate::NoCandidate && !cluster->master()->observation.valid())
-            told->blockers << refusal;
+        adoptProtection(*told, protection.value(cluster->name, told->protection));
+        adoptBlockers(*told, *cluster->master(), noted);
         notReady += told->ready() ? 0 : 1;
         printReadiness(context, *told, checks.value(cluster->name), json);
     }
@@ -173,7 +195,8 @@ Status explain(const CommandContext &context)
     BATON_TRY(node, leadingNode(context));
     const Policy &policy = context.settings.policy;
     BATON_TRY(noted, activeNodesWords(context));
-    const StoredView view(context.stored, policy, node, noted);
+    BATON_TRY(protection, loadProtection(context.database, context.stored, policy));
+    const StoredView view(context.stored, policy, node, noted, protection);
     const Clusters clusters(view, policy);
     const Analysing analysing(view, clusters);
     BATON_TRY(told, explanationOf(context, analysing, node));

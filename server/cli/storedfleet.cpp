@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/storedfleet.h"
 
+#include "model/topology/fedmasters.h"
 #include "server/discovery/fleetstate.h"
 #include "server/discovery/probes/observing.h"
 #include "server/store/decisions/decisions.h"
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/nametable.h"
+#include "server/store/tables/nodetable.h"
+#include "server/usecases/explain/notedprotection.h"
 
 namespace baton {
 
@@ -48,6 +51,26 @@ Result<StoredFleet> loadFleet(Database &database, Wall wallNow)
             addresses.insert(led->first, led->second);
     }
     return assembleFleet(std::move(servers), decisions, wallNow, std::move(addresses));
+}
+
+Result<QHash<QString, Protection>> loadProtection(Database &database, const StoredFleet &stored, const Policy &policy)
+{
+    BATON_TRY(active, NodeTable(database).active());
+    BATON_TRY(noted, NotedProtection(database).all());
+    const bool hasLeader = active && stored.wallNow - active->lastSeen <= NodeTable::kLease;
+    QHash<QString, Protection> all = hasLeader ? noted : NotedProtection::ByCluster();
+    for (const ClusterPtr &cluster : stored.fleet->clusters) {
+        for (const ClusterPtr &tree : withFedTrees(cluster)) {
+            const Cluster recorded = asRecorded(*tree);
+            const ServerPtr master = recorded.master();
+            if (!master || master->instance.group.isMember() || isLostInRecovery(master->marks)
+                || all.contains(tree->name))
+                continue;
+            const Protection protection = protectionOf(recorded, *master, policy);
+            all.insert(tree->name, hasLeader ? protection : withoutLeader(protection));
+        }
+    }
+    return all;
 }
 
 } // namespace baton

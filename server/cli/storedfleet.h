@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/durability/protection.h"
 #include "model/policy.h"
 #include "model/topology/fleet.h"
 
@@ -23,5 +24,8 @@ StoredFleet assembleFleet(QList<Server> servers, const StandingDecisions &decisi
 
 /// Reads servers and decisions from the store.
 Result<StoredFleet> loadFleet(Database &database, Wall wallNow);
+
+/// The protection of the stored clusters as the leader has noted it, or as it is without a leader. By cluster name.
+Result<QHash<QString, Protection>> loadProtection(Database &database, const StoredFleet &stored, const Policy &policy);
 
 } // namespace baton

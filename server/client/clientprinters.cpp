@@ -3,6 +3,7 @@
 #include "server/client/clientprinters.h"
 
 #include "model/doctor/check.h"
+#include "model/durability/protection.h"
 #include "model/text/printable.h"
 #include "model/topology/instance.h"
 
@@ -93,7 +94,10 @@ Result<QStringList> nothing(const QJsonValue &, const ClientArguments &)
 Result<QStringList> toldOfEach(const QJsonValue &payload, const ClientArguments &)
 {
     return textsOf(payload, [](const QJsonValue &value) {
-        return QStringList(value[u"text"].toString()) + checkLines(readChecks(value[u"checks"].toArray()));
+        const Protection protection = protectionFrom(value[u"protection"].toObject());
+        return QStringList(value[u"text"].toString())
+            + (protection.isWanted() ? protectionLines(protection) : QStringList())
+            + checkLines(readChecks(value[u"checks"].toArray()));
     });
 }
 

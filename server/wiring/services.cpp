@@ -285,7 +285,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                     jobBook.follow(leadership.state().leads(clock.now())); // the task for the jobs may not have run yet
                     return jobBook.held();
                 },
-                [this] { return raftNodesIfAllRespond(leadership.state(), clock.now()); }},
+                [this] { return raftNodesIfAllRespond(leadership.state(), clock.now()); },
+                [this] { return readiness.all(); }},
                settings.of(notifier, notifierOptions, &environment, &clock))
     , watched(watch, monitor, readiness, store, instances,
               [this](const InstanceKey &key) { return raft ? raft->listServer(key) : Done{}; })

@@ -147,6 +147,18 @@ groups:
         annotations:
           summary: 'The master of {{ $labels.cluster }} would not be replaced if it died now. See why: baton --api URL -c readiness -i {{ $labels.server }}'
 
+      # Longer than a dead replica takes to leave the set of those that acknowledge.
+      - alert: BatonClusterNotProtected
+        expr: |
+          max by (job, cluster, server) (
+            baton_cluster_protected{policy!="unmanaged"} and on (job, instance) baton_node_leader == 1) == 0
+            unless on (job, server) baton:downtimed
+            unless on (job, server) baton:dead_master
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The durability policy does not protect the writes of {{ $labels.cluster }}. See why: baton --api URL -c readiness -i {{ $labels.server }}'
+
       # Each node counts the recoveries that it has carried out, so a former leader counts, too.
       - alert: BatonRecoveryFailed
         expr: sum by (job, kind) (increase(baton_recoveries_total{result="fail"}[15m])) > 0

@@ -122,9 +122,19 @@ void addFleetMetrics(MetricFamilies &out, const Scrape &scrape)
                      {"code", toString(finding.code)},
                      {"gate", toString(view.gate.gate)}});
     }
-    for (const Readiness &one : scrape.readiness)
+    for (const Readiness &one : scrape.readiness) {
+        const QString cluster = clusterLabel(fleet, one.clusterName);
         out.add("cluster_ready", "1 when Baton would replace the master if it died now.", one.ready(),
-                {{"cluster", clusterLabel(fleet, one.clusterName)}, {"server", one.master.toString()}});
+                {{"cluster", cluster}, {"server", one.master.toString()}});
+        const Protection &protection = one.protection;
+        out.add("cluster_protected", "1 while a durability policy protects every acknowledged write.",
+                protection.state == ProtectionState::Protected,
+                {{"cluster", cluster},
+                 {"server", one.master.toString()},
+                 {"policy", toString(protection.configured)},
+                 {"state", toString(protection.state)},
+                 {"reason", protection.reason}});
+    }
 }
 
 void addPublishingMetrics(MetricFamilies &out, const PublishingState &state)

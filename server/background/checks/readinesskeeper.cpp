@@ -12,6 +12,7 @@ ReadinessKeeper::ReadinessKeeper(Database &database, const Clock &clock, Sources
     : m_recoveries(database)
     , m_questions(database)
     , m_notes(database)
+    , m_protectionNotes(database)
     , m_clock(clock)
     , m_sources(std::move(sources))
     , m_trials(trials)
@@ -73,6 +74,46 @@ void ReadinessKeeper::note(const Rehearsal &rehearsal, bool leads)
         m_noted = rehearsal;
 }
 
+/// Null while the backend cannot be read.
+NotedProtection::ByCluster *ReadinessKeeper::notedProtection()
+{
+    if (!m_protections) {
+        if (const auto noted = m_protectionNotes.all(); noted.ok())
+            m_protections = *noted;
+    }
+    return m_protections ? &*m_protections : nullptr;
+}
+
+/// Writes only on a change, and not in shadow mode. A write that fails is repeated next time.
+void ReadinessKeeper::noteProtection(const QString &cluster, const std::optional<Protection> &protection)
+{
+    NotedProtection::ByCluster *noted = m_policy.get()->noop ? nullptr : notedProtection();
+    if (!noted || (noted->contains(cluster) ? protection == noted->value(cluster) : !protection)
+        || !m_protectionNotes.note(cluster, protection, m_clock.wall()).ok())
+        return;
+    if (protection)
+        noted->insert(cluster, *protection);
+    else
+        noted->remove(cluster);
+}
+
+/// The leader stores its result. A node that does not probe the servers takes that over.
+void ReadinessKeeper::shareProtection(const Cluster &cluster, std::optional<Readiness> &readiness, bool leads)
+{
+    const ServerPtr master = cluster.master();
+    if (!leads) {
+        const auto *noted = readiness && isKnownOnlyFromBackend(*master) ? notedProtection() : nullptr;
+        if (noted && noted->contains(cluster.name))
+            adoptProtection(*readiness, noted->value(cluster.name));
+        return;
+    }
+    // Just after a master has failed, its failover needs the backend.
+    if (master && !master->observation.valid() && master->observation.failingSince >= m_clock.now() - 5s)
+        return;
+    const bool isNeeded = readiness && (readiness->protection.isWanted() || readiness->protection.commitsWait);
+    noteProtection(cluster.name, isNeeded ? std::optional(readiness->protection) : std::nullopt);
+}
+
 static bool looksTheSame(const Cluster &before, const Cluster &now)
 {
     const auto outline = [](const ServerPtr &server) {
@@ -104,21 +145,32 @@ bool ReadinessKeeper::isDue(const ClusterPtr &cluster, qsizetype fleetSize)
     return true;
 }
 
+/// Forgets the clusters that are gone.
+void ReadinessKeeper::beginRound(const FleetSnapshot &fleet, bool leads)
+{
+    m_waiting = fleet.clusters.keys();
+    QSet<QString> names;
+    for (const ClusterPtr &cluster : fleet.clusters) {
+        for (const ClusterPtr &tree : withFedTrees(cluster))
+            names.insert(tree->name);
+    }
+    for (const QString &name : leads &&m_protections ? m_protections->keys() : QStringList()) {
+        if (!names.contains(name))
+            noteProtection(name, std::nullopt);
+    }
+    m_judged.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
+    const std::lock_guard lock(m_mutex);
+    m_known.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
+}
+
 void ReadinessKeeper::tick(bool leads)
 {
     constexpr Duration kMoment = 20ms;
     const FleetPtr fleet = m_sources.fleet();
-    if (m_waiting.isEmpty()) {
-        m_waiting = fleet->clusters.keys();
-        QSet<QString> names;
-        for (const ClusterPtr &cluster : fleet->clusters) {
-            for (const ClusterPtr &tree : withFedTrees(cluster))
-                names.insert(tree->name);
-        }
-        m_judged.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
-        const std::lock_guard lock(m_mutex);
-        m_known.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
-    }
+    if (!leads || !m_circumstances.leads) // another node may have written since
+        m_protections.reset();
+    if (m_waiting.isEmpty())
+        beginRound(*fleet, leads);
     const auto standing = m_recoveries.standing();
     if (!standing.ok())
         return; // the backend is away: what was true stays until it is back
@@ -139,7 +191,8 @@ void ReadinessKeeper::tick(bool leads)
         if (!cluster || !isDue(cluster, fleet->servers.size()))
             continue;
         for (const ClusterPtr &tree : withFedTrees(cluster)) {
-            const auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);
+            auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);
+            shareProtection(*tree, readiness, leads);
             if (triesServers && readiness)
                 tryOut(tree, *readiness);
             keep(tree->name, readiness);

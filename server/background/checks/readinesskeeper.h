@@ -7,6 +7,7 @@
 #include "server/core/mailbox.h"
 #include "server/core/metrics.h"
 #include "server/store/recoveries/recoveryquestions.h"
+#include "server/usecases/explain/notedprotection.h"
 #include "server/usecases/explain/notedrehearsal.h"
 
 #include <functional>
@@ -56,19 +57,25 @@ private:
     std::optional<Readiness> judge(const Cluster &cluster, const GateContext &context, const Rehearsal &rehearsal);
     void tryOut(const ClusterPtr &cluster, const Readiness &readiness);
     void note(const Rehearsal &rehearsal, bool leads);
+    void shareProtection(const Cluster &cluster, std::optional<Readiness> &readiness, bool leads);
+    void noteProtection(const QString &cluster, const std::optional<Protection> &protection);
+    NotedProtection::ByCluster *notedProtection();
+    void beginRound(const FleetSnapshot &fleet, bool leads);
     void keep(const QString &cluster, const std::optional<Readiness> &now);
 
     RecoveryTable m_recoveries;
     RecoveryQuestions m_questions;
     NotedRehearsal m_notes;
+    NotedProtection m_protectionNotes;
     const Clock &m_clock;
     const Sources m_sources;
     FailoverTrials &m_trials;
     Published<Policy> m_policy;
     EventSink &m_events;
     Metrics &m_metrics;
-    QStringList m_waiting;            ///< clusters of this round that are yet to be judged
-    std::optional<Rehearsal> m_noted; ///< nothing while it does not lead
+    QStringList m_waiting;                                   ///< clusters of this round that are yet to be judged
+    std::optional<Rehearsal> m_noted;                        ///< nothing while it does not lead
+    std::optional<NotedProtection::ByCluster> m_protections; ///< what the backend has; nothing until that is needed
     Circumstances m_circumstances;
     QHash<QString, Judged> m_judged; ///< by cluster name; emptied when m_circumstances change
     mutable std::mutex m_mutex;

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QStringView kProblemAlert = u"alert.problem", kReplicaAlert = u"alert.replica",
-                      kRecoveryAlert = u"alert.recovery";
+                      kRecoveryAlert = u"alert.recovery", kDurabilityAlert = u"alert.durability";
 
 QString alertKey(QStringView type, const QString &server)
 {
@@ -183,10 +183,33 @@ Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open)
     return alerts;
 }
 
+Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &fleet, const Alerts &open)
+{
+    Alerts alerts;
+    for (const Readiness &one : clusters) {
+        const Protection &protection = one.protection;
+        const ServerPtr master = protection.isWanted() ? fleet.find(one.master) : nullptr;
+        if (!master || hasOwnDowntime(master->marks))
+            continue;
+        const QString server = one.master.toString(), key = alertKey(kDurabilityAlert, server);
+        if (!master->observation.valid() && open.contains(key))
+            alerts.insert(key, open.value(key));
+        if (!master->observation.valid() || protection.state == ProtectionState::Protected)
+            continue;
+        const QString cluster = one.clusterAlias.isEmpty() ? one.clusterName : one.clusterAlias;
+        alerts.insert(key,
+                      alertData({{u"cluster"_s, cluster}, {u"server"_s, server}, {u"reason"_s, protection.reason}},
+                                protection.state == ProtectionState::Alone, u"writes on %1 not protected"_s.arg(server),
+                                protectionLines(protection).join(u' ').simplified()));
+    }
+    return alerts;
+}
+
 void explainResolutions(QList<Notice> &notices, const FleetSnapshot &fleet)
 {
     for (Notice &notice : notices) {
-        if ((notice.type != kProblemAlert && notice.type != kReplicaAlert) || notice.data[u"status"] != u"resolved"_s)
+        if ((notice.type != kProblemAlert && notice.type != kReplicaAlert && notice.type != kDurabilityAlert)
+            || notice.data[u"status"] != u"resolved"_s)
             continue;
         const ServerPtr server = serverOfAlert(fleet, notice.data);
         if (!server)
@@ -216,7 +239,7 @@ QList<Notice> AlertTracker::update(const Alerts &current, Mono now, Wall wall, A
         if (isSameAlert(current.value(key), open.value(key)))
             continue;
         const Mono since = m_differsSince.value(key, now);
-        if (alertType(key) == kProblemAlert && now - since < kProblemDelay)
+        if ((alertType(key) == kProblemAlert || alertType(key) == kDurabilityAlert) && now - since < kProblemDelay)
             waiting.insert(key, since);
         else
             notices << changeAlert(key, current.value(key), wall, open);

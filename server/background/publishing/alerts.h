@@ -29,6 +29,10 @@ Alerts replicaAlerts(const QList<Notice> &lost, const FleetSnapshot &fleet, cons
 /// acknowledged.
 Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open);
 
+/// An alert for each cluster that is to have a durability policy, and is not protected. While a master does not respond, its alert stays
+/// as it is in `open`.
+Alerts durabilityAlerts(const QList<Readiness> &clusters, const FleetSnapshot &fleet, const Alerts &open);
+
 /// Marks the resolved alerts that have ended only because their server is in downtime or was forgotten.
 void explainResolutions(QList<Notice> &notices, const FleetSnapshot &fleet);
 
@@ -39,7 +43,7 @@ Alerts brakeAlerts(const FailoverBrake &brake);
 class AlertTracker
 {
 public:
-    /// A problem must last, or be gone, this long. A failover normally ends it sooner.
+    /// A problem, or a lack of protection, must last, or be gone, this long. A failover normally ends it sooner.
     static constexpr Duration kProblemDelay = 10s;
 
     /// To be called about once a second. Changes `open` by what it returns.

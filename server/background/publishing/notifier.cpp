@@ -204,6 +204,7 @@ Result<Alerts> Notifier::currentAlerts(const FleetSnapshot &fleet, const QList<N
     Alerts current = problemAlerts(m_parts.findings(), fleet, told.alerts);
     current.insert(
         replicaAlerts(m_servers.lostReplicas(fleet, m_parts.clock.wall(), told.servers), fleet, told.alerts));
+    current.insert(durabilityAlerts(m_parts.readiness(), fleet, told.alerts));
     BATON_TRY(brake, PauseTable(m_parts.database).brake());
     current.insert(brakeAlerts(brake));
     const Alerts recoveries = recoveryAlerts(notices, told.alerts);

@@ -25,6 +25,7 @@ public:
         std::function<QList<FindingView>()> findings;
         std::function<std::shared_ptr<const QList<Job>>()> jobs{}; ///< see JobBook::held()
         std::function<QStringList()> allNodes{}; ///< the host names of the raft nodes; empty unless all of them respond
+        std::function<QList<Readiness>()> readiness = [] { return QList<Readiness>(); };
     };
     struct Options {
         QList<WebhookSpec> webhooks; ///< they stay when it is reconfigured

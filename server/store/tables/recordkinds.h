@@ -43,9 +43,10 @@ inline constexpr QLatin1StringView kOpenAlertsUnder("baton/webhooks/alert/");
 
 /// Before a server's name: what probes have found beyond the columns of `database_instance`.
 inline constexpr QLatin1StringView kExtrasUnder("baton/servers/");
-/// Before a cluster's name: the service's analysis results and doctor results, for commands that run beside it.
+/// Before a cluster's name: the service's analysis results, doctor results and Protection, for commands that run beside it.
 inline constexpr QLatin1StringView kFindingsUnder("baton/findings/");
 inline constexpr QLatin1StringView kChecksUnder("baton/checks/");
+inline constexpr QLatin1StringView kProtectionUnder("baton/protection/");
 inline constexpr QLatin1StringView kRehearsalKey("baton/rehearsal");
 /// Before a hash of an access token that a command has made beside a raft node.
 inline constexpr QLatin1StringView kPendingTokensUnder("baton/pending-token/");
@@ -92,8 +93,9 @@ inline constexpr std::array kRecordKinds{
     RecordKind{kToldServersUnder,      true,      false,    Expiry::WhenServerIsForgotten},
     RecordKind{kOpenAlertsUnder,       true,      false,    Expiry::WhenEmpty},
     RecordKind{kExtrasUnder,           false,     false,    Expiry::WhenServerIsForgotten},
-    RecordKind{kFindingsUnder,         false,     false,    Expiry::Never}, // its writer deletes it, as the next two
+    RecordKind{kFindingsUnder,         false,     false,    Expiry::Never}, // its writer deletes it, as the next three
     RecordKind{kChecksUnder,           false,     false,    Expiry::Never},
+    RecordKind{kProtectionUnder,       false,     false,    Expiry::Never},
     RecordKind{kRehearsalKey,          false,     false,    Expiry::Never},
     RecordKind{kPendingTokensUnder,    false,     false,    Expiry::Always},
 };

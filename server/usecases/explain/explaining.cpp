@@ -15,6 +15,8 @@ namespace baton {
 
 namespace {
 
+constexpr QStringView kNothingWrong = u"Nothing is wrong";
+
 bool isRoot(const Cluster &cluster, const Server &server)
 {
     return server.instance.replication.master.host.isEmpty() || server.depth == 0 || isFedMaster(cluster, server);
@@ -133,17 +135,46 @@ QString stoppedReplicas(const Explanation &told)
     return troubles.join(u' ');
 }
 
-/// The server itself, or the former masters of the cluster, if they respond and replicate from nobody.
+/// The server itself, or the former masters of the cluster, if they were replaced and replicate from nobody.
 QString detachedServers(const Explanation &told, const FleetSnapshot &fleet)
 {
     QStringList sentences;
     for (const QString &name :
          told.ofCluster ? told.cluster->formerNames : QStringList{told.server->key().toString()}) {
         const ServerPtr server = fleet.find(InstanceKey::parse(name).valueOr({}));
-        if (server && server->observation.valid() && isLostInRecovery(server->marks) && !server->instance.isReplica())
+        if (!server || !isLostInRecovery(server->marks) || server->instance.isReplica())
+            continue;
+        if (!server->observation.valid())
+            sentences
+                << QStringLiteral("The old master %1 does not respond, so it is not known to be read-only").arg(name);
+        else if (!server->instance.readOnly)
+            sentences << QStringLiteral("The old master %1 is still writable: explain -i %1").arg(name);
+        else
             sentences << QStringLiteral("The old master %1 is detached, and gets no writes: rejoin -i %1").arg(name);
     }
     return sentences.join(QStringLiteral(". "));
+}
+
+/// What the analysis has no code for.
+QString troubleOfCluster(const Explanation &told, const FleetSnapshot &fleet)
+{
+    const Protection protection = told.protection.value_or(Protection());
+    QStringList sentences{stoppedReplicas(told), detachedServers(told, fleet)};
+    if (protection.isWanted() && protection.state != ProtectionState::Protected)
+        sentences.prepend(QStringLiteral("The cluster is %1: %2.").arg(stateText(protection), protection.why));
+    if (protection.commitsWait)
+        sentences.prepend(QStringLiteral("Commits on the master wait, because no replica acknowledges them."));
+    sentences.removeAll(QString());
+    if (sentences.isEmpty() && told.ofCluster && told.cluster->servers.size() == 1 && told.server)
+        return QStringLiteral("%1 has no replica that could take over.").arg(told.server->key().toString());
+    return sentences.join(u' ');
+}
+
+std::optional<Protection> protectionIn(const FleetView &fleet, const QString &cluster)
+{
+    const QList<Readiness> all = fleet.readiness();
+    const auto found = std::ranges::find(all, cluster, &Readiness::clusterName);
+    return found == all.cend() ? std::nullopt : std::optional(found->protection);
 }
 
 QString summaryOf(const Explanation &told, const FleetSnapshot &fleet)
@@ -162,12 +193,10 @@ QString summaryOf(const Explanation &told, const FleetSnapshot &fleet)
             : error.isEmpty()            ? QStringLiteral("%1 does not respond.").arg(key)
                                          : QStringLiteral("%1 does not respond: %2").arg(key, error);
     }
-    if (const QString stopped = stoppedReplicas(told); !stopped.isEmpty())
-        return stopped;
-    if (const QString detached = detachedServers(told, fleet); !detached.isEmpty())
-        return detached;
-    return told.ofCluster ? QStringLiteral("Nothing is wrong in cluster %1.").arg(told.cluster->name)
-                          : QStringLiteral("Nothing is wrong with %1.").arg(told.server->key().toString());
+    if (const QString trouble = troubleOfCluster(told, fleet); !trouble.isEmpty())
+        return trouble;
+    return told.ofCluster ? QStringLiteral("%1 in cluster %2.").arg(kNothingWrong, told.cluster->name)
+                          : QStringLiteral("%1 with %2.").arg(kNothingWrong, told.server->key().toString());
 }
 
 } // namespace
@@ -176,6 +205,8 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
 {
     BATON_TRY(cluster, m_clusters.byMember(key));
     Explanation told{false, cluster->find(key), cluster, ofInstance(key), {}, {}};
+    if (told.server == cluster->master())
+        told.protection = protectionIn(m_fleet, cluster->name);
     addPreconditions(told, *m_fleet.fleet(), node, policy);
     told.summary = summaryOf(told, *m_fleet.fleet());
     return told;
@@ -185,6 +216,7 @@ Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &nod
 {
     BATON_TRY(cluster, m_clusters.byHint(hint));
     Explanation told{true, cluster->master(), cluster, withAdditionalViews(m_fleet.findings(cluster->name)), {}, {}};
+    told.protection = protectionIn(m_fleet, cluster->name);
     if (const FindingView *first = foremost(told.findings)) {
         if (const ServerPtr subject = cluster->find(first->finding.key()))
             told.server = subject;
@@ -193,6 +225,14 @@ Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &nod
         addPreconditions(told, *m_fleet.fleet(), node, policy);
     told.summary = summaryOf(told, *m_fleet.fleet());
     return told;
+}
+
+QString summaryWithRecord(const Explanation &explanation, const StandingHistory &history)
+{
+    if (history.knownLoss.isEmpty())
+        return explanation.summary;
+    return explanation.summary.startsWith(kNothingWrong) ? history.knownLoss
+                                                         : history.knownLoss + u' ' + explanation.summary;
 }
 
 GateVerdict nobodyLeads()

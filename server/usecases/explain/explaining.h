@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/admission.h"
+#include "model/durability/protection.h"
 #include "server/store/recoveries/analysistable.h"
 #include "server/store/tables/audittable.h"
 #include "server/usecases/clusters.h"
@@ -24,10 +25,11 @@ struct Explanation {
     /// null when it has neither.
     ServerPtr server;
     ClusterPtr cluster;
-    QList<FindingView> findings; ///< about the server, or about all of the cluster
-    QList<GateState> gates;      ///< each one that a recovery of the server would pass
-    QString summary;             ///< one sentence
-    Blockers blockers{};         ///< those that are present for the server
+    QList<FindingView> findings;            ///< about the server, or about all of the cluster
+    QList<GateState> gates;                 ///< each one that a recovery of the server would pass
+    QString summary;                        ///< one sentence
+    Blockers blockers{};                    ///< those that are present for the server
+    std::optional<Protection> protection{}; ///< of the cluster; only for that as a whole, and for its master
 };
 
 /// What the record says of a server or a cluster; each list is limited, and has the newest first.
@@ -36,7 +38,9 @@ struct StandingHistory {
     QList<AnalysisChange> analyses;
     QList<AuditEntry> audit;
     std::optional<BlockingRecovery> blocking; ///< what would hold up a recovery of the explanation's server now
-    Wall appliedNothingSince{};               ///< of a replica that does not replicate; Wall{}: not known
+    QString
+        knownLoss{}; ///< a sentence, if an unacknowledged failover to the explanation's server has lost transactions
+    Wall appliedNothingSince{}; ///< of a replica that does not replicate; Wall{}: not known
 };
 
 /// The gate that is closed while no node leads.
@@ -45,6 +49,9 @@ GateVerdict nobodyLeads();
 AnalysisCode recoveryMeant(const Explanation &explanation);
 /// The gates, with those that only the record knows of.
 QList<GateState> gatesWithRecord(const Explanation &explanation, const StandingHistory &history);
+
+/// The summary, with a loss that only the record knows of.
+QString summaryWithRecord(const Explanation &explanation, const StandingHistory &history);
 
 /// `DeadMaster, promoted db2:3306, 1 lost` and what went wrong.
 QString outcomeText(const Recovery &recovery);

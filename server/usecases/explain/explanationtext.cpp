@@ -162,7 +162,7 @@ QString outcomeText(const Recovery &recovery)
 
 QString explanationText(const Explanation &told, const StandingHistory &history, Mono now)
 {
-    QStringList lines{headline(told), told.summary};
+    QStringList lines{headline(told), summaryWithRecord(told, history)};
     if (told.server)
         lines << contactOf(*told.server, now) << placeOf(told.server->instance);
     if (history.appliedNothingSince != Wall{})
@@ -184,6 +184,7 @@ QString explanationText(const Explanation &told, const StandingHistory &history,
         addPart(lines, u"Automatic actions on %1, where they are configured"_s.arg(server),
                 admissionLines(told.blockers));
     }
+    addPart(lines, u"Durability"_s, told.protection ? protectionLines(*told.protection) : QStringList());
     addPart(lines, u"Recoveries"_s, recoveries);
     addPart(lines, u"What was found"_s, analyses);
     addPart(lines, u"What was decided and done"_s, decisions);

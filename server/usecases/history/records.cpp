@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/records.h"
 
+#include "model/gtid/transactions.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/tables/coordinatestable.h"
 #include "server/store/tables/nametable.h"
@@ -37,6 +38,19 @@ Result<QList<AnalysisHistory>> Records::analysisChangelog() const
     return AnalysisTable(m_database).history();
 }
 
+/// See StandingHistory::knownLoss.
+static QString knownLossOf(Database &database, const QList<Recovery> &recoveries, const InstanceKey &master)
+{
+    const auto last = std::ranges::find(recoveries, true, &Recovery::successful);
+    if (last == recoveries.cend() || last->acknowledged || last->successor != master)
+        return {};
+    const Result<Plan> plan = PlanTable(database).plan(last->uid);
+    if (!plan.ok() || plan->knownLoss == 0)
+        return {};
+    return QStringLiteral("WARNING: the failover from %1 has lost %2, and nobody has acknowledged it.")
+        .arg(last->oldMaster.toString(), transactionsText(plan->knownLoss));
+}
+
 Result<StandingHistory> Records::historyOf(const Explanation &told, const RecoveryBlock &block) const
 {
     BATON_TRY(history, told.ofCluster ? ofCluster(told) : ofServer(told.server->key()));
@@ -45,6 +59,7 @@ Result<StandingHistory> Records::historyOf(const Explanation &told, const Recove
                   RecoveryTable(m_database)
                       .blocking(told.server->key(), told.cluster->name, recoveryMeant(told), block, m_clock.wall()));
         history.blocking = blocking;
+        history.knownLoss = knownLossOf(m_database, history.recoveries, told.server->key());
         if (!replicationTrouble(*told.server).isEmpty()) {
             const Coordinates &applied = told.server->instance.replication.relayLog;
             BATON_TRY(since, CoordinatesTable(m_database).stoodSince(told.server->key(), applied));

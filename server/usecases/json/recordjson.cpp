@@ -98,12 +98,21 @@ static void writeHistory(JsonWriter &out, const StandingHistory &history, const 
     out.endArray();
 }
 
+static void writeProtection(JsonWriter &out, const std::optional<Protection> &protection)
+{
+    out.name("protection");
+    if (protection)
+        out.raw(QJsonDocument(toJson(*protection)).toJson(QJsonDocument::Compact));
+    else
+        out.null();
+}
+
 void writeExplanation(JsonWriter &out, const Explanation &told, const Result<StandingHistory> &history,
                       const ClusterInfo &info, const QByteArray &instance, const WireContext &context)
 {
     const StandingHistory known = history ? history.value() : StandingHistory();
     out.beginObject();
-    out.text("summary", told.summary);
+    out.text("summary", summaryWithRecord(told, known));
     out.name("cluster");
     write(out, info);
     out.name("server");
@@ -121,6 +130,7 @@ void writeExplanation(JsonWriter &out, const Explanation &told, const Result<Sta
     } else {
         out.null();
     }
+    writeProtection(out, told.protection);
     out.name("findings");
     writeFindings(out, told.findings, context);
     out.name("gates");
@@ -178,6 +188,7 @@ void writeReadiness(JsonWriter &out, const Readiness &readiness, bool isBrief)
     out.number("worstOutageMs", milliseconds(readiness.worst));
     out.flag("mayLoseWrites", readiness.mayLose);
     out.number("silentMasterWaitMs", readiness.silentWait / 1ms);
+    writeProtection(out, readiness.protection);
     out.name("blockers");
     out.beginArray();
     for (const GateVerdict &blocker : readiness.blockers)

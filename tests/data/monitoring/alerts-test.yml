@@ -136,6 +136,21 @@ tests:
         exp_samples:
           - {labels: '{alertname="BatonRecoveriesDisabled"}', value: 1}
 
+  - name: only a cluster with a durability policy has to be protected
+    interval: 1m
+    input_series:
+      - *scraped
+      - *a_leads
+      - *b_follows
+      - {series: 'baton_cluster_protected{job="baton", instance="a", cluster="shop", server="db1", policy="lossless", state="alone", reason="alone"}', values: 0x10}
+      - {series: 'baton_cluster_protected{job="baton", instance="a", cluster="logs", server="db4", policy="unmanaged", state="not-protected", reason="unmanaged"}', values: 0x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m, exp_samples: []}
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="BatonClusterNotProtected", cluster="shop", server="db1"}', value: 1}
+
   - name: the failover brake is one alert, though no cluster is ready
     interval: 1m
     input_series:

@@ -136,13 +136,17 @@ class ReplicationCommandsPage(Changing):
 
 class RoutingApplicationsPage(BehindHaProxy):
     page = "routing-applications.md"
+    options = (*Changing.options, "--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1")
+
+    def configured(self) -> dict:
+        return super().configured() | {"Durability": "lossless"}
 
     def test_the_proxy_follows_a_failover(self):
         self.sb.master.sql("CREATE USER app@'%' IDENTIFIED BY 'app'")
         self.aliases["-h proxy1 -u app -p"] = "-h {} -P {} -u app -papp".format(*self.proxy.address.split(":"))
         self.add_program("mysql", 'exec mariadb --no-defaults "$@"')
         self.command("register-candidate", "-i", self.sb.node("n2").address)
-        self.show("readiness", until="db2:3306 would take over", has="semi-sync is lossless")
+        self.show("readiness", until="; protected (lossless)", has="db2:3306 would take over")
         self.show("v2/masters", until='"pending":0', has='"db1"')
         self.show("mysql", has="@@server_id: 1")
         self.sb.fault("n1", "stop")

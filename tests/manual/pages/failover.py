@@ -20,7 +20,7 @@ from ..page import Page
 class Shop(Page):
     """A cluster without warnings, whose candidate is db2."""
 
-    options = ("--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1", "--init-rpl-role=SLAVE", "--gtid-strict-mode=1",
+    options = ("--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1", "--gtid-strict-mode=1",
                "--rpl-semi-sync-slave-enabled=1", "--read-only=1")
 
     def configured(self) -> dict:
@@ -80,7 +80,7 @@ class FailoverPage(Shop):
     page = "failover.md"
 
     def test_readiness_and_a_manual_failover(self):
-        self.show("readiness", until="shop: db2:3306 would take over", has="semi-sync is lossless")
+        self.show("readiness", until="shop: db2:3306 would take over", has="semi-sync covers only a single failure")
         self.baton.api("disable-global-recoveries")
         self.kill_master("globally-disabled")
         self.show("-dry-run", has="Transactions lost: none")

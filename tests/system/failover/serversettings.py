@@ -69,7 +69,7 @@ class Lossless(ThreeServers):
     settings = {"SilentMasterWaitMilliseconds": 600_000}
 
     def test_a_hung_master_is_replaced_without_the_wait(self):
-        self.wait_printed("semi-sync is lossless", "readiness")
+        self.wait_printed("semi-sync covers only a single failure", "readiness")
         self.sb.fault("n1", "hang")
         self.settled(LIMIT)
         self.assertEqual([node.value("SELECT @@GLOBAL.slave_net_timeout") for node in self.sb.nodes[1:]], [60, 60])
@@ -84,7 +84,7 @@ class Lossless(ThreeServers):
         self.assertIs(self.settled(), self.sb.master)
 
     def test_replicas_that_return_first_from_a_power_failure_wait_for_the_master(self):
-        self.wait_printed("semi-sync is lossless", "readiness")
+        self.wait_printed("semi-sync covers only a single failure", "readiness")
         self.wait(lambda: all(self.baton.instance(name)["Uptime"] > 3 for name in ("n1", "n2", "n3")), LIMIT, "a restart cannot be seen")
         for name in ("n2", "n3"):
             self.sb.node(name).sql("STOP REPLICA SQL_THREAD")

@@ -32,6 +32,8 @@ class TstPrometheusText : public QObject
         Readiness &readiness = all.readiness.emplaceBack();
         readiness.clusterName = u"m:3306"_s;
         readiness.master = keyOf(u"m"_s);
+        readiness.protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Alone,
+                                u"alone"_s};
         all.publishing.doubts.insert(u"a \"b\""_s, u"why"_s);
         all.publishing.destinations << DestinationState{u"etcd"_s, 4, u"away"_s};
         all.rounds.insert(u"analysis"_s, 7);
@@ -42,17 +44,19 @@ private Q_SLOTS:
     void has_data()
     {
         QTest::addColumn<QByteArray>("line");
-        for (const char *line :
-             {"baton_node_leader 1", "baton_node_healthy 0", "baton_raft_quorum 1",
-              "baton_rounds_total{loop=\"analysis\"} 7", "baton_server_up{cluster=\"main\",server=\"dead:3306\"} 0",
-              "baton_server_read_only{cluster=\"main\",server=\"m:3306\"} 0",
-              "baton_replica_running{cluster=\"main\",server=\"late:3306\"} 1",
-              "baton_replica_lag_seconds{cluster=\"main\",server=\"late:3306\"} 10",
-              "baton_finding{cluster=\"main\",server=\"m:3306\",code=\"DeadMaster\",gate=\"open\"} 1",
-              "baton_cluster_ready{cluster=\"main\",server=\"m:3306\"} 1", "# TYPE baton_recoveries_total counter",
-              "baton_recoveries_total{kind=\"dead_master\",result=\"fail\"} 2",
-              "baton_published_master_in_doubt{cluster=\"a \\\"b\\\"\"} 1",
-              "baton_destination_up{destination=\"etcd\"} 0", "baton_destination_pending{destination=\"etcd\"} 4"})
+        for (
+            const char *line :
+            {"baton_node_leader 1", "baton_node_healthy 0", "baton_raft_quorum 1",
+             "baton_rounds_total{loop=\"analysis\"} 7", "baton_server_up{cluster=\"main\",server=\"dead:3306\"} 0",
+             "baton_server_read_only{cluster=\"main\",server=\"m:3306\"} 0",
+             "baton_replica_running{cluster=\"main\",server=\"late:3306\"} 1",
+             "baton_replica_lag_seconds{cluster=\"main\",server=\"late:3306\"} 10",
+             "baton_finding{cluster=\"main\",server=\"m:3306\",code=\"DeadMaster\",gate=\"open\"} 1",
+             "baton_cluster_ready{cluster=\"main\",server=\"m:3306\"} 1", "# TYPE baton_recoveries_total counter",
+             "baton_cluster_protected{cluster=\"main\",server=\"m:3306\",policy=\"lossless\",state=\"alone\",reason=\"alone\"} 0",
+             "baton_recoveries_total{kind=\"dead_master\",result=\"fail\"} 2",
+             "baton_published_master_in_doubt{cluster=\"a \\\"b\\\"\"} 1",
+             "baton_destination_up{destination=\"etcd\"} 0", "baton_destination_pending{destination=\"etcd\"} 4"})
             QTest::newRow(line) << QByteArray(line);
     }
     void has()

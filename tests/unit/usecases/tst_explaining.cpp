@@ -74,6 +74,25 @@ private Q_SLOTS:
         QCOMPARE(said(), QStringList(2, QStringLiteral("db1:3301 does not respond: connection refused")));
     }
 
+    void nothingIsWrongOnlyIfCommitsFlowAndThePolicyHolds()
+    {
+        const auto told = [this] { return *m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy); };
+        Readiness &readiness = m_fleet.ready.emplaceBack();
+        readiness.clusterName = QStringLiteral("db1:3301");
+        QVERIFY(told().summary.startsWith(u"Nothing is wrong"));
+        StandingHistory history;
+        history.knownLoss = QStringLiteral("WARNING");
+        QCOMPARE(summaryWithRecord(told(), history), history.knownLoss);
+        readiness.protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Alone};
+        QVERIFY(told().summary.startsWith(u"The cluster is alone (lossless)"));
+        QVERIFY(explanationText(told(), {}, m_clock.now()).contains(u"\nDurability\n  The cluster is alone"));
+        readiness.protection = {.commitsWait = true};
+        QVERIFY(told().summary.startsWith(u"Commits on the master wait"));
+        m_fleet = FleetTwin();
+        m_fleet.put({makeServer(m_clock, 3301)}, QStringLiteral("main"));
+        QCOMPARE(told().summary, QStringLiteral("db1:3301 has no replica that could take over."));
+    }
+
     /// There is no finding as long as others replicate.
     void aReplicaThatStoppedIsNotWell_data()
     {
