@@ -29,10 +29,12 @@ void addBaseline(const Subject &s, Remedy &all)
         return;
     if (!s.config.variables.value(u"read_only"_s).atStart) // the server does not tell how it starts
         all.options.insert(u"read_only"_s, u"ON"_s);
-    if (s.failsOver() && !s.all.policy.recoverNonWriteableMaster)
-        all.keys << u"RecoverNonWriteableMaster"_s;
+    if (s.all.isManaged)
+        all.options.insert(semiSyncUnderPolicy(s).options);
+    if (s.failsOver() && !s.all.policy.recoverNonWriteableMaster && !s.all.isManaged)
+        all.keys << enabledKey(u"RecoverNonWriteableMaster"_s);
     if (s.failsOver() && !s.all.policy.rejoinOldMaster)
-        all.keys << u"RejoinOldMaster"_s;
+        all.keys << enabledKey(u"RejoinOldMaster"_s);
 }
 
 void addMasterRestart(const Subject &s, QMap<CureStage, QStringList> &own, Cure &cure)
@@ -44,6 +46,8 @@ void addMasterRestart(const Subject &s, QMap<CureStage, QStringList> &own, Cure 
             cure.add(CureStage::Reconnect, replica->key(),
                      {s.all.configs.value(replica->key()).statements.restartIoThread + u';'});
     }
+    if (s.all.protection.policy != DurabilityPolicy::Unmanaged) // Baton switches semi-sync on, and makes it writable
+        return;
     if (s.instance.semiSync.masterEnabled || own.contains(CureStage::SemiSync))
         own.insert(CureStage::SemiSync, {enableSemiSync(s)});
     if (!s.instance.readOnly)
@@ -88,7 +92,7 @@ Cure orderRemedies(const std::vector<Subject> &subjects, const QHash<InstanceKey
     }
     all.keys.removeDuplicates();
     for (QString &key : all.keys)
-        key = u"\"%1\": true,"_s.arg(key);
+        key += u',';
     if (!all.keys.isEmpty())
         cure.add(CureStage::Baton, subjects.front().all.master.key, all.keys);
     return cure;

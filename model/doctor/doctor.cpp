@@ -3,6 +3,7 @@
 #include "model/doctor/doctor.h"
 
 #include "model/doctor/subject.h"
+#include "model/durability/eligibility.h"
 #include "model/readiness.h"
 #include "model/text/nearestword.h"
 
@@ -38,6 +39,10 @@ using Part = ConfigPart;
 constexpr QStringView kUnreachableRule = u"unreachable";
 constexpr QStringView kEngineRule = u"binlog-engine";
 constexpr QStringView kLossLimitRule = u"loss-limit";
+constexpr QStringView kDurabilityRule = u"durability";
+/// What these report, Baton sets itself under a durability policy.
+constexpr auto kManagedRules = std::to_array<QStringView>(
+    {u"semi-sync", u"semi-sync-replicas", u"semi-sync-wait-point", u"semi-sync-timeout", u"semi-sync-delayed"});
 constexpr QStringView kDetachedRule = u"detached";
 
 // Within one severity, results have this order.
@@ -56,16 +61,18 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"stored-account", To::Replicas, Part::Variables, storedAccount, u"the replication account was given with START REPLICA"},
     {u"replication-stopped", To::All, Part::Variables, replicationStopped, u"a replication thread is not running, or a group member is not online"},
     {u"replication-stalled", To::Replicas, Part::Variables, replicationStalled, u"the threads run, but no transactions arrive"},
+    {kDurabilityRule, To::Writers, Part::Variables, durability, u"the cluster has no durability policy, or is not protected"},
+    {u"data-centers", To::AsyncWriters, Part::Variables, dataCenters, u"writes stop when the master's data centre is lost"},
     {u"semi-sync-replicas", To::AsyncWriters, Part::Variables, semiSyncReplicas, u"too few replicas acknowledge, or none is spare"},
     {u"semi-sync", To::AsyncWriters, Part::Variables, semiSync, u"semi-sync is off or has fallen back", losslessSemiSync},
     {u"semi-sync-wait-point", To::AsyncWriters, Part::Variables, semiSyncWaitPoint, u"not AFTER_SYNC, or wait_no_slave=OFF"},
     {u"semi-sync-timeout", To::AsyncWriters, Part::Variables, semiSyncTimeout, u"the timeout is under an hour"},
     {u"semi-sync-plugin", To::AsyncWriters, Part::Variables, semiSyncPlugin, u"one of the two plugins is missing"},
-    {u"semi-sync-recovery", To::AsyncWriters, Part::Variables, semiSyncRecovery, u"MariaDB lacks init_rpl_role=SLAVE or gtid_strict_mode"},
+    {u"semi-sync-recovery", To::AsyncWriters, Part::Variables, semiSyncRecovery, u"MariaDB has init_rpl_role=SLAVE"},
     {u"semi-sync-delayed", To::Replicas, Part::Variables, semiSyncDelayed, u"a delayed replica acknowledges"},
     {u"semi-sync-stall", To::All, Part::Variables, semiSyncStall, u"a replica without replicas waits for acknowledgements"},
     {u"semi-sync-restart", To::AsyncWriters, Part::Startup, semiSyncRestart, u"a restart weakens semi-sync"},
-    {kLossLimitRule, To::AsyncWriters, Part::Variables, lossLimit, u"semi-sync is lossless, but MaxLostTransactions is not 0"},
+    {kLossLimitRule, To::AsyncWriters, Part::Variables, lossLimit, u"no durability policy is possible, and MaxLostTransactions is not 0"},
     {u"writable-replica", To::Replicas, Part::Variables, writableReplica, u"a replica has read_only=OFF"},
     {u"read-only-restart", To::All, Part::Startup, readOnlyRestart, u"a server starts writable"},
     {u"master-restart", To::AsyncWriters, Part::Startup, masterRestart, u"a restarted master stays read-only"},
@@ -107,13 +114,17 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
 
 Overview overviewOf(const Examination &examination, const Server &master)
 {
-    const auto &[cluster, configs, policy, silenced, fleet, problems, proxies] = examination;
+    const auto &[cluster, configs, policy, silenced, fleet, problems, proxies, protection, sites] = examination;
     Overview all{cluster, policy, master.instance,
                  master.observation.valid() ? configs.value(master.key()) : ServerConfig()};
     all.fleet = fleet;
     all.problems = problems;
     all.proxies = proxies;
     all.configs = configs;
+    all.protection = protection ? *protection : protectionOf(cluster, master, policy);
+    all.sites = sites;
+    all.isManaged = all.protection.policy != DurabilityPolicy::Unmanaged
+        || (all.protection.isWanted() && obstacleToPolicy(cluster, master, policy).isEmpty());
     for (const ServerPtr &server : cluster.servers) {
         const Instance &is = server->instance;
         if (!server->observation.valid() || is.key == master.key() || is.isBinlogServer())
@@ -243,6 +254,8 @@ void examine(const Overview &all, const std::vector<Subject> &subjects, const QS
     for (const DoctorRule &rule : kDoctorRules) {
         if (silenced.contains(rule.name) || (isDetached && rule.name != kDetachedRule))
             continue;
+        if (all.isManaged && std::ranges::find(kManagedRules, rule.name) != kManagedRules.end())
+            continue;
         if (hasInnoDbBinlog && (rule.name == u"sync-binlog" || rule.name.startsWith(u"semi-sync")))
             continue;
         for (const Subject &s : subjects) {
@@ -301,8 +314,9 @@ Cure cureOf(const Examination &examination)
     const std::vector<doctor::Subject> subjects = doctor::subjectsOf(all, examination.configs, unchecked);
     QHash<InstanceKey, doctor::Remedy> remedies;
     const auto collect = [&](const doctor::DoctorRule &rule, const doctor::Subject &s, const doctor::Advice &advice) {
+        const bool isOptional = advice.severity == CheckSeverity::Info && rule.name != doctor::kDurabilityRule;
         // Other rules have the remedies for a cluster with replicas, but without a candidate.
-        if (advice.severity == CheckSeverity::Info || (rule.name == u"no-candidate" && !all.candidates.isEmpty()))
+        if (isOptional || (rule.name == u"no-candidate" && !all.candidates.isEmpty()))
             return;
         remedies[s.instance.key] += advice.remedy;
         // Each result about semi-sync gets the whole of it, or the next one would show only afterwards.
@@ -323,6 +337,15 @@ Cure cureOf(const Examination &examination)
     return cure;
 }
 
+QString obstacleToPolicy(const Cluster &cluster, const Server &master, const Policy &policy)
+{
+    Server cured = master;
+    cured.instance.semiSync.available = cured.instance.logBin = true;
+    if (!policy.pseudoGtid)
+        cured.instance.gtidMode = u"ON"_s;
+    return whyNoPolicy(cluster, cured, policy);
+}
+
 QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness)
 {
     for (Check &check : checks) {
@@ -332,12 +355,14 @@ QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness)
         }
         // Only the text of a ready cluster says what may be lost. Semi-sync is off for the whole cluster or not at all.
         const bool isLoss = readiness.ready() && check.rule == readiness.lossRule;
-        if (isLoss || (readiness.nobodyWrites && check.rule == u"no-writer"))
+        if (isLoss || (readiness.nobodyWrites && !readiness.lacksTransactions && check.rule == u"no-writer"))
             check.servers.removeIf(
                 [&](const InstanceKey &key) { return key == readiness.master || check.rule == u"semi-sync"; });
     }
-    // The limit is one setting for all clusters, and would stand below each that is ready.
-    checks.removeIf([](const Check &check) { return check.servers.isEmpty() || check.rule == doctor::kLossLimitRule; });
+    // The limit is one setting for all clusters, and would stand below each that is ready. Readiness has the protection itself.
+    checks.removeIf([](const Check &check) {
+        return check.servers.isEmpty() || check.rule == doctor::kLossLimitRule || check.rule == doctor::kDurabilityRule;
+    });
     return checks;
 }
 

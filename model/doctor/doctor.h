@@ -5,6 +5,7 @@
 #include "model/doctor/check.h"
 #include "model/doctor/cure.h"
 #include "model/doctor/serverconfig.h"
+#include "model/durability/protection.h"
 #include "model/policy.h"
 #include "model/proxyfacts.h"
 #include "model/serverproblems.h"
@@ -22,6 +23,12 @@ struct FleetSize {
 };
 FleetSize fleetSizeOf(const QList<ClusterPtr> &clusters);
 
+/// The data centres of what Baton needs for a failover: its raft nodes, or else its backend.
+struct BatonSites {
+    bool isRaft = false;
+    QStringList dataCenters{}; ///< one for each host, and empty where it is unknown; none if nobody has looked
+};
+
 /// A cluster, and all that is known of it.
 struct Examination {
     const Cluster &cluster;
@@ -31,6 +38,8 @@ struct Examination {
     FleetSize fleet{};
     QList<ServerProblem> problems{}; ///< see problemsWithoutMarks()
     QList<ProxyFacts> proxies{};
+    std::optional<Protection> protection{}; ///< the service's result, for a cluster that was read without its records
+    BatonSites sites{};
 };
 
 /// Applies all rules but the silenced ones. Worst first; servers with the same result share one.
@@ -38,6 +47,9 @@ QList<Check> checkCluster(const Examination &examination);
 
 /// The remedies of all its warnings and critical results, in an order that keeps replication working.
 Cure cureOf(const Examination &examination);
+
+/// Why the cluster cannot have a durability policy, even after the remedies of cureOf(); empty if it can.
+QString obstacleToPolicy(const Cluster &cluster, const Server &master, const Policy &policy);
 
 /// Leaves out what the text, the blockers or the warnings of `readiness` say already.
 QList<Check> withoutRepeats(QList<Check> checks, const Readiness &readiness);

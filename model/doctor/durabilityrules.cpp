@@ -77,7 +77,7 @@ Verdict unsavedRebuild(const Subject &s)
         return {};
     Remedy remedy;
     remedy.text = QStringLiteral("Set RequireSavedTransactions to true.");
-    remedy.keys = {u"RequireSavedTransactions"_s};
+    remedy.keys = {enabledKey(u"RequireSavedTransactions"_s)};
     return Advice{
         QStringLiteral("An automatic rebuild deletes an old master's own transactions even if it cannot save them."),
         remedy};

@@ -58,7 +58,7 @@ Verdict readOnlyRestart(const Subject &s)
         || s.config.variables.value(kReadOnly).atStart != u"OFF"_s)
         return {};
     Remedy remedy = s.setAtStart(kReadOnly, u"ON"_s);
-    if (!s.all.policy.recoverNonWriteableMaster)
+    if (!s.all.policy.recoverNonWriteableMaster && !s.all.isManaged)
         remedy.text +=
             (remedy.text.contains(u" -- ") ? u"; "_s : u" -- "_s) + u"also set %1 in Baton"_s.arg(kRepairKey);
     for (const ProxyFacts &proxy : s.all.proxies) {
@@ -74,13 +74,13 @@ Verdict readOnlyRestart(const Subject &s)
 
 Verdict masterRestart(const Subject &s)
 {
-    if (!s.isMaster || !s.failsOver() || s.all.policy.recoverNonWriteableMaster
+    if (!s.isMaster || !s.failsOver() || s.all.policy.recoverNonWriteableMaster || s.all.isManaged
         || std::ranges::none_of(s.all.cluster.servers,
                                 [&s](const ServerPtr &one) { return startsReadOnly(s.all.configs.value(one->key())); }))
         return {};
     Remedy remedy;
     remedy.text = QStringLiteral("Set RecoverNonWriteableMaster to true.");
-    remedy.keys = {kRepairKey};
+    remedy.keys = {enabledKey(kRepairKey)};
     return Advice{
         QStringLiteral(
             "With read_only=ON in my.cnf, a master that restarts without a failover stays read-only, so that no server is writable."),

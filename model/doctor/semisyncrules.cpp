@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/subject.h"
 #include "model/durability/lastcommit.h"
-#include "model/durability/serverrecord.h"
 
 namespace baton::doctor {
 
@@ -110,23 +109,30 @@ Remedy tighten(const Subject &s, Subject::Assignments assignments)
     return s.set(assignments);
 }
 
-/// From 10.6 on, MariaDB can cut from its binlog at its start what InnoDB has not committed. That can include acknowledged transactions,
-/// which it takes back from its successor only in strict mode.
-Verdict recoveryAdvice(const Subject &s)
+/// The lines of my.cnf for a server in any role, with what must precede them.
+Remedy semiSyncOptions(const Subject &s, const Subject::Assignments &wanted)
 {
-    const bool canRecover =
-        s.config.startsAsReplica && (!s.instance.version.isMariaDb() || s.instance.version.isAtLeast(10, 6, 9));
-    if (!canRecover || (*s.config.startsAsReplica && s.instance.gtidStrict))
-        return {};
-    Remedy remedy = s.set(u"gtid_strict_mode"_s, u"ON"_s);
-    if (!*s.config.startsAsReplica) {
-        remedy += s.setAtStart(u"init_rpl_role"_s, u"SLAVE"_s);
-        remedy.text = u"my.cnf: init_rpl_role=SLAVE, gtid_strict_mode=ON"_s;
+    Remedy remedy = installing(s);
+    if (s.instance.replication.sqlDelay > 0)
+        remedy.statements.append(
+            {CureStage::OwnMyCnf,
+             (s.instance.version.isMariaDb() ? QString() : u"loose_"_s) + spelt(s, kReplicaEnabled) + u"=OFF"_s});
+    for (const auto &[name, value] : wanted) {
+        const ServerConfig::Variable variable = s.config.variables.value(name);
+        remedy.options.insert(spelt(s, name), value);
+        if (variable.isPersisted)
+            remedy.statements.append({CureStage::Unpersist, u"RESET PERSIST %1;"_s.arg(variable.name)});
     }
-    return Advice{
-        QStringLiteral(
-            "After a crash as master its binlog can differ from its successor's, so that it must be rebuilt."),
-        remedy};
+    return remedy;
+}
+
+/// Under a policy, Baton sets every other semi-sync variable itself.
+Verdict restartUnderPolicy(const Subject &s)
+{
+    if (s.instance.replication.sqlDelay > 0 || s.config.variables.value(kReplicaEnabled).atStart != u"OFF"_s)
+        return {};
+    return Advice{QStringLiteral("After a restart it acknowledges only once Baton has enabled its semi-sync again."),
+                  s.setAtStart(kReplicaEnabled, u"ON"_s), CheckSeverity::Info};
 }
 
 Advice setAtRunTime(const Subject &s, const QString &name)
@@ -143,14 +149,16 @@ QString enableSemiSync(const Subject &s)
     return u"SET GLOBAL %1=ON;"_s.arg(spelt(s, kMasterEnabled));
 }
 
+Remedy semiSyncUnderPolicy(const Subject &s)
+{
+    return semiSyncOptions(s, {{kMasterEnabled, u"OFF"_s}, {kReplicaEnabled, u"ON"_s}});
+}
+
 Remedy losslessSemiSync(const Subject &s)
 {
-    Remedy remedy = installing(s);
+    if (s.all.isManaged)
+        return semiSyncUnderPolicy(s);
     const bool isDelayed = s.instance.replication.sqlDelay > 0;
-    if (isDelayed)
-        remedy.statements.append(
-            {CureStage::OwnMyCnf,
-             (s.instance.version.isMariaDb() ? QString() : u"loose_"_s) + spelt(s, kReplicaEnabled) + u"=OFF"_s});
     Subject::Assignments wanted{
         {kMasterEnabled, u"OFF"_s},
         {kReplicaEnabled, u"ON"_s},
@@ -158,14 +166,11 @@ Remedy losslessSemiSync(const Subject &s)
         {kAckTimeout, QString::number(std::max(kLosslessTimeoutMs, s.instance.semiSync.masterTimeoutMs))}};
     if (s.instance.version.isMariaDb() || s.instance.version.isAtLeast(5, 7))
         wanted.append({kWaitPoint, u"AFTER_SYNC"_s});
+    Remedy remedy = semiSyncOptions(s, wanted);
     // An intermediate master may have semi-sync replicas of its own.
     const bool keepsWaiting = s.isMaster || s.instance.semiSync.clients > 0;
     for (const auto &[name, value] : std::as_const(wanted)) {
-        const ServerConfig::Variable variable = s.config.variables.value(name);
-        remedy.options.insert(spelt(s, name), value);
-        if (variable.isPersisted)
-            remedy.statements.append({CureStage::Unpersist, u"RESET PERSIST %1;"_s.arg(variable.name)});
-        if (variable.value != value && !(name == kMasterEnabled && keepsWaiting)
+        if (s.config.value(name) != value && !(name == kMasterEnabled && keepsWaiting)
             && !(name == kReplicaEnabled && isDelayed))
             remedy.statements.append({s.isMaster ? CureStage::SemiSync : CureStage::Variables,
                                       u"SET GLOBAL %1=%2;"_s.arg(spelt(s, name), value)});
@@ -174,8 +179,6 @@ Remedy losslessSemiSync(const Subject &s)
         remedy.statements.append({CureStage::SemiSync, enableSemiSync(s)});
     else if (couldAcknowledge(s.instance))
         remedy.statements.append({CureStage::Variables, s.config.statements.restartIoThread + u';'});
-    if (const Verdict recovery = recoveryAdvice(s))
-        remedy += recovery->remedy;
     return remedy;
 }
 
@@ -215,7 +218,7 @@ Verdict semiSyncReplicas(const Subject &s)
 Verdict semiSyncPlugin(const Subject &s)
 {
     const Remedy install = installing(s);
-    if (!s.all.master.semiSync.masterEnabled || install.text.isEmpty())
+    if (!(s.all.master.semiSync.masterEnabled || s.all.isManaged) || install.text.isEmpty())
         return {};
     return Advice{QStringLiteral("A semi-sync plugin is missing, so semi-sync ends here when the roles change."),
                   install};
@@ -245,8 +248,9 @@ Verdict semiSyncTimeout(const Subject &s)
 
 Verdict lossLimit(const Subject &s)
 {
-    // With one replica, there is no failover once it has failed.
-    if (!s.isMaster || !s.failsOver() || s.all.policy.mostLostTransactions == 0 || durabilityOf(s.server)
+    // With one replica, there is no failover once it has failed. Where a policy is possible, durability() advises that instead.
+    if (!s.isMaster || !s.failsOver() || s.all.policy.mostLostTransactions == 0
+        || obstacleToPolicy(s.all.cluster, s.server, s.all.policy).isEmpty()
         || !lastCommitOf(s.all.cluster, s.server).hasLosslessSettings || s.all.replicas.size() < 2)
         return {};
     return Advice{
@@ -269,9 +273,18 @@ Verdict semiSyncDelayed(const Subject &s)
         remedy};
 }
 
+/// With init_rpl_role=SLAVE, MariaDB cuts from its binlog at its start what InnoDB has not committed. That includes acknowledged
+/// transactions, and replicas that restart too discard their copies.
 Verdict semiSyncRecovery(const Subject &s)
 {
-    return s.all.master.semiSync.masterEnabled ? recoveryAdvice(s) : Verdict();
+    if (!s.config.startsAsReplica.value_or(false))
+        return {};
+    Remedy remedy = s.setAtStart(u"init_rpl_role"_s, u"MASTER"_s);
+    remedy.text = QStringLiteral("Remove init_rpl_role from my.cnf, and restart the server.");
+    return Advice{
+        QStringLiteral(
+            "With init_rpl_role=SLAVE, a master that has crashed removes its last commits at its start. If the replicas restart too, acknowledged writes are lost."),
+        remedy};
 }
 
 Verdict semiSyncStall(const Subject &s)
@@ -292,6 +305,8 @@ Verdict semiSyncStall(const Subject &s)
 
 Verdict semiSyncRestart(const Subject &s)
 {
+    if (s.all.isManaged)
+        return restartUnderPolicy(s);
     if (!s.all.master.semiSync.masterEnabled)
         return {};
     const auto isSafe = [](const QString &value) {

@@ -96,6 +96,11 @@ Remedy Subject::changeSource(const QString &option, bool stopsBoth) const
     return remedy;
 }
 
+QString enabledKey(const QString &key)
+{
+    return u"\"%1\": true"_s.arg(key);
+}
+
 QString abridged(const QStringList &names)
 {
     constexpr qsizetype kShown = 5;

@@ -19,6 +19,9 @@ struct Overview {
     QList<ServerProblem> problems{};
     QList<ProxyFacts> proxies{};
     ServerConfigs configs{};
+    Protection protection{};
+    BatonSites sites{};
+    bool isManaged = false; ///< a durability policy is in effect, or will be once the remedies are applied
 };
 
 /// What cures one result on one server: the text for the result, and the same in parts for cureOf().
@@ -32,7 +35,7 @@ struct Remedy {
     QString text;
     QList<std::pair<CureStage, QString>> statements;
     QMap<QString, QString> options; ///< for the my.cnf of every server
-    QStringList keys;               ///< settings of Baton that have to be true
+    QStringList keys;               ///< members of Baton's configuration, such as `"RejoinOldMaster": true`
     bool needsRestart = false;
 
     Remedy &operator+=(const Remedy &other);
@@ -73,6 +76,9 @@ struct Subject {
 /// `baton WORDS -i SERVER`, for a shell.
 QString command(const QString &words, const InstanceKey &key);
 
+/// `"KEY": true`
+QString enabledKey(const QString &key);
+
 /// The first few of a list that can have thousands.
 QString abridged(const QStringList &names);
 
@@ -96,7 +102,13 @@ Verdict relayLogRecovery(const Subject &s);
 Verdict binlogProgram(const Subject &s);
 Verdict unsavedRebuild(const Subject &s);
 
+// policyrules.cpp
+Verdict durability(const Subject &s);
+Verdict dataCenters(const Subject &s);
+
 // semisyncrules.cpp
+/// The part of one server in semi-sync that a durability policy does not set itself.
+Remedy semiSyncUnderPolicy(const Subject &s);
 /// The part of one server in lossless semi-sync that survives restarts and a change of roles.
 Remedy losslessSemiSync(const Subject &s);
 /// The statement that makes the commits of that server wait.

@@ -7,6 +7,7 @@
 #include "model/json/wire.h"
 #include "model/text/printable.h"
 #include "model/topology/clusternaming.h"
+#include "server/cli/doctorrecords.h"
 #include "server/config/reading/draft.h"
 #include "server/config/reading/textfile.h"
 #include "server/discovery/survey.h"
@@ -79,9 +80,9 @@ QList<ProxyFacts> askProxies(const ClusterPtr &cluster, const Settings &settings
 }
 
 /// `isBatonsLogin`: otherwise the login's privileges say nothing about a failover.
-Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports, bool isBatonsLogin)
+Survey surveyWithTrials(const Settings &settings, const QList<InstanceKey> &seeds, const CliPorts &ports,
+                        bool isBatonsLogin)
 {
-    settings.mySqlTopologyReadTimeoutSeconds = settings.mySqlDiscoveryReadTimeoutSeconds;
     const SurveyTrial trial = [isBatonsLogin](Session &session, const Instance &server) {
         ServerTrial found = server.isReplica() ? trialOfReplica(session, server, {}).value_or(ServerTrial())
                                                : trialOfMaster(session, server.version);
@@ -89,8 +90,14 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
             found.missingRights.clear();
         return found;
     };
-    const Survey survey = surveyClusters(
+    return surveyClusters(
         seeds, settings, [&](const InstanceKey &key) { return ports.connect(settings, key); }, trial, ports.clock);
+}
+
+Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPorts &ports, bool isBatonsLogin)
+{
+    settings.mySqlTopologyReadTimeoutSeconds = settings.mySqlDiscoveryReadTimeoutSeconds;
+    const Survey survey = surveyWithTrials(settings, seeds, ports, isBatonsLogin);
     Checkup checkup;
     checkup.silenced = settings.doctorSilencedRules;
     checkup.silenced.removeDuplicates();
@@ -99,16 +106,19 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
     // With -user there may be no configuration that tells which replication account the service has.
     const QStringList skipped =
         checkup.silenced + (isBatonsLogin ? QStringList() : QStringList{u"old-master-account"_s});
+    const DoctorRecords records(settings, ports.clock.wall());
     bool reachedAny = false;
     for (const ClusterPtr &found : survey.clusters) {
-        const ClusterPtr cluster = withAlias(found, settings, ports);
+        const ClusterPtr cluster = records.withDataCenters(*withAlias(found, settings, ports));
         const Examination examination{*cluster,
                                       survey.configs,
                                       policy,
                                       skipped,
                                       fleet,
                                       problemsWithoutMarks(*cluster, policy, survey.rehearsal),
-                                      askProxies(cluster, settings)};
+                                      askProxies(cluster, settings),
+                                      records.protectionOf(*cluster),
+                                      records.batonSites(*cluster)};
         checkup.clusters.append({cluster, checkCluster(examination)});
         checkup.cures.insert(cluster->name, cureOf(examination));
         reachedAny |=
@@ -206,7 +216,7 @@ QString doctorRulesJson()
 Result<Settings> readDoctorSettings(const QString &file)
 {
     static const QRegularExpression used(
-        u"^(MySQL(Topology|Connect|Discovery)|Discovery|DefaultInstancePort|Doctor|FailoverBrake|PromotionIgnore|EnforceExact|ReplicationCredentials|SkipMaxScale)|PseudoGTID"_s,
+        u"^(MySQL(Topology|Connect|Discovery)|Discovery|DefaultInstancePort|Doctor|Durability|FailoverBrake|PromotionIgnore|EnforceExact|ReplicationCredentials|SkipMaxScale)|PseudoGTID"_s,
         QRegularExpression::CaseInsensitiveOption);
     Draft draft =
         readSettings(file.isEmpty() ? QStringList() : QStringList{file}, QProcessEnvironment::systemEnvironment());

@@ -100,8 +100,6 @@ class Neglected(Examined):
             n2.sql(f"{stop}; SET GLOBAL {kind.replica_word}_parallel_workers=2,"
                    f"GLOBAL {kind.replica_word}_preserve_commit_order=0; {start}")
             expected |= {"commit-order", "relay-log-recovery"}
-        else:
-            expected |= {"semi-sync-recovery"}
         if kind.name != "mysql57":
             expected |= {"read-only-restart"}
         before = [node.gtid_executed() for node in self.sb.nodes]
@@ -173,7 +171,7 @@ class Damaged(Examined):
                     if check["rule"] not in ("binlog-program", "old-master-account", "master-restart")]
 
         self.begin()
-        wanted = [one for one in self.doctor()[1]["checks"] if one["rule"] not in ("read-only-restart", "semi-sync")]
+        wanted = [one for one in self.doctor()[1]["checks"] if one["rule"] not in ("read-only-restart", "semi-sync", "durability")]
         process.wait_until(lambda: checks() == wanted, LIMIT, f"readiness has {wanted}")
         self.wait_printed("WARNING sync-binlog", "readiness")
         self.baton.settings["DoctorSilencedRules"] = ["sync-binlog"]

@@ -116,7 +116,8 @@ class Advised(WithJobs, NewUser):
         acknowledged = list(writer.acks())
         for node in self.sb.nodes:
             self.wait(lambda node=node: not writer.lost(node.name, acknowledged), LIMIT, f"{node.name} lacks acknowledged rows")
-        self.assertEqual(self.above_info(), [])
+        self.wait(lambda: [one["protection"]["state"] for one in self.baton.get("v2/readiness")] == ["protected"] and not self.above_info(),
+                  LIMIT, "the cluster is not protected, or doctor warns")
         return master
 
     def set_up_as_told(self) -> None:
@@ -189,15 +190,30 @@ class AllClear(Advised):
             self.assertIs(self.assert_well(writer), successor)
 
 
-class AllClearWithoutRebuild(Advised):
+class AllClearAfterFormerAdvice(Advised):
     flavors = ("mariadb", "mariadb118")
 
-    def test_a_mariadb_master_that_rolls_back_acknowledged_rows_at_its_start_gets_them_again(self):
+    def protection(self) -> dict:
+        """As a command beside the service has it."""
+        return json.loads(self.run_baton("-c", "readiness", "-output", "json"))[0]["protection"]
+
+    def test_the_remedies_end_init_rpl_role_and_lead_to_a_protected_cluster(self):
+        for node in reversed(self.sb.nodes):
+            self.carry_out_on(node, "my.cnf", ["[mysqld]", "init_rpl_role=SLAVE"])
+            self.carry_out_on(node, "restart", [])
+        servers.stop_receivers(self.sb.nodes[1:])
+        for node in self.sb.nodes[1:]:
+            node.sql("START SLAVE")
         self.set_up_as_told()
         self.baton.start()
-        old = self.sb.master
-        with self.sb.writer(rate=200) as writer:
-            self.assert_well(writer)
-            writer.await_ack(old.fault("kill9"), LIMIT, other_than=old.name)
-            old.fault("start")
-            self.assertIsNot(self.assert_well(writer), old)
+        self.baton.wait_discovered("n1", 3, LIMIT)
+        self.wait(lambda: self.protection()["state"] == "protected", LIMIT, "the cluster is not protected")
+        self.wait(lambda: "No problem found" in self.run_baton("doctor"), LIMIT, "doctor does not find the record")
+        self.assertIn("; protected (lossless)", self.run_baton("-c", "readiness"))
+
+        servers.stop_receivers(self.sb.nodes[1:])
+        self.wait(lambda: self.protection()["state"] == "alone", LIMIT, "the master is not alone")
+        self.assertIn("The cluster is alone (lossless)", self.run_baton("-c", "explain", "-alias", "shop"))
+        self.assertIn(("durability", "critical"), [(check["rule"], check["severity"]) for check in self.above_info()])
+        self.baton.stop()
+        process.wait_until(lambda: self.protection()["reason"] == "no-leader", LIMIT, "the service's last result is still shown")

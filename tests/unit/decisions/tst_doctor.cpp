@@ -24,7 +24,9 @@ struct Patient {
     FleetSize fleetSize;
     Rehearsal rehearsal;
     QList<ProxyFacts> proxies;
-    QStringList accepted{u"loss-limit"_s}; ///< rules that are always silenced
+    std::optional<Protection> protection;
+    BatonSites sites;
+    QStringList accepted{u"loss-limit"_s, u"durability"_s}; ///< rules that are always silenced
 
     Patient()
     {
@@ -64,13 +66,23 @@ struct Patient {
     {
         const Cluster cluster = fleet.cluster();
         return checkCluster({cluster, configs, policy, accepted + silenced, fleetSize,
-                             problemsWithoutMarks(cluster, policy, rehearsal), proxies});
+                             problemsWithoutMarks(cluster, policy, rehearsal), proxies, protection, sites});
     }
     Cure cure() const
     {
         const Cluster cluster = fleet.cluster();
-        return cureOf(
-            {cluster, configs, policy, {}, fleetSize, problemsWithoutMarks(cluster, policy, rehearsal), proxies});
+        return cureOf({cluster, configs, policy, accepted, fleetSize, problemsWithoutMarks(cluster, policy, rehearsal),
+                       proxies, protection, sites});
+    }
+    /// The service reports it as protected. `places`: a letter for the data centre of each of m, a and b.
+    void protect(const QString &places = {}, bool isAcross = false)
+    {
+        policy.durability = {{{u"*"_s, DurabilityPolicy::Lossless}}, isAcross ? QStringList{u"*"_s} : QStringList()};
+        protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Protected};
+        accepted.clear();
+        is('m').dataCenter = places.mid(0, 1);
+        is('a').dataCenter = places.mid(1, 1);
+        is('b').dataCenter = places.mid(2, 1);
     }
     /// A replica like `b` that is known by its IP address.
     void addByAddress(const QString &reportHost)
@@ -153,7 +165,7 @@ const QList<Defect> kDefects{
     {"old-master-account warning m", [](Patient &p) { p.policy.credentialsQuery = u"q"_s; }},
     {"", [](Patient &p) { p.policy.credentialsQuery = u"q"_s; p.config('m').queryUser = u"repl"_s; }},
     {"old-master-account warning m", [](Patient &p) { for (const char host : {'m', 'a', 'b'}) p.config(host).accounts = {u"repl@a"_s, u"repl@b"_s}; }},
-    {"semi-sync-recovery warning a", [](Patient &p) { p.config('a').startsAsReplica = false; }},
+    {"", [](Patient &p) { p.config('a').startsAsReplica = false; }},
     {"semi-sync-stall warning m", [](Patient &p) { p.startsWith('m', u"rpl_semi_sync_master_enabled"_s, u"ON"_s); }},
     {"master-restart warning m", [](Patient &p) { p.startsWith('a', u"read_only"_s, u"ON"_s); p.policy.recoverNonWriteableMaster = false; }},
     {"read-only-restart critical a", [](Patient &p) { p.startsWith('a', u"read_only"_s, u"OFF"_s); p.proxies = {{.name = u"p"_s, .followsReadOnly = true}}; }},
@@ -201,9 +213,23 @@ const QList<Defect> kDefects{
     {"", [](Patient &p) { p.policy.lacksMariaDbBinlog = true; }},
     {"unsaved-rebuild warning m", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = true; }},
     {"", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = p.policy.requireSavedTransactions = true; }},
-    {"loss-limit info m", [](Patient &p) { p.accepted.clear(); }},
-    {"loss-limit info m", [](Patient &p) { p.accepted.clear(); p.policy.mostLostTransactions = 5; }},
-    {"", [](Patient &p) { p.accepted.clear(); p.policy.mostLostTransactions = 0; }},
+    {"durability info m", [](Patient &p) { p.accepted.clear(); }},
+    {"durability info m; loss-limit info m", [](Patient &p) { p.accepted.clear(); p.policy.backendServer = p.is('a').key; p.policy.mostLostTransactions = 5; }},
+    {"", [](Patient &p) { p.accepted.clear(); p.policy.durability.byFilter.insert(u"m:3306"_s, DurabilityPolicy::Unmanaged); }},
+    {"durability info m", [](Patient &p) { p.protect(); p.protection.reset(); }},
+    {"durability warning m", [](Patient &p) { p.protect(); p.protection.reset(); p.is('m').semiSync.masterEnabled = false; }},
+    {"durability critical m", [](Patient &p) { p.protect(); p.protection->state = ProtectionState::Alone; p.protection->blocksFailover = true; }},
+    {"", [](Patient &p) { p.protect(); p.is('m').semiSync.clients = 1; p.is('b').semiSync.replicaEnabled = p.is('a').semiSync.waitsAfterSync = false; p.is('a').semiSync.masterTimeoutMs = 1; }},
+    {"", [](Patient &p) { p.protect(); p.policy.recoverNonWriteableMaster = false; p.startsWith('m', u"read_only"_s, u"ON"_s); }},
+    {"semi-sync-restart info a", [](Patient &p) { p.protect(); p.startsWith('a', u"rpl_semi_sync_slave_enabled"_s, u"OFF"_s); }},
+    {"data-centers info m", [](Patient &p) { p.protect(u"eew"_s); }},
+    {"", [](Patient &p) { p.protect(u"eww"_s); }},
+    {"data-centers warning m", [](Patient &p) { p.protect(u"eee"_s, true); }},
+    {"", [](Patient &p) { p.protect(u"eew"_s, true); p.sites = {true, {u"e"_s, u"w"_s, u"n"_s}}; }},
+    {"data-centers warning m", [](Patient &p) { p.protect(u"eew"_s, true); p.sites = {true, {u"e"_s, u"e"_s, u"w"_s}}; }},
+    {"data-centers warning m", [](Patient &p) { p.protect(u"eew"_s, true); p.sites = {false, {u"e"_s}}; }},
+    {"data-centers info m", [](Patient &p) { p.protect(u"eew"_s, true); p.sites = {true, {u"e"_s, u"w"_s, QString()}}; }},
+    {"durability info m", [](Patient &p) { p.accepted.clear(); p.policy.backendServer = p.is('a').key; p.policy.mostLostTransactions = 0; }},
     {"failover-brake info m", [](Patient &p) { p.fleetSize = fleetSizeOf(QList<ClusterPtr>(20, std::make_shared<const Cluster>(p.fleet.cluster()))); }},
     {"", [](Patient &p) { p.fleetSize = {19, u"m:3306"_s}; }},
     {"", [](Patient &p) { p.fleetSize = {20, u"another:3306"_s}; }},
@@ -270,6 +296,33 @@ private Q_SLOTS:
                 QVERIFY2(!lines.contains(u"read_only=OFF") || step.stage != CureStage::MyCnf, qPrintable(lines));
             }
         }
+    }
+
+    void theCureLeadsFromTheFormerAdviceToAPolicy()
+    {
+        Patient p;
+        p.accepted.clear();
+        p.config('a').startsAsReplica = true;
+        const QString cure = cureLines(p.cure()).join(u'\n');
+        QVERIFY2(cure.contains(u"init_rpl_role='MASTER'") && cure.contains(u"Restart a:3306"), qPrintable(cure));
+        QVERIFY2(cure.contains(u"\"Durability\": {\"alias=main\": \"lossless\"},"), qPrintable(cure));
+        p.policy.applyPromotion = false;
+        QVERIFY(!cureLines(p.cure()).join(u'\n').contains(u"Durability"));
+        QVERIFY(p.checks().value(1).consequence.contains(u"because ApplyMySQLPromotionAfterMasterFailover is off"));
+    }
+
+    void theCureLeavesToAPolicyWhatThatSets()
+    {
+        Patient p;
+        p.protect();
+        p.protection.reset();
+        p.policy.recoverNonWriteableMaster = false;
+        p.is('m').semiSync = {};
+        p.config('m').variables.remove(u"rpl_semi_sync_master_enabled"_s);
+        const QString cure = cureLines(p.cure()).join(u'\n');
+        QVERIFY2(cure.contains(u"INSTALL PLUGIN") && cure.contains(u"rpl_semi_sync_slave_enabled=ON"),
+                 qPrintable(cure));
+        QVERIFY2(!cure.contains(QRegularExpression(u"timeout|SET GLOBAL rpl|RecoverNonWriteable"_s)), qPrintable(cure));
     }
 
     void theManualNamesEachRule()
@@ -362,7 +415,7 @@ private Q_SLOTS:
             return outline(withoutRepeats(p.checks(), readiness.value_or(Readiness())));
         };
         const QRegularExpression said(
-            u"^(loss-limit|no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w)"_s);
+            u"^(loss-limit|durability|no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w)"_s);
         for (const Defect &defect : kDefects) {
             Patient p;
             defect.cause(p);

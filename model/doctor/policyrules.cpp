@@ -1,0 +1,122 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// Whether a durability policy protects the cluster, and against the loss of a data centre.
+#include "model/doctor/subject.h"
+#include "model/durability/eligibility.h"
+#include "model/durability/lastcommit.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+
+namespace baton::doctor {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// One that cureOf() leaves out, because Baton or the remedy of another rule ends the cause.
+Remedy textOnly(const QString &text)
+{
+    Remedy remedy;
+    remedy.text = text;
+    return remedy;
+}
+
+/// By its alias where it has one, so that no other cluster gets a policy with it.
+QString losslessKey(const Cluster &cluster)
+{
+    if (cluster.alias.isEmpty() || cluster.alias == cluster.name)
+        return uR"("Durability": "lossless")"_s;
+    const QByteArray filter = QJsonDocument(QJsonArray{u"alias="_s + cluster.alias}).toJson(QJsonDocument::Compact);
+    return uR"("Durability": {%1: "lossless"})"_s.arg(QString::fromUtf8(filter).mid(1).chopped(1));
+}
+
+Verdict adviseOfPolicy(const Subject &s)
+{
+    // An operator who has named the cluster as unmanaged has decided.
+    if (s.all.candidates.isEmpty() || s.instance.belongsToGroup()
+        || configuredDurability(s.all.cluster, s.all.policy).isNamed)
+        return {};
+    if (const QString why = obstacleToPolicy(s.all.cluster, s.server, s.all.policy); !why.isEmpty())
+        return Advice{QStringLiteral("The cluster cannot have a durability policy, because %1.").arg(why),
+                      textOnly(QStringLiteral("Change that, or set Durability to unmanaged for this cluster.")),
+                      CheckSeverity::Info};
+    Remedy remedy = textOnly(QStringLiteral(
+        "Set Durability to lossless. Baton then manages semi-sync, and fails over only if nothing is lost."));
+    remedy.keys = {losslessKey(s.all.cluster)};
+    return Advice{
+        QStringLiteral(
+            "The cluster has no durability policy. If the master fails together with a replica, or is cut off with one, acknowledged writes can be lost."),
+        remedy, CheckSeverity::Info};
+}
+
+Verdict placeOfBaton(const Subject &s)
+{
+    const QStringList &sites = s.all.sites.dataCenters;
+    const QString &own = s.instance.dataCenter;
+    const qsizetype notThere = sites.size() - sites.count(own), elsewhere = notThere - sites.count(QString());
+    if (sites.isEmpty() || 2 * elsewhere > sites.size())
+        return {};
+    const QString remedy = s.all.sites.isRaft
+        ? QStringLiteral("Run most of the raft nodes outside the master's data centre.")
+        : QStringLiteral("Run Baton and its backend outside the master's data centre.");
+    if (2 * notThere > sites.size())
+        return Advice{
+            QStringLiteral(
+                "It is not known whether Baton survives the loss of %1, because DataCenterPattern does not place its hosts.")
+                .arg(own),
+            textOnly(remedy), CheckSeverity::Info};
+    return Advice{
+        QStringLiteral("Baton depends on the master's data centre %1, so nobody fails over when that is lost.")
+            .arg(own),
+        remedy};
+}
+
+} // namespace
+
+Verdict durability(const Subject &s)
+{
+    const Protection &protection = s.all.protection;
+    if (!s.isMaster || protection.state == ProtectionState::Protected)
+        return {};
+    if (!protection.isWanted())
+        return adviseOfPolicy(s);
+    const QString start = QStringLiteral("Start or reload Baton's service, and check with readiness.");
+    // So it is when the doctor runs before the service, or on a host that cannot read the backend.
+    if (protection.reason == u"not-begun" && lastCommitOf(s.all.cluster, s.server).hasLosslessSettings)
+        return Advice{QStringLiteral("No record shows that the durability policy is in effect."), textOnly(start),
+                      CheckSeverity::Info};
+    const QString otherwise = protection.blocksFailover ? command(u"-c explain"_s, s.instance.key) : start;
+    return Advice{protectionLines(protection).first().trimmed() + u' ' + protection.ifServerFails,
+                  textOnly(protection.remedy.isEmpty() ? otherwise : protection.remedy),
+                  protection.blocksFailover         ? CheckSeverity::Critical
+                      : s.instance.belongsToGroup() ? CheckSeverity::Info
+                                                    : CheckSeverity::Warning};
+}
+
+Verdict dataCenters(const Subject &s)
+{
+    if (!s.isMaster || !s.all.isManaged)
+        return {};
+    const auto isElsewhere = [&s](const ServerPtr &one) { return isRemote(*one, s.server); };
+    if (configuredDurability(s.all.cluster, s.all.policy).acrossDataCenters) {
+        if (std::ranges::any_of(s.all.replicas, isElsewhere))
+            return placeOfBaton(s);
+        return Advice{
+            QStringLiteral(
+                "No replica is known to be in another data centre, so the cluster does not survive the loss of the master's."),
+            QStringLiteral("Add or repair a replica there, and check DataCenterPattern or DetectDataCenterQuery.")};
+    }
+    if (std::ranges::none_of(s.all.cluster.servers, isElsewhere) || std::ranges::all_of(s.all.replicas, isElsewhere))
+        return {};
+    return Advice{
+        QStringLiteral(
+            "Replicas in the master's data centre %1 can acknowledge, so losing it stops writes until it is back or you accept a possible loss.")
+            .arg(s.instance.dataCenter),
+        QStringLiteral(
+            "Set DurabilityAcrossDataCenters. Each commit then waits for a round trip to another data centre."),
+        CheckSeverity::Info};
+}
+
+} // namespace baton::doctor
