@@ -41,6 +41,7 @@ struct Arguments {
     QString adminUser;
     QString adminPasswordFile;
     QString autoFailover;
+    QString durability;
     QString recovery;
     bool anonymize = false;
     bool yes = false;

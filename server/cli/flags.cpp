@@ -50,6 +50,7 @@ const QList<FlagSpec> &flagSpecs()
         {"admin-user", &A::adminUser, "administrator who creates Baton's account (`init`)"},
         {"admin-password-file", &A::adminPasswordFile, "file with that administrator's password (`init`)"},
         {"auto-failover", &A::autoFailover, "yes or no: whether the cluster fails over automatically (`init`)"},
+        {"durability", &A::durability, "unmanaged, lossless or strict: the cluster's durability policy (`init`)"},
         {"yes", &A::yes, "create the account and write the configuration without asking (`init`)"},
         {"recovery", &A::recovery, "ID or UID of the recovery to describe (`report`)"},
         {"anonymize", &A::anonymize, "replace host names and IP addresses (`report`)"},

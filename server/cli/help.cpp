@@ -68,6 +68,7 @@ static QString ownTopic(const QString &topic)
                "  -password-file FILE        its password (a random one)\n"
                "  -alias NAME                the cluster's name (main)\n"
                "  -auto-failover yes|no      automatic failover (as configured, at first no)\n"
+               "  -durability POLICY         lossless, strict or unmanaged (as configured; a terminal suggests lossless)\n"
                "  -config FILE               the file to create or extend (the service's)\n"
                "  -yes                       make the changes without asking\n"
                "  Example: baton init -i db1:3306 -admin-user admin -alias shop\n"_s;

@@ -130,6 +130,19 @@ void setAlias(ConfigEditor &config, const ClusterSetup &cluster)
     config.set(u"ClusterNameToAlias"_s, map, u"The cluster's name, whichever of these servers is the master."_s);
 }
 
+/// A value for all clusters becomes that of the filter `*`.
+void setDurability(ConfigEditor &config, const QString &alias, DurabilityPolicy policy)
+{
+    const QString key = u"Durability"_s, filter = u"alias="_s + alias;
+    JsonNode map = config.valueOf(key, Kind::Object);
+    if (const JsonNode forAll = config.valueOf(key, Kind::String); !forAll.text.isEmpty())
+        map.members << std::pair{u"*"_s, forAll};
+    map.members.removeIf([&filter](const auto &one) { return one.first == filter; });
+    map.members << std::pair{filter, nodeOf(Kind::String, toString(policy))};
+    config.set(key, map,
+               u"Under lossless and strict, Baton manages semi-sync and fails over only if nothing is lost."_s);
+}
+
 } // namespace
 
 Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &cluster)
@@ -154,6 +167,8 @@ Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &c
         config.set(u"MySQLTopologySSLSkipVerify"_s, on, u"The certificates of the servers are not verified."_s);
     config.setListed(u"RecoverMasterClusterFilters"_s, {u"alias="_s + cluster.alias}, cluster.autoFailover,
                      u"Clusters with automatic failover: alias=NAME, or * for all."_s);
+    if (cluster.durability)
+        setDurability(config, cluster.alias, *cluster.durability);
     if (const QString key = u"RequireSavedTransactions"_s; !config.find(key)) {
         config.set(key, on,
                    u"An automatic rebuild waits for you if it cannot save the old master's own transactions."_s);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/durability/durabilitypolicy.h"
 #include "model/topology/instancekey.h"
 #include "server/config/credentials.h"
 
@@ -17,6 +18,7 @@ struct ClusterSetup {
     QString replicationFile{}; ///< empty if there is none
     bool skipsVerification = false;
     bool isNamedByQuery = false;
+    std::optional<DurabilityPolicy> durability{}; ///< nothing: the cluster keeps what the configuration gives it
 };
 
 struct ConfigChange {

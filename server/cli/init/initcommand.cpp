@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/init/initcommand.h"
 
+#include "model/doctor/doctor.h"
+#include "model/durability/eligibility.h"
 #include "model/topology/clusternaming.h"
 #include "model/topology/identity.h"
 #include "server/cli/doctorcommand.h"
@@ -26,7 +28,8 @@ Status checkUsage(const Arguments &arguments, bool isInteractive)
 {
     const auto wrong = [](const QString &text) { return Error{ErrorCode::InvalidArgument, text}; };
     const QStringList known =
-        u"config i alias user host password-file admin-user admin-password-file auto-failover output"_s.split(u' ');
+        u"config i alias user host password-file admin-user admin-password-file auto-failover durability output"_s
+            .split(u' ');
     for (const FlagSpec &spec : flagSpecs()) {
         const QString name = QString::fromLatin1(spec.name);
         if (!arguments.given.contains(name))
@@ -44,6 +47,8 @@ Status checkUsage(const Arguments &arguments, bool isInteractive)
         return wrong(u"init does not take -json."_s);
     if (!QStringList{QString(), u"yes"_s, u"no"_s}.contains(arguments.autoFailover))
         return wrong(u"-auto-failover is yes or no, not '%1'."_s.arg(arguments.autoFailover));
+    if (!arguments.durability.isEmpty() && !parseDurabilityPolicy(arguments.durability))
+        return wrong(u"-durability is lossless, strict or unmanaged, not '%1'."_s.arg(arguments.durability));
     if (arguments.host.contains(u'@'))
         return wrong(u"-host is a host name or pattern, such as 10.0.%."_s);
     if (!isInteractive && arguments.instance.isEmpty())
@@ -190,6 +195,70 @@ Result<bool> chooseFailover(const ClusterSetup &cluster, const Arguments &argume
     return wanted;
 }
 
+/// The found servers as a cluster, and the one that is its master if there is any.
+std::pair<Cluster, Server> clusterOf(const FoundCluster &found, const QString &alias)
+{
+    Cluster cluster;
+    Server master;
+    master.instance = found.servers.first();
+    for (const Instance &instance : found.servers) {
+        Server server;
+        server.instance = instance;
+        cluster.servers << std::make_shared<const Server>(server);
+        if (!instance.isReplica())
+            master = server;
+    }
+    cluster.name = master.key().toString();
+    cluster.alias = alias;
+    return {cluster, master};
+}
+
+Result<DurabilityPolicy> askForPolicy(DurabilityPolicy suggested, const Dialog &dialog)
+{
+    dialog.say(
+        u"Under a durability policy, Baton manages semi-sync, and fails over only if no acknowledged write is lost.\n"
+        "When no replica can acknowledge, lossless lets the master go on alone, and strict lets commits wait."_s);
+    for (;;) {
+        BATON_TRY(word, dialog.ask(u"Durability (lossless/strict/unmanaged)"_s, toString(suggested)));
+        if (const auto policy = parseDurabilityPolicy(word.toLower()))
+            return *policy;
+    }
+}
+
+/// Without the plugins, `doctor remedies` installs those with the new names where the server has them.
+bool usesSourceWords(const Instance &server)
+{
+    return server.semiSync.available ? server.semiSync.sourceWords
+                                     : !server.version.isMariaDb() && server.version.isAtLeast(8, 0, 26);
+}
+
+/// Nothing if the configuration gives the cluster that policy already. A script gets a policy only by asking for it.
+Result<std::optional<DurabilityPolicy>> chooseDurability(const FoundCluster &found, const QString &alias,
+                                                         const Arguments &arguments, const Policy &policy,
+                                                         const Dialog &dialog)
+{
+    using enum DurabilityPolicy;
+    const auto [cluster, master] = clusterOf(found, alias);
+    const ConfiguredDurability configured = configuredDurability(cluster, policy);
+    const QString obstacle = obstacleToPolicy(cluster, master, policy);
+    DurabilityPolicy chosen = parseDurabilityPolicy(arguments.durability).value_or(configured.policy);
+    if (!obstacle.isEmpty()) {
+        const QString why = u"The cluster cannot have a durability policy, because %1."_s.arg(obstacle);
+        if (!arguments.durability.isEmpty() && chosen != Unmanaged)
+            return Error{ErrorCode::Conflict, why + u" Leave out -durability."_s};
+        dialog.say(why);
+    } else if (arguments.durability.isEmpty() && dialog.isInteractive()) {
+        BATON_TRY(asked, askForPolicy(configured.isNamed ? chosen : std::max(chosen, Lossless), dialog));
+        chosen = asked;
+    }
+    if (obstacle.isEmpty() && chosen == Lossless)
+        dialog.say(
+            u"While Baton has no leader, lossless behaves as strict. If commits wait then, this releases them on the master:\n"
+            "  SET GLOBAL rpl_semi_sync_%1_enabled=OFF;"_s.arg(usesSourceWords(master.instance) ? u"source"_s
+                                                                                                : u"master"_s));
+    return chosen == configured.policy ? std::nullopt : std::optional(chosen);
+}
+
 Status writeConfig(const ClusterSetup &cluster, const ConfigFile &config, const Dialog &dialog)
 {
     BATON_TRY(change, withCluster(config.content, cluster));
@@ -251,6 +320,8 @@ Status setUp(const Arguments &arguments, const Dialog &dialog, const Streams &st
     cluster.isNamedByQuery = !asked.isEmpty();
     BATON_TRY(autoFailover, chooseFailover(cluster, arguments, config, dialog));
     cluster.autoFailover = autoFailover;
+    BATON_TRY(durability, chooseDurability(found, alias, arguments, settings.policy, dialog));
+    cluster.durability = durability;
     BATON_CHECK(writeConfig(cluster, config, dialog));
     return conclude(cluster, config, dialog, streams, ports);
 }

@@ -51,7 +51,8 @@ class Prepared(Page):
     def show_readiness(self) -> None:
         def is_ready() -> bool:
             output = self._run("orchestrator-client -c readiness -alias shop")[1]
-            return output.startswith("shop: db2:3306 would take over") and output.endswith("semi-sync is lossless.\n")
+            ends = ("only a single failure.\n", "another one acknowledges.\n")
+            return output.startswith("shop: db2:3306 would take over") and output.endswith(ends)
         self.wait(is_ready, process.HANG_LIMIT, "shop is not ready for a lossless failover to db2")
         self.show("readiness")
 
@@ -98,6 +99,7 @@ class QuickStartOutput(Prepared):
     """system.setup.quickstart runs all of the page's commands, on servers that are not prepared."""
 
     page = "quickstart.md"
+    settings = {"Durability": "lossless"}
 
     def test_a_tested_failover(self):
         self.show_topology("db1", "db2", "db3")
@@ -152,7 +154,10 @@ class Doctor(Prepared):
                 self.await_semi_sync()
             for server in step["servers"] if step["action"] == "sql" else ():
                 self.sb.nodes[int(server.removeprefix("db").removesuffix(":3306")) - 1].sql("\n".join(step["lines"]))
-        self.show("doctor", until="OK: 0 critical, 0 warning, 0 unknown, 1 info")
+        self.baton.settings |= json.loads("{" + "".join(cluster["steps"][-1]["lines"]).rstrip(",") + "}")
+        self.baton.write_config()
+        self.baton.api("reload-configuration")
+        self.show("doctor", until="OK: 0 critical, 0 warning, 0 unknown, 0 info")
 
 
 class WithoutService(Page):

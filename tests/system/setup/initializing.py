@@ -124,10 +124,13 @@ class Initializing(InitUser):
         with Terminal(self.argv()) as terminal:
             for prompt, text in (("Any server", master.address), ("Administrator", "-"), ("Password of baton", "wrong"),
                                  ("Any server", ""), ("Administrator", "-"), ("Password of baton", password), ("Cluster name", "a/b"),
-                                 ("Cluster name", ""), ("Fail over", "maybe"), ("Fail over", ""), ("Write them", "YES")):
+                                 ("Cluster name", ""), ("Fail over", "maybe"), ("Fail over", ""), ("Durability (", "on"),
+                                 ("Durability (", ""), ("Write them", "YES")):
                 terminal.answer(prompt, text)
             self.assertEqual(terminal.finish(), 0, terminal.screen)
         self.assertNotIn(password, terminal.screen)
+        self.assertRegex(terminal.screen, r"lossless behaves as strict.*\s+SET GLOBAL rpl_semi_sync_\w+_enabled=OFF;")
+        self.assertEqual(json.loads(self.baton.config.read_bytes())["Durability"], {"alias=main": "lossless"})
         self.assertEqual(json.loads(self.baton.config.read_bytes())["MySQLTopologyCredentialsConfigFile"], str(self.credentials))
 
     @same_everywhere
@@ -175,7 +178,7 @@ class InitializingWithTls(Certified, InitUser):
     def test_certificates_that_cannot_be_verified_are_used_only_with_consent(self):
         for node in self.sb.nodes:
             node.sql("SET GLOBAL require_secure_transport = ON")
-        flags = [*self.admin(), "-alias", "shop", "-auto-failover", "yes"]
+        flags = [*self.admin(), "-alias", "shop", "-auto-failover", "yes", "-durability", "unmanaged"]
         self.assertIn("MySQLTopologySSLSkipVerify", self.init(1, self.sb.master.address, *flags, "-yes"))
         with Terminal(self.argv("-i", self.sb.master.address, *flags)) as terminal:
             terminal.answer("without verifying", "yes")

@@ -22,7 +22,16 @@ class Reader:
         self.printed: dict[str, str] = {}
         (directory / "admin.txt").write_text(ADMIN_PASSWORD + "\n", encoding="utf-8")
 
+    def prepare_master(self) -> None:
+        """The page asks for read_only in its my.cnf."""
+        self.sb.master.argv.append("--read-only=1")
+        self.sb.fault("n1", "stop")
+        self.start_master()
+        self.sb.master.sql("SET GLOBAL read_only=OFF")
+        self.baton.wait_for(lambda: servers.one_master(self.sb.nodes), process.HANG_LIMIT, "the replicas do not reconnect")
+
     def follow(self) -> None:
+        self.prepare_master()
         for language, block in self.blocks:
             for line in {"text": [], "console": re.findall(r"^\$ (.*)", block, re.MULTILINE)}.get(language, block.splitlines()):
                 self.run(line)
@@ -58,6 +67,10 @@ class Reader:
         self.baton.wait_discovered("n1", len(self.sb.nodes))
         self.baton.wait_for(lambda: [one["ClusterAlias"] for one in self.baton.get("clusters-info")] == ["shop"],
                             process.HANG_LIMIT, "the cluster gets no name")
+        # The sandbox does not sync its binlogs, and MySQL lacks the semi-sync plugins there. Neither blocks a failover.
+        reasons = (["not-durable"], ["unsupported"])
+        self.baton.wait_for(lambda: [one["protection"]["reason"] for one in self.baton.get("v2/readiness")] in reasons,
+                            process.HANG_LIMIT, "the durability policy does not begin")
         self.baton.wait_rounds("jobs", 2)
 
     def stop_master(self) -> None:
@@ -66,7 +79,6 @@ class Reader:
         self.baton.wait_rounds("jobs", 2)
 
     def start_master(self) -> None:
-        self.sb.master.argv.append("--read-only=1")
         self.sb.fault("n1", "start")
 
 

@@ -131,6 +131,16 @@ private Q_SLOTS:
         }
     }
 
+    void aPolicyIsSetForItsClusterAlone()
+    {
+        init::ClusterSetup cluster{u"shop"_s, {at("db1")}, {at("db1")}, false, {}};
+        QVERIFY(!init::withCluster("{}", cluster)->text.contains(u"Durability"));
+        cluster.durability = DurabilityPolicy::Strict;
+        const QString text = init::withCluster("{\"Durability\": \"lossless\"}", cluster)->text;
+        QVERIFY2(text.simplified().contains(u"{ \"*\": \"lossless\", \"alias=shop\": \"strict\" }"), qPrintable(text));
+        QCOMPARE(init::withCluster(text.toUtf8(), cluster)->changes, QStringList());
+    }
+
     void keepsOtherKeysAndClusters()
     {
         const QByteArray before =
@@ -188,7 +198,7 @@ private Q_SLOTS:
     {
         const test::HandClock clock;
         for (const QString &flags :
-             u"-dry-run|-noop|-auto-failover on|-alias a/b|-user=|-host a@b|-d x|word"_s.split(u'|')) {
+             u"-dry-run|-noop|-auto-failover on|-durability on|-alias a/b|-user=|-host a@b|-d x|word"_s.split(u'|')) {
             QString printed;
             QTextStream stream(&printed);
             QCOMPARE(runBaton(u"init -i a -yes %1"_s.arg(flags).split(u' '), {stream, stream}, {{}, {}, {}, clock}),
