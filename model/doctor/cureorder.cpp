@@ -46,7 +46,8 @@ void addMasterRestart(const Subject &s, QMap<CureStage, QStringList> &own, Cure 
             cure.add(CureStage::Reconnect, replica->key(),
                      {s.all.configs.value(replica->key()).statements.restartIoThread + u';'});
     }
-    if (s.all.protection.policy != DurabilityPolicy::Unmanaged) // Baton switches semi-sync on, and makes it writable
+    // Baton then switches semi-sync on, and makes it writable.
+    if (s.all.protection.policy != DurabilityPolicy::Unmanaged && s.failsOver())
         return;
     if (s.instance.semiSync.masterEnabled || own.contains(CureStage::SemiSync))
         own.insert(CureStage::SemiSync, {enableSemiSync(s)});
