@@ -206,7 +206,7 @@ class AllClearAfterFormerAdvice(Advised):
             node.sql("START SLAVE")
         self.set_up_as_told()
         self.baton.start()
-        self.baton.wait_discovered("n1", 3, LIMIT)
+        self.wait(lambda: json.loads(self.run_baton("-c", "readiness", "-output", "json")), LIMIT, "the backend lacks the cluster")
         self.wait(lambda: self.protection()["state"] == "protected", LIMIT, "the cluster is not protected")
         self.wait(lambda: "No problem found" in self.run_baton("doctor"), LIMIT, "doctor does not find the record")
         self.assertIn("; protected (lossless)", self.run_baton("-c", "readiness"))
