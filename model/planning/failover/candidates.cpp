@@ -194,20 +194,56 @@ bool hasErrant(const Standing &standing)
     return standing.received.errant > 0 || !standing.server->instance.gtidErrant.isEmpty();
 }
 
+/// The criteria of the ranking, the most important first. In each of them the smaller value wins.
+struct Rank {
+    bool isVetoed;
+    bool lacksGtid;
+    bool mayHaveGap;
+    qint64 lostTransactions;
+    int replicasAhead;
+    bool isRestarting; ///< it may go down at any moment, so only the loss of transactions weighs more
+    qint64 longFetch;  ///< the transactions to fetch, if they are many
+    int strandedSiblings;
+    bool isStoppedOrSlow;
+    int backlog;
+    bool isInDowntimeOrMaintenance;
+    PromotionRule promotionRule;
+    qint64 missingTransactions;
+    bool logsNoUpdates;
+    int olderSiblings;
+    int binlogFormat;
+    bool isInOtherDataCenter;
+    bool hasErrantTransactions;
+    bool hasRelayLogToApply;
+    auto operator<=>(const Rank &) const = default;
+};
+
 auto orderOf(const Standing &standing, const Server *failed, const Policy &policy)
 {
     const Server &server = *standing.server;
     const Instance &instance = server.instance;
-    const QString dataCenter = failed ? failed->instance.dataCenter : QString();
-    // A server that is being restarted may go down at any moment, so only the loss of transactions weighs more.
-    const bool isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty();
-    return std::tuple(!standing.veto.isEmpty(), standing.received.counting == GtidUse::None, standing.mayHaveGap,
-                      standing.lost, standing.ahead, isRestarting,
-                      standing.missing > kSoonFetched ? standing.missing : 0, standing.stranded,
-                      standing.stopped || isSlow(standing, policy), backlogRank(instance.replication),
-                      server.marks.downtime.has_value() || server.marks.inMaintenance, server.marks.promotionRule,
-                      standing.missing, !instance.logReplicaUpdates, standing.lower, formatRank(instance.binlogFormat),
-                      instance.dataCenter != dataCenter, hasErrant(standing), !standing.applied, server.key());
+    const Rank rank{
+        .isVetoed = !standing.veto.isEmpty(),
+        .lacksGtid = standing.received.counting == GtidUse::None,
+        .mayHaveGap = standing.mayHaveGap,
+        .lostTransactions = standing.lost,
+        .replicasAhead = standing.ahead,
+        .isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty(),
+        .longFetch = standing.missing > kSoonFetched ? standing.missing : 0,
+        .strandedSiblings = standing.stranded,
+        .isStoppedOrSlow = standing.stopped || isSlow(standing, policy),
+        .backlog = backlogRank(instance.replication),
+        .isInDowntimeOrMaintenance = server.marks.downtime.has_value() || server.marks.inMaintenance,
+        .promotionRule = server.marks.promotionRule,
+        .missingTransactions = standing.missing,
+        .logsNoUpdates = !instance.logReplicaUpdates,
+        .olderSiblings = standing.lower,
+        .binlogFormat = formatRank(instance.binlogFormat),
+        .isInOtherDataCenter = instance.dataCenter != (failed ? failed->instance.dataCenter : QString()),
+        .hasErrantTransactions = hasErrant(standing),
+        .hasRelayLogToApply = !standing.applied,
+    };
+    return std::tuple(rank, server.key());
 }
 
 QString reasonOf(const Standing &standing, const Server *failed)
