@@ -199,11 +199,16 @@ void writeSuccessorStop(PlanWriter &writer, const FailoverCase &c)
     // MySQL 5.7 does not tell of such a transaction, and rolling a large one back takes long.
     const Instance &successor = c.successor->instance;
     const bool mayRollBack = successor.version.majorText() == u"5.7" && !successor.sqlThreadUpToDate();
+    // A forecast cannot know whether the master will die within a transaction. Without a sibling, only a KILL shortens that wait.
+    const bool isOnlyReplica = successor.version.isMySqlFamily() && successor.version.isAtLeast(5, 7)
+        && std::ranges::none_of(c.replicas,
+                                [&c](const ServerPtr &one) { return one != c.successor && isReachable(*one); });
     Step &stop = writer.step(
         StepKind::StopReplication, c.successor->key(),
         waits ? QStringLiteral("It may wait a minute for a transaction that the dead master had only begun to send.")
               : QStringLiteral("A master does not replicate."),
-        OnFailure::ChooseAnother, waits || mayRollBack ? kStopWithoutRest + kChangeBudget : kChangeBudget);
+        OnFailure::ChooseAnother,
+        waits || mayRollBack || isOnlyReplica ? kStopWithoutRest + kChangeBudget : kChangeBudget);
     // A backup is spared if another replica can take over without loss and without this one's help.
     const bool hasAlternative =
         !c.terms.successor.isValid() && std::ranges::any_of(c.candidates, [&c](const Candidate &one) {

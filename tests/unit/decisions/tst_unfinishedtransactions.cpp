@@ -32,6 +32,17 @@ class TstUnfinishedTransactions : public QObject
     }
 
 private Q_SLOTS:
+    /// The worst case of `readiness` is the sum of the budgets.
+    void theForecastForASingleReplicaAllowsForTheMinute()
+    {
+        FleetBuilder fleet;
+        fleet.master(m).fails().gtids(upTo(100));
+        fleet.replica(a).gtids(upTo(100), upTo(100));
+        QVERIFY(stepOf(planned(fleet), StepKind::StopReplication).budget > 60s);
+        fleet.replica(b).gtids(upTo(100), upTo(100));
+        QVERIFY(stepOf(planned(fleet), StepKind::StopReplication).budget < 60s);
+    }
+
     void theSuccessorHearsFromAnotherReplicaThatItDoesNotGoOn()
     {
         FleetBuilder fleet;
