@@ -139,8 +139,13 @@ void Recoverer::testReceiver(const Cluster &cluster, const InstanceKey &replica)
         record.state == StepState::Started && (restarted.ok() || !isMissingPrivilege(restarted.error().native));
     if (isStopped && record.prior.value(u"receiver").toBool() && isUrgent(cluster, *known, settings()->policy))
         startWithShortTimeout(*jobs, replica);
+    // A hung master neither accepts nor refuses the login. Waiting for that would delay the failover by a second, and let the IO thread
+    // begin another attempt, which the failover's STOP has to wait for.
+    QJsonObject prior = record.prior;
+    if (master && master->observation.isSilent())
+        prior.remove(kWasConnected);
     if (isStopped)
-        restarted = undoStep(*jobs, record.step, record.prior).status;
+        restarted = undoStep(*jobs, record.step, prior).status;
     noteReceiverTest(replica, restarted, known->instance.replication.ioThread == ThreadState::Running);
     recordTest(m_parts, plan, record, restarted, isStopped && !restarted.ok());
 }

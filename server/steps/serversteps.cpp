@@ -32,7 +32,6 @@ namespace {
 constexpr Duration kUndoBudget = 10s;
 
 const QString kOtherLinks = QStringLiteral("otherLinks");
-const QString kWasConnected = QStringLiteral("connected");
 
 /// The running threads of the links that whileStanding() stops, by channel.
 QJsonObject runningLinks(const Instance &instance)

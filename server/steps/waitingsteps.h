@@ -46,6 +46,8 @@ struct NewMaster {
 /// Gives the link another master, and starts nothing. An SQL thread that holds an unfinished transaction goes on meanwhile, and so does one
 /// that a backup keeps from stopping.
 Status changeMaster(ServerJob &job, const NewMaster &to);
+/// In the state before a step: the IO thread was connected, so a rollback calls checkLogsIn().
+constexpr QStringView kWasConnected = u"connected";
 /// After a rollback has started an IO thread: an error if it cannot log in any more. A master that is down is no error.
 Status checkLogsIn(ServerJob &job, const Clock &clock);
 /// Makes the server replicate from there. If the receiver is started, waits until it is connected or reports an error.

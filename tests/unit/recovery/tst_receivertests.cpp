@@ -39,6 +39,21 @@ private Q_SLOTS:
         QVERIFY(open.ok() && open->isEmpty());
     }
 
+    /// The clock advances only when it is read, so a wait shows as the second that it may last.
+    void oneBelowAHungMasterDoesNotWaitForTheLogin()
+    {
+        Duty duty;
+        duty.servers.with(u"a"_s, [](MemoryServer &a) { a.hangs = true; });
+        duty.clock.stride(500ms); // a probe that fails sooner has not timed out
+        duty.watch.round();
+        duty.clock.stride(1ms);
+        QVERIFY(duty.server("a")->observation.isSilent());
+        const Mono began = duty.clock.now();
+        duty.recoverer.testReceiver(*duty.recoverer.clusterOf(key("b")), key("b"));
+        QVERIFY(duty.servers.state(u"b"_s).link.receiver == MemoryServer::Thread::Connecting);
+        QVERIFY(duty.server("b")->observation.receiverTested < began + 1s);
+    }
+
     /// The next start of Baton, or its next look, starts it.
     void oneWhoseReceiverStaysStoppedIsNotOver()
     {
