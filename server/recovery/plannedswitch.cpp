@@ -5,6 +5,7 @@
 #include "model/gtid/divergence.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/switchover/heldtraffic.h"
+#include "server/steps/clientsessions.h"
 #include "server/steps/handover.h"
 
 #include <thread>
@@ -106,7 +107,18 @@ Status PlannedSwitch::stillStands()
     // Without the old master there is nothing to roll back to.
     if (timeLeft() == Duration::zero() && masterWrites().ok())
         return Error{ErrorCode::Timeout, QStringLiteral("no time is left for the promotion")};
+    endWritersOfMaster();
     return Done{};
+}
+
+/// The last thing before the promotion, so that a switchover that is refused ends no session.
+void PlannedSwitch::endWritersOfMaster()
+{
+    const auto end = [](ServerJob &job) -> Result<QStringList> { return endHeldWriters(job); };
+    m_endedWriters = m_jobs.with<QStringList>(m_master, kOneLook, end).valueOr({});
+    if (!m_endedWriters.isEmpty())
+        note(QStringLiteral("Before the promotion, Baton ended sessions on %1 that ignore read_only: %2")
+                 .arg(m_master.toString(), nameSessions(m_endedWriters)));
 }
 
 Status PlannedSwitch::checkMaster()
@@ -138,12 +150,12 @@ void PlannedSwitch::promotedAt(const Coordinates &binlog)
 {
     m_told.promotedAt(binlog);
     constexpr Duration kBudget = 5s;
-    const auto away =
-        m_jobs.with<TurnedAway>(m_master, kBudget, [&clock = m_clock](ServerJob &job) -> Result<TurnedAway> {
+    const auto away = m_jobs.with<TurnedAway>(
+        m_master, kBudget, [&clock = m_clock, ended = m_endedWriters](ServerJob &job) -> Result<TurnedAway> {
             if (!job.holdsWriters)
                 return TurnedAway{};
             const Status looked = job.look();
-            BATON_TRY(sessions, turnWritersAway(job, clock));
+            BATON_TRY(sessions, turnWritersAway(job, clock, ended));
             return TurnedAway{sessions, looked.ok() ? asServer(job.instance) : nullptr};
         });
     if (!away.ok())

@@ -46,6 +46,7 @@ private:
     Result<bool> masterWrites();
     Status catchUpAgain();
     Status checkMaster();
+    void endWritersOfMaster();
 
     ServerJobs &m_jobs;
     const Clock &m_clock;
@@ -56,6 +57,7 @@ private:
     std::atomic<bool> m_hooked{false}; ///< PreFailoverProcesses ran while the old master was read-only
     std::atomic<bool> m_hasToldHooks{false};
     std::unique_ptr<TrafficHold> m_hold;
+    QStringList m_endedWriters; ///< on the old master, before the promotion
     bool m_heldTooLong = false;
 };
 

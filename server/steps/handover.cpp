@@ -140,27 +140,38 @@ Result<bool> endForeignHold(ServerJob &job, bool turnsAway)
     return true;
 }
 
-Result<QStringList> turnWritersAway(ServerJob &job, const Clock &clock)
+QStringList endHeldWriters(ServerJob &job)
+{
+    if (!job.holdsWriters)
+        return {};
+    const QStringList idle = endIdleWriters(job.link, job.instance.version).valueOr({});
+    return idle + endWaitingWriters(job.link).valueOr({});
+}
+
+Result<QStringList> turnWritersAway(ServerJob &job, const Clock &clock, const QStringList &ended)
 {
     constexpr Duration kQuiet = 1200ms; // applications look for their master every second
     constexpr Duration kLongest = 3s;
     // Sessions that are idle now would write here later.
-    QStringList all = job.holdsWriters ? endIdleWriters(job.link, job.instance.version).valueOr({}) : QStringList();
+    QStringList all = ended;
+    if (job.holdsWriters)
+        all << endIdleWriters(job.link, job.instance.version).valueOr({});
     Status looked = Done{};
     const Deadline longest{clock.now() + kLongest};
     for (Mono last = all.isEmpty() ? kNever : clock.now(); job.holdsWriters && !longest.passed(clock.now());) {
-        const Result<QStringList> ended = endWaitingWriters(job.link);
-        if (!ended.ok())
-            looked = ended.error();
-        else if (!ended->isEmpty())
+        const Result<QStringList> more = endWaitingWriters(job.link);
+        if (!more.ok())
+            looked = more.error();
+        else if (!more->isEmpty())
             last = clock.now();
-        all << ended.valueOr({});
+        all << more.valueOr({});
         if (last == kNever || clock.now() - last > kQuiet)
             break;
         std::this_thread::sleep_for(20ms);
     }
     BATON_CHECK(freeWriters(job));
     BATON_CHECK(looked);
+    all.removeDuplicates();
     return all;
 }
 

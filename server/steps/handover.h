@@ -28,9 +28,12 @@ Status freeWriters(ServerJob &job);
 /// Ends the session in which another process holds that lock: one that hangs or is cut off would keep it for half a minute.
 /// `turnsAway`: the sessions that could write then are ended first, since another server takes the writes. Returns whether there was one.
 Result<bool> endForeignHold(ServerJob &job, bool turnsAway);
+/// Ends the sessions that could write once that lock is released, and returns their names.
+QStringList endHeldWriters(ServerJob &job);
 /// For when another server takes the writes: ends all sessions that wait to write, until none has tried for so long that
-/// applications should have found their new master, and then releases that lock. Returns the names of those sessions.
-Result<QStringList> turnWritersAway(ServerJob &job, const Clock &clock);
+/// applications should have found their new master, and then releases that lock. Returns the names of those sessions,
+/// after those that were `ended` before.
+Result<QStringList> turnWritersAway(ServerJob &job, const Clock &clock, const QStringList &ended = {});
 
 /// Makes it read-only and ends the sessions that prevent that. From MySQL 5.7 on, accounts
 /// that may ignore read_only are stopped as well. `another`: for a second connection.

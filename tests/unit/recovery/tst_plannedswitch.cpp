@@ -128,6 +128,8 @@ private Q_SLOTS:
         QCOMPARE(handing.town.hand.auditLines().contains(
                      u"ended sessions that could go on writing to the read-only a:3306, 1 in all"),
                  mayIgnore);
+        QCOMPARE(handing.town.hand.auditLines().contains(u"Before the promotion, Baton ended sessions on a:3306"),
+                 mayIgnore);
     }
 };
 
