@@ -78,4 +78,5 @@ set(BATON_MODEL_DECISIONS
   planning/failover/stragglers.cpp
   planning/failover/strayreplicas.cpp
   gtid/transactions.cpp
+  planning/failover/stepurgency.cpp
 )

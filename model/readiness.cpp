@@ -17,6 +17,9 @@ namespace {
 constexpr Duration kNoticed = 200ms;
 constexpr Duration kHangNoticed = 5s;
 
+constexpr QStringView kWorstIsUnknown =
+    u"the worst case is unknown, because the candidate lags and must apply its relay log";
+
 /// The finding of the master's death, with full proof that has stood long enough.
 Finding deathOf(const Cluster &cluster, const Server &master, const Policy &policy, Mono now)
 {
@@ -130,6 +133,8 @@ std::optional<Readiness> readinessOf(const Cluster &cluster, const GateContext &
             "a raft node does not respond, so the failover waits for it (FenceMasterOnIsolation)");
     readiness.expected = kNoticed + (isNodeAway ? longestWait : policy.failureConfirmation) + behind;
     readiness.worst = kHangNoticed + std::max(longestWait, readiness.silentWait) + longestUntilPromotion(*plan, policy);
+    if (behind > 1s) // one second is rounding
+        readiness.warnings << kWorstIsUnknown.toString();
     return readiness;
 }
 
@@ -174,9 +179,11 @@ QString toText(const Readiness &readiness)
         beside.prepend(QStringLiteral("an unresponsive master gets %1").arg(toHumanText(readiness.silentWait)));
     beside.prepend(readiness.mayLose ? QStringLiteral("the last writes may be lost (%1)").arg(readiness.whyMayLose)
                                      : QStringLiteral("semi-sync is lossless"));
-    beside.prepend(QStringLiteral("%1: %2 would take over from %3 in about %4, at worst %5")
+    beside.prepend(QStringLiteral("%1: %2 would take over from %3 in about %4%5")
                        .arg(cluster, readiness.successor.toString(), master, toHumanText(readiness.expected),
-                            toHumanText(readiness.worst)));
+                            readiness.warnings.contains(kWorstIsUnknown)
+                                ? QString()
+                                : QStringLiteral(", at worst ") + toHumanText(readiness.worst)));
     return beside.join(QStringLiteral("; ")) + u'.' + now;
 }
 

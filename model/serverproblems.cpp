@@ -115,6 +115,11 @@ Problems problemsOfReplicas(const QList<ServerPtr> &replicas, const Policy &poli
     for (const ServerPtr &replica : replicas) {
         const InstanceKey &key = replica->key();
         const ServerTrial trial = rehearsal.servers.value(key);
+        if (!trial.lockHolders.isEmpty())
+            problems << warning(
+                u"replication-stalled", key,
+                u"the SQL thread of %1 waits for a lock, which a failover may have to end: it is held by %2"_s.arg(
+                    key.toString(), trial.lockHolders));
         if (trial.usesSourceList)
             problems << warning(
                 u"source-list", key,

@@ -6,6 +6,7 @@
 #include "model/planning/singlemaster.h"
 #include "server/core/log.h"
 #include "server/steps/matching.h"
+#include "server/steps/sqlthreadwatch.h"
 
 #include <condition_variable>
 #include <mutex>
@@ -369,7 +370,7 @@ StepOutcome PlanRunner::carryOut(const Step &step, StepRecord &record)
                 return records.prepare(plan, step, target, isPromoted);
             };
         }
-        StepOutcome outcome = runStep(m_jobs, step, options);
+        StepOutcome outcome = runStep(m_jobs, step, options, urgencyOf(m_result.plan, step, m_result.pastNoReturn));
         const std::lock_guard lock(beginning->mutex);
         beginning->record = nullptr;
         return outcome;

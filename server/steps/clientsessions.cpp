@@ -5,6 +5,7 @@
 #include "model/readonlyrights.h"
 #include "server/mysql/dialect.h"
 #include "server/steps/endwriting.h"
+#include "server/steps/lockholders.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -62,18 +63,16 @@ QString describeWork(const QString &work, qint64 seconds)
     return QStringLiteral("%1, for %2 s").arg(work).arg(seconds);
 }
 
-/// `session 12 of app@10.0.0.3:4711: a transaction with 3 changed rows, for 40 s`
+/// `session 12 of app@10.0.0.3:4711: a transaction with 3 changed rows, for 40 s (KILL 12)`
 QString describeSession(const ServerSession &one, const QString &work, qint64 seconds)
 {
-    return QStringLiteral("session %1 of %2@%3: %4").arg(one.id).arg(one.user, one.host, describeWork(work, seconds));
+    const QString withRemedy = QStringLiteral("%1 (KILL %2)").arg(describeWork(work, seconds), QString::number(one.id));
+    return QStringLiteral("session %1 of %2@%3: %4").arg(one.id).arg(one.user, one.host, withRemedy);
 }
 
 bool changesTables(const ServerSession &one)
 {
-    static const QRegularExpression kChange(
-        QStringLiteral("^(\\s|/[*][^*]*[*]/)*(ALTER|CREATE|DROP|TRUNCATE|RENAME|OPTIMIZE)\\s"),
-        QRegularExpression::CaseInsensitiveOption);
-    return one.command == u"Query" && one.seconds >= 1 && kChange.match(one.statement).hasMatch();
+    return one.command == u"Query" && one.seconds >= 1 && executesDdl(one);
 }
 
 bool isClosing(const ServerSessions &sessions)
@@ -361,8 +360,27 @@ Result<int> endOpenTransactions(Session &session)
     return ended;
 }
 
+/// Such a transaction has no session that could be ended. InnoDB does not tell its XID, so that is only known if there is just one.
+static QString describePrepared(Session &session, const ServerVersion &version, qint64 seconds)
+{
+    const QString work = describeWork(QStringLiteral("a prepared XA transaction without a session"), seconds);
+    const ResultSet prepared = session
+                                   .ask(version.isMariaDb() ? QStringLiteral("XA RECOVER FORMAT='SQL'")
+                                                            : QStringLiteral("XA RECOVER CONVERT XID"))
+                                   .sets.value(0);
+    if (prepared.size() != 1)
+        return work + QStringLiteral(" (XA COMMIT or XA ROLLBACK, with the XID that XA RECOVER shows)");
+    QString xid = prepared.text(u"data");
+    if (!version.isMariaDb()) { // `0x`, and both parts in hexadecimal digits
+        const qsizetype digits = 2 * prepared.number(u"gtrid_length");
+        xid = QStringLiteral("X'%1',X'%2',%3").arg(xid.mid(2, digits), xid.mid(2 + digits), prepared.text(u"formatID"));
+    }
+    return QStringLiteral("%1 (XA COMMIT %2 or XA ROLLBACK %2)").arg(work, xid);
+}
+
 /// Transactions with changes that are older than a second.
-static Result<QStringList> openTransactions(Session &session, const ServerSessions &sessions)
+static Result<QStringList> openTransactions(Session &session, const ServerVersion &version,
+                                            const ServerSessions &sessions)
 {
     const Answer answer = session.ask(QString::fromLatin1(kTransactions));
     if (answer.error)
@@ -377,7 +395,7 @@ static Result<QStringList> openTransactions(Session &session, const ServerSessio
         if (age <= 1)
             continue;
         if (id == 0)
-            found << describeWork(QStringLiteral("a prepared XA transaction (XA RECOVER)"), age);
+            found << describePrepared(session, version, age);
         else if (owner != sessions.list.cend() && !owner->isServersOwn())
             found << describeSession(
                 *owner, QStringLiteral("a transaction with %1 changed rows").arg(list.number(u"changed", row)), age);
@@ -388,10 +406,14 @@ static Result<QStringList> openTransactions(Session &session, const ServerSessio
 Result<QStringList> writersInTheWay(Session &session, const ServerVersion &version)
 {
     BATON_TRY(sessions, sessionsOf(session));
-    BATON_TRY(found, openTransactions(session, sessions));
+    BATON_TRY(found, openTransactions(session, version, sessions));
     for (const ServerSession &one : clientsAmong(sessions)) {
-        if (changesTables(one))
-            found << describeSession(one, QStringLiteral("a DDL statement"), one.seconds);
+        if (!changesTables(one))
+            continue;
+        if (one.waitsForLock())
+            found << QStringLiteral("a lock that a DDL statement waits for, held by %1")
+                         .arg(describeHolders(lockHoldersFor(session, version, sessions, one.id)));
+        found << describeSession(one, QStringLiteral("a DDL statement"), one.seconds);
     }
     // Where performance_schema is off or unreadable, locked tables show only when read_only is set and has to wait.
     if (dialectFor(version).rights != RightsFamily::MySql8)
@@ -421,21 +443,6 @@ QString whoHoldsLocks(Session &session, const ServerVersion &version)
     }
     return idle.isEmpty() ? QStringLiteral("the server does not name the session")
                           : QStringLiteral("LOCK TABLES, by one of these: %1").arg(nameSessions(idle));
-}
-
-LockWait lockWaitOfApplier(Session &session)
-{
-    const ServerSessions sessions = sessionsOf(session).valueOr({});
-    LockWait found = LockWait::None;
-    for (const ServerSession &one : sessions.list) {
-        if (one.user != u"system user")
-            continue;
-        if (one.waitsForLock())
-            return LockWait::Waits;
-        if (one.state.startsWith(u"Opening table", Qt::CaseInsensitive))
-            found = LockWait::Unclear;
-    }
-    return found;
 }
 
 QString nameSessions(const QStringList &sessions)

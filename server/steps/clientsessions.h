@@ -84,11 +84,6 @@ Result<QStringList> writersInTheWay(Session &session, const ServerVersion &versi
 /// tell which session has locked tables, idle sessions are named, since one of them may have.
 QString whoHoldsLocks(Session &session, const ServerVersion &version);
 
-/// Whether a replica's applier waits for a lock. `Unclear` while it opens tables: a thread that waits for a metadata
-/// lock wakes once a second, and shows that state until it waits again.
-enum class LockWait { None, Unclear, Waits };
-LockWait lockWaitOfApplier(Session &session);
-
 /// `session 12 of app@db1:4711, for 40 s, and 3 more`
 QString nameSessions(const QStringList &sessions);
 

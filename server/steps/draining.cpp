@@ -118,18 +118,17 @@ Status applierError(const Instance &instance)
                  0};
 }
 
-StepOutcome awaitApplied(ServerJob &job, Backlog &backlog, const Clock &clock, const ProgressDeadline &deadline)
+StepOutcome awaitApplied(ServerJob &job, Backlog &backlog, SqlThreadWatch &watch)
 {
+    const Clock &clock = watch.clock();
     constexpr Duration kStill = 300ms;
     const Mono began = clock.now();
     while (!backlog.isApplied(job.instance)) {
         const Mono now = clock.now();
         if (const Status error = applierError(job.instance); !error.ok())
             return failed(error.error());
-        const Duration still = backlog.stillFor(job.instance, now);
-        if (still == Duration::zero())
-            deadline.noteProgress(now);
-        if (still > kStill) {
+        watch.observe(job);
+        if (backlog.stillFor(job.instance, now) > kStill) {
             const Result<bool> idle = areAppliersIdle(job);
             if (!idle.ok())
                 return failed(idle.error());
@@ -141,7 +140,7 @@ StepOutcome awaitApplied(ServerJob &job, Backlog &backlog, const Clock &clock, c
                 return backlog.judgeRest(job.instance);
             }
         }
-        if (deadline.passed(now))
+        if (watch.deadline().passed(now))
             return failed({ErrorCode::Timeout,
                            QStringLiteral("%1 has received more than it could apply in %2: applied %3, received %4")
                                .arg(job.instance.key.toString(), toHumanText(now - began), job.instance.gtidExecuted,
@@ -249,9 +248,9 @@ StepOutcome withoutAcknowledgements(ServerJob &job, const std::function<StepOutc
     return outcome.status.ok() && !on.ok() ? failed(on.error()) : outcome;
 }
 
-StepOutcome drain(ServerJob &job, const QString &received, const Clock &clock, const ProgressDeadline &deadline)
+StepOutcome drain(ServerJob &job, const QString &received, SqlThreadWatch &watch)
 {
-    Backlog backlog(job.instance, received, clock.now());
+    Backlog backlog(job.instance, received, watch.clock().now());
     if (backlog.isApplied(job.instance))
         return {Done{}, QStringLiteral("everything received is applied")};
     if (const Status error = applierError(job.instance); !error.ok())
@@ -270,7 +269,7 @@ StepOutcome drain(ServerJob &job, const QString &received, const Clock &clock, c
         }
         if (const Status looked = job.look(); !looked.ok())
             return failed(looked.error());
-        const StepOutcome applied = awaitApplied(job, backlog, clock, deadline);
+        const StepOutcome applied = awaitApplied(job, backlog, watch);
         const Status restored = applied.status.ok() ? restoreLink(job, prior) : Status(Done{});
         return restored.ok() ? applied : failed(restored.error());
     });
@@ -292,13 +291,16 @@ StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior)
     return ended(restoreLink(job, prior), QStringLiteral("its replication settings are restored"));
 }
 
-ProgressDeadline deadlineOf(const Step &step, const Policy &policy, Mono now)
+std::shared_ptr<SqlThreadWatch> watchFor(ServerJobs &jobs, const Step &step, const Policy &policy, StepUrgency urgency)
 {
     const bool catchesUp = step.kind == StepKind::Drain || step.kind == StepKind::Fetch;
-    if (!policy.delayPromotion || !catchesUp || step.onFailure != OnFailure::ChooseAnother)
-        return Deadline{now + step.budget};
-    const Duration stall = std::max<Duration>(step.budget, std::chrono::seconds(policy.reasonableLagSeconds));
-    return {Deadline{now + stall}, stall};
+    Duration stall = step.budget;
+    if (policy.delayPromotion && catchesUp && step.onFailure == OnFailure::ChooseAnother) {
+        stall = std::max<Duration>(stall, std::chrono::seconds(policy.reasonableLagSeconds));
+        urgency.outlastsBudget = StepUrgency::When::Always;
+    }
+    return std::make_shared<SqlThreadWatch>(jobs.clock(), ProgressDeadline({jobs.clock().now() + stall}, stall),
+                                            powersOf(urgency, jobs.lineTo(step.other)));
 }
 
 } // namespace baton

@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/steps/progressdeadline.h"
-#include "server/steps/serversteps.h"
+#include "server/steps/sqlthreadwatch.h"
 
 namespace baton {
 
@@ -13,12 +12,12 @@ namespace baton {
 /// Its commits wait for no semi-sync acknowledgement meanwhile. On success, delay and GTID use are as before.
 ///
 /// A transaction that was received only in part is never applied. It is left out once nothing moves any more and every worker is idle.
-StepOutcome drain(ServerJob &job, const QString &received, const Clock &clock, const ProgressDeadline &deadline);
+StepOutcome drain(ServerJob &job, const QString &received, SqlThreadWatch &watch);
 /// Undoes a drain that failed or was interrupted: delay, GTID use and semi-sync are as before.
 StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior);
 
-/// The deadline of a step that begins now. With DelayMasterPromotionIfSQLThreadNotUpToDate, progress postpones it where a candidate catches up.
-ProgressDeadline deadlineOf(const Step &step, const Policy &policy, Mono now);
+/// The watch for a step that begins now. DelayMasterPromotionIfSQLThreadNotUpToDate makes it wait for every candidate that catches up.
+std::shared_ptr<SqlThreadWatch> watchFor(ServerJobs &jobs, const Step &step, const Policy &policy, StepUrgency urgency);
 
 /// The state of a link that drain() may change, for a step's prior state.
 QJsonObject linkState(const Instance &instance);

@@ -47,7 +47,7 @@ StepOutcome awaitWriters(ServerJob &job, const Clock &clock, Deadline deadline)
         constexpr Duration kLook = 500ms; // what another look may take
         if (deadline.passed(clock.now() + kLook))
             return failed({ErrorCode::Conflict,
-                           QStringLiteral("%1 is in use: %2. Wait for them, or end them (KILL), and try again")
+                           QStringLiteral("%1 is in use: %2. Wait, or run the statement in parentheses, and try again")
                                .arg(job.instance.key.toString(), nameSessions(*writers)),
                            0});
         std::this_thread::sleep_for(100ms);

@@ -78,7 +78,8 @@ Result<bool> reachesPromotion(ServerJob &job, const Step &step, const PromotionP
         || runningThreads(link) != Threads::None)
         return false;
     if (link.executed < point.executed && link.sqlDelay == 0 && step.starts == Threads::Both) {
-        const Status applied = drain(job, {}, clock, Deadline{clock.now() + step.budget / 2}).status;
+        SqlThreadWatch watch(clock, Deadline{clock.now() + step.budget / 2});
+        const Status applied = watch.report(drain(job, {}, watch)).status;
         BATON_CHECK(stopThreads(job));
         if (!applied.ok())
             return applied.error();

@@ -40,6 +40,16 @@ QString whyNothingComes(ServerJobs &jobs, const Instance &replica)
         : QStringLiteral("; its master %1 does not respond").arg(master.toString());
 }
 
+/// A clause that says why the SQL thread of a server does not go on; empty if nothing holds it up.
+QString whatHoldsUp(ServerJobs &jobs, const InstanceKey &key)
+{
+    const auto ask = [](ServerJob &job) -> Result<QString> {
+        return describeObstacle(settledSqlThreadStateOf(job.link, job.instance.version));
+    };
+    const QString obstacle = jobs.with<QString>(key, 1s, ask).valueOr({});
+    return obstacle.isEmpty() ? QString() : QStringLiteral("; the SQL thread of %1 %2").arg(key.toString(), obstacle);
+}
+
 /// What a replica has received, without errant transactions of its own, in a form that can be compared with what another server has.
 Received receivedFromMaster(const Instance &replica, const QString &seen)
 {
@@ -165,12 +175,12 @@ StepOutcome awaitReceived(ServerJobs &jobs, const Step &step, Deadline deadline)
             nextQuestion = now + kBetweenQuestions;
         }
         if (!nothingComes.isEmpty() || deadline.passed(now))
-            return failed(
-                {ErrorCode::Conflict,
-                 QStringLiteral("%1 has received %2 that %3 lacks, and can continue there only when %3 has "
-                                "them: %4%5")
-                     .arg(name, transactionsText(missing), master, describeMissing(held, received), nothingComes),
-                 0});
+            return failed({ErrorCode::Conflict,
+                           QStringLiteral("%1 has received %2 that %3 lacks, and can continue there only when %3 has "
+                                          "them: %4%5")
+                               .arg(name, transactionsText(missing), master, describeMissing(held, received),
+                                    nothingComes + whatHoldsUp(jobs, step.other)),
+                           0});
         std::this_thread::sleep_for(5ms);
     }
 }
@@ -194,8 +204,9 @@ static bool hasComeTo(const Instance &replica, const Place &place)
         || (!place.gtids.isEmpty() && replica.usesGtid() && hasApplied(replica, place.gtids));
 }
 
-StepOutcome align(ServerJob &job, const Place &to, bool orFurther, const Clock &clock, Deadline deadline)
+StepOutcome align(ServerJob &job, const Place &to, bool orFurther, SqlThreadWatch &watch)
 {
+    const Clock &clock = watch.clock();
     const QString name = job.instance.key.toString();
     const Coordinates &place = to.at;
     if (hasComeTo(job.instance, to))
@@ -213,7 +224,8 @@ StepOutcome align(ServerJob &job, const Place &to, bool orFurther, const Clock &
         if (link.sqlThread == ThreadState::Stopped && link.lastSqlErrno != 0)
             return failed({ErrorCode::Conflict,
                            QStringLiteral("the SQL thread of %1 has stopped: %2").arg(name, link.lastSqlError), 0});
-        if (deadline.passed(clock.now()))
+        watch.observe(job);
+        if (watch.deadline().passed(clock.now()))
             return failed({ErrorCode::Timeout,
                            QStringLiteral("%1 has come to %2 of its master's log in time, not to %3")
                                .arg(name, link.executed.toString(), place.toString()),
@@ -256,7 +268,7 @@ StepOutcome moveBackByCoordinates(ServerJob &job, const InstanceKey &master, con
                  QStringLiteral("below %1 again, at %2").arg(master.toString(), before->toString()));
 }
 
-StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, const Clock &clock, Deadline deadline)
+StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, SqlThreadWatch &watch)
 {
     const Replication &link = job.instance.replication;
     const InstanceKey master = link.master;
@@ -266,7 +278,7 @@ StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, const Cl
     // yet. A transaction that was received only in part is no loss.
     const auto isApplied = [&] {
         return hasAppliedAll(job.instance)
-            || (link.sqlThread == ThreadState::Running && drain(job, link.retrievedGtid, clock, deadline).status.ok());
+            || (link.sqlThread == ThreadState::Running && drain(job, link.retrievedGtid, watch).status.ok());
     };
     if (!holder.isValid() && !isApplied())
         return failed(

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/steps/serversteps.h"
+#include "server/steps/sqlthreadwatch.h"
 
 namespace baton {
 
@@ -30,7 +30,7 @@ Result<Place> placeFor(ServerJobs &jobs, const Step &step);
 
 /// Applies the master's log up to `place`, and no further unless `orFurther`. A replica that
 /// is past it already has nothing to do, because the other server is brought to its place.
-StepOutcome align(ServerJob &job, const Place &place, bool orFurther, const Clock &clock, Deadline deadline);
+StepOutcome align(ServerJob &job, const Place &place, bool orFurther, SqlThreadWatch &watch);
 
 /// Undoes a move by coordinates: the replica goes on below its former master, from the place
 /// in `prior`. Fails if it has applied something since.
@@ -38,7 +38,7 @@ StepOutcome moveBackByCoordinates(ServerJob &job, const InstanceKey &master, con
 
 /// Puts `//` before its master's host name. That deletes the relay log, so everything
 /// received must have been applied, unless the server `holder` has it.
-StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, const Clock &clock, Deadline deadline);
+StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, SqlThreadWatch &watch);
 /// Removes the `//` again and starts replication.
 StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline deadline);
 

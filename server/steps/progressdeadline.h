@@ -24,6 +24,11 @@ public:
         const std::lock_guard lock(m_state->mutex);
         return m_state->deadline.passed(now);
     }
+    Deadline current() const
+    {
+        const std::lock_guard lock(m_state->mutex);
+        return m_state->deadline;
+    }
     /// Has no effect once the deadline has passed: the caller may have given up.
     void noteProgress(Mono now) const
     {

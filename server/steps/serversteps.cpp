@@ -91,9 +91,9 @@ struct Task {
     Entrance entrance; ///< to the new master, for Attach
     const Clock &clock;
     Deadline deadline;
-    ServerJobs::Line another;  ///< for one more connection
-    ProgressDeadline progress; ///< for Drain and Fetch
-    MasterAddress address;     ///< of `step.other`
+    ServerJobs::Line another; ///< for one more connection
+    std::shared_ptr<SqlThreadWatch> watch;
+    MasterAddress address; ///< of `step.other`
     WriteGate gate{};
 };
 
@@ -210,20 +210,22 @@ StepOutcome pointToOther(ServerJob &job, const Task &task)
 {
     const Step &step = task.step;
     const InstanceKey master = task.address.keyFor(job.instance.replication);
+    NewMaster to{master, step.starts, step.text, task.place.at, master != step.other};
     return released(job, [&] {
-        return pointWithoutSourceList(job, {master, step.starts, step.text, task.place.at, master != step.other},
-                                      task.clock, task.deadline);
+        if (const Status free = awaitRepointable(job, to, *task.watch); !free.ok())
+            return failed(free.error());
+        return pointWithoutSourceList(job, to, task.clock, task.watch->deadline().current());
     });
 }
 
 constexpr std::array kServerSteps{
     StepRow{StepKind::StopReceiver, stopReceiverOf, takeBackThreads, Extent::Links},
-    StepRow{StepKind::Drain, [](ServerJob &job, const Task &t) { return drain(job, t.step.text, t.clock, t.progress); },
+    StepRow{StepKind::Drain, [](ServerJob &job, const Task &t) { return drain(job, t.step.text, *t.watch); },
             [](ServerJob &job, const Undoing &u) { return takeBackDrain(job, u.prior); }},
     StepRow{StepKind::Fetch,
             [](ServerJob &job, const Task &t) {
                 return withoutAcknowledgements(
-                    job, [&] { return fetch(job, t.step.other, t.step.text, t.clock, t.deadline, t.progress); });
+                    job, [&] { return fetch(job, t.step.other, t.step.text, t.deadline, *t.watch); });
             },
             takeBackMove},
     StepRow{
@@ -277,7 +279,7 @@ constexpr std::array kServerSteps{
     StepRow{StepKind::ReleaseCommits, [](ServerJob &job, const Task &) { return releaseCommits(job); }, stays},
     StepRow{StepKind::StopReplication,
             [](ServerJob &job, const Task &t) {
-                return released(job, [&] { return stopDespiteBackup(job, t.step, t.clock, t.deadline); });
+                return released(job, [&] { return stopDespiteBackup(job, t.step, *t.watch); });
             },
             takeBackThreads},
     StepRow{StepKind::ResetReplication,
@@ -304,14 +306,12 @@ constexpr std::array kServerSteps{
             },
             stays},
     StepRow{StepKind::AwaitReceived, nullptr, nullptr},
-    StepRow{
-        StepKind::Align,
-        [](ServerJob &job, const Task &t) { return align(job, t.place, t.step.text == kThatFar, t.clock, t.deadline); },
-        nullptr},
+    StepRow{StepKind::Align,
+            [](ServerJob &job, const Task &t) { return align(job, t.place, t.step.text == kThatFar, *t.watch); },
+            nullptr},
     StepRow{StepKind::DetachMasterHost,
             [](ServerJob &job, const Task &t) {
-                return released(
-                    job, [&] { return endSourceList(job, detachMasterHost(job, t.step.other, t.clock, t.deadline)); });
+                return released(job, [&] { return endSourceList(job, detachMasterHost(job, t.step.other, *t.watch)); });
             },
             [](ServerJob &job, const Undoing &u) {
                 return job.instance.replication.master.isDetached() ? reattachMasterHost(job, u.clock, u.deadline)
@@ -319,7 +319,10 @@ constexpr std::array kServerSteps{
             }},
     StepRow{StepKind::ReattachMasterHost,
             [](ServerJob &job, const Task &t) { return reattachMasterHost(job, t.clock, t.deadline); },
-            [](ServerJob &job, const Undoing &u) { return detachMasterHost(job, u.step.other, u.clock, u.deadline); }},
+            [](ServerJob &job, const Undoing &u) {
+                SqlThreadWatch watch(u.clock, u.deadline);
+                return detachMasterHost(job, u.step.other, watch);
+            }},
 };
 
 /// Steps on Baton's own records, and those that PlanRunner does itself.
@@ -427,12 +430,12 @@ StepOutcome runTask(ServerJobs &jobs, const Task &task)
     static constexpr Duration kGrace = 100ms;
     const auto mayGoOn = [&task] {
         if (task.options.isEnding && task.options.isEnding())
-            task.progress.expire(task.clock.now());
-        return !task.progress.passed(task.clock.now() - kGrace);
+            task.watch->deadline().expire(task.clock.now());
+        return !task.watch->deadline().passed(task.clock.now() - kGrace);
     };
     return within(
         jobs, task.step.target, task.step.budget + kGrace, [task](ServerJob &job) { return carryOut(job, task); },
-        task.options.policy.delayPromotion ? mayGoOn : std::function<bool()>());
+        task.watch->mayOutlastBudget() ? mayGoOn : std::function<bool()>());
 }
 
 Result<Instance> donorState(ServerJobs &jobs, const InstanceKey &key, Duration budget)
@@ -477,6 +480,11 @@ QString describeLasting(const Step &step)
 
 StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &options)
 {
+    return runStep(jobs, step, options, {});
+}
+
+StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &options, const StepUrgency &urgency)
+{
     const Clock &clock = jobs.clock();
     const Result<MasterAddress> address = addressFor(jobs, step, options);
     if (!address.ok())
@@ -493,7 +501,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
               clock,
               deadline,
               jobs.lineTo(step.target),
-              deadlineOf(step, options.policy, clock.now()),
+              watchFor(jobs, step, options.policy, urgency),
               *address};
     std::optional<PromotionLock> lock;
     if (step.kind == StepKind::SetWriteable) {
@@ -544,6 +552,7 @@ StepOutcome runStep(ServerJobs &jobs, const Step &step, const StepOptions &optio
             outcome = runTask(jobs, task);
         }
     }
+    outcome = task.watch->report(outcome);
     outcome.text += address->unusable;
     if (step.kind == StepKind::Attach)
         outcome.text += task.entrance.unread + describeOwn(jobs, step.target, step.other);

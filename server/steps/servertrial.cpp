@@ -8,6 +8,7 @@
 #include "server/mysql/servererror.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/endwriting.h"
+#include "server/steps/lockholders.h"
 #include "server/steps/sourcelist.h"
 #include "server/steps/startupreadonly.h"
 
@@ -49,12 +50,22 @@ std::optional<ServerTrial> trialOf(Session &session, const ServerVersion &versio
     return trial;
 }
 
+bool mayBeBlocked(const Instance &replica)
+{
+    constexpr qint64 kLongLag = 5;
+    return replica.replication.secondsBehindMaster.value_or(0) >= replica.replication.sqlDelay + kLongLag;
+}
+
 std::optional<ServerTrial> trialOfReplica(Session &session, const Instance &replica, const QStringList &accounts)
 {
     std::optional<ServerTrial> trial = trialOf(session, replica.version, accounts);
     if (!trial || !trial->refusal.isEmpty())
         return trial;
     trial->usesSourceList = !sourceListOf(session, replica).valueOr({}).isEmpty();
+    const SqlThreadState thread =
+        mayBeBlocked(replica) ? settledSqlThreadStateOf(session, replica.version) : SqlThreadState();
+    if (thread.wait == LockWait::Waits && !thread.isWorking)
+        trial->lockHolders = describeHolders(thread.blockers);
     if (!replica.usesGtid())
         trial->reordering = reorderingSetting(session, replica.version).valueOr({});
     return trial;

@@ -12,7 +12,10 @@ namespace baton {
 /// The result on one server; nothing when it did not answer. `accounts`: those with which its siblings replicate.
 std::optional<ServerTrial> trialOf(Session &session, const ServerVersion &version, const QStringList &accounts);
 
-/// trialOf(), and the replica's settings that would disturb a failover.
+/// Whether a replica lags enough to look for a session that blocks it.
+bool mayBeBlocked(const Instance &replica);
+
+/// trialOf(), and the replica's settings and locks that would disturb a failover.
 std::optional<ServerTrial> trialOfReplica(Session &session, const Instance &replica, const QStringList &accounts);
 ServerTrial trialOfMaster(Session &session, const ServerVersion &version);
 

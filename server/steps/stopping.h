@@ -2,17 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "server/steps/serversteps.h"
+#include "server/steps/sqlthreadwatch.h"
 
 namespace baton {
 
 /// Stops the IO thread, also when it hangs.
 StepOutcome stopReceiver(ServerJob &job);
 
-/// Stops both threads. Refused while the SQL thread waits for a lock.
-StepOutcome stopReplication(ServerJob &job, const Clock &clock, Deadline deadline);
-
-/// The same. A step with kEndsBackup ends a backup that is in the way.
-StepOutcome stopDespiteBackup(ServerJob &job, const Step &step, const Clock &clock, Deadline deadline);
+/// Stops both threads. Refused while the SQL thread waits for a lock. A step with kEndsBackup ends a backup that is in the way.
+StepOutcome stopDespiteBackup(ServerJob &job, const Step &step, SqlThreadWatch &watch);
 
 } // namespace baton

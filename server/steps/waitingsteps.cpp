@@ -153,13 +153,26 @@ Status checkLogsIn(ServerJob &job, const Clock &clock)
                           QString::number(link.lastIoErrno))};
 }
 
+Status awaitRepointable(ServerJob &job, NewMaster &to, SqlThreadWatch &watch)
+{
+    const Instance &replica = job.instance;
+    if (replica.replication.master == to.master)
+        return Done{};
+    const bool canKeepApplying = replica.version.isMySqlFamily() && replica.version.isAtLeast(5, 7)
+        && replica.usesGtid() && to.place.isEmpty() && to.delay.isEmpty();
+    if (!watch.isInFailover() || !canKeepApplying)
+        return watch.awaitStoppable(job);
+    to.keepsApplying = !watch.awaitStoppable(job, kLockPatience, Duration::zero()).ok();
+    return Done{};
+}
+
 static QStringList changeOfMaster(ServerJob &job, const NewMaster &to)
 {
     const ReplicationWords words = changeWordsFor(job);
     const Replication &link = job.instance.replication;
     const bool byGtid = link.gtidUse != GtidUse::None && to.place.isEmpty();
     const bool mayGoOn = byGtid && to.delay.isEmpty();
-    if (mayGoOn && holdsUnfinished(job))
+    if (mayGoOn && (to.keepsApplying || holdsUnfinished(job)))
         return {words.stopReceiver(), words.changeMaster(to.master)};
     if (!mayGoOn)
         (void)dropUnfinished(job);
@@ -203,27 +216,26 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
             .arg(name));
 }
 
-StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, const Clock &clock,
-                  Deadline toConnect, const ProgressDeadline &deadline)
+StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, Deadline toConnect,
+                  SqlThreadWatch &watch)
 {
+    const Clock &clock = watch.clock();
     const QString before = job.instance.gtidExecuted;
     if (hasApplied(job.instance, gtids) && !holdsUnfinished(job))
         return {Done{}, QStringLiteral("it has everything that %1 has").arg(donor.toString())};
     if (const StepOutcome pointed = pointTo(job, {donor}, clock, toConnect); !pointed.status.ok())
         return pointed;
     const Mono began = clock.now();
-    QString applied = before;
     while (!hasApplied(job.instance, gtids)) {
-        if (std::exchange(applied, job.instance.gtidExecuted) != job.instance.gtidExecuted)
-            deadline.noteProgress(clock.now());
+        watch.observe(job);
         const Replication &link = job.instance.replication;
         if (link.lastSqlErrno != 0 && link.sqlThread == ThreadState::Stopped)
             return failed({ErrorCode::Conflict,
                            QStringLiteral("the SQL thread of %1 has stopped: %2")
                                .arg(job.instance.key.toString(), link.lastSqlError),
                            0});
-        if (deadline.passed(clock.now()))
-            return failed({ErrorCode::Timeout,
+        if (watch.deadline().passed(clock.now())) // a Timeout is blamed on the donor
+            return failed({watch.isBlocked() ? ErrorCode::Conflict : ErrorCode::Timeout,
                            QStringLiteral("%1 has not got everything from %2 in time: applied %3, wanted %4")
                                .arg(job.instance.key.toString(), donor.toString(), job.instance.gtidExecuted, gtids),
                            0});

@@ -3,8 +3,7 @@
 #pragma once
 
 #include "server/mysql/dialect.h"
-#include "server/steps/progressdeadline.h"
-#include "server/steps/serversteps.h"
+#include "server/steps/sqlthreadwatch.h"
 
 namespace baton {
 
@@ -39,10 +38,14 @@ Status whileStanding(ServerJob &job, const std::function<Status()> &work);
 struct NewMaster {
     InstanceKey master;
     Threads starts = Threads::Both;
-    QString delay{};        ///< in seconds; empty: as it is
-    Coordinates place{};    ///< where it goes on in the master's log; empty: by GTID
-    bool isVirtual = false; ///< its former master may have had the same name
+    QString delay{};            ///< in seconds; empty: as it is
+    Coordinates place{};        ///< where it goes on in the master's log; empty: by GTID
+    bool isVirtual = false;     ///< its former master may have had the same name
+    bool keepsApplying = false; ///< its SQL thread cannot stop now
 };
+/// Waits until the SQL thread can stop. A failover does not wait long for a MySQL, which can be repointed while that thread runs: it sets
+/// `to.keepsApplying`.
+Status awaitRepointable(ServerJob &job, NewMaster &to, SqlThreadWatch &watch);
 /// Gives the link another master, and starts nothing. An SQL thread that holds an unfinished transaction goes on meanwhile, and so does one
 /// that a backup keeps from stopping.
 Status changeMaster(ServerJob &job, const NewMaster &to);
@@ -55,7 +58,7 @@ StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Dea
 
 /// Replicates from `donor` until `gtids`, which the donor has applied, are applied here.
 /// Everything received before must have been applied.
-StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, const Clock &clock,
-                  Deadline toConnect, const ProgressDeadline &deadline);
+StepOutcome fetch(ServerJob &job, const InstanceKey &donor, const QString &gtids, Deadline toConnect,
+                  SqlThreadWatch &watch);
 
 } // namespace baton

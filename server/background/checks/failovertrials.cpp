@@ -45,8 +45,19 @@ void FailoverTrials::reconfigure(const HookSettings &hooks)
     m_attempts.forgetPauses();
 }
 
+bool FailoverTrials::noteLag(const InstanceKey &server, bool lags)
+{
+    const std::lock_guard lock(m_mutex);
+    const bool lagged = m_lagging.remove(server);
+    if (lags)
+        m_lagging << server;
+    return lags != lagged;
+}
+
 void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor)
 {
+    if (noteLag(replica->key(), mayBeBlocked(replica->instance)))
+        m_attempts.isWell(replica->key());
     m_attempts.begin(replica->key(), [this, cluster, replica, isSuccessor]() -> Attempts::End {
         if (m_stopping)
             return {};
@@ -61,6 +72,8 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
         note(key, trial);
         if (hasTrouble)
             return {kTroubleAgain, textOf(key, *trial)};
+        if (mayBeBlocked(replica->instance))
+            return {kTroubleAgain};
         return {isSuccessor ? kSuccessorAgain : kOtherAgain};
     });
 }

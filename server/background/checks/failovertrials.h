@@ -24,7 +24,7 @@ public:
     /// With new settings everything is tried anew.
     void reconfigure(const HookSettings &hooks);
     /// Tries a replica of a living master, in the background, when its last trial is long enough ago: a minute for the successor, ten
-    /// for others, half a minute where something was wrong.
+    /// for others, half a minute where something was wrong or it lags. It is tried at once when it begins or ceases to lag.
     void tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor);
     /// Asks a master each minute which accounts could write there after another one has taken over, and whether it starts writable.
     void tryMaster(const Server &master);
@@ -40,12 +40,15 @@ public:
     }
 
 private:
+    /// Returns whether that is a change.
+    bool noteLag(const InstanceKey &server, bool lags);
     void note(const InstanceKey &server, const std::optional<ServerTrial> &trial);
 
     const Connect m_connect;
     Published<HookSettings> m_hooks;
     mutable std::mutex m_mutex;
-    Rehearsal m_found; ///< guarded by m_mutex
+    Rehearsal m_found;           ///< guarded by m_mutex
+    QSet<InstanceKey> m_lagging; ///< guarded by m_mutex
     std::atomic<bool> m_stopping{false};
     Attempts m_attempts; ///< last: its jobs use everything above
 };

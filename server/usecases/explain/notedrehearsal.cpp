@@ -25,6 +25,7 @@ QJsonObject rehearsalJson(const Rehearsal &rehearsal)
                        QJsonObject{{QStringLiteral("refusal"), it->refusal.left(kLongestRefusal)},
                                    {QStringLiteral("rights"), QJsonArray::fromStringList(it->missingRights)},
                                    {QStringLiteral("reordering"), it->reordering},
+                                   {QStringLiteral("lockHolders"), it->lockHolders},
                                    {QStringLiteral("sourceList"), it->usesSourceList},
                                    {QStringLiteral("accounts"), QJsonArray::fromStringList(it->missingAccounts)},
                                    {QStringLiteral("startsWritable"), it->startsWritable},
@@ -62,7 +63,7 @@ Result<Rehearsal> NotedRehearsal::read()
                                      {it.value()[u"refusal"].toString(), textsIn(it.value()[u"rights"]),
                                       textsIn(it.value()[u"accounts"]), textsIn(it.value()[u"ignoring"]),
                                       it.value()[u"reordering"].toString(), it.value()[u"sourceList"].toBool(),
-                                      it.value()[u"startsWritable"].toBool()});
+                                      it.value()[u"startsWritable"].toBool(), it.value()[u"lockHolders"].toString()});
     }
     return rehearsal;
 }

@@ -68,8 +68,8 @@ CELLS = (
     Cell("written-to", "most", ITSELF, "ABC", flavors=("mariadb", "mariadb118")),
     Cell("long-transaction", "alone", ITSELF, "AB"),
     Cell("long-transaction", "beside", ITSELF, "AB", ci=False),
-    Cell("locked", "alone", NOBODY, says="has received more than it could apply"),
-    Cell("locked", "beside", OTHER, "AB", "has received more than it could apply", follows=False),
+    Cell("locked", "alone", ITSELF, "AB"),
+    Cell("locked", "beside", ITSELF, "AB"),
     Cell("far-behind", "alone", ITSELF, "AB", ci=False),
     Cell("far-behind", "beside", OTHER, "AB", ci=False),
     Cell("filtered", "alone", NOBODY, says="filters out part of the data"),
@@ -117,7 +117,7 @@ class Fleet(Marked):
     """Each cell is a test of its own."""
 
     timeouts = "tuned"
-    settings = {"InstanceBulkOperationsWaitTimeoutSeconds": 5}  # long enough for all but the lock
+    settings = {"InstanceBulkOperationsWaitTimeoutSeconds": 5}
     cell: Cell
 
     def holds(self) -> None:

@@ -6,6 +6,7 @@ import contextlib
 import threading
 from typing import Callable, NamedTuple
 
+import pymysql
 from sandbox.flavours import flavour
 from sandbox.flavours.base import REPLICATION_USER
 
@@ -121,7 +122,11 @@ def busy(test, node, _until) -> None:
     with contextlib.suppress(Exception):  # MySQL 5.6 has another name for it; one worker shows the same
         node.sql(f"SET GLOBAL {parallel} = 4")
     node.sql(f"START {word(node)} SQL_THREAD")
-    reading = threading.Thread(target=lambda: node.sql("SELECT SLEEP(4) FROM test_baton.acknowledged LIMIT 1"), daemon=True)
+
+    def read() -> None:
+        with contextlib.suppress(pymysql.MySQLError):  # the failover may end this session
+            node.sql("SELECT SLEEP(4) FROM test_baton.acknowledged LIMIT 1")
+    reading = threading.Thread(target=read, daemon=True)
     reading.start()
     test.addCleanup(reading.join)
     test.wait(lambda: node.sql("SELECT 1 AS x FROM information_schema.PROCESSLIST WHERE INFO LIKE 'SELECT SLEEP%'"), 5, "it reads")

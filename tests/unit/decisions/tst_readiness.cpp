@@ -55,6 +55,24 @@ private Q_SLOTS:
                  qPrintable(toText(*told)));
     }
 
+    void theWorstCaseOfALaggingCandidateIsUnknown()
+    {
+        Day day;
+        for (const ServerPtr &replica : day.fleet.cluster().replicasOf(keyOf(m)))
+            day.fleet.find(replica->key().host).with([](Server &one) { one.instance.lagSeconds = 30; });
+        const QString text = toText(day.readiness().value_or(Readiness()));
+        QVERIFY2(text.contains(u"the worst case is unknown") && !text.contains(u"at worst"), qPrintable(text));
+    }
+
+    void aSessionThatBlocksAReplicaIsNamed()
+    {
+        Day day;
+        day.rehearsal.servers[keyOf(b)].lockHolders = u"session 7"_s;
+        const Readiness told = day.readiness().value_or(Readiness());
+        QVERIFY(told.ready());
+        QCOMPARE(told.warnings.filter(u"it is held by session 7"_s).size(), 1);
+    }
+
     /// As after `forget` of a dead master: its replicas still name it.
     void aMasterThatNeverRespondedIsNotReplaced()
     {

@@ -21,4 +21,5 @@ baton_add_test(unit/steps
     tst_takenback.cpp
     tst_tendingsteps.cpp
     tst_serverjobs.cpp
+    tst_sqlthreadwatch.cpp
   LINK baton_steps baton_memoryfleet)

@@ -66,10 +66,12 @@ private Q_SLOTS:
                                  {u"0"_s, u"1"_s, u"9"_s}})});
         const Result<QStringList> found = writersInTheWay(session, kMariaDb);
         QVERIFY(found.ok());
-        QCOMPARE(*found,
-                 (QStringList{u"session 6 of app@h:6: a transaction with 3 changed rows, for 40 s"_s,
-                              u"a prepared XA transaction (XA RECOVER), for 9 s"_s,
-                              u"session 9 of dba@h:9: a DDL statement, for 5 s"_s}));
+        QCOMPARE(
+            *found,
+            (QStringList{
+                u"session 6 of app@h:6: a transaction with 3 changed rows, for 40 s (KILL 6)"_s,
+                u"a prepared XA transaction without a session, for 9 s (XA COMMIT or XA ROLLBACK, with the XID that XA RECOVER shows)"_s,
+                u"session 9 of dba@h:9: a DDL statement, for 5 s (KILL 9)"_s}));
         // That table may need a temporary file, and the disk may be full.
         QVERIFY(!session.asked().join(u' ').contains(u"information_schema.processlist", Qt::CaseInsensitive));
     }
@@ -129,7 +131,7 @@ private Q_SLOTS:
         session.then(sessions({})).then({transactions({})});
         session.then({oneRow({{u"id"_s, u"6"_s}, {u"user"_s, u"app"_s}, {u"host"_s, u"h:6"_s}, {u"time"_s, u"40"_s}})});
         QCOMPARE(writersInTheWay(session, kMySql).valueOr({}),
-                 QStringList{u"session 6 of app@h:6: locked tables, for 40 s"_s});
+                 QStringList{u"session 6 of app@h:6: locked tables, for 40 s (KILL 6)"_s});
     }
 
     /// An applier that is ended stops with an error.
@@ -245,21 +247,6 @@ private Q_SLOTS:
         ScriptedSession refusing;
         refusing.then(sessions(kBusy)).then({}, ScriptedSession::error(1095));
         QVERIFY2(!endEventBodies(refusing).ok(), "it writes on");
-    }
-
-    /// Other sessions may wait while the applier goes on.
-    void onlyAnApplierThatWaitsIsHeldUp()
-    {
-        const auto waitOf = [](const QString &user, const QString &state) {
-            ScriptedSession session;
-            session.then(sessions({{u"3"_s, user, u""_s, u"Connect"_s, u"9"_s, state, std::nullopt},
-                                   {u"6"_s, u"app"_s, u"h:6"_s, u"Sleep"_s, u"40"_s, u""_s, std::nullopt}}));
-            return lockWaitOfApplier(session);
-        };
-        QCOMPARE(waitOf(u"system user"_s, kWaits), LockWait::Waits);
-        QCOMPARE(waitOf(u"system user"_s, u"Opening tables"_s), LockWait::Unclear);
-        QCOMPARE(waitOf(u"system user"_s, u"Commit"_s), LockWait::None);
-        QCOMPARE(waitOf(u"other"_s, kWaits), LockWait::None);
     }
 
     void threeSessionsAreNamedAndTheRestIsCounted()

@@ -193,10 +193,11 @@ private Q_SLOTS:
             job.instance.replication.executed = {u"bin.000007"_s, 120};
             session->then({}).then({}).then({});
             const HandClock clock;
+            SqlThreadWatch watch(clock, Deadline{clock.now()});
             if (isDetached)
                 (void)reattachMasterHost(job, clock, {clock.now()});
             else
-                QVERIFY(detachMasterHost(job, {u"c"_s, 3306}, clock, {clock.now()}).status.ok());
+                QVERIFY(detachMasterHost(job, {u"c"_s, 3306}, watch).status.ok());
             const QString change = session->asked().value(2);
             QVERIFY2(change.contains(u"SOURCE_LOG_FILE='bin.000007'") && change.contains(u"120"), qPrintable(change));
         }
