@@ -79,4 +79,5 @@ set(BATON_MODEL_DECISIONS
   planning/failover/strayreplicas.cpp
   gtid/transactions.cpp
   doctor/policyrules.cpp
+  planning/failover/stepurgency.cpp
 )
