@@ -51,6 +51,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"login", To::All, Part::Variables, nullptr, u"a replica refuses Baton's new connections"},
     {u"errant-transactions", To::Replicas, Part::Variables, errant, u"a replica has transactions that its master lacks"},
     {u"missing-transactions", To::All, Part::Variables, missingTransactions, u"a server has lost transactions that it once wrote or sent"},
+    {u"server-uuid", To::All, Part::Variables, sameUuid, u"two servers have the same server_uuid"},
     {u"replication-account", To::Candidates, Part::Accounts, replicationAccount, u"a candidate lacks the replication user"},
     {u"old-master-account", To::AsyncWriters, Part::CredentialsQuery, oldMasterAccount, u"the master has no account with which to become a replica"},
     {u"stored-account", To::Replicas, Part::Variables, storedAccount, u"the replication account was given with START REPLICA"},

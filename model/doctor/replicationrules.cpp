@@ -267,6 +267,21 @@ Verdict errant(const Subject &s)
         CheckSeverity::Critical};
 }
 
+Verdict sameUuid(const Subject &s)
+{
+    const auto isTwin = [&s](const ServerPtr &other) {
+        return other->instance.serverUuid == s.instance.serverUuid && other->observation.valid()
+            && areDifferentServers(other->instance, s.instance);
+    };
+    if (s.instance.serverUuid.isEmpty() || std::ranges::none_of(s.all.cluster.servers, isTwin))
+        return {};
+    return Advice{
+        QStringLiteral(
+            "It has the server_uuid of another server, so they disconnect each other, and a failover loses one."),
+        QStringLiteral("Stop the server that is the copy, delete auto.cnf in its data directory, and start it again."),
+        CheckSeverity::Critical};
+}
+
 Verdict missingTransactions(const Subject &s)
 {
     if (!s.instance.readOnly)

@@ -129,6 +129,7 @@ Verdict serverName(const Subject &s);
 Verdict binlogReaders(const Subject &s);
 Verdict replicationStopped(const Subject &s);
 Verdict replicationStalled(const Subject &s);
+Verdict sameUuid(const Subject &s);
 Verdict storedAccount(const Subject &s);
 Verdict writableReplica(const Subject &s);
 Verdict heartbeat(const Subject &s);
