@@ -284,13 +284,16 @@ Verdict sameUuid(const Subject &s)
 
 Verdict missingTransactions(const Subject &s)
 {
+    const QString consequence =
+        QStringLiteral("It has lost transactions that other servers have, and cannot get them again.");
+    if (const Status kept = checkKeepsGtids(s.server); !kept.ok())
+        return Advice{consequence, kept.error().message + u'.', CheckSeverity::Critical};
     if (!s.instance.readOnly)
         return {};
     if (const Status complete = s.isMaster ? checkHasSentTransactions(s.all.cluster, s.server)
                                            : checkHasOwnTransactions(s.server, s.all.master);
         !complete.ok())
-        return Advice{QStringLiteral("It has lost transactions that other servers have, and cannot get them again."),
-                      complete.error().message + u'.', CheckSeverity::Critical};
+        return Advice{consequence, complete.error().message + u'.', CheckSeverity::Critical};
     if (s.isMaster || (!mayHaveDiscardedOwn(s.instance, s.all.master) && !hasResumedWithoutOwn(s.server, s.all.master)))
         return {};
     return Advice{

@@ -50,6 +50,8 @@ LossReason masterDoubt(const Server &master, const DurabilityRecord &record, qsi
     const QString name = master.key().toString();
     if (record.successor.isValid())
         return {u"replaced", u"%1 has been replaced by %2"_s.arg(name, record.successor.toString())};
+    if (!master.observation.past.lostGtids.isEmpty())
+        return {u"lost-gtids", u"%1 has lost GTIDs that its replicas have"_s.arg(name)};
     if (record.phase == DurabilityPhase::Alone)
         return {u"alone", u"%1 commits alone, because no replica could acknowledge"_s.arg(name)};
     if (record.phase != DurabilityPhase::Protected)

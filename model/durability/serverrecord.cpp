@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/durability/serverrecord.h"
 
+#include "model/gtid/missingtransactions.h"
+
 #include <QJsonArray>
 
 namespace baton {
@@ -126,6 +128,10 @@ QJsonObject toJson(const ServerRecord &record)
     QJsonObject json;
     if (record.durability)
         json.insert(u"durability", toJson(*record.durability));
+    if (const LastingFacts &facts = record.facts; facts.past != ServerPast())
+        json.insert(u"past", toJson(facts.past));
+    if (const LastingFacts &facts = record.facts; !facts.discardedGtids.isEmpty())
+        json.insert(u"discarded", withServer(facts.discardedFrom, {{u"gtids"_s, facts.discardedGtids}}));
     return json;
 }
 
@@ -134,7 +140,45 @@ ServerRecord serverRecordFrom(const QJsonObject &json)
     ServerRecord record;
     if (json.contains(u"durability"))
         record.durability = durabilityRecordFrom(json[u"durability"].toObject());
+    record.facts = {serverPastFrom(json[u"past"].toObject()), json[u"discarded"][u"gtids"].toString(),
+                    serverIn(json[u"discarded"])};
     return record;
+}
+
+LastingFacts factsToRecord(const Server &server)
+{
+    const Observation &seen = server.observation;
+    const LastingFacts &recorded = server.marks.record->facts;
+    const InstanceKey &source = server.instance.replication.master;
+    if (!server.everSeen)
+        return recorded;
+    if (seen.discardedGtids.isEmpty())
+        return {seen.past};
+    // These GTIDs can grow with each probe while the replica fetches them again. That is no event.
+    const bool isRecorded = !recorded.discardedGtids.isEmpty() && recorded.discardedFrom == source;
+    return {seen.past, isRecorded ? recorded.discardedGtids : seen.discardedGtids, source};
+}
+
+Observation withRecordedFacts(const Server &server, const LastingFacts &former)
+{
+    const LastingFacts &recorded = server.marks.record->facts;
+    Observation seen = server.observation;
+    const auto take = [&](auto fact) {
+        if (seen.past.*fact == former.past.*fact)
+            seen.past.*fact = recorded.past.*fact;
+    };
+    take(&ServerPast::serverIds);
+    take(&ServerPast::wasWiped);
+    take(&ServerPast::resumedAsReplica);
+    take(&ServerPast::lostSemiSync);
+    take(&ServerPast::startsWritable);
+    take(&ServerPast::lostGtids);
+    take(&ServerPast::truncatedAfter);
+    // Each node ends this fact by itself, when the replica has these transactions again.
+    if (seen.discardedGtids.isEmpty() && recorded.discardedGtids != former.discardedGtids
+        && recorded.discardedFrom == server.instance.replication.master)
+        seen.discardedGtids = recorded.discardedGtids;
+    return seen;
 }
 
 const DurabilityRecord *durabilityOf(const Server &master)

@@ -67,9 +67,19 @@ struct DurabilityRecord {
     bool operator==(const DurabilityRecord &) const = default;
 };
 
+/// What the leader has concluded from events on a server, and what no later probe shows.
+struct LastingFacts {
+    ServerPast past{};
+    QString discardedGtids{};    ///< see Observation
+    InstanceKey discardedFrom{}; ///< the source that had sent them
+
+    bool operator==(const LastingFacts &) const = default;
+};
+
 /// Lasting facts about one server on which a promotion or a fence depends. Raft replicates it. The JSON is a stored format.
 struct ServerRecord {
     std::optional<DurabilityRecord> durability{}; ///< for a master under a policy
+    LastingFacts facts{};
 
     bool operator==(const ServerRecord &) const = default;
 };
@@ -79,6 +89,12 @@ QJsonObject toJson(const DurabilityRecord &record);
 DurabilityRecord durabilityRecordFrom(const QJsonObject &json);
 QJsonObject toJson(const ServerRecord &record);
 ServerRecord serverRecordFrom(const QJsonObject &json);
+
+/// The facts to store for a server: those of its record, unless this node has seen an event since.
+LastingFacts factsToRecord(const Server &server);
+/// The observation of a server whose record has changed from `former` to the one in its marks. A fact that this node has concluded
+/// differently stays, because it may be newer than the record.
+Observation withRecordedFacts(const Server &server, const LastingFacts &former);
 
 /// The record of a master whose policy is in effect; otherwise null. It lives as long as `master`.
 const DurabilityRecord *durabilityOf(const Server &master);

@@ -82,14 +82,100 @@ Divergence missingSentByMariaDb(const Instance &master, const Instance &replica)
     });
 }
 
+bool hasSource(const Instance &server)
+{
+    return server.isReplica() && !server.replication.master.isDetached();
+}
+
+/// `was` may come from the backend, which has no startedAt. That is inexact by a second.
+bool hasRestartedSince(const Instance &was, const Instance &now)
+{
+    return was.uptimeSeconds > now.uptimeSeconds || (was.startedAt != 0 && now.startedAt > was.startedAt + 1);
+}
+
+/// A MariaDB's gtid_current_pos also shrinks when its gtid_slave_pos is cleared, which loses nothing.
+const QString &loggedGtids(const Instance &master)
+{
+    return master.version.isMariaDb() ? master.gtidBinlogPos : master.gtidExecuted;
+}
+
+MariaDbGtidPosition parsedPosition(const QString &text)
+{
+    return MariaDbGtidPosition::parse(text).valueOr({});
+}
+
+bool lacksAnyOf(const Instance &master, const QString &gtids)
+{
+    return master.version.isMariaDb() ? !parsedPosition(master.gtidBinlogPos).covers(parsedPosition(gtids))
+                                      : !parsedSet(master.gtidExecuted).contains(parsedSet(gtids));
+}
+
+/// Those of `gtids` that a replica has and the master lacks. For MariaDB, the last one of each domain.
+QString onlyOnReplicas(const Instance &master, const QList<ServerPtr> &replicas, const QString &gtids)
+{
+    if (!master.version.isMariaDb()) {
+        GtidSet theirs;
+        for (const ServerPtr &replica : replicas)
+            theirs = theirs.united(executedOrReceived(replica->instance));
+        return parsedSet(gtids).intersected(theirs).subtracted(parsedSet(master.gtidExecuted)).toString();
+    }
+    MariaDbGtidPosition theirs;
+    for (const ServerPtr &replica : replicas)
+        theirs = theirs.merged(parsedPosition(replica->instance.gtidExecuted))
+                     .merged(parsedPosition(replica->instance.replication.retrievedGtid));
+    const MariaDbGtidPosition own = parsedPosition(master.gtidBinlogPos);
+    QMap<quint32, MariaDbGtidPosition::Last> domains = parsedPosition(gtids).domains();
+    for (const auto &[domain, last] : domains.asKeyValueRange())
+        last.sequence = std::min(last.sequence, theirs.domains().value(domain).sequence);
+    domains.removeIf([&own](const auto &one) { return one->sequence <= own.domains().value(one.key()).sequence; });
+    return MariaDbGtidPosition(domains).toString();
+}
+
+/// Whether the master has lost GTIDs that it may use again. One that has restarted read-only does not, and checkHasSentTransactions()
+/// keeps it so.
+bool hasShrunk(const Server &before, const Server &after)
+{
+    const Instance &was = before.instance;
+    const Instance &now = after.instance;
+    // A response that a plan has passed on may overlap with a probe.
+    const Observation &earlier = before.observation;
+    if (loggedGtids(was) == loggedGtids(now) || hasSource(was) || was.version.isMariaDb() != now.version.isMariaDb()
+        || (earlier.lastComplete != kNever && after.observation.lastSent <= earlier.lastComplete + earlier.latency))
+        return false;
+    return !(now.readOnly && hasRestartedSince(was, now)) && lacksAnyOf(now, loggedGtids(was));
+}
+
+/// Whether an operator has set gtid_purged to the lost GTIDs before the master used one of them again.
+bool hasRestoredGtids(const Instance &was, const Instance &now, const QString &lost)
+{
+    return !now.version.isMariaDb() && parsedSet(now.gtidPurged).contains(parsedSet(lost))
+        && !parsedSet(was.gtidExecuted).intersects(parsedSet(lost));
+}
+
 } // namespace
+
+QString lostGtidsAfter(const Server &before, const Server &after, const std::function<QList<ServerPtr>()> &replicas)
+{
+    const Instance &was = before.instance;
+    const Instance &now = after.instance;
+    if (hasSource(now) || now.belongsToGroup() || (before.everSeen && was.serverUuid != now.serverUuid))
+        return {};
+    const QString &lost = before.observation.past.lostGtids;
+    if (lost.isEmpty())
+        return hasShrunk(before, after) ? onlyOnReplicas(now, replicas(), loggedGtids(was)) : QString();
+    // Once the master has used all of these GTIDs again, they no longer show which transactions a replica has.
+    const QList<ServerPtr> below = replicas();
+    const bool areReplicasReset = lacksAnyOf(now, lost) && onlyOnReplicas(now, below, lost).isEmpty();
+    return before.everSeen && (below.isEmpty() || areReplicasReset || hasRestoredGtids(was, now, lost)) ? QString()
+                                                                                                        : lost;
+}
 
 ServerPast pastAfter(const Server &before, const Instance &now)
 {
     const Instance &was = before.instance;
     ServerPast past = before.observation.past;
     past.wasWiped = now.gtidExecuted.isEmpty() && (past.wasWiped || !was.gtidExecuted.isEmpty());
-    const bool isAttached = now.isReplica() && !now.replication.master.isDetached();
+    const bool isAttached = hasSource(now);
     if (!isAttached || now.gtidBinlogState.isEmpty() || was.serverId != now.serverId)
         past.resumedAsReplica = false;
     else if (!before.observation.valid() || was.uptimeSeconds > now.uptimeSeconds)
@@ -97,6 +183,13 @@ ServerPast pastAfter(const Server &before, const Instance &now)
     const bool mayHaveRestarted = !before.observation.valid() || was.uptimeSeconds > now.uptimeSeconds;
     past.lostSemiSync = !now.semiSync.masterEnabled && !isAttached
         && (past.lostSemiSync || (mayHaveRestarted && was.semiSync.masterEnabled && !was.isReplica()));
+    // Before this probe, a master may have been made writable, and a replaced one read-only. FailoverTrials asks them again.
+    if (hasRestartedSince(was, now) && (now.readOnly || !isAttached) && !isLostInRecovery(before.marks))
+        past.startsWritable = false;
+    if (!now.readOnly || isAttached)
+        past.truncatedAfter = {};
+    else if (hasRestartedSince(was, now) && now.crashSafety.truncatesBinlog && !was.readOnly && !hasSource(was))
+        past.truncatedAfter = before.observation.lastSeenWall;
     if (was.serverUuid.isEmpty())
         return past;
     const bool isSame = was.serverUuid == now.serverUuid && was.serverId == now.serverId;
@@ -118,6 +211,28 @@ QMap<QString, quint32> serverIdsOf(const Server &server)
     if (const Instance &now = server.instance; !now.serverUuid.isEmpty() && !serverIds.contains(now.serverUuid))
         serverIds.insert(now.serverUuid, now.serverId);
     return serverIds;
+}
+
+QJsonObject toJson(const ServerPast &past)
+{
+    return {{u"serverIds"_s, serverIdsToText(past.serverIds)},
+            {u"wiped"_s, past.wasWiped},
+            {u"resumed"_s, past.resumedAsReplica},
+            {u"lostSemiSync"_s, past.lostSemiSync},
+            {u"startsWritable"_s, past.startsWritable},
+            {u"lostGtids"_s, past.lostGtids},
+            {u"truncatedAfter"_s, qint64(past.truncatedAfter.time_since_epoch().count())}};
+}
+
+ServerPast serverPastFrom(const QJsonObject &json)
+{
+    return {serverIdsFromText(json[u"serverIds"].toString()),
+            json[u"wiped"].toBool(),
+            json[u"resumed"].toBool(),
+            json[u"lostSemiSync"].toBool(),
+            json[u"startsWritable"].toBool(),
+            json[u"lostGtids"].toString(),
+            Wall(Duration(json[u"truncatedAfter"].toInteger()))};
 }
 
 QString serverIdsToText(const QMap<QString, quint32> &serverIds)

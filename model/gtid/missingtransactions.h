@@ -4,6 +4,8 @@
 
 #include "model/gtid/divergence.h"
 
+#include <QJsonObject>
+
 // Transactions that a server once had and has lost, as after a restore from an older copy. Other servers show them.
 
 namespace baton {
@@ -11,8 +13,15 @@ namespace baton {
 /// The server's past after a complete response.
 ServerPast pastAfter(const Server &before, const Instance &now);
 
+/// ServerPast::lostGtids after a response. `replicas` gives the last known state of the server's direct replicas.
+QString lostGtidsAfter(const Server &before, const Server &after, const std::function<QList<ServerPtr>()> &replicas);
+
 /// The server_id with which a MySQL has written under each of its server_uuids, the present one included.
 QMap<QString, quint32> serverIdsOf(const Server &server);
+
+/// The members of a ServerPast in a stored JSON object, which may have others.
+QJsonObject toJson(const ServerPast &past);
+ServerPast serverPastFrom(const QJsonObject &json);
 
 /// The text form of ServerPast::serverIds, for records.
 QString serverIdsToText(const QMap<QString, quint32> &serverIds);

@@ -40,6 +40,16 @@ Status checkIsSupported(const Server &server, const JobRules &rules)
     return Done{};
 }
 
+/// Clients that connect to it directly could write before the job has made it read-only.
+Status checkStartsReadOnly(const Server &server)
+{
+    if (!server.observation.past.startsWritable)
+        return Done{};
+    return cannotPlan(
+        u"%1 starts writable, so it could accept writes beside the master after its restart; configure "
+        u"read_only=ON there and restart it by hand, or leave it out: -except %1"_s.arg(server.key().toString()));
+}
+
 Status checkKeepsSemiSync(const FleetSnapshot &fleet, const Server &master, const InstanceKey &absent)
 {
     const SemiSync &semiSync = master.instance.semiSync;
@@ -97,6 +107,8 @@ Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster,
         if (server->key() != plan.master && order.except.contains(server->key()))
             continue;
         BATON_CHECK(checkIsSupported(*server, rules));
+        if (server->key() != plan.master || !switchover.isEmpty())
+            BATON_CHECK(checkStartsReadOnly(*server));
         plan.servers << server->key();
     }
     BATON_CHECK(checkAllHealthy(fleet, plan, {}, rules));
@@ -180,6 +192,7 @@ Status checkMayRestart(const FleetSnapshot &fleet, const Job &job, const Instanc
     const bool followsSwitchover = plan.tasks.value(job.position() - 1).isSwitchover();
     BATON_CHECK(checkAllHealthy(fleet, plan, followsSwitchover ? server : InstanceKey{}, rules));
     BATON_CHECK(checkIsSupported(*fleet.find(server), rules));
+    BATON_CHECK(checkStartsReadOnly(*fleet.find(server)));
     BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), server));
     if (!plan.lacksCandidate && !keepsCandidate(fleet, plan.master, server, rules.policy))
         return cannotPlan(u"while %1 restarts, no replica could take over from the master"_s.arg(server.toString()));

@@ -54,4 +54,57 @@ Status checkHasSentTransactions(const Cluster &cluster, const Server &master)
             .arg(master.key().toString(), ahead->key().toString(), most.gtids));
 }
 
+Status checkKeepsGtids(const Server &master)
+{
+    const QString &lost = master.observation.past.lostGtids;
+    if (lost.isEmpty())
+        return Done{};
+    return cannotPlan(
+        QStringLiteral("%1 has lost GTIDs that its replicas have (%2), as after RESET MASTER, so they miss what it has "
+                       "written since. To keep that, rebuild all replicas from %1, then run forget -i %1. To accept "
+                       "the loss, stop %1 and run recover -i %1")
+            .arg(master.key().toString(), lost));
+}
+
+/// Whether commits were waiting in vain at the master's last response. On a busy master, some wait at any moment.
+static bool hadStalledCommits(const QList<ServerPtr> &replicas, const Server &master)
+{
+    const Observation &seen = master.observation;
+    const auto hasReadAll = [&master](const ServerPtr &replica) {
+        return !(replica->instance.replication.read < master.instance.binlog);
+    };
+    return seen.unacknowledgedSince != kNever
+        && (seen.lastComplete > seen.unacknowledgedSince
+            || (!seen.valid() && std::ranges::none_of(replicas, hasReadAll)));
+}
+
+/// Whether a semi-sync replica has run ever since that time, and so has not discarded its relay log at a start.
+static bool isAnyRunningSince(const QList<ServerPtr> &replicas, Wall since)
+{
+    return std::ranges::any_of(replicas, [since](const ServerPtr &replica) {
+        const Observation &seen = replica->observation;
+        return seen.valid() && replica->instance.semiSync.replicaEnabled
+            && seen.lastSeenWall - std::chrono::seconds(replica->instance.uptimeSeconds) < since;
+    });
+}
+
+QString whyLossIsHidden(const Cluster &cluster, const Server &master)
+{
+    const QString name = master.key().toString();
+    const QList<ServerPtr> replicas = cluster.replicasOf(master.key());
+    const ServerPast &past = master.observation.past;
+    if (!past.lostGtids.isEmpty())
+        return QStringLiteral("%1 has lost GTIDs and used them again, so its replicas miss what it has written since")
+            .arg(name);
+    if (past.truncatedAfter != Wall{} && !isAnyRunningSince(replicas, past.truncatedAfter))
+        return QStringLiteral("%1 has restarted with init_rpl_role=SLAVE, which removes the last commits after a "
+                              "crash, and no semi-sync replica is known to have kept its relay log")
+            .arg(name);
+    if (!master.instance.readOnly && (master.instance.semiSync.lacksReplicas() || hadStalledCommits(replicas, master)))
+        return QStringLiteral("no replica acknowledged the commits of %1 when it last responded, and a shutdown or "
+                              "KILL QUERY can report a waiting commit as successful")
+            .arg(name);
+    return {};
+}
+
 } // namespace baton

@@ -14,4 +14,10 @@ Status checkHasOwnTransactions(const Server &server, const Instance &source);
 /// An error when a replica has, or had when last seen, transactions from the read-only `master` that it has lost.
 Status checkHasSentTransactions(const Cluster &cluster, const Server &master);
 
+/// Fails for a master that has ServerPast::lostGtids.
+Status checkKeepsGtids(const Server &master);
+
+/// Why acknowledged writes of a master may be on no server, although semi-sync and GTIDs show no loss. Empty if there is no such reason.
+QString whyLossIsHidden(const Cluster &cluster, const Server &master);
+
 } // namespace baton

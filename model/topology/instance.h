@@ -30,6 +30,7 @@ enum class Stall {
     SameServerId = 4, ///< as the master above its source
     Discarding = 5,   ///< it reads the binary log, and keeps none of its transactions
     Unknown = 6,
+    SourceReset = 7, ///< see ServerPast::lostGtids
 };
 
 /// One replica link as SHOW REPLICA/SLAVE STATUS shows it.

@@ -53,6 +53,8 @@ struct ServerPast {
         false; ///< it was a semi-sync master until it restarted, and has been neither that nor a replica since
     bool startsWritable = false; ///< it is known to have no read_only in its configuration
     QString lostGtids{};         ///< transactions that it had as a master and no longer has, as after RESET MASTER
+    /// For a master that has restarted with init_rpl_role=SLAVE, and has been read-only since: when it was last seen before that.
+    Wall truncatedAfter{};
     bool operator==(const ServerPast &) const = default;
 };
 

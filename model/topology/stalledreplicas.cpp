@@ -41,6 +41,8 @@ Stall stallByPosition(const Server &replica, const Server &source)
     const QString &uuid = source.instance.serverUuid;
     if (!link.masterUuid.isEmpty() && !uuid.isEmpty() && link.masterUuid != uuid)
         return Stall::OtherServer;
+    if (source.instance.binlog < link.read) // the source has begun its binary log again
+        return Stall::Unknown;
     if (!(link.read < earlier.binlog))
         return Stall::None;
     if (link.ioThreadWaits == Stall::RelayLogLimit)
@@ -76,7 +78,7 @@ Stall remainingStall(const Instance &before, const Instance &now)
     if (link.ioThread == ThreadState::Running && link.ioThreadWaits == Stall::DiskFull)
         return Stall::DiskFull;
     if (link.ioThread != ThreadState::Running || link.masterGiven != before.replication.masterGiven
-        || was == Stall::DiskFull || was == Stall::SameServerId)
+        || was == Stall::DiskFull || was == Stall::SameServerId || was == Stall::SourceReset)
         return Stall::None;
     const bool hasMoved = was == Stall::Discarding ? !hasSameGtids(before, now) : link.read != before.replication.read;
     return hasMoved ? Stall::None : was;
@@ -104,6 +106,8 @@ Stall newStall(const Server &before, const Server &now, const FindServer &find)
     if (masterWithSameServerId(now.instance, find))
         return Stall::SameServerId;
     const ServerPtr source = find(link.master);
+    if (source && !source->observation.past.lostGtids.isEmpty())
+        return Stall::SourceReset;
     if (!source || !isWriting(*source))
         return Stall::None;
     return discardsTransactions(before, now, *source) ? Stall::Discarding : stallByPosition(now, *source);
@@ -136,6 +140,9 @@ QString describeStall(const Instance &replica)
     case Stall::Discarding:
         return u"%1 reads the binary log of %2, but discards its transactions. Check its server_id and "
                "IGNORE_SERVER_IDS, and rebuild it."_s.arg(name, source);
+    case Stall::SourceReset:
+        return u"%1 misses what %2 writes, because %2 has lost GTIDs and uses them again, as after RESET MASTER. "
+               "Rebuild all of its replicas, then run forget -i %2."_s.arg(name, source);
     case Stall::Unknown:
         return u"%1 receives nothing while %2 writes, although its IO thread runs. Check its disk and the network "
                "between them, then run restart-replica -i %1."_s.arg(name, source);

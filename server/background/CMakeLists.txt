@@ -40,4 +40,5 @@ baton_add_library(baton_background
     publishing/unrecordedalerts.cpp
     watchedfleet.cpp
     checks/writewatch.cpp
+    housekeeping/factrecording.cpp
   LINK baton_ha baton_recovery baton_usecases)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/fleetstate.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/topology/identity.h"
 #include "model/topology/lineage.h"
 
@@ -28,6 +29,8 @@ void FleetState::put(Server server, bool news)
     const InstanceKey key = server.key();
     const ServerPtr before = m_servers.value(key);
     server.marks = marksOf(key);
+    if (!before || !before->everSeen)
+        server.observation = withRecordedFacts(server, {});
     if (before) {
         server.clusterName = before->clusterName;
         server.depth = before->depth;
@@ -139,6 +142,7 @@ void FleetState::applyMarks(const InstanceKey &key)
         return;
     Server server = *held;
     server.marks = marksOf(key);
+    server.observation = withRecordedFacts(server, held->marks.record->facts);
     if (isWritableMaster(*held) != isWritableMaster(server))
         m_reshaped.insert(key);
     m_changed.insert(key);

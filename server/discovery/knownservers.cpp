@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/discovery/knownservers.h"
 
+#include "model/planning/completehistory.h"
 #include "model/topology/stalledreplicas.h"
 #include "server/core/log.h"
 
@@ -27,6 +28,8 @@ static void tellTroubles(const ServerPtr &before, const Server &server)
     if (server.instance.isStalled() && before
         && before->instance.replication.stall != server.instance.replication.stall)
         logWarning(describeStall(server.instance));
+    if (const Status kept = checkKeepsGtids(server); !kept.ok() && before && checkKeepsGtids(*before).ok())
+        logError(kept.error().message + u'.');
     tellRefusal(before, server.observation);
 }
 

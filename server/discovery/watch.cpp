@@ -168,6 +168,11 @@ void Watch::noteLastSeen(const InstanceKey &key, const LastSeen &seen)
     m_mail.post(LastSeenNote{key, seen});
 }
 
+void Watch::noteStart(const InstanceKey &key, bool startsWritable)
+{
+    m_mail.post(StartNote{key, startsWritable});
+}
+
 void Watch::noteWriting(const InstanceKey &key, const WriteTrouble &trouble)
 {
     m_mail.post(WritingNote{key, trouble});
@@ -404,6 +409,16 @@ void Watch::handle(LastSeenNote &note)
     Server after = *server;
     note.seen.applyTo(after);
     m_servers.record(std::move(after));
+}
+
+void Watch::handle(StartNote &note)
+{
+    const ServerPtr server = m_servers.find(note.key);
+    if (!server)
+        return;
+    Server after = *server;
+    after.observation.past.startsWritable = note.startsWritable;
+    m_servers.record(std::move(after), true);
 }
 
 void Watch::handle(WritingNote &note)

@@ -87,6 +87,8 @@ public:
     void reconfigure(WatchOptions options);
     /// Where another node has last seen a server. Ignored if the server responds to this node.
     void noteLastSeen(const InstanceKey &key, const LastSeen &seen);
+    /// Sets ServerPast::startsWritable.
+    void noteStart(const InstanceKey &key, bool startsWritable);
     /// Whether a server that answers can write.
     void noteWriting(const InstanceKey &key, const WriteTrouble &trouble);
     void adopt(const InstanceKey &key, const ProbeResult &result, const AttemptTimes &times) override;
@@ -165,6 +167,10 @@ private:
         InstanceKey key;
         LastSeen seen;
     };
+    struct StartNote {
+        InstanceKey key;
+        bool startsWritable;
+    };
     struct WritingNote {
         InstanceKey key;
         WriteTrouble trouble;
@@ -176,7 +182,7 @@ private:
     };
     using Mail = std::variant<ProbeDone, std::vector<ProbeDone>, ConnectionLost, DiscoverRequest, ProbeRequest,
                               ForgetRequest, ReceiverTestNote, WritingNote, DiagnosisNote, FleetMarks, WatchOptions,
-                              SettleRequest, SeedRequest, QueryResultsNote, RecordsNote, LastSeenNote>;
+                              SettleRequest, SeedRequest, QueryResultsNote, RecordsNote, LastSeenNote, StartNote>;
 
     void run();
     void noticeSuspension(Mono now);
@@ -196,6 +202,7 @@ private:
     void handle(QueryResultsNote &note);
     void handle(RecordsNote &note);
     void handle(LastSeenNote &note);
+    void handle(StartNote &note);
 
     // Answers.
     void takeBack(ProbeDone &done, Entry &entry);

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/gtid/errantgtids.h"
+#include "model/gtid/missingtransactions.h"
 #include "model/policy.h"
 #include "model/topology/identity.h"
 #include "model/topology/stalledreplicas.h"
@@ -163,6 +164,20 @@ static void findErrant(const Server &before, const ServerPtr &formerMaster, cons
         after.observation.wroteOwn = after.observation.lastComplete;
 }
 
+/// The part of a server's past that needs its neighbours or their names.
+static void findPast(const KnownServers &servers, const Server &before, Server &after)
+{
+    after.observation.past.lostGtids = lostGtidsAfter(before, after, [&] {
+        QList<ServerPtr> replicas;
+        for (const InstanceKey &key : servers.replicasOf(after.key()))
+            replicas << servers.find(key);
+        return replicas;
+    });
+    const Replication &was = before.instance.replication;
+    if (!was.masterGiven.isValid() && was.master != after.instance.replication.master)
+        after.observation.discardedGtids.clear();
+}
+
 QList<InstanceKey> Watch::refine(const Server &before, Server &after)
 {
     const ServerNames::Neighbours named = m_names.nameNeighbours(before, after);
@@ -180,6 +195,7 @@ QList<InstanceKey> Watch::refine(const Server &before, Server &after)
     applyMetadata(m_options.metadata, m_queryResults.value(key), master, before.clusterName,
                   m_servers.marks().aliasOverride.value(before.clusterName), after);
     findErrant(before, m_servers.find(before.instance.replication.master), master, after);
+    findPast(m_servers, before, after);
     if (!after.observation.partial && !after.instance.isStalled())
         after.instance.replication.stall =
             newStall(before, after, [this](const InstanceKey &one) { return m_servers.find(one); });

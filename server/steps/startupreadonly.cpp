@@ -47,7 +47,18 @@ bool startsWritable(Session &session, const ServerVersion &version)
     const QString source = firstValue(
         session,
         u"SELECT VARIABLE_SOURCE FROM performance_schema.variables_info WHERE VARIABLE_NAME = 'read_only' AND @@GLOBAL.read_only = 0"_s);
-    return !source.isEmpty() && source != u"DYNAMIC";
+    // PERSISTED stays after RESET PERSIST.
+    return !source.isEmpty() && source != u"DYNAMIC" && source != u"PERSISTED";
+}
+
+bool startsReadOnly(Session &session, const ServerVersion &version)
+{
+    if (!version.isMariaDb() && !canPersist(version))
+        return false;
+    const QString query = version.isMariaDb()
+        ? u"SELECT 1 FROM information_schema.SYSTEM_VARIABLES WHERE VARIABLE_NAME = 'READ_ONLY' AND GLOBAL_VALUE <> 'OFF' AND GLOBAL_VALUE_ORIGIN <> 'SQL'"_s
+        : u"SELECT 1 FROM performance_schema.persisted_variables WHERE VARIABLE_NAME IN ('read_only', 'super_read_only') AND VARIABLE_VALUE NOT IN ('OFF', '0')"_s;
+    return !firstValue(session, query).isEmpty();
 }
 
 QString persistReadOnly(ServerJob &job)

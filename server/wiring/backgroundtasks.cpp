@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/wiring/services.h"
 
+#include "server/background/housekeeping/factrecording.h"
 #include "server/config/accountresolver.h"
 
 namespace baton {
@@ -61,6 +62,17 @@ static TaskRun publishing(Services &services)
     return [publish, seldom, hasReaders](bool leads) { (leads && !hasReaders ? seldom : publish)(leads); };
 }
 
+static TaskRun recordingFacts(Services &services)
+{
+    return [&services](bool) {
+        // A failure is reported with the backend's or the quorum's state, and the next round tries again.
+        if (services.admit(AutoAction::Durability, {}))
+            (void)FactRecording{services.database, services.decisionLog, services.backendSync.node().hostname}.record(
+                *services.watch.fleet(), services.leadership.state().nodesWithoutRecords.isEmpty(),
+                services.clock.wall());
+    };
+}
+
 QList<BackgroundTask> Services::backgroundTasks()
 {
     using enum TaskNeed;
@@ -98,6 +110,7 @@ QList<BackgroundTask> Services::backgroundTasks()
         {u"IO threads"_s, Lead, routine(admitted(refusedReceivers))},
         {u"semi-sync"_s, Lead, routine(admitted(semiSync))},
         {u"durability"_s, Lead, admitted(durability)},
+        {u"server records"_s, Lead, routine(recordingFacts(*this))},
         {u"source lists"_s, Lead, routine(admitted(sourceLists))},
         {u"scheduled events"_s, Lead, routine(admitted(eventMover))},
         {u"Pseudo-GTID"_s, Lead, admitted(pseudoGtids)},

@@ -145,7 +145,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , retention(database, clock, settings.of(retention, retentionRules))
     , reasons(database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); })
     , failoverTrials(
-          clock, [this](const InstanceKey &key) { return routineLink(key); }, settings.of(failoverTrials, hookSettings))
+          clock, [this](const InstanceKey &key) { return routineLink(key); }, settings.of(failoverTrials, hookSettings),
+          [this](const InstanceKey &key, bool startsWritable) { watch.noteStart(key, startsWritable); })
     , checkups(
           database, clock, [this](const InstanceKey &key) { return routineLink(key); },
           settings.of(checkups, &Settings::policy), settings.of(checkups, &Settings::doctorSilencedRules))

@@ -38,7 +38,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "matching", "channels", "seeding", "adding",
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
-        "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses")
+        "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "resetting")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing")
 PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging"), ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
@@ -54,7 +54,7 @@ SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
                           "salvaging", "choking", "tending", "serversettings", "allclear"),
            "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts", "adding"),
-           "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses"),
+           "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses", "resetting"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",

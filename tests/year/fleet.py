@@ -70,6 +70,7 @@ class Fleet:
         self.given, self.kind, self.strictly = given, flavour(given.flavor), strictly
         self.sb = Sandbox.up(name, flavor=given.flavor, nodes=given.servers, semi_sync=given.semi_sync, timeouts="tuned",
                              options=("--event-scheduler=ON",), baton=baton, replace=True, base_port=BASE_PORT)
+        self.sb.master.sql("SET GLOBAL read_only = 0")  # a rolling restart refuses a server that is known to start writable
         self.lines: list[str] = []  # what people typed
         self.complaints: list[Complaint] = []  # of acts; the questions are asked at rest
         self.stopped: set[str] = set()  # replicas whose threads were stopped by hand

@@ -492,6 +492,8 @@ Status makeWriteable(const Change &change)
             return complete;
         change.writer.plan().warnings << complete.error().message;
     }
+    if (const QString why = whyLossIsHidden(cluster, *change.server); !why.isEmpty())
+        change.writer.plan().unknownLoss = why;
     if (const Status outside = checkOutsideGroup(change.server->instance); !outside.ok())
         change.writer.plan().warnings << outside.error().message;
     say(change, QStringLiteral("Make %1 writable."));

@@ -11,6 +11,7 @@
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/channels.h"
 #include "model/planning/claims.h"
+#include "model/planning/completehistory.h"
 #include "model/planning/failover/logservers.h"
 #include "model/planning/failover/losschecks.h"
 #include "model/planning/failover/replicafates.h"
@@ -86,7 +87,7 @@ bool readsLogs(const FailoverCase &c)
 {
     return c.policy.hasHooksToFetch && (!c.last.isManaged || c.terms.acceptsLoss) && c.policy.applyPromotion
         && c.received.counting != GtidUse::None && !writeTroubleOf(*c.failed)
-        && !c.terms.lessons.askedForLogs.contains(c.successor->key());
+        && !c.terms.lessons.askedForLogs.contains(c.successor->key()) && checkKeepsGtids(*c.failed).ok();
 }
 
 /// Without GTID the other replicas cannot be moved below the successor. Then it is better to change nothing than to lose them silently.
@@ -437,6 +438,8 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     plan.knownLoss = std::max(c.lost, c.more.transactions);
     if (!isOnlyFed(c))
         plan.unknownLoss = c.last.isManaged ? whyUnproven(c) : c.last.doubt;
+    if (plan.unknownLoss == QString() || !checkKeepsGtids(*c.failed).ok())
+        plan.unknownLoss = whyLossIsHidden(c.cluster, *c.failed);
     if (hasOtherFiltersThanMaster(c.cluster, *c.successor))
         plan.unknownLoss = QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
                                .arg(c.successor->key().toString(), c.successor->instance.replication.filters);

@@ -3,6 +3,7 @@
 #include "model/planning/failover/losschecks.h"
 
 #include "model/durability/serverrecord.h"
+#include "model/planning/completehistory.h"
 
 namespace baton {
 
@@ -107,6 +108,7 @@ Status checkLoss(const FailoverCase &c)
 {
     if (c.terms.acceptsLoss)
         return Done{};
+    BATON_CHECK(checkKeepsGtids(*c.failed));
     if (c.last.isManaged)
         return checkProof(c);
     BATON_CHECK(checkOldLoss(c));

@@ -222,6 +222,8 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
     Plan plan = planBegun(cluster, kNonWriteableKind);
     plan.oldMaster = plan.successor = master;
     plan.peers = peersBelow(cluster, master);
+    if (const QString why = whyLossIsHidden(cluster, *server); !why.isEmpty())
+        plan.unknownLoss = why;
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole) {
         writer.stage(QStringLiteral("Pre-failover hooks"));

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/failovertrials.h"
 
+#include "model/durability/serverrecord.h"
 #include "server/recovery/hooktrial.h"
 #include "server/steps/servertrial.h"
+#include "server/steps/startupreadonly.h"
 
 namespace baton {
 
@@ -32,8 +34,9 @@ QString textOf(const InstanceKey &server, const ServerTrial &trial)
 
 } // namespace
 
-FailoverTrials::FailoverTrials(const Clock &clock, Connect connect, const HookSettings &hooks)
+FailoverTrials::FailoverTrials(const Clock &clock, Connect connect, const HookSettings &hooks, NoteStart noteStart)
     : m_connect(std::move(connect))
+    , m_noteStart(std::move(noteStart))
     , m_hooks(std::make_shared<const HookSettings>(hooks))
     , m_attempts(clock, 4, "trials")
 {
@@ -45,13 +48,39 @@ void FailoverTrials::reconfigure(const HookSettings &hooks)
     m_attempts.forgetPauses();
 }
 
+/// A server shows that it has started writable only until somebody sets read_only.
+void FailoverTrials::hurryAfterRestart(const Instance &server)
+{
+    if (server.readOnly || server.startedAt == 0)
+        return;
+    const std::lock_guard lock(m_mutex);
+    if (!isSameRun(std::exchange(m_starts[server.key], server.startedAt), server.startedAt))
+        m_attempts.isWell(server.key);
+}
+
+/// Whether the server is known to start writable. `isShown`: it shows that now.
+bool FailoverTrials::settleStart(Session &session, const Server &server, bool isShown) const
+{
+    const bool wasKnown = server.observation.past.startsWritable;
+    const bool isKnown =
+        (isShown || wasKnown) && !server.instance.belongsToGroup() && !startsReadOnly(session, server.instance.version);
+    if (isKnown != wasKnown && m_noteStart)
+        m_noteStart(server.key(), isKnown);
+    return isKnown;
+}
+
 void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor)
 {
+    hurryAfterRestart(replica->instance);
     m_attempts.begin(replica->key(), [this, cluster, replica, isSuccessor]() -> Attempts::End {
         if (m_stopping)
             return {};
         const InstanceKey key = replica->key();
-        const auto trial = trialOfReplica(*m_connect(key), replica->instance, accountsNeededAt(*cluster, *replica));
+        const Instance &instance = replica->instance;
+        const std::unique_ptr<Session> session = m_connect(key);
+        const auto trial = trialOfReplica(*session, instance, accountsNeededAt(*cluster, *replica));
+        const bool isWritableAtStart = trial && trial->refusal.isEmpty()
+            && settleStart(*session, *replica, !instance.readOnly && startsWritable(*session, instance.version));
         const bool hasTrouble = trial && !textOf(key, *trial).isEmpty();
         // An account that is locked or has expired is so on all servers, and the others may not be due for ten minutes.
         if (trial && !trial->refusal.isEmpty() && !refusing().contains(key)) {
@@ -61,16 +90,20 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
         note(key, trial);
         if (hasTrouble)
             return {kTroubleAgain, textOf(key, *trial)};
-        return {isSuccessor ? kSuccessorAgain : kOtherAgain};
+        return {isSuccessor || isWritableAtStart ? kSuccessorAgain : kOtherAgain};
     });
 }
 
 void FailoverTrials::tryMaster(const Server &master)
 {
-    m_attempts.begin(master.key(), [this, key = master.key(), version = master.instance.version]() -> Attempts::End {
+    hurryAfterRestart(master.instance);
+    m_attempts.begin(master.key(), [this, master]() -> Attempts::End {
         if (m_stopping)
             return {};
-        note(key, trialOfMaster(*m_connect(key), version));
+        const std::unique_ptr<Session> session = m_connect(master.key());
+        ServerTrial trial = trialOfMaster(*session, master.instance.version);
+        trial.startsWritable = settleStart(*session, master, trial.startsWritable);
+        note(master.key(), trial);
         return {kMasterAgain};
     });
 }

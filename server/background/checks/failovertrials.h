@@ -19,7 +19,9 @@ class FailoverTrials
 public:
     /// Gives a session over a new connection.
     using Connect = std::function<std::unique_ptr<Session>(const InstanceKey &)>;
-    FailoverTrials(const Clock &clock, Connect connect, const HookSettings &hooks);
+    /// Gets a new value for a server's ServerPast::startsWritable.
+    using NoteStart = std::function<void(const InstanceKey &, bool startsWritable)>;
+    FailoverTrials(const Clock &clock, Connect connect, const HookSettings &hooks, NoteStart noteStart = {});
 
     /// With new settings everything is tried anew.
     void reconfigure(const HookSettings &hooks);
@@ -42,10 +44,15 @@ public:
 private:
     void note(const InstanceKey &server, const std::optional<ServerTrial> &trial);
 
+    void hurryAfterRestart(const Instance &server);
+    bool settleStart(Session &session, const Server &server, bool isShown) const;
+
     const Connect m_connect;
+    const NoteStart m_noteStart;
     Published<HookSettings> m_hooks;
     mutable std::mutex m_mutex;
-    Rehearsal m_found; ///< guarded by m_mutex
+    Rehearsal m_found;                   ///< guarded by m_mutex
+    QHash<InstanceKey, qint64> m_starts; ///< Instance::startedAt of servers that were writable; likewise
     std::atomic<bool> m_stopping{false};
     Attempts m_attempts; ///< last: its jobs use everything above
 };

@@ -87,7 +87,9 @@ void noteDiscardedRelayLog(const Server &before, Server &after)
     const Replication &was = before.instance.replication;
     const Replication &now = after.instance.replication;
     QString &discarded = after.observation.discardedGtids;
-    if (was.masterGiven != now.masterGiven || !after.instance.usesGtid()) {
+    // A row of the backend has no masterGiven. The watch compares the source once it has found its name.
+    const bool isFromRecord = !discarded.isEmpty() && !was.masterGiven.isValid();
+    if ((was.masterGiven != now.masterGiven && !isFromRecord) || !after.instance.usesGtid()) {
         discarded.clear();
         return;
     }

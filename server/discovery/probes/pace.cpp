@@ -73,7 +73,8 @@ bool isUrgentNews(const Server &before, const Server &after)
     };
     const auto self = [](const Server &server) {
         const SemiSync &semi = server.instance.semiSync;
-        return std::tie(server.instance.readOnly, server.instance.serverUuid, semi.masterStatus, semi.clients);
+        return std::tie(server.instance.readOnly, server.instance.serverUuid, semi.masterStatus, semi.clients,
+                        server.observation.past);
     };
     return contact(before) != contact(after) || link(before) != link(after) || self(before) != self(after);
 }

@@ -7,6 +7,7 @@
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/pausetable.h"
+#include "server/store/tables/serverrecordtable.h"
 
 namespace baton {
 namespace {
@@ -79,6 +80,7 @@ Result<Outcome> applyForget(Database &database, const Decision &decision)
 {
     BATON_TRY(key, keyOf(decision));
     BATON_CHECK(InstanceTable(database).forget(key));
+    BATON_CHECK(ServerRecordTable(database).forgetFacts({key}, decision.at));
     BATON_CHECK(PauseTable(database).endPause(key.toString(), decision.at));
     return applied();
 }
@@ -89,6 +91,13 @@ Result<Outcome> applyForgetCluster(Database &database, const Decision &decision)
     // In the raft log it names its servers.
     const bool isNamed = decision.body.contains(u"servers");
     const QList<InstanceKey> servers = keysFromText(decision.body[u"servers"].toString());
+    QList<InstanceKey> forgotten = servers;
+    if (!isNamed)
+        BATON_CHECK(database.read(QStringLiteral("select hostname, port from database_instance where cluster_name = ?"),
+                                  {name}, [&](const Row &row) {
+                                      forgotten.append({row.text(0), int(row.number(1))});
+                                  }));
+    BATON_CHECK(ServerRecordTable(database).forgetFacts(forgotten, decision.at));
     BATON_CHECK(InstanceTable(database).forgetAll(servers));
     BATON_TRY(rows, isNamed ? Result<int>(int(servers.size())) : InstanceTable(database).forgetCluster(name));
     if (rows == 0)

@@ -53,12 +53,14 @@ Replication channelFrom(const QJsonValue &json)
 auto extrasOf(const Server &server)
 {
     const Instance &instance = server.instance;
-    return std::tuple(server.observation.origin, instance.group.offlineFrom, instance.group.isGalera,
-                      instance.group.hasOwnGtids, instance.offlineMode,
-                      instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, server.observation.past,
-                      instance.replication.stall,
-                      server.observation.address.isEmpty() ? LastSeen() : LastSeen::of(server),
-                      stoppedChannelsOf(instance), instance.hasInnoDbBinlog);
+    // Only the server's record has that. A node that was down when it ended must not bring it back.
+    ServerPast past = server.observation.past;
+    past.startsWritable = false;
+    return std::tuple(
+        server.observation.origin, instance.group.offlineFrom, instance.group.isGalera, instance.group.hasOwnGtids,
+        instance.offlineMode, instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, past,
+        instance.replication.stall, server.observation.address.isEmpty() ? LastSeen() : LastSeen::of(server),
+        stoppedChannelsOf(instance), instance.hasInnoDbBinlog);
 }
 
 /// Empty when all have their defaults.
@@ -71,9 +73,11 @@ QString extrasText(const Server &server)
     QJsonObject json{{u"origin"_s, origin.clusterName}, {u"left"_s, toMicroseconds(origin.left)},
                      {u"offlineFrom"_s, offlineFrom},   {u"galera"_s, isGalera},
                      {u"ownGtids"_s, hasOwnGtids},      {u"offlineMode"_s, offlineMode},
-                     {u"afterSync"_s, afterSync},       {u"serverIds"_s, serverIdsToText(past.serverIds)},
-                     {u"wiped"_s, past.wasWiped},       {u"resumed"_s, past.resumedAsReplica},
-                     {u"stall"_s, int(stall)},          {u"lostSemiSync"_s, past.lostSemiSync}};
+                     {u"afterSync"_s, afterSync},       {u"stall"_s, int(stall)}};
+    // Also in the server's record, which is not written while a node of an earlier version runs.
+    const QJsonObject pastJson = toJson(past);
+    for (auto member = pastJson.begin(); member != pastJson.end(); ++member)
+        json.insert(member.key(), member.value());
     if (!lastSeen.address.isEmpty())
         json.insert(u"lastSeen", lastSeen.toJson());
     if (innoDbBinlog)
@@ -133,8 +137,7 @@ Status loadInstanceExtras(Database &database, QList<Server> &servers)
             LastSeen::fromJson(last).applyTo(server);
         for (const QJsonValue channel : json[u"stoppedChannels"].toArray())
             server.instance.otherChannels << channelFrom(channel);
-        server.observation.past = {serverIdsFromText(json[u"serverIds"].toString()), json[u"wiped"].toBool(),
-                                   json[u"resumed"].toBool(), json[u"lostSemiSync"].toBool()};
+        server.observation.past = serverPastFrom(json.object());
     }
     return Done{};
 }

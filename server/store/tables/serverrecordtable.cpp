@@ -46,6 +46,17 @@ Status ServerRecordTable::unconfirmAll(Wall now)
     return KeyValueTable(m_database).put(rows, now);
 }
 
+Status ServerRecordTable::forgetFacts(const QList<InstanceKey> &keys, Wall now)
+{
+    for (const InstanceKey &key : keys) {
+        BATON_TRY(stored, read(key));
+        const KeyValue row = recordRow(key, {stored.record.durability});
+        if (stored.record.facts != LastingFacts())
+            BATON_CHECK(KeyValueTable(m_database).set(row.key, row.value, now));
+    }
+    return Done{};
+}
+
 Status changeRecords(DecisionLog &log, const QString &originator, Wall now, const QList<RecordChange> &changes)
 {
     QList<KeyValue> expected, rows;

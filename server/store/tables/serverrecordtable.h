@@ -25,6 +25,8 @@ public:
     /// For records that may be out of date, as after a restore: they prove nothing until they are confirmed on the servers. It writes
     /// to this backend only.
     Status unconfirmAll(Wall now);
+    /// For a decision that forgets these servers. A durability record stays, because its policy does.
+    Status forgetFacts(const QList<InstanceKey> &keys, Wall now);
 
 private:
     Database &m_database;

@@ -21,7 +21,7 @@ DELAY = "mysql-auto_increment_delay_multiplex"
 
 
 class Monitored(WithJobs, Published):
-    nodes, timeouts = 3, "tuned"
+    nodes, timeouts, hides_writable_start = 3, "tuned", False
 
     def make_ways(self) -> list:
         self.proxy = any_proxysql(self.sb, OPTIONS.baton, ALIAS)
@@ -41,6 +41,7 @@ class Monitored(WithJobs, Published):
     def test_switchovers_and_a_rolling_restart_fail_no_statement(self):
         restarter = self.enterContext(Restarter(self.sb))
         self.sb.master.argv.append("--read-only=1")
+        self.sb.master.sql("SET GLOBAL read_only = 0")  # or Baton would know that it has started writable
         self.begin_published(RestartServerProcesses=[restarter.hook])
         master = self.sb.master
         with Clients(self.proxy, pause=0.05) as clients:

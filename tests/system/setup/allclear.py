@@ -38,6 +38,8 @@ def my_cnf(node) -> pathlib.Path:
 
 
 class Advised(WithJobs, NewUser):
+    hides_writable_start = False
+
     def setUp(self) -> None:
         self.gtid = flavour(OPTIONS.flavor).family == "mariadb"
         super().setUp()

@@ -148,7 +148,7 @@ class Reporting(Scenario):
 
     def test_a_paused_job_is_reported_without_its_hook(self):
         master = self.sb.master.address
-        self.baton.get(f"rolling-restart/{master}")
+        self.baton.get(f"rolling-restart/{master}?except=master")
         self.wait(lambda: self.baton.get("v2/job/1")["state"] == "paused", process.HANG_LIMIT, "the job does not pause")
         text = self.report("-i", master)
         self.assertRegex(text, r"## Open jobs\n\n.*paused.*RestartServerProcesses: exit code 1")

@@ -26,6 +26,13 @@ LIMIT = 300  # seconds for a whole job
 class WithJobs:
     """`class X(WithJobs, Switcher)`"""
 
+    hides_writable_start = True
+
+    def configured(self) -> dict:
+        if self.hides_writable_start:  # a job refuses a server that is known to start writable
+            self.sb.master.sql("SET GLOBAL read_only = 0")
+        return super().configured()
+
     def client(self, code: int, *arguments: str) -> str:
         """All that a command prints, which must end with that exit code."""
         argv = [self.baton.binary, "--api", self.baton.settings["ListenAddress"], "-c", *arguments]
@@ -193,6 +200,7 @@ class RestartingByStatement(WithJobs, Switcher):
             node.fault("start")
         for node in self.sb.nodes[1:]:
             node.sql("STOP REPLICA; START REPLICA")
+        self.sb.master.sql("SET GLOBAL read_only = 0")
         self.begin()
         with Restarter(self.sb, supervises=True) as supervisor:
             self.assertIn("SHUTDOWN privilege", self.client(1, "rolling-restart", "-i", self.address("n1"), "-d", self.address("n3")))

@@ -35,4 +35,6 @@ baton_add_test(unit/background
     tst_visiblechange.cpp
     tst_watchedfleet.cpp
     tst_writewatch.cpp
+    tst_factrecording.cpp
+  ALONE tst_factrecording.cpp
   LINK baton_service baton_memoryfleet)

@@ -137,6 +137,7 @@ const QList<Defect> kDefects{
     {"no-candidate critical m", [](Patient &p) { p.policy.promotionIgnoreHosts << QRegularExpression(u"."_s); }},
     {"errant-transactions critical b", [](Patient &p) { p.is('b').gtidErrant = u"0-3-7"_s; }},
     {"missing-transactions critical a", [](Patient &p) { p.is('m').gtidExecuted = p.is('a').serverUuid + u":1-5"_s; }},
+    {"no-candidate critical m; missing-transactions critical m", [](Patient &p) { p.server('m').server().observation.past.lostGtids = u"0-1-600"_s; }},
     {"server-uuid critical ab", [](Patient &p) { for (const char host : {'a', 'b'}) { Instance &is = p.is(host); is.serverUuid = ServerBuilder::uuid(9); is.reportedHost = is.key.host; is.listenPort = 3306; is.dataDirectory = u"/data"_s; } }},
     {"replication-stalled critical a", [](Patient &p) { p.is('a').replication.stall = Stall::DiskFull; }},
     {"no-candidate critical m; binlog-engine critical a", [](Patient &p) { p.is('a').hasInnoDbBinlog = true; p.set('a', "sync_binlog=0"); }},

@@ -49,6 +49,11 @@ private Q_SLOTS:
                  Stall::OtherServer);
         QCOMPARE(stallWith([](Server &, Server &one) { one.instance.replication.read = position(4000); }),
                  Stall::Discarding);
+        QCOMPARE(stallWith([](Server &, Server &one) {
+                     one.instance.replication.read = position(9000);
+                     one.instance.gtidExecuted = upTo(600);
+                 }),
+                 Stall::Unknown);
     }
 
     void theseAreNotStalled()
