@@ -160,7 +160,7 @@ Status RaftNode::catchUp(quint64 term)
     BATON_CHECK(statusOf(commit({}, term)));
     if (m_applier.hasGroupTables())
         return Done{};
-    BATON_TRY(image, m_store.image());
+    BATON_TRY(image, m_store.firstImage(m_machineClock.wall()));
     return statusOf(commit(image, term, kImageTime));
 }
 

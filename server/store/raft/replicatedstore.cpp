@@ -6,6 +6,7 @@
 #include "server/store/decisions/decisionhandlers.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/raft/storeimage.h"
+#include "server/store/tables/serverrecordtable.h"
 
 #include <QDateTime>
 #include <QJsonDocument>
@@ -58,6 +59,12 @@ Result<QByteArray> ReplicatedStore::image()
         return Done{};
     }));
     return kImageMark + qCompress(QJsonDocument(json).toJson(QJsonDocument::Compact));
+}
+
+Result<QByteArray> ReplicatedStore::firstImage(Wall now)
+{
+    BATON_CHECK(m_database.replay([&] { return ServerRecordTable(m_database).unconfirmAll(now); }));
+    return image();
 }
 
 Result<Outcome> ReplicatedStore::apply(const LogPosition &position, const QByteArray &entry)

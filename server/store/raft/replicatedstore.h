@@ -34,6 +34,8 @@ public:
     Result<StoreWeight> weight();
     /// The replicated tables as they are. As an entry it replaces those of each store; a group's first entry is one.
     Result<QByteArray> image();
+    /// The image with which a group begins. The former group may have stored more, so its durability records are made unconfirmed.
+    Result<QByteArray> firstImage(Wall now);
     /// The index of the last entry that the store has run, once apply() has succeeded. After a start it may be ahead of the entries that
     /// apply() has been given.
     quint64 index() const { return m_stored.value_or(LogPosition()).index; }

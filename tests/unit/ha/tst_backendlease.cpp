@@ -312,6 +312,27 @@ private Q_SLOTS:
         QVERIFY(!a.lease.state().leader);
     }
 
+    void aNodeOfAnEarlierVersionLacksRecords()
+    {
+        TempStore store;
+        const HandClock clock;
+        Member a(store, clock, u"a"_s), b(store, clock, u"b"_s);
+        QVERIFY(a.renewed());
+        const auto withoutRecordsAfter = [&](const NodeReport &report) {
+            b.lease.report(report);
+            return !b.renewed() && a.renewed() ? a.lease.state().nodesWithoutRecords
+                                               : QStringList{u"a does not lead"_s};
+        };
+        QCOMPARE(withoutRecordsAfter({}), QStringList{u"b"_s});
+        QCOMPARE(withoutRecordsAfter({.settings = {{u"Durability"_s, u"digest"_s}}}), QStringList());
+
+        Node silent = Member::called(u"c"_s);
+        silent.version = u"0.9.0"_s;
+        VERIFY_OK(BackendLease(store.db(), clock, silent, {}).renew());
+        QVERIFY(a.renewed());
+        QCOMPARE(a.lease.state().nodesWithoutRecords, QStringList{u"c"_s});
+    }
+
     void shadowModeLeavesTheLeaseToOthers()
     {
         TempStore store;

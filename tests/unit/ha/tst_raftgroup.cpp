@@ -1,11 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/core/clock.h"
+#include "server/ha/raftforcing.h"
 #include "server/ha/raftleadership.h"
 #include "server/store/decisions/decisionlog.h"
 #include "tests/support/testmain.h"
 #include "tests/support/virtualtime.h"
-#include "tests/unit/store/tempstore.h"
+#include "tests/unit/store/serverrecords.h"
 
 #include <QDir>
 #include <QRandomGenerator>
@@ -108,6 +109,16 @@ struct Trio {
         const Decision tag = decision::putTag(u"test"_s, at(0), key("db1"), QString::number(number), {});
         return await([&tag](GroupNode &leader) { return StoreDecisionLog(leader.store.db()).submit(tag).applied(); });
     }
+    bool awaitRecordEverywhere(const ServerRecord &record)
+    {
+        const auto hasIt = [&record](GroupNode &node) { return recordIn(node.store.db(), key("db1")) == record; };
+        return await([&](GroupNode &) { return std::ranges::all_of(nodes, hasIt); });
+    }
+    bool store(const ServerRecord &record)
+    {
+        return await([&record](GroupNode &leader) { return storeRecord(leader.store.db(), key("db1"), record).ok(); })
+            && awaitRecordEverywhere(record);
+    }
     bool awaitTagsEverywhere(int count)
     {
         return await([&](GroupNode &) {
@@ -166,6 +177,56 @@ private Q_SLOTS:
         QVERIFY(trio.awaitAllVoting() && trio.tag(0) && trio.awaitTagsEverywhere(1));
         for (GroupNode &node : trio.nodes)
             QCOMPARE(node.store.value(u"select count(*) from topology_recovery_steps"_s), u"10"_s);
+    }
+
+    void everyNodeRejectsTheChangeOfAnOutdatedRecord()
+    {
+        Trio trio;
+        trio.start();
+        QVERIFY(trio.awaitAllVoting() && trio.store(fullRecord()));
+        QVERIFY(trio.await([](GroupNode &leader) {
+            StoreDecisionLog log(leader.store.db());
+            const Status late =
+                changeRecords(log, u"test"_s, at(1), {{{key("db1")}, fullRecord(DurabilityPhase::Alone)}});
+            return !late.ok() && late.error().code == ErrorCode::Conflict;
+        }));
+        QVERIFY(trio.tag(0) && trio.awaitTagsEverywhere(1) && trio.awaitRecordEverywhere(fullRecord()));
+    }
+
+    void recordsSurviveARestartAndAreUnconfirmedInAForcedGroup()
+    {
+        Trio trio;
+        trio.start();
+        QVERIFY(trio.awaitAllVoting() && trio.store(fullRecord()));
+        for (GroupNode &node : trio.nodes)
+            node.raft.reset();
+        trio.start();
+        QVERIFY(trio.tag(0) && trio.awaitTagsEverywhere(1) && trio.awaitRecordEverywhere(fullRecord()));
+        for (GroupNode &node : trio.nodes)
+            node.raft.reset();
+        GroupNode &survivor = trio.nodes[0];
+        VERIFY_OK(forceNewGroup(survivor.options, *survivor.store.backend.connect()));
+        for (const GroupNode *lost : {&trio.nodes[1], &trio.nodes[2]})
+            QVERIFY(QDir(lost->options.dataDir + u"/baton-raft"_s).removeRecursively());
+        trio.start();
+        QVERIFY(trio.awaitRecordEverywhere(fullRecord(DurabilityPhase::Unconfirmed)));
+    }
+
+    void anEarlierVersionAndAnUnreachableNodeLackRecords()
+    {
+        Trio trio;
+        trio.start();
+        QVERIFY(trio.awaitAllVoting());
+        const auto awaitWithout = [&trio](const QStringList &names) {
+            return trio.await([&](GroupNode &) { return trio.nodes[0].raft->state().nodesWithoutRecords == names; });
+        };
+        const NodeReport current{.settings = {{u"Durability"_s, u"digest"_s}}};
+        trio.nodes[1].raft->report(current);
+        QVERIFY(awaitWithout({trio.nodes[2].options.advertise}));
+        trio.nodes[2].raft->report(current);
+        QVERIFY(awaitWithout({}));
+        trio.nodes[1].raft.reset();
+        QVERIFY(awaitWithout({trio.nodes[1].options.advertise}));
     }
 
     void aPeerCanBeRemovedAsSoonAsItIsAdded()
