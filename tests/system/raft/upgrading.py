@@ -104,3 +104,27 @@ class Upgrading(Grouped):
         self.assert_alike()
         self.assertTrue(list(pathlib.Path(follower.settings["RaftDataDir"]).rglob("snapshot-*")), "the follower got no snapshot")
         self.await_all_watching()
+
+
+class UpgradingToAPolicy(Grouped):
+    """Earlier versions ignore the key, and would apply a conditional write of a record without its condition."""
+
+    semi_sync = True
+    settings = Upgrading.settings | {"Durability": "lossless"}
+
+    def program(self) -> str:
+        return OPTIONS.previous
+
+    def records(self) -> list[list]:
+        return [list(stored(node, "SELECT store_value FROM kv_store WHERE store_key LIKE 'baton/records/%'")) for node in self.group.nodes]
+
+    def test_no_record_is_written_until_the_last_node_is_upgraded(self) -> None:
+        for node in self.group.nodes:
+            self.assertFalse(any(self.records()))
+            node.stop()
+            node.binary = str(pathlib.Path(OPTIONS.baton).absolute())
+            self.group.start()
+            self.baton = self.group.lead_by(node)
+            self.baton.wait_discovered("n1", self.nodes)
+            self.baton.wait_rounds("jobs", 5)
+        self.wait(lambda: all("durability" in str(rows) for rows in self.records()), process.HANG_LIMIT, "the policy does not begin")
