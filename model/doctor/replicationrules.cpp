@@ -267,15 +267,33 @@ Verdict errant(const Subject &s)
         CheckSeverity::Critical};
 }
 
+Verdict sameUuid(const Subject &s)
+{
+    const auto isTwin = [&s](const ServerPtr &other) {
+        return other->instance.serverUuid == s.instance.serverUuid && other->observation.valid()
+            && areDifferentServers(other->instance, s.instance);
+    };
+    if (s.instance.serverUuid.isEmpty() || std::ranges::none_of(s.all.cluster.servers, isTwin))
+        return {};
+    return Advice{
+        QStringLiteral(
+            "It has the server_uuid of another server, so they disconnect each other, and a failover loses one."),
+        QStringLiteral("Stop the server that is the copy, delete auto.cnf in its data directory, and start it again."),
+        CheckSeverity::Critical};
+}
+
 Verdict missingTransactions(const Subject &s)
 {
+    const QString consequence =
+        QStringLiteral("It has lost transactions that other servers have, and cannot get them again.");
+    if (const Status kept = checkKeepsGtids(s.server); !kept.ok())
+        return Advice{consequence, kept.error().message + u'.', CheckSeverity::Critical};
     if (!s.instance.readOnly)
         return {};
     if (const Status complete = s.isMaster ? checkHasSentTransactions(s.all.cluster, s.server)
                                            : checkHasOwnTransactions(s.server, s.all.master);
         !complete.ok())
-        return Advice{QStringLiteral("It has lost transactions that other servers have, and cannot get them again."),
-                      complete.error().message + u'.', CheckSeverity::Critical};
+        return Advice{consequence, complete.error().message + u'.', CheckSeverity::Critical};
     if (s.isMaster || (!mayHaveDiscardedOwn(s.instance, s.all.master) && !hasResumedWithoutOwn(s.server, s.all.master)))
         return {};
     return Advice{

@@ -41,7 +41,7 @@ void MemoryLife::bringNamedServersBack()
 }
 
 /// At rest, the record is true of the servers.
-QStringList MemoryLife::policyComplaints(const Seen &seen)
+QStringList MemoryLife::policyComplaints(const Seen &seen) const
 {
     const ServerPtr master = m_service->watch.fleet()->find({seen.master, 3306});
     const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;

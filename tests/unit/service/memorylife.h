@@ -102,7 +102,7 @@ private:
     void beginPolicy(DurabilityPolicy policy);
     bool hasPolicy() const { return !m_policy.durability.byFilter.isEmpty(); }
     void bringNamedServersBack();
-    QStringList policyComplaints(const Seen &seen);
+    QStringList policyComplaints(const Seen &seen) const;
 
     // Faults of names and addresses (memorynames.cpp).
     QString renumber(const QString &server, const QString &other);
