@@ -309,26 +309,6 @@ Answer select(const MemoryServer &server, const Neighbours &others, const QStrin
     return done(row(saidBy(server, cells)));
 }
 
-ResultSet eventsOf(const MemoryServer &server)
-{
-    QList<ResultSet::Row> rows;
-    for (const auto &[title, event] : server.events) {
-        if (event.status != u"DISABLED")
-            rows << ResultSet::Row{title.section(u'.', 0, 0),
-                                   title.section(u'.', 1),
-                                   u"app@%"_s,
-                                   event.status,
-                                   event.comment,
-                                   u"utf8mb4"_s,
-                                   u"utf8mb4_bin"_s,
-                                   u"1"_s,
-                                   event.isOwn ? u"1"_s : u"0"_s};
-    }
-    return ResultSet({u"db"_s, u"name"_s, u"definer"_s, u"status"_s, u"comment"_s, u"charset"_s, u"collation"_s,
-                      u"plain"_s, u"own"_s},
-                     rows);
-}
-
 Answer alterEvent(MemoryServer &server, const QRegularExpressionMatch &asked)
 {
     const auto event = server.events.find(asked.captured(1) + u'.' + asked.captured(2));

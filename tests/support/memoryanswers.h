@@ -46,6 +46,9 @@ ResultSet processListOf(const MemoryServer &server, const Neighbours &others);
 /// The session of a replica's dump thread is this plus its server_id.
 inline constexpr qint64 kDumpThreads = 50'000;
 
+/// information_schema.EVENTS, as Baton asks for it.
+ResultSet eventsOf(const MemoryServer &server);
+
 Error errorOf(int number, const QString &text);
 /// The statements of a text; a compound one stays whole.
 QStringList statementsIn(const QString &text);

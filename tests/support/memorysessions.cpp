@@ -46,4 +46,24 @@ ResultSet processListOf(const MemoryServer &server, const Neighbours &others)
     return ResultSet({u"Id"_s, u"User"_s, u"Host"_s, u"Command"_s, u"Time"_s, u"State"_s, u"Info"_s}, rows);
 }
 
+ResultSet eventsOf(const MemoryServer &server)
+{
+    QList<ResultSet::Row> rows;
+    for (const auto &[title, event] : server.events) {
+        if (event.status != u"DISABLED")
+            rows << ResultSet::Row{title.section(u'.', 0, 0),
+                                   title.section(u'.', 1),
+                                   u"app@%"_s,
+                                   event.status,
+                                   event.comment,
+                                   u"utf8mb4"_s,
+                                   u"utf8mb4_bin"_s,
+                                   u"1"_s,
+                                   event.isOwn ? u"1"_s : u"0"_s};
+    }
+    return ResultSet({u"db"_s, u"name"_s, u"definer"_s, u"status"_s, u"comment"_s, u"charset"_s, u"collation"_s,
+                      u"plain"_s, u"own"_s},
+                     rows);
+}
+
 } // namespace baton::test

@@ -55,7 +55,7 @@ private:
     mutable std::mutex m_mutex;
     Rehearsal m_found;                   ///< guarded by m_mutex
     QHash<InstanceKey, qint64> m_starts; ///< Instance::startedAt of servers that were writable; likewise
-    QSet<InstanceKey> m_lagging; ///< guarded by m_mutex
+    QSet<InstanceKey> m_lagging;         ///< guarded by m_mutex
     std::atomic<bool> m_stopping{false};
     Attempts m_attempts; ///< last: its jobs use everything above
 };

@@ -161,9 +161,9 @@ private Q_SLOTS:
             c.policy.durability.byFilter = byFilter;
             return configuredDurability(c.cluster(), c.policy).policy;
         };
-        QCOMPARE(chosen({{u"*"_s, Strict}, {u"alias=main"_s, Unmanaged}}), Unmanaged);
-        QCOMPARE(chosen({{u"alias=main"_s, Strict}, {u"alias~=ma"_s, Lossless}}), Strict);
-        QCOMPARE(chosen({{u"*"_s, Lossless}, {u"alias=other"_s, Strict}}), Lossless);
+        QVERIFY(chosen({{u"*"_s, Strict}, {u"alias=main"_s, Unmanaged}}) == Unmanaged);
+        QVERIFY(chosen({{u"alias=main"_s, Strict}, {u"alias~=ma"_s, Lossless}}) == Strict);
+        QVERIFY(chosen({{u"*"_s, Lossless}, {u"alias=other"_s, Strict}}) == Lossless);
     }
 };
 

@@ -349,8 +349,9 @@ QStringList MemoryLife::staleAlerts(const Seen &seen) const
         const bool isWell = host == seen.master || followers.contains(host);
         const bool hasCause = (type == u"alert.replica" && !isWell)
             || (type == u"alert.problem" && (!isWell || followers.size() + 1 < m_world.hosts.size()))
-            || (type == u"alert.durability" && (!isWell || !policyComplaints(seen).isEmpty() || followers.size() + 1 < m_world.hosts.size()))
-|| (type == u"alert.brake" && m_service->real.backendSync.node().brake.isEngaged());
+            || (type == u"alert.durability"
+                && (!isWell || !policyComplaints(seen).isEmpty() || followers.size() + 1 < m_world.hosts.size()))
+            || (type == u"alert.brake" && m_service->real.backendSync.node().brake.isEngaged());
         if (!hasCause)
             wrong << u"the cause of %1 has ended, and the alert is still open"_s.arg(alert);
     }
