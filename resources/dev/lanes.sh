@@ -15,9 +15,12 @@ lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 syste
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
-# The release that raft-upgrade upgrades from, and where its program is kept between runs.
-readonly previous_commit=0b127aa4efeadfa21d896680d2eb6ef3dc979ffa
-readonly previous_baton=${XDG_CACHE_HOME:-$HOME/.cache}/baton/releases/$previous_commit/baton
+# The release that raft-upgrade upgrades from, the one that the benchmarks compare with, and where their programs are kept between runs.
+readonly previous_commit=13cf6ad55e2b31f4f5abb12dd44dec065d531b28
+# shellcheck disable=SC2034 # ./dev reads it
+readonly baseline_commit=0b127aa4efeadfa21d896680d2eb6ef3dc979ffa
+readonly kept_releases=${XDG_CACHE_HOME:-$HOME/.cache}/baton/releases
+readonly previous_baton=$kept_releases/$previous_commit/baton
 
 cmd_test() {
   local wanted=() chosen=$lanes_default require=no lane
@@ -127,18 +130,18 @@ build_lanes() {
   for lane in $1; do
     read -ra needs <<<"$(needs_of "$lane")"
     [ ${#needs[@]} -eq 0 ] || lacks_clang "$lane" || build "${needs[@]}"
-    [ "$lane" != raft-upgrade ] || build_previous
+    [ "$lane" != raft-upgrade ] || build_release dev "$previous_baton" "$previous_commit"
   done
 }
 
-# Builds $previous_baton, unless it is there and still starts with this system's libraries, or the clone lacks its commit.
-build_previous() {
-  local preset=${1:-dev} program=${2:-$previous_baton} sources=$root/build/previous
-  if "$program" --version >/dev/null 2>&1 || ! git cat-file -e "$previous_commit^{commit}" 2>/dev/null; then return 0; fi
-  say "building commit ${previous_commit:0:7} (preset $preset)"
+# build_release PRESET PROGRAM COMMIT: builds the program, unless it is there and still starts with this system's libraries, or the clone lacks its commit.
+build_release() {
+  local preset=$1 program=$2 commit=$3 sources=$root/build/previous
+  if "$program" --version >/dev/null 2>&1 || ! git cat-file -e "$commit^{commit}" 2>/dev/null; then return 0; fi
+  say "building commit ${commit:0:7} (preset $preset)"
   rm -rf "$sources"
   git clone --quiet --shared --no-checkout . "$sources"
-  git -C "$sources" checkout --quiet --detach $previous_commit
+  git -C "$sources" checkout --quiet --detach "$commit"
   (cd "$sources" && CCACHE_BASEDIR=$sources build "$preset" baton)
   install -D "$sources/build/$preset/bin/baton" "$program"
   rm -rf "$sources"

@@ -40,7 +40,7 @@ class Upgrading(Grouped):
             self.group.start()
             pairs = ((old[0], new), (new, old[0])) if old else ((new, self.group.others(new)[0]),)
             for leader, follower in pairs:
-                self.lead_with_expired_record(leader, old)
+                self.lead_with_expired_record(leader)
                 self.decide_through(follower)
                 self.fail_over()
                 self.rebuild_from_snapshot(follower)
@@ -55,18 +55,17 @@ class Upgrading(Grouped):
         self.wait(lambda: len({frozenset(stored(node, REPLICATED_RECORDS)) for node in self.group.nodes}) == 1, process.HANG_LIMIT,
                   "the nodes have different records")
 
-    def lead_with_expired_record(self, leader: Baton, old: list[Baton]) -> None:
-        """A new leader deletes the record. Old nodes keep it, and go on with the log."""
+    def lead_with_expired_record(self, leader: Baton) -> None:
+        """A leader of either version deletes the record on all nodes."""
         self.group.lead_by(self.group.others(leader)[0])
         leader.wait_rounds("jobs", 2)
         for node in self.group.nodes:
             with contextlib.closing(sqlite3.connect(node.store, timeout=10)) as connection, connection:
                 connection.execute("REPLACE INTO kv_store VALUES (?, '', '2001-01-01 00:00:00')", [EXPIRED_KEY])
         self.baton = self.group.lead_by(leader)
-        keeping = self.group.nodes if leader in old else old
         query = f"SELECT 1 FROM kv_store WHERE store_key = '{EXPIRED_KEY}'"
-        self.wait(lambda: [node for node in self.group.nodes if stored(node, query)] == keeping, process.HANG_LIMIT,
-                  "the expired record is not deleted on exactly the new nodes")
+        self.wait(lambda: not any(stored(node, query) for node in self.group.nodes), process.HANG_LIMIT,
+                  "the expired record is not deleted")
         self.group.whole()
 
     def decide_through(self, follower: Baton) -> None:
@@ -104,3 +103,27 @@ class Upgrading(Grouped):
         self.assert_alike()
         self.assertTrue(list(pathlib.Path(follower.settings["RaftDataDir"]).rglob("snapshot-*")), "the follower got no snapshot")
         self.await_all_watching()
+
+
+class UpgradingToAPolicy(Grouped):
+    """Earlier versions ignore the key, and would apply a conditional write of a record without its condition."""
+
+    semi_sync = True
+    settings = Upgrading.settings | {"Durability": "lossless"}
+
+    def program(self) -> str:
+        return OPTIONS.previous
+
+    def records(self) -> list[list]:
+        return [list(stored(node, "SELECT store_value FROM kv_store WHERE store_key LIKE 'baton/records/%'")) for node in self.group.nodes]
+
+    def test_no_record_is_written_until_the_last_node_is_upgraded(self) -> None:
+        for node in self.group.nodes:
+            self.assertFalse(any(self.records()))
+            node.stop()
+            node.binary = str(pathlib.Path(OPTIONS.baton).absolute())
+            self.group.start()
+            self.baton = self.group.lead_by(node)
+            self.baton.wait_discovered("n1", self.nodes)
+            self.baton.wait_rounds("jobs", 5)
+        self.wait(lambda: all("durability" in str(rows) for rows in self.records()), process.HANG_LIMIT, "the policy does not begin")
