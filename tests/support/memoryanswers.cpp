@@ -167,9 +167,9 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
                 {u"Source_User"_s, u"repl"_s},
                 {u"Connect_Retry"_s, u"1"_s},
                 {u"Source_Log_File"_s, u"binlog.000001"_s},
-                {u"Read_Source_Log_Pos"_s, placeAfter(countOf(theirs, received) + int(link.lacksRest))},
+                {u"Read_Source_Log_Pos"_s, placeAfter(passedIn(theirs, received, server) + int(link.lacksRest))},
                 {u"Relay_Source_Log_File"_s, u"binlog.000001"_s},
-                {u"Exec_Source_Log_Pos"_s, placeAfter(countOf(theirs, server.executed))},
+                {u"Exec_Source_Log_Pos"_s, placeAfter(passedIn(theirs, server.executed, server))},
                 {u"Relay_Log_File"_s, u"relay.000001"_s},
                 {u"Relay_Log_Pos"_s, placeAfter(link.retrieved.intersected(server.executed).count())},
                 {u"Replica_IO_Running"_s, wordOf(link.receiver)},
@@ -237,7 +237,7 @@ std::optional<QString> waited(const MemoryServer &server, const Neighbours &othe
 {
     if (server.link.applier == Thread::Stopped || !others.source)
         return std::nullopt;
-    const qint64 reached = placeAfter(countOf(others.source->log, server.executed)).toLongLong();
+    const qint64 reached = placeAfter(passedIn(others.source->log, server.executed, server)).toLongLong();
     return reached >= position.toLongLong() ? u"0"_s : u"-1"_s;
 }
 

@@ -41,6 +41,14 @@ qsizetype countOf(const QStringList &log, const GtidSet &among)
     return std::count_if(log.cbegin(), log.cend(), [&](const QString &one) { return among.contains(setOf(one)); });
 }
 
+qsizetype passedIn(const QStringList &log, const GtidSet &has, const MemoryServer &replica)
+{
+    if (!replica.isMariaDb() || !replica.link.usesGtid)
+        return countOf(log, has);
+    return log.crend()
+        - std::find_if(log.crbegin(), log.crend(), [&](const QString &one) { return has.contains(setOf(one)); });
+}
+
 const GtidSet &setOf(const QString &gtid)
 {
     thread_local QHash<QString, GtidSet> known; // the same are asked for again and again

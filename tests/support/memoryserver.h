@@ -129,6 +129,8 @@ GtidSet setOf(const QStringList &gtids);
 const GtidSet &setOf(const QString &gtid);
 /// How many of the transactions in a binary log are in the set.
 qsizetype countOf(const QStringList &log, const GtidSet &among);
+/// How far a replica with these transactions has come in that log. A MariaDB has passed what is older than its position.
+qsizetype passedIn(const QStringList &log, const GtidSet &has, const MemoryServer &replica);
 /// The newest of a set, by its number.
 QString newestOf(const GtidSet &set);
 /// `0-1-15`, and back.

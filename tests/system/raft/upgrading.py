@@ -40,7 +40,7 @@ class Upgrading(Grouped):
             self.group.start()
             pairs = ((old[0], new), (new, old[0])) if old else ((new, self.group.others(new)[0]),)
             for leader, follower in pairs:
-                self.lead_with_expired_record(leader, old)
+                self.lead_with_expired_record(leader)
                 self.decide_through(follower)
                 self.fail_over()
                 self.rebuild_from_snapshot(follower)
@@ -55,18 +55,17 @@ class Upgrading(Grouped):
         self.wait(lambda: len({frozenset(stored(node, REPLICATED_RECORDS)) for node in self.group.nodes}) == 1, process.HANG_LIMIT,
                   "the nodes have different records")
 
-    def lead_with_expired_record(self, leader: Baton, old: list[Baton]) -> None:
-        """A new leader deletes the record. Old nodes keep it, and go on with the log."""
+    def lead_with_expired_record(self, leader: Baton) -> None:
+        """A leader of either version deletes the record on all nodes."""
         self.group.lead_by(self.group.others(leader)[0])
         leader.wait_rounds("jobs", 2)
         for node in self.group.nodes:
             with contextlib.closing(sqlite3.connect(node.store, timeout=10)) as connection, connection:
                 connection.execute("REPLACE INTO kv_store VALUES (?, '', '2001-01-01 00:00:00')", [EXPIRED_KEY])
         self.baton = self.group.lead_by(leader)
-        keeping = self.group.nodes if leader in old else old
         query = f"SELECT 1 FROM kv_store WHERE store_key = '{EXPIRED_KEY}'"
-        self.wait(lambda: [node for node in self.group.nodes if stored(node, query)] == keeping, process.HANG_LIMIT,
-                  "the expired record is not deleted on exactly the new nodes")
+        self.wait(lambda: not any(stored(node, query) for node in self.group.nodes), process.HANG_LIMIT,
+                  "the expired record is not deleted")
         self.group.whole()
 
     def decide_through(self, follower: Baton) -> None:
