@@ -39,6 +39,7 @@ def await_rest(baton: Baton, sandbox: Sandbox, writer: Writer, policy: str) -> N
 def running(flavor: str, nodes: int, policy: str, binary: str) -> Iterator[tuple[Baton, Sandbox, Writer]]:
     with Sandbox.up("bench-durability", flavor=flavor, nodes=nodes, semi_sync=True, options=DURABLE, baton=binary, replace=True) as sandbox, \
             Baton(sandbox, binary, ACCOUNT | {"Durability": policy}) as baton:
+        sandbox.master.sql("SET GLOBAL read_only = 0")  # otherwise it is known to start writable
         baton.discover("n1")
         baton.wait_discovered("n1", nodes)
         with sandbox.writer(rate=200, timeout=10) as writer:
@@ -70,7 +71,7 @@ def measure(flavor: str, rounds: int, binary: str) -> Iterator[list[str]]:
             times[event, policy].append(took)
     for event in ("master killed", "switchover"):
         without, managed = (statistics.median(times[event, policy]) for policy in POLICIES)
-        yield [flavor, event, f"{without:.1f}", f"{managed:.1f}", f"ratio {managed / without:.2f}, " + _report.beside(managed / without, RATIO, "{:.1f}")]
+        yield [flavor, event, f"{without:.1f}", f"{managed:.1f}", "ratio " + _report.beside(managed / without, RATIO, "{:.2f}")]
     for fault, event in (("kill9", "last replica killed"), ("hang", "last replica hangs")):
         took = lose_last_replica(flavor, fault, binary)
         yield [flavor, event, "-", f"{took:.0f}", _report.beside(took, RESUME_MS, "{:.0f}")]

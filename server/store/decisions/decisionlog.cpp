@@ -135,6 +135,19 @@ Result<Outcome> applyOnce(Database &database, const Decision &decision)
     return outcome;
 }
 
+/// A power failure can undo SQLite's newest transactions. That must not happen to a server's record, since Baton acts on it at once.
+static Status transactionFor(const Decision &decision, Database &database, const std::function<Status()> &body)
+{
+    if (database.engine() != Engine::Sqlite || !decision.body.contains(u"expected"))
+        return database.transaction(body);
+    static std::mutex mutex;
+    const std::lock_guard lock(mutex);
+    BATON_CHECK(database.write(QStringLiteral("pragma synchronous = FULL")));
+    const Status done = database.transaction(body);
+    (void)database.write(QStringLiteral("pragma synchronous = NORMAL"));
+    return done;
+}
+
 Outcome StoreDecisionLog::submit(const Decision &decision)
 {
     if (decision.uuid.isEmpty() || decision.schemaVersion > Decision::kSchemaVersion)
@@ -145,7 +158,7 @@ Outcome StoreDecisionLog::submit(const Decision &decision)
         return commitDecision(m_database, *log, decision);
     Outcome outcome;
     bool isWritten = false; // all but the end of the transaction, whose answer may be lost
-    const Status done = m_database.transaction([&]() -> Status {
+    const Status done = transactionFor(decision, m_database, [&]() -> Status {
         isWritten = false;
         BATON_TRY(now, applyOnce(m_database, decision));
         outcome = now;

@@ -27,5 +27,5 @@ class Protecting(policies.Managed, electing.Grouped):
             self.await_set("n1", "n2", "n3", seconds=60)
             killed = now()
             self.replace_leader(("n1", "kill9"))
-            self.replaced_without_loss(killed, writer)
+            self.assert_has_all(writer, self.sb.node(writer.await_ack(killed, 40, other_than="n1").node))
         self.group.assert_alike()

@@ -120,7 +120,7 @@ private Q_SLOTS:
     void whatBatonDoesByItselfIsNobodysLastMove()
     {
         VERIFY_OK(m_here->closePlan(u"a"_s, PlanState::Done, at(2)));
-        Plan own = moveOf("db3", "db5");
+        Plan own = moveOf("db3", "db5", {}, u"Baton"_s);
         own.order.orderer = Orderer::RejoinOldMaster;
         VERIFY_OK(m_here->savePlan(u"b"_s, own, at(3)));
         VERIFY_OK(m_here->closePlan(u"b"_s, PlanState::Done, at(4)));

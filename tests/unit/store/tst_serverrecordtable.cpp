@@ -25,7 +25,7 @@ private Q_SLOTS:
             "durability": {"policy": "strict", "acrossDataCenters": true, "settings": "digest", "phase": "protected",
                 "replicas": [{"host": "::1", "port": 3306, "serverId": 4000000000, "startedAt": 1772366000, "mayHaveMoved": true}],
                 "required": "0-1-7", "successor": {"host": "db2", "port": 3307}, "confirmed": 1772366405000000,
-                "masterStartedAt": 1772360000, "unacknowledgedCommits": 3, "revision": 9,
+                "masterStartedAt": 1772360000, "unacknowledgedCommits": 3, "revision": 9, "rolledBack": false,
                 "former": {"enabled": true, "timeoutMs": "18446744073709551615", "waitCount": 2, "afterSync": true,
                     "waitsWithoutReplicas": true,
                     "replicas": [{"host": "db2", "port": 3306, "enabled": true}, {"host": "db3", "port": 3306, "enabled": false}]}},
@@ -50,6 +50,18 @@ private Q_SLOTS:
         QVERIFY(ServerRecordTable(store.db()).readAll().valueOr({}).value(key("::1")) == fullRecord());
         VERIFY_OK(storeRecord(store.db(), key("::1"), {}));
         QCOMPARE(store.value(u"select count(*) from kv_store"_s), u"0"_s);
+    }
+
+    void aRecordIsSyncedToDisk()
+    {
+        TempStore store;
+        VERIFY_OK(store.db().write(u"create temp table seen (level)"_s));
+        VERIFY_OK(store.db().write(
+            u"create temp trigger see after insert on kv_store begin insert into seen select synchronous from pragma_synchronous; end"_s));
+        for (const char *host : {"db1", "db2"})
+            VERIFY_OK(storeRecord(store.db(), key(host), fullRecord()));
+        QCOMPARE(store.value(u"select group_concat(level) from seen"_s), u"2,2"_s); // FULL
+        QCOMPARE(store.value(u"pragma synchronous"_s), u"1"_s);
     }
 
     void noRecordChangesIfOneHasChangedSinceItWasRead()
