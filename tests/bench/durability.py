@@ -37,7 +37,8 @@ def await_rest(baton: Baton, sandbox: Sandbox, writer: Writer, policy: str) -> N
 
 @contextlib.contextmanager
 def running(flavor: str, nodes: int, policy: str, binary: str) -> Iterator[tuple[Baton, Sandbox, Writer]]:
-    with Sandbox.up("bench-durability", flavor=flavor, nodes=nodes, semi_sync=True, options=DURABLE, baton=binary, replace=True) as sandbox, \
+    with Sandbox.up("bench-durability", flavor=flavor, nodes=nodes, semi_sync=True, options=DURABLE, baton=binary,
+                    replace=True) as sandbox, \
             Baton(sandbox, binary, ACCOUNT | {"Durability": policy}) as baton:
         sandbox.master.sql("SET GLOBAL read_only = 0")  # otherwise it is known to start writable
         baton.discover("n1")

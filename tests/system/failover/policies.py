@@ -20,8 +20,8 @@ RECOMMENDED = ("--read-only=1", "--sync-binlog=1", "--innodb-flush-log-at-trx-co
 def semi_sync_of(node) -> dict[str, str]:
     """Its variables and status variables, by MariaDB's names without `rpl_semi_sync_`."""
     rows = [row for kind in ("VARIABLES", "STATUS") for row in servers.asked(node, f"SHOW GLOBAL {kind} LIKE 'rpl_semi_sync%'")]
-    return {row["Variable_name"].lower().removeprefix("rpl_semi_sync_").replace("source", "master").replace("replica", "slave"): row["Value"]
-            for row in rows}
+    return {row["Variable_name"].lower().removeprefix("rpl_semi_sync_").replace("source", "master").replace("replica", "slave"):
+            row["Value"] for row in rows}
 
 
 class Managed(Scenario):
@@ -97,13 +97,15 @@ class Beginning(Managed):
 
     def test_semi_sync_is_set_up_kept_and_put_back(self):
         master = self.sb.master
-        self.assertEqual(self.settings_of(master) | {"slave_enabled": ""}, {"master_enabled": "ON", "master_timeout": FOREVER, "slave_enabled": ""})
+        self.assertEqual(self.settings_of(master) | {"slave_enabled": ""},
+                         {"master_enabled": "ON", "master_timeout": FOREVER, "slave_enabled": ""})
         self.assertIn("Baton manages semi-sync", self.said(1, "disable-semi-sync-master", "-i", master.address).stderr)
         revision = self.record("n1")["revision"]
         with self.sb.writer(rate=50):
             self.holds_for(3, lambda: self.record("n1")["revision"] == revision, "a healthy cluster's record is written")
             master.sql(self.kind.semi_sync_switch(False))
-            self.wait(lambda: self.record("n1")["revision"] > revision + 1 and servers.waits_for_replicas(master), 20, "it is switched on again")
+            self.wait(lambda: self.record("n1")["revision"] > revision + 1 and servers.waits_for_replicas(master), 20,
+                      "it is switched on again")
         self.await_set("n1", "n2", "n3")
         self.baton.restart(Durability="unmanaged")
         self.wait(lambda: not self.record("n1"), 20, "the policy ends")
@@ -191,7 +193,8 @@ class Strict(Managed):
             self.wait(lambda: semi_sync_of(self.sb.master)["master_wait_sessions"] != "0", 20, "a commit waits")
             stalled = now()
             waiting = self.sb.master.value("SELECT ID FROM information_schema.PROCESSLIST WHERE STATE LIKE 'Waiting for semi-sync%'")
-            self.assertIn("waits for a semi-sync acknowledgement", self.said(1, "kill-query", "-i", self.sb.master.address, "-session", str(waiting)).stderr)
+            self.assertIn("waits for a semi-sync acknowledgement",
+                          self.said(1, "kill-query", "-i", self.sb.master.address, "-session", str(waiting)).stderr)
             self.holds_for(6, lambda: not writer.first_ack_after(stalled), "a commit has completed without a replica")
             writer.await_ack(self.sb.fault("n2", "start"), 30)
             self.await_set("n1", "n2")

@@ -90,7 +90,7 @@ class SemiSyncFacts(Scenario):
         self.thread("STOP")
         for name, fault in (("n1", "kill9"), ("n2", "kill9"), ("n2", "start")):
             self.sb.fault(name, fault)
-        self.until(lambda: (status := self.replica.replica_status()).io == "Connecting" and status.sql == "Yes", "both threads have started")
+        self.until(lambda: (status := self.replica.replica_status()).io == "Connecting" and status.sql == "Yes", "both threads run")
         self.assertEqual(servers.rows_of(self.replica), set())
 
     def test_a_crash_keeps_a_commit_that_waited_and_ends_its_session_with_an_error(self):

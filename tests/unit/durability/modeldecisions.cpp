@@ -303,12 +303,15 @@ Id Decisions::remembered(char kind, const State &state, int argument, Make make)
 
 Id Decisions::withoutSafeguard(const World &world, Id id)
 {
-    if (m_bounds.without != Safeguard::EveryReplicaReached && m_bounds.without != Safeguard::RequiredGtids)
+    // The required GTIDs would make up for a replica that has not caught up.
+    const bool ignoresRequired =
+        m_bounds.without == Safeguard::RequiredGtids || m_bounds.without == Safeguard::CaughtUpReplica;
+    if (m_bounds.without != Safeguard::EveryReplicaReached && !ignoresRequired)
         return id;
     DurabilityRecord record = m_records.at(id);
     if (m_bounds.without == Safeguard::EveryReplicaReached)
         record.replicas.removeIf([&world](const auto &entry) { return !world.reaches(indexOf(entry.key())); });
-    if (m_bounds.without == Safeguard::RequiredGtids)
+    if (ignoresRequired)
         record.required.clear();
     return idOf(record);
 }
