@@ -70,7 +70,7 @@ Status endDumpThreads(ServerJob &job, const InstanceKey &key, const ServerPtr &r
     const bool isRecognised = std::ranges::any_of(threads, isOwn);
     for (const ServerSession &thread : std::as_const(threads)) {
         constexpr int kNoSuchThread = 1094;
-        const Status ended = (isRecognised ? isOwn(thread) : !isOfOther(thread))
+        Status ended = (isRecognised ? isOwn(thread) : !isOfOther(thread))
             ? job.link.execute(u"KILL %1"_s.arg(thread.id))
             : Status(Done{});
         if (!ended.ok() && ended.error().native != kNoSuchThread)

@@ -35,7 +35,9 @@ SqlThreadWatch::Permission permissionOf(StepUrgency::When when, const ServerJobs
 
 SqlThreadWatch::Powers powersOf(const StepUrgency &urgency, const ServerJobs::Line &master)
 {
-    return {permissionOf(urgency.endsBlockers, master), permissionOf(urgency.outlastsBudget, master)};
+    SqlThreadWatch::Permission endsBlockers = permissionOf(urgency.endsBlockers, master);
+    SqlThreadWatch::Permission outlastsBudget = permissionOf(urgency.outlastsBudget, master);
+    return {std::move(endsBlockers), std::move(outlastsBudget)};
 }
 
 SqlThreadWatch::SqlThreadWatch(const Clock &clock, ProgressDeadline deadline, Powers powers)

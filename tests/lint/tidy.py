@@ -42,31 +42,42 @@ def _fingerprint(path: str, command: list[str], version: str, root: pathlib.Path
     return digest.hexdigest()
 
 
+def _check(program: str, paths: list[str], command: list[str], root: pathlib.Path) -> list[Problem]:
+    """Checks one source, or several headers in one translation unit: most of the time goes into Qt's headers."""
+    print(f"clang-tidy {' '.join(paths)}", flush=True)
+    with tempfile.TemporaryDirectory() as stubs:  # empty moc files, so that nothing has to be built first
+        for name in re.findall(r'#include "(\w+\.moc)"', (root / paths[0]).read_text(encoding="utf-8")):
+            pathlib.Path(stubs, name).touch()
+        target = [paths[0]]
+        if len(paths) > 1:
+            unit = pathlib.Path(stubs, "headers.cpp")
+            unit.write_text("".join(f'#include "{root / path}"\n' for path in paths), encoding="utf-8")
+            target = [f"--header-filter=/({'|'.join(paths)})$", str(unit)]
+        return run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", *target, "--", f"-I{stubs}", *command[1:]],
+                           paths[0], root)
+
+
 def tidy(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
     program = find_program("clang-tidy")
     database = root / "build/dev/compile_commands.json"
     if not database.is_file():
         raise Unavailable("clang-tidy needs compile commands: run cmake --preset dev first")
-    commands = json.loads(database.read_text(encoding="utf-8"))
+    entries = json.loads(database.read_text(encoding="utf-8"))
+    commands = {source.path: _command_for(root / source.path, entries) for source in sources}
     version = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout
     cache = cache_root().parent / "clang-tidy"
     cache.mkdir(parents=True, exist_ok=True)
 
-    def check(source: Source) -> list[Problem]:
-        command = _command_for(root / source.path, commands)
-        fingerprint = _fingerprint(source.path, command, version, root)
-        if fingerprint and (cache / fingerprint).exists():
-            return []
-        print(f"clang-tidy {source.path}", flush=True)
-        with tempfile.TemporaryDirectory() as stubs:  # empty moc files, so that nothing has to be built first
-            for name in re.findall(r'#include "(\w+\.moc)"', source.text):
-                pathlib.Path(stubs, name).touch()
-            problems = run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", source.path, "--", f"-I{stubs}", *command[1:]],
-                                   source.path, root)
-        if fingerprint and not problems:
+    def check(paths: list[str]) -> list[Problem]:
+        stale = {path: fingerprint for path in paths
+                 if not (fingerprint := _fingerprint(path, commands[path], version, root)) or not (cache / fingerprint).exists()}
+        problems = _check(program, list(stale), commands[paths[0]], root) if stale else []
+        for fingerprint in () if problems else filter(None, stale.values()):
             (cache / fingerprint).touch()
         return problems
 
+    groups: dict[str, list[str]] = {}
+    for path, command in commands.items():
+        groups.setdefault(" ".join(command) if path.endswith(".h") else path, []).append(path)
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        results = pool.map(check, [source for source in sources if source.is_cpp or source.suffix == ".c"])
-        return [problem for problems in results for problem in problems]
+        return [problem for problems in pool.map(check, groups.values()) for problem in problems]

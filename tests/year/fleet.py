@@ -34,6 +34,7 @@ UNKNOWN = "did not say whether this was"
 MARKS = ("ack-all-recoveries", "begin-downtime", "end-downtime")  # twice is the same as once
 # Far from those of other sandboxes: servers that are away for long must not be taken for theirs.
 BASE_PORT = 28001
+DURABLE = ("--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1")
 
 
 class Impossible(Exception):
@@ -69,8 +70,8 @@ class Fleet:
     def __init__(self, given: Circumstances, baton: str, name: str, strictly: bool = False) -> None:
         self.given, self.kind, self.strictly = given, flavour(given.flavor), strictly
         self.sb = Sandbox.up(name, flavor=given.flavor, nodes=given.servers, semi_sync=given.semi_sync, timeouts="tuned",
-                             options=("--event-scheduler=ON",), baton=baton, replace=True, base_port=BASE_PORT,
-                             netns=bool(given.policy), distinct_ports=True)
+                             options=("--event-scheduler=ON", *(DURABLE if given.policy else ())), baton=baton, replace=True,
+                             base_port=BASE_PORT, netns=bool(given.policy), distinct_ports=True)
         self.sb.master.sql("SET GLOBAL read_only = 0")  # a rolling restart refuses a server that is known to start writable
         self.lines: list[str] = []  # what people typed
         self.complaints: list[Complaint] = []  # of acts; the questions are asked at rest
@@ -244,6 +245,7 @@ class Fleet:
         endpoint = api or " ".join(f"http://{one.settings['ListenAddress']}" for one in self.batons if self.given.over_http)
         door = ["--api", endpoint] if endpoint else [f"--config={self.baton.config}"]
         argv = [self.baton.binary, *door, "-c", *arguments]
+        argv = argv if endpoint else self.sb.argv_in("ctl", argv)  # where it reaches the servers
         shown = f"baton {'--api URL ' if endpoint else ''}-c {' '.join(arguments)}"
         try:
             done = subprocess.run(argv, capture_output=True, text=True, timeout=150 * process.PATIENCE, check=False)

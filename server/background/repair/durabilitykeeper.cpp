@@ -258,9 +258,9 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
     view.busy = *busy;
     const DurabilityStep step = nextDurabilityStep(view);
     const Status done = carryOut(round, step, *cluster);
-    if (!done.ok() && done.error().code == ErrorCode::Conflict)
-        return DurabilityAction::Look;
-    BATON_CHECK(done);
+    if (!done.ok())
+        return done.error().code == ErrorCode::Conflict ? Result<DurabilityAction>(DurabilityAction::Look)
+                                                        : done.error();
     if (!step.why.isEmpty())
         (step.action == DurabilityAction::GoAlone ? logWarning : logInfo)(step.why + u'.');
     return step.action;

@@ -241,6 +241,21 @@ class AddingReplicas(Shop):
         self.show("topology", until="+ db3:3306 [0s,ok")
 
 
+class Durability(Shop):
+    page = "durability.md"
+    settings = {"Durability": "lossless"}
+
+    def test_protected_and_then_refused(self):
+        self.show("readiness", until="protected (lossless): commits wait for one of db2:3306, db3:3306")
+        self.baton.suspend()
+        for name in ("n3", "n1"):
+            self.sb.fault(name, "kill9")
+        self.baton.resume()
+        self.show("readiness", until="replica-unreachable): the last commits")
+        self.sb.fault("n3", "start")
+        self.sb.fault("n1", "start")
+
+
 class PausingOneCluster(Shop):
     page = "pausing-failover.md"
     sections = ("Pausing failover for one cluster",)
