@@ -73,8 +73,10 @@ constexpr Condition kSemiSyncActive{u"semi-sync active", u"semi-sync is in force
 constexpr Condition kWaits{u"wait count > 0", u"its commits wait for acknowledgements",
                            [](const Facts &f, const Policy &) { return f.semiSyncMasterWaitForReplicaCount > 0; }};
 constexpr Condition kTooFewClients{
-    u"clients < wait count", u"fewer replicas acknowledge than it waits for",
-    [](const Facts &f, const Policy &) { return f.semiSyncMasterClients < f.semiSyncMasterWaitForReplicaCount; }};
+    u"clients < wait count", u"fewer replicas acknowledge than it waits for", [](const Facts &f, const Policy &) {
+        // No commit waits on a restarted master. The plan that makes it writable also reconnects its replicas.
+        return f.semiSyncMasterClients < f.semiSyncMasterWaitForReplicaCount && !f.wasRestartedUnderPolicy;
+    }};
 constexpr Condition kTooManyClients{
     u"clients > wait count", u"more replicas acknowledge than it waits for",
     [](const Facts &f, const Policy &) { return f.semiSyncMasterClients > f.semiSyncMasterWaitForReplicaCount; }};

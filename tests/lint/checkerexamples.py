@@ -72,6 +72,12 @@ class Checkers(unittest.TestCase):
                 self.assertIn("modernize-use-nullptr", self.problems(tidy.tidy, path, "inline int *f() { return 0; }\n"))
         self.assertIn("not found", self.problems(tidy.tidy, "a.cpp", '#include "absent.h"\n'))
 
+    def test_clang_tidy_checks_headers_together(self):
+        first = self.write("first.h", "inline int *g() { return nullptr; }\n")
+        found = self.problems(lambda sources, root: tidy.tidy([first, *sources], root), "second.h", "inline int *f() { return 0; }\n")
+        self.assertRegex(found, "second.h.*modernize-use-nullptr")
+        self.assertEqual(self.output.getvalue(), "clang-tidy first.h second.h\n")
+
     def test_clang_tidy_runs_again_only_when_an_input_changes(self):
         self.environment(BATON_CACHE=str(self.root))
         text = '#include "old.h"\nType f() { return 0; }\n#include "a.moc"\n'

@@ -63,7 +63,7 @@ def tidy(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
     if not database.is_file():
         raise Unavailable("clang-tidy needs compile commands: run cmake --preset dev first")
     entries = json.loads(database.read_text(encoding="utf-8"))
-    commands = {source.path: _command_for(root / source.path, entries) for source in sources}
+    commands = {source.path: _command_for(root / source.path, entries) for source in sources if source.is_cpp or source.suffix == ".c"}
     version = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout
     cache = cache_root().parent / "clang-tidy"
     cache.mkdir(parents=True, exist_ok=True)
