@@ -39,27 +39,27 @@ class TstStepUrgency : public QObject
 private Q_SLOTS:
     void theCandidateIsAwaitedUnlessAnotherHasEverything()
     {
-        QVERIFY(urgency(failover(101), StepKind::Drain, a) == StepUrgency(When::Always, When::Always));
-        QVERIFY(urgency(failover(100), StepKind::Drain, a) == StepUrgency(When::Always, When::Never));
-        QVERIFY(urgency(failover(99), StepKind::Drain, a) == StepUrgency(When::Always, When::Never));
+        QVERIFY(urgency(failover(101), StepKind::Drain, a) == (StepUrgency{When::Always, When::Always}));
+        QVERIFY(urgency(failover(100), StepKind::Drain, a) == (StepUrgency{When::Always, When::Never}));
+        QVERIFY(urgency(failover(99), StepKind::Drain, a) == (StepUrgency{When::Always, When::Never}));
     }
 
     void theOnlyCopyIsAwaitedIfItMayBeAcknowledged()
     {
         Plan plan = failover(99);
-        QVERIFY(urgency(plan, StepKind::Fetch, a) == StepUrgency(When::Always, When::Always));
-        QVERIFY(urgency(plan, StepKind::Drain, b) == StepUrgency(When::Always, When::IfItAcknowledges));
+        QVERIFY(urgency(plan, StepKind::Fetch, a) == (StepUrgency{When::Always, When::Always}));
+        QVERIFY(urgency(plan, StepKind::Drain, b) == (StepUrgency{When::Always, When::IfItAcknowledges}));
         plan.masterChange.insert(u"from", true);
-        QVERIFY(urgency(plan, StepKind::Drain, b) == StepUrgency(When::Always, When::Always));
+        QVERIFY(urgency(plan, StepKind::Drain, b) == (StepUrgency{When::Always, When::Always}));
     }
 
     void aSiblingIsUrgentWhileClientsWaitForIt()
     {
         const Plan plan = failover(100);
-        QVERIFY(urgency(plan, StepKind::PointTo, b) == StepUrgency(When::IfCommitsWait, When::IfCommitsWait));
+        QVERIFY(urgency(plan, StepKind::PointTo, b) == (StepUrgency{When::IfCommitsWait, When::IfCommitsWait}));
         Step beforePromotion;
         beforePromotion.kind = StepKind::PointTo;
-        QVERIFY(urgencyOf(plan, beforePromotion, false) == StepUrgency(When::Always, When::Always));
+        QVERIFY(urgencyOf(plan, beforePromotion, false) == (StepUrgency{When::Always, When::Always}));
     }
 
     void otherPlansEndNoSession()

@@ -284,7 +284,7 @@ Id Decisions::idOf(const Result<Plan> &plan)
         std::ranges::copy_if(stage.steps, std::back_inserter(model.steps),
                              [&](const Step &step) { return mattersToModel(step, *plan); });
     if (m_bounds.without == Safeguard::LastingFence) // as a failover without a policy does it
-        std::ranges::stable_partition(model.steps, [](const Step &step) {
+        std::stable_partition(model.steps.begin(), model.steps.end(), [](const Step &step) {
             return step.kind != StepKind::PointTo && step.kind != StepKind::DetachMasterHost;
         });
     Q_ASSERT(m_plans.size() < std::numeric_limits<Id>::max());

@@ -291,7 +291,9 @@ bool Leader::prepare(State &state, const Step &step, bool &needs)
         const Id record = m_decisions.beforeStep(state, master);
         if (record == 0)
             return false;
-        if (record != state.records[master])
+        // The model has no revisions. Making a master writable changes its record if only in that.
+        if (record != state.records[master] || (step.kind == StepKind::SetWriteable && key == step.target))
+
             store(state, master, record, true);
         needs = needs || (key == step.target && needsSemiSync(record));
     }

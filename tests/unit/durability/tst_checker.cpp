@@ -39,7 +39,7 @@ private Q_SLOTS:
     void theGuaranteeHolds_data()
     {
         QTest::addColumn<Bounds>("bounds");
-        const QString small = u"2 2 2,3 2 1,3 1 1 switchover,3 1 2 strict across,3 1 2 keeps-relay-logs,4 1 1 across"_s;
+        const QString small = u"2 3 1,3 2 1,3 1 1 switchover,3 1 2 strict across,3 1 2 keeps-relay-logs,4 1 1 across"_s;
         for (const QString &text : qEnvironmentVariable("BATON_CHECKER_BOUNDS", small).split(u','))
             QTest::newRow(qPrintable(text)) << boundsFrom(text);
     }

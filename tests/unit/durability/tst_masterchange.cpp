@@ -62,6 +62,9 @@ private Q_SLOTS:
     {
         C c;
         QCOMPARE(before(c, StepKind::SetWriteable, "m")->required, C::upTo(10));
+        c.record.required = C::upTo(10);
+        QVERIFY(before(c, StepKind::SetWriteable, "m")->revision > c.record.revision);
+
         c.record.required = C::upTo(11);
         QVERIFY(before(c, StepKind::SetWriteable, "m").error().message.contains(u"lacks acknowledged transactions"));
         c.record.required.clear();
