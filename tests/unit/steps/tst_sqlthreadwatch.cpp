@@ -22,7 +22,7 @@ class TstSqlThreadWatch : public QObject
         stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.locksTables = true; });
         stage.fleet.write(u"a"_s, 3);
         stage.between = [&stage, holder](const QString &, const QString &question, const auto &server) {
-            const Answer answer = server();
+            Answer answer = server();
             if (question == u"KILL %1"_s.arg(holder) && !answer.error)
                 stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.locksTables = false; });
             return answer;
