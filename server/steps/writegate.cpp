@@ -38,7 +38,7 @@ Status WriteGate::makeWritable(ServerJob &job) const
     BATON_CHECK(m_verdict);
     if (job.needsSemiSync)
         BATON_CHECK(setSemiSync(job, kPolicySemiSync));
-    const Status opened = job.link.execute(ReplicationWords(job.instance.version).setWriteable());
+    Status opened = job.link.execute(ReplicationWords(job.instance.version).setWriteable());
     // The SQL thread of a server that stays a replica would wait for acknowledgements.
     if (!opened.ok() && opened.error().code == ErrorCode::Refused && job.needsSemiSync && job.instance.isReplica())
         (void)job.link.execute(ReplicationWords::setSemiSyncMaster(job.instance.semiSync.sourceWords, false));
