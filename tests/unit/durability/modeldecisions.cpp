@@ -309,8 +309,10 @@ Id Decisions::withoutSafeguard(const World &world, Id id)
     if (m_bounds.without != Safeguard::EveryReplicaReached && !ignoresRequired)
         return id;
     DurabilityRecord record = m_records.at(id);
-    if (m_bounds.without == Safeguard::EveryReplicaReached)
-        record.replicas.removeIf([&world](const auto &entry) { return !world.reaches(indexOf(entry.key())); });
+    for (int index = 0; index < world.count; ++index) {
+        if (m_bounds.without == Safeguard::EveryReplicaReached && !world.reaches(index))
+            record.replicas.remove(keyOf(index));
+    }
     if (ignoresRequired)
         record.required.clear();
     return idOf(record);
