@@ -55,7 +55,12 @@ class Managed(Scenario):
             return (record.get("phase") == "protected" and record["masterStartedAt"]
                     and all(one["startedAt"] and not one["mayHaveMoved"] for one in entries)
                     and sorted(f"{one['host']}:{one['port']}" for one in entries) == wanted)
-        self.wait(is_recorded, seconds, f"the record of {master} has {replicas}")
+
+        def is_current() -> bool:
+            """The entry of a replica that has just restarted is still that of its former run."""
+            return any(sorted(one["protection"]["acknowledgers"]) == wanted and one["protection"]["reason"] in ("", "replica-unreachable")
+                       for one in self.baton.get("v2/readiness"))
+        self.wait(lambda: is_recorded() and is_current(), seconds, f"the record of {master} has {replicas}")
 
     def await_phase(self, master: str, phase: str) -> None:
         self.wait(lambda: self.record(master).get("phase") == phase, 30, f"{master} is {phase}")
