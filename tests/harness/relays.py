@@ -8,6 +8,7 @@ import socket
 import threading
 from collections.abc import Iterator
 
+from . import wire
 from .baton import free_port
 
 
@@ -19,6 +20,7 @@ class Relays:
     """
 
     def __init__(self) -> None:
+        self.namespace: str | None = None  # of the nodes
         self._listeners: list[socket.socket] = []
         self._cut: set[str] = set()
         self._changed = threading.Condition()
@@ -47,7 +49,7 @@ class Relays:
             listener.close()
 
     def _listen(self, address: str, target: str, name: str) -> None:
-        self._listeners.append(listener := socket.create_server(_parsed(address)))
+        self._listeners.append(listener := wire.listen(*_parsed(address), self.namespace))
         threading.Thread(target=self._accept, args=(listener, target, name), daemon=True).start()
 
     def _accept(self, listener: socket.socket, target: str, name: str) -> None:
@@ -65,7 +67,7 @@ class Relays:
             # A raft call begins with the caller's name. A request does not, but a node that is cut off learns of no leader to pass one to.
             ends = {name, json.loads(first.partition(b"\n")[0])["name"]} if first.startswith(b"{") else {name}
             self._await_way(ends)
-            with socket.create_connection(_parsed(target)) as called:
+            with wire.connect(*_parsed(target), None, self.namespace) as called:
                 for one in (caller, called):
                     one.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
                 called.sendall(first)

@@ -5,7 +5,8 @@
 import ctypes
 import os
 import socket
-import threading
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 
 _libc = ctypes.CDLL(None, use_errno=True)
 CLONE_NEWNET = 0x40000000
@@ -17,27 +18,26 @@ def _enter(descriptor: int) -> None:
         raise OSError(number, f"cannot enter the network namespace: {os.strerror(number)}")
 
 
-def connect(host: str, port: int, timeout: float, namespace: str | None = None) -> socket.socket:
-    """A connected socket; inside `namespace` when one is named. A socket stays in the namespace it was made in."""
+def connect(host: str, port: int, timeout: float | None, namespace: str | None = None) -> socket.socket:
+    """A connected socket; inside `namespace` when one is named."""
+    return _made_in(namespace, lambda: socket.create_connection((host, port), timeout))
+
+
+def listen(host: str, port: int, namespace: str | None = None) -> socket.socket:
+    return _made_in(namespace, lambda: socket.create_server((host, port)))
+
+
+def _made_in(namespace: str | None, make: Callable[[], socket.socket]) -> socket.socket:
+    """A socket stays in the namespace it was made in. The namespace is that of a thread, and ends with it."""
     if namespace is None:
-        return socket.create_connection((host, port), timeout)
-    result: list = []
-    thread = threading.Thread(target=_connect_inside, args=(namespace, host, port, timeout, result))
-    thread.start()
-    thread.join()
-    if isinstance(result[0], Exception):
-        raise result[0]
-    return result[0]
+        return make()
 
-
-def _connect_inside(namespace: str, host: str, port: int, timeout: float, result: list) -> None:
-    """Runs in a thread of its own: the namespace is the thread's, and ends with it."""
-    try:
+    def inside() -> socket.socket:
         descriptor = os.open(f"/run/netns/{namespace}", os.O_RDONLY)
         try:
             _enter(descriptor)
         finally:
             os.close(descriptor)
-        result.append(socket.create_connection((host, port), timeout))
-    except Exception as error:  # handed to the caller's thread
-        result.append(error)
+        return make()
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(inside).result()

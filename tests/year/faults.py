@@ -92,6 +92,15 @@ def downtime(fleet: Fleet, _: int) -> None:
     master = fleet.master()
     if not fleet.replicas(master):
         raise Impossible("a read-only server without replicas is not a master")
+    if not fleet.at_restart.acquire(blocking=False):
+        raise Impossible("the other operator would end the downtime too early")
+    try:
+        restart_in_downtime(fleet, master)
+    finally:
+        fleet.at_restart.release()
+
+
+def restart_in_downtime(fleet: Fleet, master: Node) -> None:
     fleet.command("begin-downtime", "-i", master.address, "-reason", "update", "-duration", "10m")
     if not fleet.within(lambda: (fleet.ask(f"instance/{master.address.replace(':', '/')}") or {}).get("IsDowntimed"), 10):
         fleet.complain(4, f"begin-downtime -i {master.name} had no effect")

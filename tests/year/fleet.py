@@ -86,6 +86,7 @@ class Fleet:
         self.batons = self._new_batons(baton)
         self.baton = self.batons[0]
         self.at_baton = threading.Lock()  # held by the thread that ends Baton, until it runs again
+        self.at_restart = threading.Lock()  # held by the operator who restarts the master in a downtime
         self.application = self.sb.writer(rate=RATE)
         # Under a policy, each server has a client beside it that writes whenever it can, also during a partition.
         self.local_clients = [self.sb.writer(rate=10, nodes=[node.name], home=node.name, retry=0.1) for node in self.sb.nodes if given.policy]
@@ -244,8 +245,7 @@ class Fleet:
         """The same once, for what has to be thought over before it is tried again."""
         endpoint = api or " ".join(f"http://{one.settings['ListenAddress']}" for one in self.batons if self.given.over_http)
         door = ["--api", endpoint] if endpoint else [f"--config={self.baton.config}"]
-        argv = [self.baton.binary, *door, "-c", *arguments]
-        argv = argv if endpoint else self.sb.argv_in("ctl", argv)  # where it reaches the servers
+        argv = self.sb.argv_in("ctl", [self.baton.binary, *door, "-c", *arguments])
         shown = f"baton {'--api URL ' if endpoint else ''}-c {' '.join(arguments)}"
         try:
             done = subprocess.run(argv, capture_output=True, text=True, timeout=150 * process.PATIENCE, check=False)

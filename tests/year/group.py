@@ -51,6 +51,7 @@ class RaftFleet(Fleet):
         """Before the nodes start. What cannot be had is noted in `lacking`."""
         if RELAYS in self.given.fittings:
             self.fitted.callback(self.relays.close)
+            self.relays.namespace = self.sb.network.namespace("ctl") if self.sb.network else None
             for node in self.batons:
                 node.settings |= self.relays.before(node.settings)
             self.group.name_all()
