@@ -239,6 +239,12 @@ QString ReplicationWords::changeHost(const QString &host, const Coordinates &pos
     return change(options);
 }
 
+QString ReplicationWords::changeHostKeepingRelayLog(const QString &host, const Replication &link) const
+{
+    return change({option("HOST", sqlQuoted(host)), u"RELAY_LOG_FILE=%1"_s.arg(sqlQuoted(link.relayLog.file)),
+                   u"RELAY_LOG_POS=%1"_s.arg(link.relayLog.position), gtidClause(link.usingGtid)});
+}
+
 QString ReplicationWords::keepRelayLog(const Coordinates &at, qint64 delay, bool gtidOnly) const
 {
     QStringList options{QString::fromLatin1(m_dialect.change.byCoordinates), option("DELAY", QString::number(delay)),

@@ -176,6 +176,8 @@ public:
     /// Changes only the host name, and so keeps credentials and TLS. Without GTID the replica would then begin at the new host's first log,
     /// so `position` says how far it has applied its master's log; empty with GTID.
     QString changeHost(const QString &host, const Coordinates &position = {}) const;
+    /// The same for a MariaDB that replicates by GTID, without deleting the relay log.
+    QString changeHostKeepingRelayLog(const QString &host, const Replication &link) const;
     /// With both threads stopped: keeps what is received and not yet applied. The applier will continue at `at` in the relay log, `delay`
     /// seconds late, and the link uses coordinates from then on. Servers first report that everything is executed, and then correct
     /// themselves. (Tried on MySQL 5.6 and 9.7, MariaDB 10.11 and 11.8.) `gtidOnly`: the link keeps no coordinates (GTID_ONLY), which is

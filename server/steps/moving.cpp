@@ -296,6 +296,22 @@ StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, SqlThrea
                  QStringLiteral("detached from %1").arg(master.toString()));
 }
 
+std::optional<StepOutcome> detachCaughtUpReplica(ServerJob &job)
+{
+    const Replication link = job.instance.replication;
+    if (link.ioThread != ThreadState::Running || link.sqlThread != ThreadState::Running || !job.instance.usesGtid()
+        || !hasAppliedAll(job.instance))
+        return std::nullopt;
+    const ReplicationWords words = changeWordsFor(job);
+    const QString host = QStringLiteral("//%1").arg(link.master.host);
+    const bool isMariaDb = job.instance.version.isMariaDb();
+    Status done = job.link.execute(isMariaDb ? words.stopReplication() : words.stopReceiver());
+    // The relay log may have been rotated since it was looked at.
+    if (done.ok() && !(isMariaDb && job.link.execute(words.changeHostKeepingRelayLog(host, link)).ok()))
+        done = job.link.execute(words.changeHost(host));
+    return ended(done, QStringLiteral("detached from %1").arg(link.master.toString()));
+}
+
 StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline deadline)
 {
     const Replication &link = job.instance.replication;

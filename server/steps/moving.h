@@ -39,6 +39,9 @@ StepOutcome moveBackByCoordinates(ServerJob &job, const InstanceKey &master, con
 /// Puts `//` before its master's host name. That deletes the relay log, so everything
 /// received must have been applied, unless the server `holder` has it.
 StepOutcome detachMasterHost(ServerJob &job, const InstanceKey &holder, SqlThreadWatch &watch);
+/// The same in a third of the time, for a candidate that has caught up in a switchover: its relay log stays, and MySQL's SQL thread runs
+/// on. Nothing if the replica is in another state.
+std::optional<StepOutcome> detachCaughtUpReplica(ServerJob &job);
 /// Removes the `//` again and starts replication.
 StepOutcome reattachMasterHost(ServerJob &job, const Clock &clock, Deadline deadline);
 

@@ -311,7 +311,10 @@ constexpr std::array kServerSteps{
             nullptr},
     StepRow{StepKind::DetachMasterHost,
             [](ServerJob &job, const Task &t) {
-                return released(job, [&] { return endSourceList(job, detachMasterHost(job, t.step.other, *t.watch)); });
+                return released(job, [&] {
+                    const auto quick = t.step.other.isValid() ? std::nullopt : detachCaughtUpReplica(job);
+                    return endSourceList(job, quick ? *quick : detachMasterHost(job, t.step.other, *t.watch));
+                });
             },
             [](ServerJob &job, const Undoing &u) {
                 return job.instance.replication.master.isDetached() ? reattachMasterHost(job, u.clock, u.deadline)
