@@ -65,9 +65,11 @@ Result<Plan> PlanTable::lastMoveOf(const InstanceKey &server)
 {
     std::optional<Plan> last;
     QList<Plan> undone; // undo plans whose change is still to come: the newest plan is read first
+    // By the steps first: a plan of a leader whose clock was ahead would seem to be the newest.
     BATON_CHECK(m_database.read(
-        QStringLiteral("select json from baton_plan where kind = 'change' and state = 'done' order by "
-                       "created_at desc limit 1000"),
+        QStringLiteral(
+            "select json from baton_plan p where kind = 'change' and state = 'done' order by (select max(seq) "
+            "from baton_step s where s.recovery_uid = p.recovery_uid) desc, created_at desc limit 1000"),
         {}, [&](const Row &row) {
             if (last)
                 return;

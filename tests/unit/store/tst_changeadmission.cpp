@@ -117,6 +117,20 @@ private Q_SLOTS:
         QCOMPARE(summary("db5"), u"nobody has moved db5:3306, or a server below it, with Baton"_s);
     }
 
+    void aClockThatWasAheadDoesNotDecideWhichMoveIsTheLast()
+    {
+        const auto carriedOut = [this](const QString &uid, const Plan &plan, int second) {
+            const QString step =
+                u"insert into baton_step (recovery_uid, revision, step_id, stage, kind, target, state, started_at, outcome, prior, step) "
+                "values (?, 1, 1, 0, 'point-to', '', 'done', 0, '', '{}', '{}')"_s;
+            return m_here->savePlan(uid, plan, at(second)).ok() && m_store->db().write(step, {uid}).ok()
+                && m_here->closePlan(uid, PlanState::Done, at(second)).ok();
+        };
+        QVERIFY(carriedOut(u"x"_s, moveOf("db7", "db6", {}, u"ann"_s), 600));
+        QVERIFY(carriedOut(u"y"_s, moveOf("db7", "db8", {}, u"ann"_s), 10));
+        QCOMPARE(m_here->lastMoveOf(key("db7")).valueOr({}).summary, u"Move db7 below db8."_s);
+    }
+
     void whatBatonDoesByItselfIsNobodysLastMove()
     {
         VERIFY_OK(m_here->closePlan(u"a"_s, PlanState::Done, at(2)));
