@@ -515,6 +515,9 @@ void Recoverer::settle(Recovery recovery, const Execution &execution, const Find
              : QStringLiteral("Not recovered after %1%2: %3")
                    .arg(toHumanText(took), execution.undone ? QStringLiteral(", everything rolled back") : QString(),
                         recovery.errors.join(u"; ")));
+    if (execution.successful && execution.plan.knownLoss > 0)
+        logWarning(QStringLiteral("The failover from %1 has lost at least %2.")
+                       .arg(recovery.oldMaster.toString(), transactionsText(execution.plan.knownLoss)));
     storeEnd(recovery, execution);
     if (!execution.successful && !settings()->policy.noop)
         (void)hooks.run(QStringLiteral("PostUnsuccessfulFailoverProcesses"), {finding, recovery, {}, m_parts.nodeHost},

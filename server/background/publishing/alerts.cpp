@@ -178,7 +178,8 @@ Alerts recoveryAlerts(const QList<Notice> &notices, const Alerts &open)
             continue;
         alerts.insert(alertKey(kRecoveryAlert, server),
                       alertData({{u"cluster"_s, data[u"cluster"]}, {u"server"_s, server}, {u"uid"_s, data[u"uid"]}},
-                                false, u"unacknowledged recovery of "_s + server, eventText(notice.type, data)));
+                                data[u"lostTransactions"].toInteger() > 0, u"unacknowledged recovery of "_s + server,
+                                eventText(notice.type, data)));
     }
     return alerts;
 }

@@ -150,6 +150,21 @@ private Q_SLOTS:
         QCOMPARE(node.alerts().mid(1), QStringList{u"resolved unacknowledged recovery of m:3306"_s});
     }
 
+    void aRecoveryThatHasLostTransactionsIsCritical()
+    {
+        const auto severityWith = [](int lost) {
+            Notice ended;
+            ended.type = u"recovery.ended"_s;
+            ended.data = {{u"server"_s, u"m:3306"_s},
+                          {u"successor"_s, u"r:3306"_s},
+                          {u"successful"_s, true},
+                          {u"lostTransactions"_s, lost}};
+            return recoveryAlerts({ended}, {}).first().value(u"severity").toString();
+        };
+        QCOMPARE(severityWith(0), u"warning"_s);
+        QCOMPARE(severityWith(1), u"critical"_s);
+    }
+
     void onlyAProblemThatLastsIsAnAlert()
     {
         Site site;
