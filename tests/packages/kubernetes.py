@@ -117,7 +117,10 @@ class Percona(BesideMySql):
         # The restart may end the leader during the failover. The next leader then rolls it back, and begins another.
         recoveries = self.api(self.pods[0], "audit-recovery")
         successes = [one["IsSuccessful"] for one in recoveries]
-        self.assertEqual((successes[0], successes.count(True)), (True, 2), [one["AllErrors"] for one in recoveries])
+        errors = [" ".join(one["AllErrors"]) for one in recoveries if not one["IsSuccessful"]]
+        self.assertEqual((successes[0], successes.count(True)), (True, 2), errors)
+        self.assertEqual([one for one in errors if "the former process ended" not in one], [])
+        self.assertLess(len(errors), len(self.pods), errors)
 
         # The service's name has led to a pod that is gone.
         self.call(self.pods[0], "discover/shop-mysql/3306")

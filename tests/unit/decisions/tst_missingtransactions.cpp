@@ -117,6 +117,57 @@ private Q_SLOTS:
         QVERIFY(!mayHaveDiscardedOwn(server(1, u"0-2-105"_s, u"0-1-100,0-2-105"_s).instance, source));
     }
 
+    void onlyAStrictSemiSyncMariaDbGetsItsOwnTransactionsBack()
+    {
+        const Instance source = ServerBuilder(a, 2).mariaDb(u"0-1-100"_s).server().instance;
+        const auto mayReplicate = [&source](const Edit &edit) {
+            Server server = ServerBuilder(m, 1).mariaDb(u"0-1-80"_s).with(makeReadOnly).server();
+            server.instance.gtidStrict = server.instance.semiSync.replicaEnabled = true;
+            edit(server.instance);
+            return checkHasOwnTransactions(server, source).ok();
+        };
+        QVERIFY(mayReplicate([](Instance &) {}));
+        QVERIFY(!mayReplicate([](Instance &one) { one.gtidStrict = false; }));
+        QVERIFY(!mayReplicate([](Instance &one) { one.semiSync.replicaEnabled = false; }));
+        QVERIFY(!mayReplicate([](Instance &one) { one.version = ServerVersion::parse(u"10.6.8-MariaDB"_s); }));
+        // A writable server may have written more since it was probed.
+        QVERIFY(mayReplicate([](Instance &one) { one.gtidStrict = one.readOnly = false; }));
+    }
+
+    void aMariaDbThatResumedWithoutItsOwnTransactionsIsNotSwitchedTo()
+    {
+        FleetBuilder fleet;
+        fleet.master(m).mariaDb(u"0-1-120"_s).server().instance.gtidBinlogState = u"0-2-100,0-1-120"_s;
+        Server &replica = fleet.replica(a).mariaDb(u"0-1-120"_s, u"0-1-120"_s).server();
+        replica.instance.gtidBinlogState = u"0-2-100,0-1-120"_s;
+        Server before = replica;
+        before.observation.contact = Contact::Unreachable;
+        const auto refusal = [&] {
+            replica.observation.past = pastAfter(before, replica.instance);
+            const Result<Plan> plan =
+                planChange(snapshotOf(fleet), {u"graceful-master-takeover-auto"_s, keyOf(m), keyOf(a)}, Policy());
+            return plan.ok() ? QString() : plan.error().message;
+        };
+        QCOMPARE(refusal(), QString());
+        replica.instance.gtidBinlogState = u"0-2-80,0-1-120"_s;
+        QVERIFY2(refusal().contains(u"older copy"), qPrintable(refusal()));
+        before.observation = replica.observation; // it has run all the time, as after a load from a dump
+        before.observation.past = {};
+        QCOMPARE(refusal(), QString());
+    }
+
+    void everyServerOfTheClusterShowsWhatTheMasterHasLost()
+    {
+        FleetBuilder fleet;
+        fleet.master(m).gtids(upTo(80)).with(makeReadOnly);
+        fleet.replica(a).gtids(upTo(80));
+        fleet.replica(b).below(a).gtids(upTo(90));
+        QVERIFY(refusalOfRepair(fleet).contains(u"sent to b:3306"));
+        // What was only received counts, whoever wrote it. The server that is furthest ahead is named.
+        fleet.find(a).gtids(upTo(80), upTo(50, ServerBuilder::uuid(8)));
+        QVERIFY(refusalOfRepair(fleet).contains(u"sent to a:3306"));
+    }
+
     void aReplicaThatHasLostItsOwnTransactionsIsNotPromoted()
     {
         FleetBuilder fleet;

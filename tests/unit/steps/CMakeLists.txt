@@ -22,4 +22,5 @@ baton_add_test(unit/steps
     tst_tendingsteps.cpp
     tst_serverjobs.cpp
     tst_sqlthreadwatch.cpp
+    tst_savingtransactions.cpp
   LINK baton_steps baton_memoryfleet)

@@ -302,6 +302,39 @@ private Q_SLOTS:
         QVERIFY(a.isMariaDb() || a.isOn(u"super_read_only"_s));
     }
 
+    void aFenceStopsAdministratorsAndEventsToo()
+    {
+        ServerStage stage;
+        stage.fleet.with(u"a"_s, [](MemoryServer &a) {
+            if (a.isMariaDb())
+                a.events[u"shop.tidy"_s] = {};
+        });
+        const MemoryServer before = stage.fleet.state(u"a"_s);
+        Instance demoted;
+        demoted.key = before.key;
+        demoted.serverId = before.serverId;
+        demoted.version = ServerVersion::parse(before.isMariaDb() ? u"10.11.19-MariaDB"_s : u"9.7.4"_s);
+        const auto link = stage.fleet.connect(before.key);
+        const auto ended = endWriting(
+            *link, demoted, stage.fleet.connect(before.key), false, [](const QString &) {}, 1);
+        QVERIFY(ended.ok() && ended->instance.readOnly);
+        QCOMPARE(stage.fleet.write(u"a"_s), 0);
+        QCOMPARE(stage.fleet.write(u"a"_s, 1, true), int(before.isMariaDb())); // it has no super_read_only
+        QVERIFY(!before.isMariaDb() || !stage.fleet.state(u"a"_s).events.at(u"shop.tidy"_s).isOn());
+    }
+
+    void aCandidateThatHasCaughtUpIsDetachedWithItsRelayLog()
+    {
+        ServerStage stage;
+        stage.fleet.write(u"a"_s, 3);
+        QVERIFY(stage.run(StepKind::DetachMasterHost, u"b"_s).status.ok());
+        const MemoryServer::Link link = stage.fleet.state(u"b"_s).link;
+        QVERIFY(link.source.isDetached() && link.usesGtid && link.receiver == Thread::Stopped);
+        QVERIFY(!link.retrieved.isEmpty());
+        QVERIFY(stage.undo().status.ok());
+        QCOMPARE(stage.fleet.picture(), u"a* b<a c<a"_s);
+    }
+
     /// An address that moves leads to the new master after a failover.
     void anotherServerAtTheAddressOfADemotedMasterStaysOpen()
     {
