@@ -4,6 +4,7 @@
 
 #include "model/analysis/analyzer.h"
 #include "model/durability/lastcommit.h"
+#include "model/durability/serverrecord.h"
 #include "model/isolation.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/singlemaster.h"
@@ -133,6 +134,12 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
     if (!master || master->instance.group.isMember() || isLostInRecovery(master->marks))
         return std::nullopt;
     Readiness readiness = stateOfMaster(cluster, *master, policy);
+    if (const DurabilityRecord *record = durabilityOf(*master); record && record->successor.isValid()) {
+        readiness.nobodyWrites = false; // the advice for that would interfere
+        readiness.blockers << nobodyCan(
+            QStringLiteral("%1 is taking over, or has done so").arg(record->successor.toString()));
+        return readiness;
+    }
     const Finding death = deathOf(cluster, *master, policy, now);
     readiness.blockers = obstaclesTo(death, context, policy, now);
     if (!death.facts.everSeen) {

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/doctor/subject.h"
+#include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
 
 namespace baton::doctor {
@@ -126,9 +127,23 @@ Remedy semiSyncOptions(const Subject &s, const Subject::Assignments &wanted)
     return remedy;
 }
 
+/// Across data centres, the replicas beside the master are outside its record. They must not begin to acknowledge by themselves.
+bool startsAcknowledging(const Subject &s)
+{
+    return !configuredDurability(s.all.cluster, s.all.policy).acrossDataCenters;
+}
+
 /// Under a policy, Baton sets every other semi-sync variable itself.
 Verdict restartUnderPolicy(const Subject &s)
 {
+    if (!startsAcknowledging(s)) {
+        if (s.config.variables.value(kReplicaEnabled).atStart != u"ON"_s)
+            return {};
+        return Advice{
+            QStringLiteral(
+                "If it restarts while its data centre is cut off, it lets a replaced master there complete commits."),
+            s.setAtStart(kReplicaEnabled, u"OFF"_s)};
+    }
     if (s.instance.replication.sqlDelay > 0 || s.config.variables.value(kReplicaEnabled).atStart != u"OFF"_s)
         return {};
     return Advice{QStringLiteral("After a restart it acknowledges only once Baton has enabled its semi-sync again."),
@@ -151,7 +166,8 @@ QString enableSemiSync(const Subject &s)
 
 Remedy semiSyncUnderPolicy(const Subject &s)
 {
-    return semiSyncOptions(s, {{kMasterEnabled, u"OFF"_s}, {kReplicaEnabled, u"ON"_s}});
+    return semiSyncOptions(
+        s, {{kMasterEnabled, u"OFF"_s}, {kReplicaEnabled, startsAcknowledging(s) ? u"ON"_s : u"OFF"_s}});
 }
 
 Remedy losslessSemiSync(const Subject &s)

@@ -95,6 +95,23 @@ LossReason gtidDoubt(const Cluster &cluster, const Server &master, const Durabil
     return {};
 }
 
+QList<InstanceKey> holdersThatCannotApply(const Cluster &cluster, const Server &master, const LastCommit &last)
+{
+    const QList<ServerPtr> replicas = cluster.replicasOf(master.key());
+    QList<InstanceKey> failed;
+    Received available = receivedFromText({}, last.needed.counting);
+    for (const ServerPtr &replica : replicas) {
+        const Replication &link = replica->instance.replication;
+        if (!replica->observation.valid())
+            continue;
+        if (link.lastSqlErrno == 0 || link.sqlThread == ThreadState::Running)
+            available = united(available, receivedByGtid(*replica, replicas, &master).value_or(available));
+        else if (last.intact.contains(replica->key()) && !hasAppliedAll(replica->instance))
+            failed << replica->key();
+    }
+    return countMissing(available, last.needed) > 0 ? failed : QList<InstanceKey>();
+}
+
 LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, const DurabilityRecord &record)
 {
     LastCommit last{.isManaged = true, .hasLosslessSettings = record.phase == DurabilityPhase::Protected};
@@ -116,6 +133,15 @@ LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, cons
         last.remedy += u", or %1 without a restart"_s.arg(serverNames(last.unreachable));
     } else if (last.risk.text.isEmpty()) {
         last.risk = ofGtids;
+        last.unapplied = holdersThatCannotApply(cluster, master, last);
+        // With both threads stopped, MariaDB discards the relay log when one starts.
+        const auto keepsRelayLog = [&cluster](const InstanceKey &key) {
+            const Instance &holder = cluster.find(key)->instance;
+            return holder.replication.ioThread != ThreadState::Stopped || !forgetsOnRestart(holder);
+        };
+        if (!last.unapplied.isEmpty() && std::ranges::all_of(last.unapplied, keepsRelayLog))
+            last.remedy += u", or remove the cause of the error on %1 and start only its SQL thread"_s.arg(
+                serverNames(last.unapplied));
     }
     last.doubt = last.risk.text;
     return last;

@@ -32,6 +32,7 @@ struct LastCommit {
     QString remedy{};                ///< names the server whose return would end the doubt
     bool allowsSecondMaster = false; ///< the master may still be able to complete commits after a failover
     Received needed{};               ///< what a new master must have
+    QList<InstanceKey> unapplied{};  ///< holders with a failed SQL thread that have received what no other replica has
 
     // Without a policy.
     bool mayBeOnNoReplica = false; ///< as many holders are unreachable or have restarted as the master waited for

@@ -65,6 +65,11 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
         return {reason, last.risk.text, u"Start replication on a replica, or add one."_s};
     if (!last.doubt.isEmpty())
         return {reason, last.risk.text, {}};
+    if (!master.observation.valid() && !last.unapplied.isEmpty())
+        return {u"sql-thread-failed"_s,
+                u"the last commits of %1 are only in the relay log of %2, whose SQL thread has failed"_s.arg(
+                    master.key().toString(), serverNames(last.unapplied)),
+                last.remedy + u'.'};
     const auto isUsable = [&](const ServerPtr &replica) {
         return record.replicas.contains(replica->key()) && isAcknowledging(*replica)
             && replica->instance.replication.lastSqlErrno == 0;
@@ -149,7 +154,8 @@ Protection protectionOf(const Cluster &cluster, const Server &master, const Poli
                           .reason = shortfall.reason,
                           .why = shortfall.why,
                           .remedy = shortfall.remedy,
-                          .blocksFailover = record && !last.doubt.isEmpty(),
+                          .blocksFailover =
+                              record && (!last.doubt.isEmpty() || shortfall.reason == u"sql-thread-failed"),
                           .commitsWait = hasWaitingCommits(master)};
     if (record && record->phase == DurabilityPhase::Alone)
         protection.state = ProtectionState::Alone;

@@ -4,6 +4,7 @@
 
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
+#include "model/planning/claims.h"
 #include "model/topology/fleetquestions.h"
 
 namespace baton {
@@ -34,7 +35,7 @@ public:
         DurabilityStep waiting;
         for (const auto rule : {&Upkeep::followSettings, &Upkeep::noteDoubt, &Upkeep::endStall, &Upkeep::confirm,
                                 &Upkeep::addReplicas, &Upkeep::enableReplica, &Upkeep::switchOn, &Upkeep::noteMaster,
-                                &Upkeep::disableReplica, &Upkeep::disconnect}) {
+                                &Upkeep::disableReplica, &Upkeep::disconnect, &Upkeep::lookAgain}) {
             DurabilityStep step = (this->*rule)();
             if (step.action > Action::Look)
                 return step;
@@ -113,6 +114,8 @@ private:
     {
         if (!isWanted(replica))
             return kNoRank;
+        if (!claimHolder(replica, ClaimKind::Restart).isEmpty())
+            return kRestartingRank;
         const bool isLocal = m_record.acrossDataCenters && !isRemote(replica, m_view.master);
         return (isLocal ? kLocalRank : 0) + (keepsUp(replica, m_view.policy.reasonableLagSeconds) ? 0 : 1);
     }
@@ -346,7 +349,11 @@ private:
             return {};
         // A replica that lags leaves above the limit, and returns below half of it.
         const bool isWellAhead = keepsUp(*spare, m_view.policy.reasonableLagSeconds / 2);
-        return rank < working || (rank == working && isWellAhead) ? enable(*spare) : DurabilityStep();
+        if (rank > working || (rank == working && !isWellAhead))
+            return {};
+        // Until it can be confirmed, it would keep the master from being replaced.
+        const bool isTooEarly = working != kNoRank && spare->instance.uptimeSeconds < kShortestRunSeconds;
+        return isTooEarly ? DurabilityStep{Action::Look} : enable(*spare);
     }
 
     DurabilityStep switchOn() const
@@ -406,14 +413,24 @@ private:
             if (isGone(key) && (!m_view.connected || mayBeClient(key, entry)) && !m_view.triedLately.contains(key))
                 return {Action::Disconnect, std::nullopt, key};
         }
+        return {};
+    }
+
+    DurabilityStep lookAgain() const
+    {
+        const auto hasJustStarted = [](const ServerPtr &one) {
+            return isAcknowledging(*one) && one->instance.uptimeSeconds < kShortestRunSeconds;
+        };
         // Replicas are probed less often than the master, whose count may be the first sign of a change.
         const auto acknowledging =
             std::ranges::count_if(m_replicas, [](const ServerPtr &one) { return isAcknowledging(*one); });
-        return {!m_view.connected && acknowledging != m_master.semiSync.clients ? Action::Look : Action::None};
+        const bool hasChanged = !m_view.connected && acknowledging != m_master.semiSync.clients;
+        return {hasChanged || std::ranges::any_of(m_replicas, hasJustStarted) ? Action::Look : Action::None};
     }
 
     static constexpr int kLocalRank = 2;
-    static constexpr int kNoRank = 4;
+    static constexpr int kRestartingRank = 4; ///< a job is about to restart it, or has just done so
+    static constexpr int kNoRank = 5;
 
     const DurabilityView &m_view;
     const DurabilityRecord &m_record;
@@ -469,10 +486,20 @@ std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, c
     return changed == record ? std::nullopt : std::optional(changed);
 }
 
+QList<ServerPtr> acknowledgersOfReplaced(const Cluster &cluster, const Server &master)
+{
+    const DurabilityRecord *record = durabilityOf(master);
+    if (!record || !record->successor.isValid() || master.instance.readOnly)
+        return {};
+    QList<ServerPtr> replicas = cluster.replicasOf(master.key());
+    replicas.removeIf([](const ServerPtr &replica) {
+        return !replica->instance.semiSync.replicaEnabled && !replica->instance.semiSync.replicaStatus;
+    });
+    return replicas;
+}
+
 AckReplica confirmedEntry(const Instance &replica)
 {
-    // isSameRun() could take a run that follows a shorter one for the same.
-    constexpr qint64 kShortestRunSeconds = 3;
     return {replica.serverId, replica.uptimeSeconds >= kShortestRunSeconds ? replica.startedAt : 0};
 }
 

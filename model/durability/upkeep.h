@@ -18,6 +18,8 @@ constexpr Duration kLeavesAfter = 5s;
 
 /// A replica that lives connects again this soon after its dump thread was killed.
 constexpr Duration kReconnectsWithin = 6s;
+/// A server is confirmed only after this uptime, because isSameRun() could take a run that follows a shorter one for the same.
+constexpr qint64 kShortestRunSeconds = 3;
 
 struct DurabilityView {
     const Cluster &cluster;
@@ -61,6 +63,9 @@ DurabilityStep nextDurabilityStep(const DurabilityView &view);
 
 /// The record after this node has seen one of its replicas lose a relay log; nothing if that changes nothing. For a master that is down.
 std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, const DurabilityRecord &record);
+
+/// The replicas that can acknowledge for a replaced master which is not known to be read-only. They were down during its failover.
+QList<ServerPtr> acknowledgersOfReplaced(const Cluster &cluster, const Server &master);
 
 /// The entry for a replica that has not acknowledged anything yet, or whose earlier acknowledgements are accounted for.
 AckReplica confirmedEntry(const Instance &replica);

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/jobs/jobsteps.h"
 
+#include "model/durability/lastcommit.h"
+#include "model/durability/serverrecord.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/switchover/masterswitch.h"
@@ -155,6 +157,19 @@ JobStep drainServer(const Job &job, const Server &server, const JobView &view)
     return {entered(job, TaskPhase::Drained, view.now)};
 }
 
+/// Under a durability policy: why the restart of this server would keep the master from being replaced. Empty if it would not, or if
+/// waiting does not help.
+QString whyRestartEndsProtection(const FleetSnapshot &fleet, const InstanceKey &masterKey, const InstanceKey &server)
+{
+    const ServerPtr master = fleet.find(masterKey);
+    if (!master || !durabilityOf(*master))
+        return {};
+    const LastCommit last = lastCommitOf(clusterAround(fleet, masterKey), *master);
+    if (!last.discarded.isEmpty())
+        return last.doubt;
+    return last.doubt.isEmpty() && last.intact.contains(server) ? u"it still acknowledges commits"_s : QString();
+}
+
 JobStep restartServer(Job job, const Server &server, const JobView &view)
 {
     const Duration drainTime = view.rules.publishesReaders ? view.rules.drainTime : Duration::zero();
@@ -164,6 +179,8 @@ JobStep restartServer(Job job, const Server &server, const JobView &view)
         return {job, JobEffect::BeginDowntime, {{}, server.key()}};
     if (const Status safe = checkMayRestart(view.fleet, job, server.key(), view.rules); !safe.ok())
         return waitFor(job, safe.error().message, drainTime + kDoubtPatience, view);
+    if (const QString why = whyRestartEndsProtection(view.fleet, job.plan.master, server.key()); !why.isEmpty())
+        return waitFor(job, why, drainTime + kDoubtPatience, view);
     if (view.now - job.progress.since < drainTime)
         return {job};
     const Instance &instance = server.instance;
@@ -177,7 +194,8 @@ JobStep restartServer(Job job, const Server &server, const JobView &view)
     progress.wasSuperReadOnly = instance.superReadOnly;
     progress.wasDetached = !instance.isReplica();
     progress.wasSemiSyncMaster = instance.semiSync.masterEnabled;
-    progress.wasSemiSyncReplica = instance.semiSync.replicaEnabled;
+    const ServerPtr master = view.fleet.find(job.plan.master);
+    progress.wasSemiSyncReplica = instance.semiSync.replicaEnabled && !(master && durabilityOf(*master));
     return {entered(job, TaskPhase::Restarting, view.now), JobEffect::Restart, {{}, server.key()}};
 }
 

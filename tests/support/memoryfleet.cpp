@@ -63,7 +63,12 @@ const QStringList &knownStatements(const QString &text)
 class MemorySession final : public Session
 {
 public:
-    MemorySession(MemoryFleet &fleet, InstanceKey key) : m_fleet(fleet), m_key(std::move(key)) {}
+    MemorySession(MemoryFleet &fleet, InstanceKey key, bool isFar)
+        : m_fleet(fleet)
+        , m_key(std::move(key))
+        , m_connection{.isFar = isFar}
+    {
+    }
     ~MemorySession() override
     {
         if (m_connection.locksTables)
@@ -208,7 +213,7 @@ void MemoryFleet::endSilence()
     const std::lock_guard lock(m_mutex);
     for (auto &[key, replica] : m_servers) {
         const MemoryServer *source = find(replica.link.source);
-        if (source && source->hangs && replica.link.receiver != Thread::Stopped) {
+        if (source && (source->hangs || replica.isSeparatedFrom(*source)) && replica.link.receiver != Thread::Stopped) {
             replica.link.receiver = Thread::Connecting;
             replica.link.receiverError = kUnreachable;
         }
@@ -279,9 +284,9 @@ void MemoryFleet::observe(const void *owner, std::function<void(const MemoryServ
     flow();
 }
 
-std::unique_ptr<Session> MemoryFleet::connect(const InstanceKey &key)
+std::unique_ptr<Session> MemoryFleet::connect(const InstanceKey &key, bool isFar)
 {
-    return std::make_unique<MemorySession>(*this, key);
+    return std::make_unique<MemorySession>(*this, key, isFar);
 }
 
 Result<QString> MemoryFleet::lookUp(const InstanceKey &key)
@@ -319,7 +324,8 @@ Neighbours MemoryFleet::neighboursOf(const MemoryServer &server)
         if (!replica.runs || link.source != server.key || link.receiver != Thread::Running)
             continue;
         others.replicas << &replica;
-        others.acknowledging += int(link.acknowledges && !replica.hangs && !replica.isCutOff);
+        others.acknowledging +=
+            int(link.acknowledges && !replica.hangs && !replica.isCutOff && !replica.isSeparatedFrom(server));
     }
     return others;
 }
@@ -361,7 +367,8 @@ bool MemoryFleet::receive(MemoryServer &replica)
         link.receiverError = kUnreachable;
         return false;
     }
-    if (source->hangs || replica.isCutOff) // its receivers notice nothing, and new ones wait
+    // Its receivers notice nothing, and new ones wait.
+    if (source->hangs || replica.isCutOff || replica.isSeparatedFrom(*source))
         return false;
     if (!source->isMariaDb() && !source->knowsReplicas && !link.fetchesKey && link.receiver != Thread::Running) {
         link.receiver = Thread::Connecting;
@@ -513,7 +520,7 @@ Answer MemoryFleet::ask(const InstanceKey &key, const QString &statements, Conne
         }
         if (!server || !server->runs)
             return {{}, errorOf(kRefused, u"%1: Can't connect to MySQL server"_s.arg(key.toString()))};
-        if (server->hangs)
+        if (server->hangs || server->isFar != connection.isFar)
             return {{}, Error{ErrorCode::Timeout, u"%1 does not respond"_s.arg(key.toString()), 2013}};
         if (!m_unanswered.isEmpty() && statement.startsWith(m_unanswered)) {
             m_unanswered.clear();

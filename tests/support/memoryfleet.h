@@ -59,13 +59,14 @@ public:
     Result<ServerIdentity> serverAt(const QString &address);
     std::atomic<bool> isNameServerSilent = false; ///< each look-up fails after ten seconds
 
-    /// Goes straight to that server. MemoryRoute connects as Baton does.
-    std::unique_ptr<Session> connect(const InstanceKey &key);
+    /// Goes straight to that server. MemoryRoute connects as Baton does. `isFar`: from the far side of a partition.
+    std::unique_ptr<Session> connect(const InstanceKey &key, bool isFar = false);
     /// What a server remembers of one connection.
     struct Connection {
         bool logs = true;         ///< sql_log_bin
         bool locksTables = false; ///< it has locked all tables
         QString link{};           ///< default_master_connection
+        bool isFar = false;       ///< see MemoryServer::isFar
     };
     /// A statement on one connection. The error is the server's, or the connector's when the server is gone.
     Answer ask(const InstanceKey &key, const QString &statements, Connection &connection);

@@ -21,7 +21,7 @@ public:
     void follow(const MemoryServer &server)
     {
         const std::lock_guard lock(m_mutex);
-        const State now{server.runs, server.hangs && server.runs, server.restarts, server.ip};
+        const State now{server.runs, (server.hangs || server.isFar) && server.runs, server.restarts, server.ip};
         const State before = std::exchange(m_state, now);
         if (now == before)
             return;

@@ -56,9 +56,11 @@ struct MemoryServer {
     bool runs = true;
     Mono started = kNever;
     int restarts = 0;
-    bool hangs = false;    ///< accepts questions, and does not answer them
-    bool isCutOff = false; ///< its receiver runs, and gets nothing from its source
-    Duration lag{};        ///< what it has received it applies only after that
+    bool hangs = false;          ///< accepts questions, and does not answer them
+    bool isCutOff = false;       ///< its receiver runs, and gets nothing from its source
+    bool isFar = false;          ///< a partition separates it from Baton, and from the servers that are not far too
+    bool reachesFarSide = false; ///< it replicates across the partition all the same
+    Duration lag{};              ///< what it has received it applies only after that
     Mono appliesAt = kNever;
     bool knowsReplicas = true; ///< their account has logged in since it started; else a link without TLS needs its key
     bool isForbidden = false;  ///< the account of the connections may change nothing
@@ -94,6 +96,7 @@ struct MemoryServer {
     MemoryServer(InstanceKey address, Flavor family, quint32 id, bool isReplica);
 
     bool isMariaDb() const { return flavor == Flavor::MariaDB; }
+    bool isSeparatedFrom(const MemoryServer &source) const { return isFar != source.isFar && !reachesFarSide; }
     bool isOn(const QString &variable) const;
     /// Whether its commits wait for replicas, and for how many. Whether it acknowledges those of its source.
     bool awaitsReplicas() const;

@@ -125,9 +125,13 @@ Status checkMayStartAnew(const Change &change)
 {
     const Instance &instance = change.server->instance;
     const Status may = instance.replication.gtidUse == GtidUse::MariaDb ? checkCanReceiveAgain(change) : Status(Done{});
-    return may.ok()
-        ? may
-        : cannotPlan(QStringLiteral("%1; START SLAVE SQL_THREAD there applies it").arg(may.error().message));
+    if (may.ok())
+        return may;
+    if (instance.replication.ioThread == ThreadState::Stopped && forgetsOnRestart(instance))
+        return cannotPlan(
+            QStringLiteral("%1; do not start a thread there, because MariaDB would discard it. A failover applies it")
+                .arg(may.error().message));
+    return cannotPlan(QStringLiteral("%1; START SLAVE SQL_THREAD there applies it").arg(may.error().message));
 }
 
 Result<qint64> numberGiven(const Change &change, const QString &what)

@@ -5,6 +5,7 @@
 #include "model/durability/eligibility.h"
 #include "server/core/log.h"
 #include "server/steps/semisyncsettings.h"
+#include "server/steps/stopping.h"
 #include "server/steps/tending.h"
 
 namespace baton {
@@ -134,6 +135,7 @@ void DurabilityKeeper::tick(const Admit &admit)
             if (!record && (!isConfigured || server->depth > 0))
                 continue;
             const InstanceKey key = server->key();
+            watchReplicasOfReplaced(*cluster, *server);
             const bool isMaster = server->isCoMaster || !server->instance.replication.master.isValid();
             if (hasLeftoverRecord(*server)
                 || (record && !server->observation.valid() && withDiscardedRelayLogs(*cluster, *record))) {
@@ -147,6 +149,51 @@ void DurabilityKeeper::tick(const Admit &admit)
             }
         }
     }
+}
+
+/// A replica that returns connects to its old master. If that one is only cut off from Baton, its commits complete again.
+void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Server &master)
+{
+    for (const ServerPtr &replica : acknowledgersOfReplaced(cluster, master)) {
+        const InstanceKey key = replica->key();
+        const ThreadState ioThread = replica->instance.replication.ioThread;
+        if (!replica->observation.valid() || ioThread == ThreadState::Other) {
+            m_parts.watch.probeSoon({key});
+        } else if (ioThread == ThreadState::Running) {
+            m_attempts.begin(key, [this, key, source = master.key()]() -> Attempts::End {
+                const Status done = stopAcknowledging(key, source);
+                return {500ms,
+                        done.ok() ? QString()
+                                  : u"Cannot stop %1 from acknowledging for the replaced master %2: %3"_s.arg(
+                                      key.toString(), source.toString(), done.error().message)};
+            });
+        }
+    }
+}
+
+Status DurabilityKeeper::stopAcknowledging(const InstanceKey &replica, const InstanceKey &master)
+{
+    BATON_TRY(plans, m_parts.plans.openPlans());
+    BATON_TRY(stored, m_parts.plans.recordOf(master));
+    const auto busy = busyServers(plans, master);
+    if (!busy || busy->contains(replica) || !stored.record.durability || !stored.record.durability->successor.isValid())
+        return Done{};
+    const auto settings = m_settings.get();
+    ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, settings->connect,
+                    [this](const InstanceKey &key) { return m_parts.watch.recall(key); });
+    const FleetPtr fleet = m_parts.watch.fleet();
+    Status done = withLock(jobs, replica, [fleet, replica, master](ServerJob &job) -> Status {
+        const Replication &link = job.instance.replication;
+        if (fleet->keyOf(link.master) != master || link.ioThread != ThreadState::Running)
+            return Done{};
+        BATON_CHECK(stopReceiver(job).status);
+        logError(
+            u"%1 was acknowledging for the replaced master %2, so its IO thread is stopped. Commits that %2 has completed meanwhile are not on the new master."_s
+                .arg(replica.toString(), master.toString()));
+        return Done{};
+    });
+    m_parts.watch.probeSoon({replica});
+    return done;
 }
 
 /// For a server with a record that is no reachable master.

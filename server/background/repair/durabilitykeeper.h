@@ -55,6 +55,8 @@ private:
     Status changeReplica(Round &round, const DurabilityStep &step);
     Status restore(Round &round, const Cluster &cluster);
     Status tidyRecord(const InstanceKey &key);
+    void watchReplicasOfReplaced(const Cluster &cluster, const Server &master);
+    Status stopAcknowledging(const InstanceKey &replica, const InstanceKey &master);
 
     const Parts m_parts;
     Published<JobSettings> m_settings;

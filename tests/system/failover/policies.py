@@ -5,6 +5,7 @@
 import contextlib
 import json
 
+from harness.receiver import Receiver
 from sandbox.writer import Writer, now
 
 from .. import servers
@@ -186,6 +187,24 @@ class FailingServers(Managed):
             self.assertNotIn("commits alone", self.baton.log_text())
             self.assertEqual(self.replaced(writer, "n2").name, "n1")
             self.await_set("n1", "n3")
+
+
+class Alerting(Managed):
+    nodes, same_everywhere = 2, True
+
+    def configured(self) -> dict:
+        self.receiver = Receiver()
+        self.addCleanup(self.receiver.close)
+        return self.settings | {"Webhooks": [{"URL": self.receiver.url, "Events": ["alert.durability"]}]}
+
+    def await_alert(self, **wanted: str) -> None:
+        self.wait(lambda: any(wanted.items() <= event["data"].items() for event in self.receiver.accepted()), 60, f"an alert with {wanted}")
+
+    def test_a_master_that_is_alone_pages_until_it_is_protected_again(self):
+        self.sb.fault("n2", "kill9")
+        self.await_alert(reason="alone", severity="critical", status="firing")
+        self.sb.fault("n2", "start")
+        self.await_alert(status="resolved")
 
 
 class Strict(Managed):

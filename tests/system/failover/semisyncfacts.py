@@ -113,6 +113,14 @@ class SemiSyncFacts(Scenario):
         self.master.sql(f"KILL QUERY {self.session}")
         self.assertTrue(commit.result(30) if self.is_mariadb else self.still_waits(commit))
 
+    def test_a_clean_shutdown_completes_a_commit_only_on_mysql(self):
+        self.thread("STOP")
+        commit = self.waiting_commit()
+        self.sb.fault("n1", "stop")
+        has_succeeded = commit.result(30)
+        self.assertFalse(has_succeeded and self.is_mariadb)  # on MySQL, the response races with the end of the connection
+        self.assertEqual(servers.rows_of(self.replica), set())
+
     def test_a_user_lock_is_free_only_when_its_killed_session_has_ended(self):
         with servers.root_session(self.master) as holder:
             (taken,) = holder("SELECT GET_LOCK('baton-change', 0) AS is_taken, CONNECTION_ID() AS id")

@@ -224,6 +224,7 @@ const QList<Defect> kDefects{
     {"", [](Patient &p) { p.protect(); p.is('m').semiSync.clients = 1; p.is('b').semiSync.replicaEnabled = p.is('a').semiSync.waitsAfterSync = false; p.is('a').semiSync.masterTimeoutMs = 1; }},
     {"", [](Patient &p) { p.protect(); p.policy.recoverNonWriteableMaster = false; p.startsWith('m', u"read_only"_s, u"ON"_s); }},
     {"semi-sync-restart info a", [](Patient &p) { p.protect(); p.startsWith('a', u"rpl_semi_sync_slave_enabled"_s, u"OFF"_s); }},
+    {"semi-sync-restart warning a", [](Patient &p) { p.protect(u"eww"_s, true); p.startsWith('a', u"rpl_semi_sync_slave_enabled"_s, u"ON"_s); p.startsWith('b', u"rpl_semi_sync_slave_enabled"_s, u"OFF"_s); }},
     {"data-centers info m", [](Patient &p) { p.protect(u"eew"_s); }},
     {"", [](Patient &p) { p.protect(u"eww"_s); }},
     {"data-centers warning m", [](Patient &p) { p.protect(u"eee"_s, true); }},
@@ -298,6 +299,45 @@ private Q_SLOTS:
                 QVERIFY2(!lines.contains(u"read_only=OFF") || step.stage != CureStage::MyCnf, qPrintable(lines));
             }
         }
+    }
+
+    void theCureRestartsTheMasterLastAndPutsItBackIntoService()
+    {
+        Patient p;
+        p.policy.recoverNonWriteableMaster = false;
+        p.config('m').startsAsReplica = p.config('a').startsAsReplica = true;
+        p.set('a', "sync_binlog=0");
+        p.set('b', "sync_binlog=0");
+        QMap<CureStage, QString> hosts, lines;
+        for (const Cure::Step &step : p.cure().steps) {
+            for (const InstanceKey &key : step.servers)
+                hosts[step.stage] += key.host;
+            lines[step.stage] += step.lines.join(u' ');
+        }
+        using enum CureStage;
+        QCOMPARE(hosts.keys(),
+                 (QList{MyCnf, Variables, RestartReplicas, RestartMaster, Reconnect, AwaitAcknowledgements, SemiSync,
+                        Writable, Baton}));
+        QCOMPARE(hosts.values().join(u' '), u"abm b a m ab m m m m"_s);
+        QVERIFY2(lines[MyCnf].contains(u"read_only=ON") && lines[MyCnf].contains(u"sync_binlog=1"),
+                 qPrintable(lines[MyCnf]));
+        QCOMPARE(lines[Writable], u"SET GLOBAL read_only=OFF;"_s);
+        QCOMPARE(lines[Baton], uR"("RecoverNonWriteableMaster": true, "RejoinOldMaster": true,)"_s);
+
+        p.is('m').readOnly = true;
+        QVERIFY(std::ranges::count(p.cure().steps, Writable, &Cure::Step::stage) == 0);
+    }
+
+    void aServerStartsAlthoughItDoesNotKnowAnOptionOfTheCure()
+    {
+        Patient p;
+        p.set('a', "sync_binlog=0");
+        p.startsWith('a', u"rpl_semi_sync_slave_enabled"_s, u"OFF"_s);
+        const auto cure = [&p] { return cureLines(p.cure()).join(u'\n'); };
+        QVERIFY2(cure().contains(u" loose_rpl_semi_sync_slave_enabled=ON") && cure().contains(u" sync_binlog=1"),
+                 qPrintable(cure()));
+        p.is('b').version = ServerVersion::parse(u"9.7.4"_s);
+        QVERIFY2(cure().contains(u" loose_sync_binlog=1"), qPrintable(cure()));
     }
 
     void theCureLeadsFromTheFormerAdviceToAPolicy()

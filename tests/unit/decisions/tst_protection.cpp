@@ -80,6 +80,14 @@ class TstProtection : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void duringAFailoverNothingIsAdvised()
+    {
+        ProtectedShop shop;
+        shop.record->successor = shop.is('a').key;
+        shop.is('m').readOnly = true;
+        QCOMPARE(toText(shop.readiness()).section(u": "_s, 2), u"a:3306 is taking over, or has done so."_s);
+    }
+
     void eachStateHasItsReason()
     {
         for (const ProtectionCase &one : kProtectionCases) {

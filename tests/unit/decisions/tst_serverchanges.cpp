@@ -164,6 +164,10 @@ private Q_SLOTS:
             }));
         row(u"stop-replica-nice"_s, a, u"a:3306 cannot apply what it has received: "_s,
             [](FleetBuilder &fleet) { fleet.find(a).gtids(upTo(50), upTo(100)).with(stopByError); });
+        row(u"start-replica"_s, a, u"do not start a thread there"_s, [](FleetBuilder &fleet) {
+            fleet.find(m).fails();
+            fleet.find(a).mariaDb(u"0-1-50"_s, u"0-1-100"_s).threads(ThreadState::Stopped, ThreadState::Stopped);
+        });
         row(u"start-replica"_s, a,
             u"its master is unreachable and cannot send it again; START SLAVE SQL_THREAD there applies it"_s,
             [](FleetBuilder &fleet) {

@@ -141,6 +141,7 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"silence-dns", 1, &Life::silenceDns, master, Alone},
         {"take-address", 2, &Life::takeAddress, nextToMaster, Alone},
         {"review", 3, &Life::review, always, Alone},
+        {"partition", 12, &Life::partition, &Life::possiblePartitions, Alone},
     };
     return all;
 }
@@ -205,6 +206,8 @@ void MemoryLife::chooseFeatures(quint32 seed)
         m_world.servers.add(kOtherMaster.toString());
         m_world.servers.add(u"y"_s, kOtherMaster.toString());
     }
+    m_policy.mostLostTransactions = std::array{-1, -1, -1, 0, 2}.at(random.bounded(5));
+    m_policy.fenceOnIsolation = m_rules.isFarSideFenced = m_world.group && random.bounded(2) > 0;
     m_site.hookStarts = [this](const MemorySite::HookRun &run) {
         m_rules.seeHookStart(run);
         if (!run.isRebuild && m_site.published(m_alias).readers.contains(InstanceKey{run.host, 3306}))
@@ -301,6 +304,9 @@ QString MemoryLife::live(const QString &act)
 {
     const QStringList parts = act.split(u" & "_s);
     ++m_steps;
+    m_errantWrites.clear();
+    for (const QString &host : m_world.hosts)
+        m_promotions[host] = m_rules.promotionsOf(host);
     m_isAlone = parts.size() == 1 && jobsIn(JobState::Scheduled).isEmpty();
     QStringList said;
     std::vector<std::thread> others;
@@ -486,11 +492,10 @@ QString MemoryLife::goOn(const QString &server, const QString &)
 /// A transaction of an account that read_only does not keep from writing.
 QString MemoryLife::errant(const QString &server, const QString &)
 {
-    m_world.servers.with(server, [this](MemoryServer &one) {
+    m_world.servers.with(server, [&](MemoryServer &one) {
         one.commit();
-        // Beside another step or a job, the server may be in the middle of its promotion. MariaDB's positions cannot show the write then.
-        if (one.isMariaDb() && !m_isAlone)
-            m_told = m_told.united(setOf(one.log.last()));
+        if (one.isMariaDb())
+            m_errantWrites.insert(server, one.log.last());
     });
     return {};
 }

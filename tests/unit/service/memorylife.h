@@ -94,6 +94,8 @@ private:
     int endHook(const MemorySite::HookRun &run);
     bool hasBlockers() const;
     void helpAfter(Duration time);
+    bool exceedsLossLimit() const;
+    void recoverByHand();
     QStringList staleAlerts(const Seen &seen) const;
     QStringList wrongReaders(const Seen &seen) const;
     QStringList proxyAndJobs(const Seen &seen);
@@ -103,6 +105,10 @@ private:
     bool hasPolicy() const { return !m_policy.durability.byFilter.isEmpty(); }
     void bringNamedServersBack();
     QStringList policyComplaints(const Seen &seen) const;
+
+    // Partitions (memorypartitions.cpp).
+    static QStringList possiblePartitions(const MemoryLife &life, const Seen &seen);
+    QString partition(const QString &far, const QString &);
 
     // Faults of names and addresses (memorynames.cpp).
     QString renumber(const QString &server, const QString &other);
@@ -127,6 +133,8 @@ private:
     QStringList complaintsAbout(const QString &host, const Seen &seen);
     bool mayStandAside(QString host, const Seen &seen) const;
     QString told(const QString &host);
+    bool isReported(const QString &host, const GtidSet &errant);
+    void excuseWritesInPromotions();
 
     static constexpr QStringView kOtherMaster = u"x"; ///< of a second cluster, which Baton does not recover
 
@@ -145,15 +153,17 @@ private:
     int m_addresses = 0;    ///< how many new IP addresses were given out
     bool m_isAlone = false; ///< nothing else happens beside the present act
     bool m_hasSemiSync = false;
-    bool m_mayAcceptLoss = false;          ///< under a policy: a person has ordered a failover since all was last well
-    GtidSet m_acknowledged;                ///< each of these must be on the master
-    GtidSet m_lost;                        ///< acknowledged, and then on no server that runs
-    GtidSet m_told;                        ///< on a replica alone, and Baton has told of it (MariaDB)
-    QSet<QString> m_stopped;               ///< replicas that an act stopped
-    QSet<QString> m_outside;               ///< servers that were away, until they follow again
-    QSet<QString> m_leftBehind;            ///< those of them that a restore has made Baton forget about
-    std::unique_ptr<MemoryService> m_peer; ///< the second node on a shared backend
-    std::unique_ptr<MemoryService> m_service; ///< the leader; last, since its hooks and events use everything above
+    bool m_mayAcceptLoss = false; ///< under a policy: a person has ordered a failover since all was last well
+    GtidSet m_acknowledged;       ///< each of these must be on the master
+    GtidSet m_lost;               ///< acknowledged, and then on no server that runs
+    GtidSet m_told;               ///< on a replica alone, and Baton has told of it (MariaDB)
+    QMultiHash<QString, QString> m_errantWrites; ///< GTIDs by server: on MariaDB, in the present act
+    QHash<QString, int> m_promotions;            ///< of each server, before the present act
+    QSet<QString> m_stopped;                     ///< replicas that an act stopped
+    QSet<QString> m_outside;                     ///< servers that were away, until they follow again
+    QSet<QString> m_leftBehind;                  ///< those of them that a restore has made Baton forget about
+    std::unique_ptr<MemoryService> m_peer;       ///< the second node on a shared backend
+    std::unique_ptr<MemoryService> m_service;    ///< the leader; last, since its hooks and events use everything above
 };
 
 /// What the servers themselves say.

@@ -114,16 +114,31 @@ void MemoryLife::helpAfter(Duration time)
 {
     if (hasPolicy() && time >= 30s)
         bringNamedServersBack();
+    const bool isRefused = !hasPolicy() && m_policy.mostLostTransactions >= 0 && time >= 40s && exceedsLossLimit();
+    if (isRefused && !hasBlockers() && look().writers.isEmpty())
+        recoverByHand();
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
         return;
     if (time >= 20s) {
         (void)lift({}, {});
     } else if (look().writers.isEmpty()) {
-        m_rules.recoversByHand = m_mayAcceptLoss = true;
-        countLosses();
-        (void)m_service->recover(m_lastMaster);
-        m_rules.recoversByHand = false;
+        recoverByHand();
     }
+}
+
+/// Whether a failover is refused, and the reason names MaxLostTransactions.
+bool MemoryLife::exceedsLossLimit() const
+{
+    return std::ranges::any_of(m_service->monitor.findings({}),
+                               [](const FindingView &view) { return view.gate.why.contains(u"MaxLostTransactions"); });
+}
+
+void MemoryLife::recoverByHand()
+{
+    m_rules.recoversByHand = m_mayAcceptLoss = true;
+    countLosses();
+    (void)m_service->recover(m_lastMaster);
+    m_rules.recoversByHand = false;
 }
 
 /// The master dies together with that of another cluster.

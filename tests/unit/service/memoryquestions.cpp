@@ -33,7 +33,7 @@ void MemoryLife::countLosses()
     GtidSet there;
     const Seen seen = look();
     for (const auto &[host, server] : seen.servers)
-        there = there.united(server.executed).united(server.link.retrieved);
+        there = server.isFar ? there : there.united(server.executed).united(server.link.retrieved);
     m_lost = m_lost.united(m_acknowledged.subtracted(there));
     m_acknowledged = m_acknowledged.intersected(there);
 }
@@ -128,8 +128,18 @@ bool MemoryLife::isBlocked()
     });
 }
 
+/// MariaDB's positions cannot show a write that bypasses read_only on a server during its own promotion.
+void MemoryLife::excuseWritesInPromotions()
+{
+    for (const auto &[host, gtid] : m_errantWrites.asKeyValueRange()) {
+        if (m_rules.promotionsOf(host) > m_promotions.value(host))
+            m_told = m_told.united(setOf(gtid));
+    }
+}
+
 QStringList MemoryLife::complaints()
 {
+    excuseWritesInPromotions();
     const Seen seen = look();
     if (seen.writers.size() > 1)
         return {u"%1 accept writes"_s.arg(seen.writers.join(u" and "_s))};
@@ -202,8 +212,7 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
     // Baton compares a replica with its source, so it cannot tell while that is away.
     const bool canTell =
         !(seen.away + seen.hanging).contains(server.link.source.host) || !said.contains(u"FailingToConnect"_s);
-    if (!alone.isEmpty() && canTell && !said.contains(u"errant"_s) && !said.contains(u"the new master lacks"_s)
-        && !said.contains(kUnverifiedTag))
+    if (!alone.isEmpty() && canTell && !isReported(host, alone))
         wrong << u"%1 are on %2 and not on its master %3, and Baton does not report; it says: %4"_s.arg(
             alone.toString(), host, seen.master, said);
     if (seen.follows(host)) {
@@ -255,12 +264,26 @@ QString MemoryLife::told(const QString &host)
         if (isUnverified(server->marks))
             said << kUnverifiedTag.toString();
     }
-    const QString record =
-        u"select message from topology_recovery_steps where message like '%%1:3306 is back%' and (message "
-        "like '%the new master lacks: %' or message like '%errant transactions are unknown%') order by recovery_step_id desc limit 1"_s;
-    if (const QString line = m_service->store.value(record.arg(host)); line != u"(none)")
-        said << line;
     return said.join(u"; "_s);
+}
+
+/// Whether Baton names these GTIDs: as the server's errant ones, or in the record of its return. After a restore it only says that the
+/// server is unverified.
+bool MemoryLife::isReported(const QString &host, const GtidSet &errant)
+{
+    const ServerPtr server = m_service->watch.fleet()->find({host, 3306});
+    if (!server || isUnverified(server->marks))
+        return server != nullptr;
+    const QString returns =
+        u"select group_concat(message, ' ') from topology_recovery_steps where message like '%%1:3306 is back%'"_s;
+    const QString text = server->instance.gtidErrant + u' ' + m_service->store.value(returns.arg(host));
+    if (server->instance.version.isMariaDb()) // a position has only the newest one
+        return text.contains(toMariaDb(newestOf(errant)));
+    static const QRegularExpression kGtids(uR"([0-9a-f-]{36}(:\d+(-\d+)?)+)"_s);
+    GtidSet named;
+    for (const QRegularExpressionMatch &match : kGtids.globalMatch(text))
+        named = named.united(*GtidSet::parse(match.captured()));
+    return named.contains(errant);
 }
 
 } // namespace baton::test

@@ -24,7 +24,7 @@ void RuleMonitor::seeServer(const MemoryServer &server)
         return;
     const bool hasRestarted = std::exchange(m_counts.restarts[host], server.restarts) != server.restarts;
     const bool isWritable = server.runs && !server.isOn(u"read_only"_s);
-    if (hasRestarted || !isWritable || server.hangs)
+    if (hasRestarted || !isWritable || server.hangs || (server.isFar && !isFarSideFenced))
         m_masters.remove(host);
     if (isWritable && !hasRestarted && !m_writable.contains(host)) {
         ++m_counts.promotions[host];

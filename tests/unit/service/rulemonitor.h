@@ -28,8 +28,12 @@ public:
     /// What is untrue of a job that says it is done; empty if nothing is.
     QString untruthOf(const Job &job) const;
 
+    int promotionsOf(const QString &host) const { return m_counts.promotions.value(host); }
+
     QString markedServer; ///< the operator has put it into downtime or maintenance
     bool recoversByHand = false;
+    bool isFarSideFenced =
+        false; ///< FenceMasterOnIsolation: a master behind a partition is read-only before it is replaced
     bool hasHookFailed = false; ///< and the job has not been resumed since
     QStringList violations;
 

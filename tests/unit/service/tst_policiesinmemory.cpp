@@ -16,7 +16,8 @@ class TstPoliciesInMemory : public QObject
     Q_OBJECT
 
     struct Site {
-        explicit Site(DurabilityPolicy wanted = DurabilityPolicy::Lossless)
+        explicit Site(DurabilityPolicy wanted = DurabilityPolicy::Lossless, const QString &hosts = u"a b c"_s)
+            : world(hosts.split(u' '), flavorOfRun())
         {
             for (const QString &host : world.hosts)
                 world.servers.with(host, [](MemoryServer &server) { server.configured[u"read_only"_s] = u"ON"_s; });
@@ -58,7 +59,7 @@ class TstPoliciesInMemory : public QObject
             world.servers.with(host, [=](MemoryServer &server) { server.*flag = value; });
         }
 
-        MemoryWorld world{{u"a"_s, u"b"_s, u"c"_s}, flavorOfRun()};
+        MemoryWorld world;
         MemoryFleet &servers = world.servers;
         Policy policy = MemoryService::everywhere();
         std::unique_ptr<MemoryService> service;
@@ -133,6 +134,74 @@ private Q_SLOTS:
         QCOMPARE(site.servers.write(u"b"_s), 1);
         site.set(u"c"_s, &MemoryServer::hangs, false);
         QCOMPARE(site.becomes(u"b"_s, u"protected c"_s), u"protected c"_s);
+    }
+
+    void aReplicaThatReturnsToAReplacedMasterIsStopped()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.servers.kill(u"c"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
+        site.set(u"a"_s, &MemoryServer::isFar, true);
+        QCOMPARE(site.servers.write(u"a"_s), 0);
+        QCOMPARE(site.service->becomes(u"a* b*"_s), u"a* b*"_s);
+        VirtualTime::pass(1min);
+        site.set(u"c"_s, &MemoryServer::reachesFarSide, true);
+        site.servers.start(u"c"_s);
+        VirtualTime::pass(3s);
+        QCOMPARE(site.servers.write(u"a"_s), 0);
+    }
+
+    void aReplicaThatHasMissedAFailoverNeverEndsTheProtection()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b c d"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b c d"_s), u"protected b c d"_s);
+        site.servers.with(u"d"_s, [](MemoryServer &d) { d.acknowledge(); });
+        site.servers.kill(u"d"_s);
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.becomes(u"b"_s, u"protected c"_s), u"protected c"_s);
+        site.servers.start(u"d"_s);
+        QCOMPARE(site.service->becomes(u"b* c<b d<b"_s), u"b* c<b d<b"_s);
+        const DurabilityRecord record = *site.service->plans.recordOf({u"b"_s, 3306})->record.durability;
+        QVERIFY(record.replicas.value({u"d"_s, 3306}).startedAt != 0);
+    }
+
+    void theMasterIsReplacedWhileAJobRestartsAReplica()
+    {
+        Settings settings = MemorySite::settings();
+        settings.policy.durability.byFilter = {{u"*"_s, DurabilityPolicy::Lossless}};
+        MemoryShop shop(settings);
+        for (const QString &host : shop.world.hosts)
+            shop.world.servers.with(host, [](MemoryServer &server) { server.configured[u"read_only"_s] = u"ON"_s; });
+        VirtualTime::pass(20s);
+        QVERIFY(shop.roll().ok());
+        QVERIFY(shop.service->until([&shop] { return !shop.world.servers.state(u"c"_s).runs; })); // the second one
+        shop.world.servers.kill(u"a"_s);
+        QCOMPARE(shop.endOfJob(), u"aborted"_s);
+        QCOMPARE(shop.service->becomes(u"b* c<b"_s), u"b* c<b"_s);
+    }
+
+    void aFailoverWaitsUntilTheOnlyCopyIsApplied()
+    {
+        Site site;
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.set(u"c"_s, &MemoryServer::isCutOff, true);
+        site.servers.with(u"b"_s, [](MemoryServer &b) { b.link.applierError = u"Duplicate entry"_s; });
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        const GtidSet acknowledged = site.servers.state(u"a"_s).executed;
+        site.servers.kill(u"a"_s);
+        site.set(u"c"_s, &MemoryServer::isCutOff, false);
+        VirtualTime::pass(30s);
+        QCOMPARE(site.state(u"a"_s), u"sql-thread-failed"_s);
+        QVERIFY2(site.service->described().contains(u"start only its SQL thread"),
+                 qPrintable(site.service->described()));
+        site.servers.with(u"b"_s, [](MemoryServer &b) {
+            b.link.applierError.clear();
+            b.startReplication(false, true);
+        });
+        QCOMPARE(site.service->becomes(u"b* c<b"_s), u"b* c<b"_s);
+        QVERIFY(site.servers.state(u"b"_s).executed.contains(acknowledged));
     }
 
     void aFailoverWaitsForTheReplicaThatMayHaveTheLastCommit()
@@ -224,4 +293,5 @@ private Q_SLOTS:
 };
 
 BATON_TEST(TstPoliciesInMemory)
+#include "tests/unit/service/memoryshop.h"
 #include "tst_policiesinmemory.moc"
