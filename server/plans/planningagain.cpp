@@ -94,8 +94,11 @@ bool PlanRunner::chooseAnother(const QList<Ended> &ended)
             continue;
         StepRecord record = one.record;
         takeBackOne(record, complete);
-        m_done.removeIf(
-            [&](const StepRecord &done) { return done.step.id == record.step.id && done.stage == record.stage; });
+        // Steps and stages are numbered anew in each revision of the plan.
+        m_done.removeIf([&](const StepRecord &done) {
+            return done.step.id == record.step.id && done.stage == record.stage && done.step.kind == record.step.kind
+                && done.step.target == record.step.target;
+        });
     }
     if (m_handedOver)
         return false;
