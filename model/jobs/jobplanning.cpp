@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/jobs/jobplanning.h"
 
+#include "model/durability/eligibility.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
@@ -50,10 +51,19 @@ Status checkStartsReadOnly(const Server &server)
         u"read_only=ON there and restart it by hand, or leave it out: -except %1"_s.arg(server.key().toString()));
 }
 
-Status checkKeepsSemiSync(const FleetSnapshot &fleet, const Server &master, const InstanceKey &absent)
+Status checkKeepsSemiSync(const FleetSnapshot &fleet, const Server &master, const InstanceKey &absent,
+                          const Policy &policy)
 {
     const SemiSync &semiSync = master.instance.semiSync;
     const QList<ServerPtr> replicas = fleet.replicasOf(master.key());
+    if (const DurabilityRecord *record = durabilityOf(master)) { // Baton lets another replica acknowledge first
+        const auto canTakeOver = [&](const ServerPtr &one) {
+            return one->key() != absent && mayAcknowledge(*one, master, *record, policy);
+        };
+        if (std::ranges::any_of(replicas, canTakeOver))
+            return Done{};
+        return cannotPlan(u"while %1 restarts, no replica could acknowledge commits; add one"_s.arg(absent.toString()));
+    }
     const auto left = std::count_if(replicas.cbegin(), replicas.cend(), [&absent](const ServerPtr &one) {
         return one->key() != absent && one->instance.semiSync.replicaEnabled && one->instance.semiSync.replicaStatus;
     });
@@ -115,7 +125,7 @@ Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster,
     for (const InstanceKey &key : std::as_const(plan.servers)) {
         if (key == plan.master)
             continue;
-        BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), key));
+        BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), key, rules.policy));
         plan.lacksCandidate = plan.lacksCandidate || !keepsCandidate(fleet, plan.master, key, rules.policy);
         plan.tasks << JobTask{key};
     }
@@ -193,7 +203,7 @@ Status checkMayRestart(const FleetSnapshot &fleet, const Job &job, const Instanc
     BATON_CHECK(checkAllHealthy(fleet, plan, followsSwitchover ? server : InstanceKey{}, rules));
     BATON_CHECK(checkIsSupported(*fleet.find(server), rules));
     BATON_CHECK(checkStartsReadOnly(*fleet.find(server)));
-    BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), server));
+    BATON_CHECK(checkKeepsSemiSync(fleet, *fleet.find(plan.master), server, rules.policy));
     if (!plan.lacksCandidate && !keepsCandidate(fleet, plan.master, server, rules.policy))
         return cannotPlan(u"while %1 restarts, no replica could take over from the master"_s.arg(server.toString()));
     for (const ServerPtr &replica : job.upgradedTo.isEmpty() ? QList<ServerPtr>() : fleet.replicasOf(server)) {

@@ -105,7 +105,7 @@ def kill_baton_in_rolling(fleet: Fleet, _: int) -> None:
 
 def kill_in_rolling(fleet: Fleet, _: int) -> None:
     """The master dies while a replica is down for its restart. That replica comes back below the dead master."""
-    if fleet.given.semi_sync:
+    if fleet.given.semi_sync and not fleet.given.policy:
         raise Impossible("the last acknowledged rows could be only on the replica that is down")
 
     def kill_master(node: Node) -> None:

@@ -3,6 +3,7 @@
 #include "server/background/checks/failovertrials.h"
 
 #include "model/durability/serverrecord.h"
+#include "server/mysql/logs/logcoverage.h"
 #include "server/recovery/hooktrial.h"
 #include "server/steps/servertrial.h"
 #include "server/steps/startupreadonly.h"
@@ -78,6 +79,19 @@ bool FailoverTrials::settleStart(Session &session, const Server &server, bool is
     return isKnown;
 }
 
+/// Asks once for each run of the server, because only a restart changes its binlog filters.
+bool FailoverTrials::logsInPart(Session &session, const Instance &replica)
+{
+    std::unique_lock lock(m_mutex);
+    if (const auto [startedAt, isPartial] = m_partialLogs.value(replica.key); isSameRun(startedAt, replica.startedAt))
+        return isPartial;
+    lock.unlock();
+    const bool isPartial = readLogCoverage(session, replica).inPart;
+    lock.lock();
+    m_partialLogs.insert(replica.key, {replica.startedAt, isPartial});
+    return isPartial;
+}
+
 void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &replica, bool isSuccessor)
 {
     if (noteLag(replica->key(), mayBeBlocked(replica->instance)))
@@ -89,7 +103,9 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
         const InstanceKey key = replica->key();
         const Instance &instance = replica->instance;
         const std::unique_ptr<Session> session = m_connect(key);
-        const auto trial = trialOfReplica(*session, instance, accountsNeededAt(*cluster, *replica));
+        auto trial = trialOfReplica(*session, instance, accountsNeededAt(*cluster, *replica));
+        if (trial && trial->refusal.isEmpty())
+            trial->logsInPart = logsInPart(*session, instance);
         const bool isWritableAtStart = trial && trial->refusal.isEmpty()
             && settleStart(*session, *replica, !instance.readOnly && startsWritable(*session, instance.version));
         const bool hasTrouble = trial && !textOf(key, *trial).isEmpty();

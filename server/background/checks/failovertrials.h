@@ -47,6 +47,7 @@ private:
     void note(const InstanceKey &server, const std::optional<ServerTrial> &trial);
 
     void hurryAfterRestart(const Instance &server);
+    bool logsInPart(Session &session, const Instance &replica);
     bool settleStart(Session &session, const Server &server, bool isShown) const;
 
     const Connect m_connect;
@@ -56,6 +57,7 @@ private:
     Rehearsal m_found;                   ///< guarded by m_mutex
     QHash<InstanceKey, qint64> m_starts; ///< Instance::startedAt of servers that were writable; likewise
     QSet<InstanceKey> m_lagging;         ///< guarded by m_mutex
+    QHash<InstanceKey, std::pair<qint64, bool>> m_partialLogs; ///< Instance::startedAt and logsInPart; likewise
     std::atomic<bool> m_stopping{false};
     Attempts m_attempts; ///< last: its jobs use everything above
 };

@@ -37,6 +37,18 @@ private Q_SLOTS:
         QCOMPARE(byFilter.policy.durability.acrossDataCenters, QStringList{u"b"_s});
     }
 
+    void thePolicyKnowsOfPrioritiesAndOfTheBackendsServer()
+    {
+        const test::Files files;
+        QVERIFY(!files.good("{}").policy.hasSemiSyncPriorities);
+        QVERIFY(files.good(R"({"DetectSemiSyncEnforcedQuery": "SELECT 1"})").policy.hasSemiSyncPriorities);
+        const QByteArray server =
+            R"({"MySQLOrchestratorHost": "db9", "MySQLOrchestratorPort": 3307, "MySQLOrchestratorDatabase": "b")";
+        QCOMPARE(files.good(server + '}').policy.backendServer.toString(), u"db9:3307"_s);
+        QVERIFY(!files.good(server + R"(, "BackendDB": "sqlite", "SQLite3DataFile": "/tmp/b"})")
+                     .policy.backendServer.isValid());
+    }
+
     void theDefaultEqualsNoKey()
     {
         const test::Files files;

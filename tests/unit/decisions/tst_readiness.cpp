@@ -55,6 +55,14 @@ private Q_SLOTS:
                  qPrintable(toText(*told)));
     }
 
+    void aReplicaWithBinlogFiltersWouldNotTakeOver()
+    {
+        Day day;
+        day.fleet.find(b).rule(PromotionRule::Prefer);
+        day.rehearsal.servers[keyOf(b)].logsInPart = true;
+        QVERIFY(day.readiness()->successor != keyOf(b));
+    }
+
     void theWorstCaseOfALaggingCandidateIsUnknown()
     {
         Day day;

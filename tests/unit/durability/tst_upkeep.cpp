@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/durability/eligibility.h"
 #include "model/durability/upkeep.h"
+#include "model/planning/claims.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/durability/protectedcluster.h"
 
@@ -94,13 +95,15 @@ private Q_SLOTS:
     {
         QCOMPARE(after([](C &c) { c.server("b").observation.discardedGtids = C::upTo(11); }), u"store: protected a b?");
         QCOMPARE(after([](C &c) { c.entry("b").startedAt = 0; }), u"store: protected a b");
-        QCOMPARE(after([](C &c) { c.entry("b").startedAt = 0, c.instance("b").uptimeSeconds = 2; }), u"none");
+        QCOMPARE(after([](C &c) { c.entry("b").startedAt = 0, c.instance("b").uptimeSeconds = 2; }), u"look");
     }
 
     void anUnfitReplicaStopsAcknowledging()
     {
         QCOMPARE(after([](C &c) { c.instance("b").logReplicaUpdates = false; }), u"disable b: protected a b");
         QCOMPARE(after([](C &c) { c.instance("b").lagSeconds = 100; }), u"disable b: protected a b");
+        QCOMPARE(after([](C &c) { c.server("b").marks.tags.insert(claimTag(ClaimKind::Restart), u"job 1"_s); }),
+                 u"disable b: protected a b");
         QCOMPARE(after([](C &c) { c.instance("a").lagSeconds = c.instance("b").lagSeconds = 100; }), u"none");
         QCOMPARE(after([](C &c) { c.policy.hasSemiSyncPriorities = true, c.instance("a").semiSync.priority = 1; }),
                  u"disable b: protected a b");

@@ -10,6 +10,6 @@ baton_add_test(unit/service
     tst_aftermath.cpp tst_automation.cpp tst_failoversinmemory.cpp tst_jobsandproxies.cpp tst_livesinmemory.cpp
     tst_recoverydispatcher.cpp tst_singlemaster.cpp tst_switchhooks.cpp tst_takeoversinmemory.cpp
     tst_largefleet.cpp tst_splitbrainalerts.cpp tst_watchinmemory.cpp
-    memorydurability.cpp tst_policiesinmemory.cpp memorypartitions.cpp
+    memorydurability.cpp tst_policiesinmemory.cpp memorypartitions.cpp tst_policiesandfaults.cpp
   OPTIMISED PARTS 6
   LINK baton_service baton_memoryfleet)

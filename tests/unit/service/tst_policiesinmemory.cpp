@@ -1,10 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model/durability/protection.h"
-#include "model/durability/serverrecord.h"
-#include "server/core/log.h"
-#include "tests/support/memoryservice.h"
 #include "tests/support/testmain.h"
+#include "tests/unit/service/memoryshop.h"
+#include "tests/unit/service/policysite.h"
 
 using namespace baton;
 using namespace baton::test;
@@ -15,56 +13,7 @@ class TstPoliciesInMemory : public QObject
 {
     Q_OBJECT
 
-    struct Site {
-        explicit Site(DurabilityPolicy wanted = DurabilityPolicy::Lossless, const QString &hosts = u"a b c"_s)
-            : world(hosts.split(u' '), flavorOfRun())
-        {
-            for (const QString &host : world.hosts)
-                world.servers.with(host, [](MemoryServer &server) { server.configured[u"read_only"_s] = u"ON"_s; });
-            start(wanted);
-        }
-
-        void start(DurabilityPolicy wanted)
-        {
-            policy.durability.byFilter = {{u"*"_s, wanted}};
-            std::unique_ptr<MemoryRemains> left;
-            if (service) {
-                if (!service->isKilled())
-                    service->kill();
-                left = service->takeRemains();
-            }
-            service.reset();
-            service = std::make_unique<MemoryService>(world, policy, left.get());
-        }
-
-        /// `protected b c`, `alone` or the reason why it is not protected.
-        QString state(const QString &host) const
-        {
-            const ClusterPtr cluster = service->watch.fleet()->clusterOf({host, 3306});
-            const Protection protection = protectionOf(*cluster, *cluster->find({host, 3306}), policy);
-            QStringList words{protection.reason.isEmpty() ? toString(protection.state) : protection.reason};
-            for (const InstanceKey &key : protection.reason.isEmpty() ? protection.acknowledgers : QList<InstanceKey>())
-                words << key.host;
-            return words.join(u' ');
-        }
-
-        QString becomes(const QString &host, const QString &wanted) const
-        {
-            return service->until([&] { return state(host) == wanted; }) ? wanted
-                                                                         : state(host) + u'\n' + service->described();
-        }
-
-        void set(const QString &host, bool MemoryServer::*flag, bool value)
-        {
-            world.servers.with(host, [=](MemoryServer &server) { server.*flag = value; });
-        }
-
-        MemoryWorld world;
-        MemoryFleet &servers = world.servers;
-        Policy policy = MemoryService::everywhere();
-        std::unique_ptr<MemoryService> service;
-    };
-
+    using Site = PolicySite;
     static inline const QString kBoth = u"protected b c"_s;
 
 private Q_SLOTS:
@@ -182,6 +131,21 @@ private Q_SLOTS:
         QCOMPARE(shop.service->becomes(u"b* c<b"_s), u"b* c<b"_s);
     }
 
+    void aFailoverThatFindsNoOtherCandidateStartsTheIoThreadAgain()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
+        site.servers.with(u"b"_s, [](MemoryServer &b) {
+            b.lag = 5s;
+            b.link.applierError = u"Duplicate entry"_s;
+        });
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        site.servers.kill(u"a"_s);
+        QVERIFY(site.service->until([&site] { return site.service->recorded().value(0).end != Wall(); }));
+        QVERIFY(!site.service->recorded().first().successful);
+        QVERIFY(site.servers.state(u"b"_s).link.receiver != MemoryServer::Thread::Stopped);
+    }
+
     void aFailoverWaitsUntilTheOnlyCopyIsApplied()
     {
         Site site;
@@ -293,5 +257,4 @@ private Q_SLOTS:
 };
 
 BATON_TEST(TstPoliciesInMemory)
-#include "tests/unit/service/memoryshop.h"
 #include "tst_policiesinmemory.moc"

@@ -23,4 +23,5 @@ baton_add_test(unit/steps
     tst_serverjobs.cpp
     tst_sqlthreadwatch.cpp
     tst_savingtransactions.cpp
+    tst_semisyncsettings.cpp
   LINK baton_steps baton_memoryfleet)

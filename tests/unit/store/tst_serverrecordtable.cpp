@@ -79,6 +79,16 @@ private Q_SLOTS:
         }
     }
 
+    void aRecordThatWasDeletedDoesNotComeBack()
+    {
+        TempStore store;
+        StoreDecisionLog log(store.db());
+        VERIFY_OK(storeRecord(store.db(), key("db1"), fullRecord()));
+        const StoredRecord earlier = ServerRecordTable(store.db()).read(key("db1")).valueOr({});
+        VERIFY_OK(storeRecord(store.db(), key("db1"), {}));
+        QVERIFY(!changeRecords(log, u"node"_s, at(1), {{earlier, fullRecord(DurabilityPhase::Alone)}}).ok());
+    }
+
     void aRestoredRecordIsUnconfirmed()
     {
         TempStore old, restored;

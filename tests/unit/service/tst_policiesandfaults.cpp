@@ -1,0 +1,134 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/testmain.h"
+#include "tests/unit/service/policysite.h"
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// A durability policy while Baton's own work is disturbed, and beside what operators do.
+class TstPoliciesAndFaults : public QObject
+{
+    Q_OBJECT
+
+    /// It is protected, and old masters do not rejoin by themselves, as by default.
+    struct Site : PolicySite {
+        Site()
+        {
+            policy.rejoinOldMaster = false;
+            start(DurabilityPolicy::Lossless);
+            if (becomes(u"a"_s, u"protected b c"_s) != u"protected b c")
+                throw std::runtime_error("the policy does not begin");
+        }
+
+        /// Looks between any two statements.
+        void hangAsSoonAs(const QString &host, const std::function<bool(const MemoryServer &)> &holds)
+        {
+            for (const Mono end = world.clock.now() + 10s; !holds(servers.state(host)) && world.clock.now() < end;)
+                VirtualTime::pass(100us);
+            set(host, &MemoryServer::hangs, true);
+        }
+
+        std::optional<DurabilityRecord> record(const QString &host) const
+        {
+            return service->plans.recordOf({host, 3306})->record.durability;
+        }
+    };
+
+private Q_SLOTS:
+    void initTestCase_data() { addFlavorsOfService(); }
+    void init() { setLogLevel(qEnvironmentVariableIsSet("BATON_LIFE") ? LogLevel::Info : LogLevel::Fatal); }
+    void cleanup() { setLogLevel(LogLevel::Error); }
+
+    void theMasterDoesNotGoOnAloneIfThatCannotBeRecorded()
+    {
+        Site site;
+        QVERIFY(site.service->database
+                    .write(u"create trigger refuse before insert on kv_store when new.store_value like '%alone%' "
+                           "begin select raise(abort, 'no'); end"_s)
+                    .ok());
+        site.servers.kill(u"b"_s);
+        site.servers.kill(u"c"_s);
+        VirtualTime::pass(20s);
+        QCOMPARE(site.servers.write(u"a"_s), 0);
+        QVERIFY(site.service->database.write(u"drop trigger refuse"_s).ok());
+        QVERIFY(site.service->until([&site] { return !site.servers.state(u"a"_s).awaitsReplicas(); }));
+    }
+
+    void aCandidateThatTheRollbackCouldNotReachIsReattached()
+    {
+        Site site;
+        site.servers.kill(u"a"_s);
+        site.hangAsSoonAs(u"b"_s, [](const MemoryServer &b) { return b.link.source.isDetached(); });
+        QVERIFY(site.service->until([&site] { return site.service->recorded().value(0).end != Wall(); }));
+        QVERIFY(!site.service->recorded().first().successful && !site.record(u"b"_s));
+        site.servers.start(u"a"_s);
+        site.set(u"b"_s, &MemoryServer::hangs, false);
+        QCOMPARE(site.service->becomes(u"a* b<a c<a"_s), u"a* b<a c<a"_s);
+    }
+
+    void aSwitchoverGoesOnIfItsNewMasterMayHaveAcceptedWrites()
+    {
+        Site site;
+        site.servers.loseAnswer(u"SET GLOBAL read_only = OFF"_s, true);
+        std::thread switchover(
+            [&site] { (void)site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s); });
+        site.hangAsSoonAs(u"b"_s, [](const MemoryServer &b) { return !b.isOn(u"read_only"_s); });
+        switchover.join();
+        QCOMPARE(site.service->recorded().last().successor.host, u"b"_s);
+        QVERIFY(site.service->recorded().last().successful);
+        site.servers.kill(u"b"_s);
+        QCOMPARE(site.service->becomesQuiet().count(u'*'), 1);
+    }
+
+    void aReplicaThatMissedTheFailoverFollowsTheNewMaster()
+    {
+        Site site;
+        site.servers.kill(u"c"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.service->becomes(u"b*"_s), u"b*"_s);
+        site.servers.start(u"c"_s);
+        QCOMPARE(site.becomes(u"b"_s, u"protected c"_s), u"protected c"_s);
+    }
+
+    void aMasterThatAnOperatorHasMadeReadOnlyStaysSo()
+    {
+        Site site;
+        VirtualTime::pass(5s);
+        site.servers.with(u"a"_s, [](MemoryServer &a) { a.variables[u"read_only"_s] = u"ON"_s; });
+        VirtualTime::pass(1min);
+        QCOMPARE(site.servers.picture(), u"a b<a c<a"_s);
+    }
+
+    void noCommandChangesSemiSync()
+    {
+        Site site;
+        for (const QString &change : {u"enable"_s, u"disable"_s}) {
+            QVERIFY(site.service->make(change + u"-semi-sync-master"_s, u"a"_s).contains(u"durability policy"));
+            QVERIFY(site.service->make(change + u"-semi-sync-replica"_s, u"b"_s).contains(u"durability policy"));
+        }
+    }
+
+    void aFormerMasterGetsItsSettingsBackToo()
+    {
+        Site site;
+        QCOMPARE(site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s), QString());
+        QCOMPARE(site.becomes(u"b"_s, u"protected a c"_s), u"protected a c"_s);
+        QVERIFY(site.service->until([&site] { return !site.record(u"a"_s); }));
+        site.start(DurabilityPolicy::Unmanaged);
+        QVERIFY(site.service->until([&site] { return !site.record(u"b"_s); }));
+        for (const QString &host : site.world.hosts) {
+            MemoryServer server = site.servers.state(host);
+            for (const QString &name : {u"read_only"_s, u"super_read_only"_s}) {
+                server.variables.erase(name);
+                server.configured.erase(name);
+            }
+            QVERIFY2(server.variables == server.configured, qPrintable(host));
+        }
+    }
+};
+
+BATON_TEST(TstPoliciesAndFaults)
+#include "tst_policiesandfaults.moc"
