@@ -14,6 +14,7 @@ from .fleet import Answer, Fleet, Impossible, now, passing_over_the_dead
 
 TAKEOVER = 60  # seconds after which no replica will take over any more
 BY_ITSELF = 20  # seconds in which a server that can do so follows again
+PURGED = 1236  # the error of an IO thread whose source lacks the binary logs that it needs
 
 
 # ---- the master goes -----------------------------------------------------------------------------
@@ -155,6 +156,10 @@ def attach(fleet: Fleet, node: Node) -> None:
     if fleet.within(follows, BY_ITSELF if fleet.given.rejoins or (source and source.state == "running") else 1):
         return
     fleet.tell_password(node)
+    if source and source.state == "running" and node.replica_status().io_errno == PURGED:  # its source was rebuilt meanwhile
+        fleet.command("reset-replica", "-i", node.address)
+        rebuild(fleet, node, "-d", fleet.master().address)
+        return
     refused, named = "", []
 
     def rejoined() -> bool:

@@ -3,7 +3,6 @@
 #include "server/background/repair/stragglers.h"
 
 #include "model/durability/masterchange.h"
-#include "model/durability/upkeep.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/restartingreplicas.h"
 #include "model/planning/failover/stragglers.h"
@@ -35,9 +34,7 @@ void Stragglers::tick(const Admit &admit)
                 m_attempts.isWell(server->key());
             continue;
         }
-        // Until it can be confirmed, it would keep the new master from being replaced.
-        const bool isTooEarly = durabilityOf(*master) && server->instance.uptimeSeconds < kShortestRunSeconds;
-        if (isTooEarly || !admit(AutoAction::Rejoin, server->key()))
+        if (!admit(AutoAction::Rejoin, server->key()))
             continue;
         m_attempts.begin(server->key(), [this, replica = server->key(), master = master->key()]() -> Attempts::End {
             const Status done = move(replica, master);

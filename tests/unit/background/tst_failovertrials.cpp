@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/checks/failovertrials.h"
+#include "server/core/mailbox.h"
 #include "server/steps/servertrial.h"
+#include "tests/support/fleetbuilder.h"
 #include "tests/support/scriptedsession.h"
 #include "tests/support/testmain.h"
 
@@ -38,6 +40,40 @@ private Q_SLOTS:
         QVERIFY(tried(loggedIn())->isGood());
         QCOMPARE(tried(loggedIn("GRANT SUPER ON *.* TO `b`@`%`"))->missingRights,
                  QStringList{u"GRANT RELOAD ON *.* TO 'b'@'%'"_s});
+    }
+
+    /// A server shows how it has started only until somebody sets read_only.
+    void aMasterStartsWritableUntilItsConfigurationHasReadOnly()
+    {
+        const auto notedFor = [](bool wasKnown, const QString &origin, const QString &persisted) {
+            const auto connect = [&](const InstanceKey &) -> std::unique_ptr<Session> {
+                auto session = std::make_unique<ScriptedSession>();
+                session->then({ResultSet()})
+                    .then({oneRow({{u"source"_s, origin}})})
+                    .then({oneRow({{u"value"_s, persisted}})});
+                return session;
+            };
+            std::atomic<bool> noted = wasKnown;
+            Server master = ServerBuilder(u"m"_s, 1).server();
+            master.observation.past.startsWritable = wasKnown;
+            const SystemClock clock;
+            Mailbox<Done> asked;
+            FailoverTrials trials(
+                clock,
+                [&](const InstanceKey &key) {
+                    asked.post({});
+                    return connect(key);
+                },
+                {}, [&noted](const InstanceKey &, bool startsWritable) { noted = startsWritable; });
+            trials.tryMaster(master);
+            (void)asked.take();
+            trials.stop();
+            return noted.load();
+        };
+        QVERIFY(notedFor(false, u"COMPILED"_s, {}));
+        QVERIFY(!notedFor(false, u"DYNAMIC"_s, {}) && !notedFor(false, u"PERSISTED"_s, {}));
+        QVERIFY(notedFor(true, u"DYNAMIC"_s, {}));
+        QVERIFY(!notedFor(true, u"DYNAMIC"_s, u"1"_s));
     }
 
     void accountsThatReplicasLogInWithMustExist()

@@ -10,4 +10,6 @@ baton_add_test(unit/durability OPTIMISED
     tst_lastcommit.cpp
     tst_masterchange.cpp
     tst_upkeep.cpp
+    tst_eligibility.cpp
+    tst_managedplans.cpp
   LINK baton_model)

@@ -247,6 +247,37 @@ private Q_SLOTS:
         QCOMPARE(read.binlog, (Coordinates{QStringLiteral("binlog.000002"), 379}));
     }
 
+    void commitsAndTheStartAreReadFromTheStatus()
+    {
+        for (const char *side : {"master", "source"}) {
+            const QString prefix = QStringLiteral("Rpl_semi_sync_%1_").arg(QLatin1StringView(side));
+            const ResultSet vital = oneRow({{QStringLiteral("version"), QStringLiteral("8.4.6")},
+                                            {QStringLiteral("unix_now"), QStringLiteral("500")}});
+            const ResultSet status = named({QStringLiteral("Uptime=20"), prefix + QStringLiteral("wait_sessions=1"),
+                                            prefix + QStringLiteral("yes_tx=2"), prefix + QStringLiteral("no_tx=3")});
+            const Instance read = readAnswers({{Section::Vital, Section::GlobalStatus}, {}}, {vital, status}, {});
+            QVERIFY(read.commits == (CommitCounts{1, 2, 3}));
+            QCOMPARE(read.startedAt, 480);
+            QVERIFY(!read.crashSafety.truncatesBinlog);
+        }
+        QVERIFY(readAnswers({{Section::GlobalStatus}, {}}, {named({QStringLiteral("Rpl_status=IDLE_SLAVE")})}, {})
+                    .crashSafety.truncatesBinlog);
+    }
+
+    void whatACrashLosesIsReadFromTheVariables()
+    {
+        const auto safetyWith = [](const char *pairs) {
+            return readAnswers({{Section::SemiSync}, {}}, {named(QString::fromLatin1(pairs).split(u' '))}, {})
+                .crashSafety;
+        };
+        QVERIFY(safetyWith("sync_binlog=1").syncsBinlog && !safetyWith("sync_binlog=100").syncsBinlog);
+        QVERIFY(safetyWith("innodb_flush_log_at_trx_commit=3").flushesLog
+                && !safetyWith("innodb_flush_log_at_trx_commit=2").flushesLog);
+        QVERIFY(safetyWith("relay_log_recovery=OFF sync_relay_log=1").keepsRelayLog);
+        QVERIFY(!safetyWith("relay_log_recovery=ON sync_relay_log=1").keepsRelayLog);
+        QVERIFY(!safetyWith("relay_log_recovery=OFF sync_relay_log=10000").keepsRelayLog);
+    }
+
     void whatWasNotAnsweredKeepsItsValue()
     {
         Instance before;

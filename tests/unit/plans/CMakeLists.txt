@@ -8,4 +8,5 @@ baton_add_test(unit/plans
     tst_planrunnerafterwards.cpp
     tst_planrunnerowner.cpp
     tst_plansinmemory.cpp
+    tst_durabilityrecords.cpp
   LINK baton_ha baton_recovery baton_memoryfleet)

@@ -12,4 +12,4 @@ baton_add_test(unit/service
     tst_largefleet.cpp tst_splitbrainalerts.cpp tst_watchinmemory.cpp
     memorydurability.cpp tst_policiesinmemory.cpp memorypartitions.cpp tst_policiesandfaults.cpp
   OPTIMISED PARTS 6
-  LINK baton_service baton_memoryfleet)
+  LINK baton_cli baton_service baton_memoryfleet)

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/cli/storedfleet.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/policysite.h"
 
@@ -100,6 +101,38 @@ private Q_SLOTS:
         site.servers.with(u"a"_s, [](MemoryServer &a) { a.variables[u"read_only"_s] = u"ON"_s; });
         VirtualTime::pass(1min);
         QCOMPARE(site.servers.picture(), u"a b<a c<a"_s);
+    }
+
+    void aCommandOnTheBackendKnowsThatNobodyKeepsThePolicy()
+    {
+        Site site;
+        VirtualTime::pass(10s);
+        const auto reasonAfter = [&site](Duration time) {
+            Database &database = site.service->database;
+            return loadProtection(database, *loadFleet(database, site.world.clock.wall() + time), site.policy)
+                ->value(u"a:3306"_s)
+                .reason;
+        };
+        QCOMPARE(reasonAfter(0s), QString());
+        QCOMPARE(reasonAfter(1min), u"no-leader"_s);
+        site.servers.kill(u"b"_s);
+        site.servers.kill(u"c"_s);
+        VirtualTime::pass(20s);
+        QCOMPARE(reasonAfter(0s), u"alone"_s);
+    }
+
+    void aSessionThatIgnoresReadOnlyIsEndedBeforeThePromotion()
+    {
+        Site site;
+        site.servers.with(u"a"_s, [](MemoryServer &a) { a.clients[7] = u"admin"_s; });
+        bool hasSession = true, hadSessionAtPromotion = false;
+        site.servers.observe(this, [&](const MemoryServer &one) {
+            hasSession = one.key.host == u"a" ? one.isMariaDb() && one.clients.contains(7) : hasSession;
+            hadSessionAtPromotion |= one.key.host == u"b" && !one.isOn(u"read_only"_s) && hasSession;
+        });
+        QCOMPARE(site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s), QString());
+        site.servers.observe(this, {});
+        QVERIFY(!hadSessionAtPromotion);
     }
 
     void noCommandChangesSemiSync()

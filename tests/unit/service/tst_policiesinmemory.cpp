@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/upkeep.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/memoryshop.h"
 #include "tests/unit/service/policysite.h"
@@ -101,19 +102,15 @@ private Q_SLOTS:
         QCOMPARE(site.servers.write(u"a"_s), 0);
     }
 
-    void aReplicaThatHasMissedAFailoverNeverEndsTheProtection()
+    void aReplicaThatHasRestartedIsConfirmedWithinSeconds()
     {
-        Site site(DurabilityPolicy::Lossless, u"a b c d"_s);
-        QCOMPARE(site.becomes(u"a"_s, u"protected b c d"_s), u"protected b c d"_s);
-        site.servers.with(u"d"_s, [](MemoryServer &d) { d.acknowledge(); });
-        site.servers.kill(u"d"_s);
+        Site site;
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.acknowledge(); });
         QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
-        site.servers.kill(u"a"_s);
-        QCOMPARE(site.becomes(u"b"_s, u"protected c"_s), u"protected c"_s);
-        site.servers.start(u"d"_s);
-        QCOMPARE(site.service->becomes(u"b* c<b d<b"_s), u"b* c<b d<b"_s);
-        const DurabilityRecord record = *site.service->plans.recordOf({u"b"_s, 3306})->record.durability;
-        QVERIFY(record.replicas.value({u"d"_s, 3306}).startedAt != 0);
+        site.servers.start(u"c"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"relay-log-lost"_s), u"relay-log-lost"_s);
+        VirtualTime::pass(std::chrono::seconds(kShortestRunSeconds + 1));
+        QCOMPARE(site.state(u"a"_s), kBoth);
     }
 
     void theMasterIsReplacedWhileAJobRestartsAReplica()

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/steps/clientsessions.h"
 #include "server/steps/disabledevents.h"
 #include "server/steps/handover.h"
 #include "tests/support/latch.h"
@@ -310,6 +311,25 @@ private Q_SLOTS:
         QCOMPARE(away->filter(u"admin@"_s).size(), isMariaDb ? 3 : 0);
         QCOMPARE(away->filter(u"app@"_s).size(), 0);
         QCOMPARE(stage.fleet.write(u"a"_s, 1, true), int(isMariaDb));
+    }
+
+    void aCommitThatWaitsForItsAcknowledgementIsNotInterrupted()
+    {
+        ServerStage stage;
+        stage.between = [](const QString &, const QString &question, const auto &server) {
+            return question.contains(u"SHOW FULL PROCESSLIST")
+                ? sessions({{u"20"_s, u"app"_s, u"h:2"_s, u"Query"_s, u"0"_s, u"Waiting for semi-sync ACK from slave"_s,
+                             u"COMMIT"_s},
+                            {u"21"_s, u"app"_s, u"h:3"_s, u"Query"_s, u"0"_s, u"Sending data"_s, u"SELECT"_s}})
+                : server();
+        };
+        const auto mayInterrupt = [&stage](qint64 id) {
+            return stage.jobs
+                .with<Done>({u"a"_s, 3306}, 5s,
+                            [id](ServerJob &job) { return checkAwaitsNoAcknowledgement(job.link, id); })
+                .ok();
+        };
+        QVERIFY(!mayInterrupt(20) && mayInterrupt(21));
     }
 
     void theLockOfAnotherProcessIsEnded()

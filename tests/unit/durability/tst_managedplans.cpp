@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/masterchange.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/failover/masterrepair.h"
+#include "tests/support/testmain.h"
+#include "tests/unit/durability/protectedcluster.h"
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// What the planners do differently under a durability policy.
+class TstManagedPlans : public QObject
+{
+    Q_OBJECT
+
+    using C = ProtectedCluster;
+
+    static Result<Plan> change(C &c, const QString &command, const char *server, const char *destination = nullptr)
+    {
+        const InstanceKey to = destination ? c.server(destination).key() : InstanceKey();
+        return planChange(snapshotOf(c.cluster()), {command, c.server(server).key(), to}, c.policy);
+    }
+
+    static Result<Plan> failover(C &c, bool acceptsLoss = false)
+    {
+        c.lose("m");
+        FailoverTerms terms;
+        terms.acceptsLoss = acceptsLoss;
+        return planDeadMaster(c.cluster(), keyOf(u"m"_s), c.policy, PlanPhase::Whole, terms);
+    }
+
+    static QString refusalOf(const Result<Plan> &plan) { return plan.ok() ? QString() : plan.error().message; }
+
+    /// The steps of these kinds up to the promotion. `!` marks one whose failure ends the plan.
+    static QString stepsOf(const Plan &plan, const QList<StepKind> &kinds)
+    {
+        QStringList steps;
+        for (const Stage &stage : plan.stages) {
+            for (const Step &step : stage.steps) {
+                if (kinds.contains(step.kind))
+                    steps << u"%1 %2%3"_s.arg(toString(step.kind), step.target.host,
+                                              step.onFailure == OnFailure::Abort ? u"!"_s : QString());
+            }
+            if (stage.pointOfNoReturn)
+                break;
+        }
+        return steps.join(u", ");
+    }
+
+    static inline const QList<StepKind> kFencing{StepKind::RecordAcknowledgers, StepKind::DetachMasterHost,
+                                                 StepKind::PointTo, StepKind::ChangeSemiSync};
+
+private Q_SLOTS:
+    void aFailoverTakesEveryRecordedReplicaAwayBeforeThePromotion()
+    {
+        C c;
+        const Result<Plan> plan = failover(c);
+        QCOMPARE(refusalOf(plan), QString());
+        QCOMPARE(stepsOf(*plan, kFencing), u"record-acknowledgers a!, detach-master-host a!, point-to b!");
+        const MasterChange records = masterChangeFrom(plan->masterChange);
+        QVERIFY(records.needsProof && records.from.successor == keyOf(u"a"_s));
+        QCOMPARE(records.to.replicas.keys(), QList{keyOf(u"b"_s)});
+        QCOMPARE(records.to.required, C::upTo(10));
+        QCOMPARE(records.from.required, C::upTo(10));
+        QCOMPARE(plan->unknownLoss, std::optional(QString()));
+    }
+
+    void aReplicaThatCannotFollowIsDetached()
+    {
+        C c;
+        c.instance("b").version = ServerVersion::parse(u"5.7.44"_s);
+        c.server("b").marks.promotionRule = PromotionRule::MustNot;
+        const Result<Plan> plan = failover(c);
+        QCOMPARE(refusalOf(plan), QString());
+        QVERIFY(stepsOf(*plan, kFencing).contains(u"detach-master-host b!"));
+        QVERIFY(plan->warnings.join(u' ').contains(u"a:3306 will commit alone"));
+    }
+
+    void aPersonWhoAcceptsTheLossIsToldWhatIsUnknown()
+    {
+        C c;
+        c.lose("b");
+        QVERIFY(refusalOf(failover(c))
+                    .contains(u"or b:3306 without a restart. To accept the loss, and the risk of a second master"));
+        const Result<Plan> plan = failover(c, true);
+        QCOMPARE(refusalOf(plan), QString());
+        QVERIFY(!masterChangeFrom(plan->masterChange).needsProof);
+        QVERIFY(plan->unknownLoss.value_or(QString()).contains(u"may be only on b:3306"));
+        QVERIFY(plan->warnings.join(u' ').contains(u"two masters"));
+    }
+
+    void whatAMySqlMasterHadCommittedIsRequired()
+    {
+        C c;
+        c.instance("m").gtidExecuted = C::upTo(12);
+        QVERIFY(refusalOf(failover(c)).contains(u"that m:3306 had committed"));
+    }
+
+    void maxLostTransactionsIsIgnored()
+    {
+        C c;
+        c.policy.mostLostTransactions = 1000;
+        c.lose("b");
+        QVERIFY(!failover(c).ok());
+    }
+
+    void aSwitchoverRecordsAndDetachesBeforeThePromotion()
+    {
+        C c;
+        c.record.acrossDataCenters = c.instance("m").semiSync.replicaEnabled = true;
+        c.instance("m").dataCenter = u"east"_s;
+        c.instance("a").dataCenter = c.instance("b").dataCenter = u"west"_s;
+        const Result<Plan> plan = change(c, u"graceful-master-takeover-auto"_s, "m", "a");
+        QCOMPARE(refusalOf(plan), QString());
+        QVERIFY2(
+            stepsOf(*plan, kFencing).endsWith(u"record-acknowledgers a!, change-semi-sync b!, detach-master-host a!"),
+            qPrintable(stepsOf(*plan, kFencing)));
+        const MasterChange records = masterChangeFrom(plan->masterChange);
+        QCOMPARE(records.to.replicas.keys(), QList{keyOf(u"m"_s)});
+        QCOMPARE(records.from.successor, keyOf(u"a"_s));
+    }
+
+    void aSwitchoverNeverLeavesTheNewMasterAlone()
+    {
+        C c;
+        c.instance("b").replication.sqlDelay = 60;
+        QVERIFY(
+            refusalOf(change(c, u"graceful-master-takeover"_s, "m", "a")).contains(u"no replica could acknowledge"));
+        QCOMPARE(refusalOf(change(c, u"graceful-master-takeover-auto"_s, "m", "a")), QString());
+        c.instance("m").logReplicaUpdates = false;
+        QCOMPARE(refusalOf(change(c, u"force-master-takeover"_s, "m", "a")), QString());
+        c.record.policy = DurabilityPolicy::Strict;
+        QVERIFY(refusalOf(change(c, u"force-master-takeover"_s, "m", "a")).contains(u"no replica could acknowledge"));
+    }
+
+    void aChangeOfAReplicaKeepsTheRecordOfItsMaster()
+    {
+        C c;
+        for (const Result<Plan> &plan : {change(c, u"stop-replica"_s, "a"), change(c, u"relocate"_s, "a", "b")})
+            QCOMPARE(plan.valueOr({}).managedMasters, QList{keyOf(u"m"_s)});
+        c.instance("a").replication.master = keyOf(u"b"_s);
+        QCOMPARE(change(c, u"relocate"_s, "a", "m").valueOr({}).managedMasters, QList{keyOf(u"m"_s)});
+    }
+
+    void nothingElseDecidesAboutSemiSync()
+    {
+        C c;
+        QVERIFY(refusalOf(change(c, u"make-co-master"_s, "a")).contains(u"durability policy"));
+        QVERIFY(refusalOf(planSemiSync(c.cluster(), keyOf(u"m"_s), c.policy, PlanPhase::Whole, {}))
+                    .contains(u"durability policy"));
+    }
+
+    void aRestartedMasterIsMadeWritableUnlessItIsReplaced()
+    {
+        C c;
+        c.instance("m").readOnly = true;
+        const auto repair = [&c] {
+            return planNonWriteableMaster(c.cluster(), keyOf(u"m"_s), c.policy, PlanPhase::Whole, {});
+        };
+        QCOMPARE(repair().valueOr({}).managedMasters, QList{keyOf(u"m"_s)});
+        c.record.successor = keyOf(u"a"_s);
+        QVERIFY(refusalOf(repair()).contains(u"another server took over"));
+    }
+};
+
+BATON_TEST(TstManagedPlans)
+#include "tst_managedplans.moc"
