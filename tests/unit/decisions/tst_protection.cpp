@@ -67,6 +67,7 @@ constexpr auto kProtectionCases = std::to_array<ProtectionCase>({
     {"not protected (not-durable)", false, [](ProtectedShop &s) { s.is('m').crashSafety.syncsBinlog = false; }},
     {"not protected (truncates-binlog)", false, [](ProtectedShop &s) { s.is('m').crashSafety.truncatesBinlog = true; }},
     {"not protected (no-replica)", false, [](ProtectedShop &s) { s.is('a').semiSync.replicaStatus = s.is('b').semiSync.replicaStatus = false; }},
+    {"not protected (no-replica)", false, [](ProtectedShop &s) { s.is('a').replication.lastSqlErrno = s.is('b').replication.lastSqlErrno = 1062; }},
     {"not protected (not-begun)", false, [](ProtectedShop &s) { s.record.reset(); }},
     {"not protected (unsupported)", false, [](ProtectedShop &s) { s.record.reset(); s.policy.applyPromotion = false; }},
     {"not protected (unmanaged)", false, [](ProtectedShop &s) { s.record.reset(); s.policy.durability = {}; }},

@@ -24,10 +24,15 @@ class TstPoliciesAndFaults : public QObject
         }
 
         /// Looks between any two statements.
+        void await(const std::function<bool()> &holds) const
+        {
+            for (const Mono end = world.clock.now() + 10s; !holds() && world.clock.now() < end;)
+                VirtualTime::pass(100us);
+        }
+
         void hangAsSoonAs(const QString &host, const std::function<bool(const MemoryServer &)> &holds)
         {
-            for (const Mono end = world.clock.now() + 10s; !holds(servers.state(host)) && world.clock.now() < end;)
-                VirtualTime::pass(100us);
+            await([&] { return holds(servers.state(host)); });
             set(host, &MemoryServer::hangs, true);
         }
 
@@ -81,6 +86,33 @@ private Q_SLOTS:
         QVERIFY(site.service->recorded().last().successful);
         site.servers.kill(u"b"_s);
         QCOMPARE(site.service->becomesQuiet().count(u'*'), 1);
+    }
+
+    void aRollbackThatHasBegunIsFinishedByTheNextLeader()
+    {
+        Site site;
+        site.servers.refuse(u"SET GLOBAL read_only = OFF"_s, 1);
+        std::thread switchover(
+            [&site] { (void)site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s); });
+        for (const bool hasRecord : {true, false})
+            site.await([&] { return site.record(u"b"_s).has_value() == hasRecord; });
+        site.service->kill();
+        switchover.join();
+        site.start(DurabilityPolicy::Lossless);
+        QCOMPARE(site.service->becomesQuiet(), u"a* b<a c<a"_s);
+    }
+
+    void aReplicaThatOnlyBatonCannotReachGetsTimeToReconnect()
+    {
+        Site site;
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.isFar = c.reachesFarSide = c.isCutOff = true; });
+        QVERIFY(site.service->until(
+            [&site] { return site.servers.state(u"c"_s).link.receiver == MemoryServer::Thread::Connecting; }));
+        VirtualTime::pass(4s);
+        QCOMPARE(site.record(u"a"_s)->replicas.size(), 2);
+        site.set(u"c"_s, &MemoryServer::isCutOff, false);
+        VirtualTime::pass(1min);
+        QCOMPARE(site.state(u"a"_s), u"replica-unreachable"_s);
     }
 
     void aReplicaThatMissedTheFailoverFollowsTheNewMaster()

@@ -117,13 +117,20 @@ private Q_SLOTS:
     {
         Settings settings = MemorySite::settings();
         settings.policy.durability.byFilter = {{u"*"_s, DurabilityPolicy::Lossless}};
+        settings.rollingRestartDrainSeconds = 0;
         MemoryShop shop(settings);
         for (const QString &host : shop.world.hosts)
             shop.world.servers.with(host, [](MemoryServer &server) { server.configured[u"read_only"_s] = u"ON"_s; });
         VirtualTime::pass(20s);
+        bool wasRecorded = false;
+        shop.site.hookStarts = [&](const MemorySite::HookRun &run) {
+            wasRecorded |=
+                shop.service->plans.recordOf({u"a"_s, 3306})->record.durability->replicas.contains({run.host, 3306});
+        };
         QVERIFY(shop.roll().ok());
         QVERIFY(shop.service->until([&shop] { return !shop.world.servers.state(u"c"_s).runs; })); // the second one
         shop.world.servers.kill(u"a"_s);
+        QVERIFY(!wasRecorded);
         QCOMPARE(shop.endOfJob(), u"aborted"_s);
         QCOMPARE(shop.service->becomes(u"b* c<b"_s), u"b* c<b"_s);
     }

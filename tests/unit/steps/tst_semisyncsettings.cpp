@@ -93,6 +93,14 @@ private Q_SLOTS:
         }
     }
 
+    void aCandidateThatIsWritableAlreadyGetsSemiSyncToo()
+    {
+        ServerStage stage(Flavor::MySQL);
+        stage.options.guard = [](const Instance &) -> Result<bool> { return true; };
+        QVERIFY(stage.run(StepKind::SetWriteable, u"a"_s).status.ok());
+        QVERIFY(stage.waits(u"a"_s));
+    }
+
     void aDumpThreadIsFoundByItsAddressOrByExclusion()
     {
         const auto replicaAt = [](const QString &host, const QString &address) {
