@@ -136,8 +136,8 @@ LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, cons
         last.unapplied = holdersThatCannotApply(cluster, master, last);
         // With both threads stopped, MariaDB discards the relay log when one starts.
         const auto keepsRelayLog = [&cluster](const InstanceKey &key) {
-            const Instance &holder = cluster.find(key)->instance;
-            return holder.replication.ioThread != ThreadState::Stopped || !forgetsOnRestart(holder);
+            const ServerPtr holder = cluster.find(key);
+            return holder->instance.replication.ioThread != ThreadState::Stopped || !forgetsOnRestart(holder->instance);
         };
         if (!last.unapplied.isEmpty() && std::ranges::all_of(last.unapplied, keepsRelayLog))
             last.remedy += u", or remove the cause of the error on %1 and start only its SQL thread"_s.arg(
