@@ -44,6 +44,21 @@ class Lossless(Partitioned):
         self.assert_has_all(inside, master)
         self.assert_has_all(outside, master)
 
+    def test_a_replica_that_returns_to_a_replaced_master_stops_acknowledging(self):
+        with self.sb.writer(rate=50, nodes=["n1"], home="n1") as inside, self.sb.writer(rate=50) as outside:
+            self.sb.fault("n4", "kill9")
+            self.await_set("n1", "n2", "n3")
+            for name in ("ctl", "n2", "n3"):
+                self.sb.cut("n1", name)
+            outside.await_ack(now(), 40, other_than="n1")
+            self.baton.wait_recovered("n1")
+            self.sb.fault("n4", "start")
+            self.wait(lambda: "so its IO thread is stopped" in self.baton.log_text(), 30, "Baton stops n4")
+            stopped = now()
+            self.holds_for(3, lambda: not inside.first_ack_after(stopped + 0.5), "the old master completes commits")
+            for name in ("n1", "n4"):
+                self.sb.fault(name, "kill9")
+
     def test_a_replica_that_only_baton_cannot_reach_stays_and_one_that_is_gone_leaves(self):
         with self.sb.writer(rate=50) as writer:
             self.sb.cut("n3", "ctl")
