@@ -121,11 +121,18 @@ LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, cons
     last.risk = masterDoubt(master, record, last.intact.size() + last.unreachable.size() + last.discarded.size());
     last.allowsSecondMaster = !last.risk.text.isEmpty() || !last.unreachable.isEmpty();
     last.remedy = u"Bring %1 back"_s.arg(name);
+    const auto isMember = [&cluster](const InstanceKey &key) { return cluster.find(key) != nullptr; };
     if (last.risk.text.isEmpty() && !last.discarded.isEmpty()) {
         last.risk = {
             u"relay-log-lost",
             u"the last commits of %1 may have been only in the relay log of %2, which was restarted or repointed"_s.arg(
                 name, serverNames(last.discarded))};
+    } else if (last.risk.text.isEmpty() && !last.unreachable.isEmpty()
+               && std::ranges::none_of(last.unreachable, isMember)) {
+        last.risk = {
+            u"replica-unreachable",
+            u"the last commits of %1 may be only on %2, which could acknowledge and has left the cluster"_s.arg(
+                name, serverNames(last.unreachable))};
     } else if (last.risk.text.isEmpty() && !last.unreachable.isEmpty()) {
         last.risk = {u"replica-unreachable",
                      u"the last commits of %1 may be only on %2, which can acknowledge and does not respond"_s.arg(

@@ -11,6 +11,7 @@ from sandbox.process import PATIENCE
 from system import servers
 
 from .fleet import Answer, Fleet, Impossible, now, passing_over_the_dead
+from .remedies import follow_remedy
 
 TAKEOVER = 60  # seconds after which no replica will take over any more
 BY_ITSELF = 20  # seconds in which a server that can do so follows again
@@ -166,6 +167,8 @@ def attach(fleet: Fleet, node: Node) -> None:
         nonlocal refused, named
         answer = fleet.command("rejoin", "-i", node.address, *named)
         refused = answer.said
+        if fleet.given.policy and "does not respond" in refused:
+            follow_remedy(fleet)
         if "name the new master" in refused:
             named = ["-d", fleet.master().address]
         return answer.code == 0 or "rebuild -i" in refused or follows()

@@ -21,7 +21,7 @@ from .fleet import Complaint, Fleet, Impossible, Together
 from .group import RaftFleet
 from .groupquestions import GROUP_QUESTIONS
 from .questions import QUESTIONS
-from .sites import follow_remedy
+from .remedies import follow_remedy
 from .steps import BESIDE, Circumstances, Life, Step, groups, written
 
 REST = 90  # seconds in which all must be well again

@@ -4,8 +4,6 @@
 
 import itertools
 
-from sandbox import Node
-
 from .faults import doomed
 from .fleet import Fleet, Impossible, now
 
@@ -48,21 +46,3 @@ def kill_replicas(fleet: Fleet, _: int) -> None:
     for node in replicas:
         fleet.fault(node, "start")
         fleet.stopped.discard(node.name)
-
-
-def follow_remedy(fleet: Fleet) -> None:
-    """Starts the master if Baton refuses the failover, and restarts an old one that Baton cannot fence."""
-    refusals = " ".join(one["evidence"]["gate"]["why"] for one in fleet.ask("v2/findings") or [])
-    for node in fleet.sb.nodes:
-        if f"Bring {node.address} back" in refusals and node.state == "dead":
-            fleet.typed(f"(Baton says: {fleet.named(refusals)})")
-            fleet.fault(node, "start")
-        if node.state == "running" and f"{node.address} was replaced: Baton makes it read-only" in refusals and _holds_root(node):
-            fleet.typed(f"(Baton may not end the sessions of root on {node.name}, whose commits wait)")
-            fleet.fault(node, "kill9")
-            fleet.fault(node, "start")
-
-
-def _holds_root(node: Node) -> bool:
-    """A commit of a scheduled event keeps MySQL from becoming read-only."""
-    return bool(node.value("SELECT COUNT(*) FROM information_schema.PROCESSLIST WHERE USER = 'root' AND INFO LIKE 'INSERT%' AND TIME >= 5"))

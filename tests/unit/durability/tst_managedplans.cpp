@@ -92,6 +92,14 @@ private Q_SLOTS:
         QVERIFY(plan->warnings.join(u' ').contains(u"two masters"));
     }
 
+    void aReplicaThatHasLeftIsNotCalledUnreachable()
+    {
+        C c;
+        c.record.replicas.insert(keyOf(u"x"_s), {9, C::kStartedAt});
+        QVERIFY(refusalOf(failover(c))
+                    .contains(u"x:3306, which could acknowledge and has left the cluster. Bring m:3306 back."));
+    }
+
     void whatAMySqlMasterHadCommittedIsRequired()
     {
         C c;
