@@ -135,7 +135,8 @@ void DurabilityKeeper::tick(const Admit &admit)
             if (!record && (!isConfigured || server->depth > 0))
                 continue;
             const InstanceKey key = server->key();
-            watchReplicasOfReplaced(*cluster, *server);
+            watchReplicasOfReplaced(*cluster, *server, admit);
+            releaseLockedReplicas(*cluster, *server);
             const bool isMaster = server->isCoMaster || !server->instance.replication.master.isValid();
             if (hasLeftoverRecord(*server)
                 || (record && !server->observation.valid() && withDiscardedRelayLogs(*cluster, *record))) {
@@ -152,14 +153,16 @@ void DurabilityKeeper::tick(const Admit &admit)
 }
 
 /// A replica that returns connects to its old master. If that one is only cut off from Baton, its commits complete again.
-void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Server &master)
+void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Server &master, const Admit &admit)
 {
     for (const ServerPtr &replica : acknowledgersOfReplaced(cluster, master)) {
         const InstanceKey key = replica->key();
         const ThreadState ioThread = replica->instance.replication.ioThread;
-        if (!replica->observation.valid() || ioThread == ThreadState::Other) {
+        // One that is not connected is about to be moved to the new master, unless something forbids that.
+        const bool isMovedSoon = ioThread == ThreadState::Other && admit(AutoAction::Rejoin, key);
+        if (!replica->observation.valid() || isMovedSoon) {
             m_parts.watch.probeSoon({key});
-        } else if (ioThread == ThreadState::Running) {
+        } else if (ioThread != ThreadState::Stopped) {
             m_attempts.begin(key, [this, key, source = master.key()]() -> Attempts::End {
                 const Status done = stopAcknowledging(key, source);
                 return {500ms,
@@ -173,24 +176,51 @@ void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Ser
 
 Status DurabilityKeeper::stopAcknowledging(const InstanceKey &replica, const InstanceKey &master)
 {
-    BATON_TRY(plans, m_parts.plans.openPlans());
     BATON_TRY(stored, m_parts.plans.recordOf(master));
-    const auto busy = busyServers(plans, master);
-    if (!busy || busy->contains(replica) || !stored.record.durability || !stored.record.durability->successor.isValid())
+    if (!stored.record.durability || !stored.record.durability->successor.isValid())
         return Done{};
-    const auto settings = m_settings.get();
-    ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, settings->connect,
-                    [this](const InstanceKey &key) { return m_parts.watch.recall(key); });
-    const FleetPtr fleet = m_parts.watch.fleet();
-    Status done = withLock(jobs, replica, [fleet, replica, master](ServerJob &job) -> Status {
-        const Replication &link = job.instance.replication;
-        if (fleet->keyOf(link.master) != master || link.ioThread != ThreadState::Running)
-            return Done{};
+    return onIdleReplica(replica, master, [replica, master](ServerJob &job) -> Status {
+        const ThreadState ioThread = job.instance.replication.ioThread;
         BATON_CHECK(stopReceiver(job).status);
+        if (ioThread != ThreadState::Running)
+            return Done{};
         logError(
             u"%1 was acknowledging for the replaced master %2, so its IO thread is stopped. Commits that %2 has completed meanwhile are not on the new master."_s
                 .arg(replica.toString(), master.toString()));
         return Done{};
+    });
+}
+
+/// A former master whose semi-sync was not switched off would wait for an acknowledgement of the first transaction that it applies.
+void DurabilityKeeper::releaseLockedReplicas(const Cluster &cluster, const Server &master)
+{
+    for (const ServerPtr &replica : durabilityOf(master) ? cluster.replicasOf(master.key()) : QList<ServerPtr>()) {
+        if (!replica->observation.valid() || !replica->instance.semiSync.lacksReplicas() || replica->isCoMaster)
+            continue;
+        m_attempts.begin(replica->key(), [this, key = replica->key(), source = master.key()]() -> Attempts::End {
+            const Status done = onIdleReplica(key, source, [](ServerJob &job) {
+                return job.instance.readOnly ? changeSemiSync(job, u"master off"_s).status : Status(Done{});
+            });
+            return {1s,
+                    done.ok() ? QString()
+                              : u"Cannot switch off the master side of semi-sync on %1: %2"_s.arg(
+                                  key.toString(), done.error().message)};
+        });
+    }
+}
+
+/// Runs `work` with the replica's lock, if it still replicates from that master, and no plan is changing it or replacing the master.
+Status DurabilityKeeper::onIdleReplica(const InstanceKey &replica, const InstanceKey &master,
+                                       const std::function<Status(ServerJob &)> &work)
+{
+    BATON_TRY(plans, m_parts.plans.openPlans());
+    if (const auto busy = busyServers(plans, master); !busy || busy->contains(replica))
+        return Done{};
+    const auto settings = m_settings.get();
+    ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, settings->connect,
+                    [this](const InstanceKey &key) { return m_parts.watch.recall(key); });
+    Status done = withLock(jobs, replica, [fleet = m_parts.watch.fleet(), master, work](ServerJob &job) {
+        return fleet->keyOf(job.instance.replication.master) == master ? work(job) : Status(Done{});
     });
     m_parts.watch.probeSoon({replica});
     return done;

@@ -55,7 +55,10 @@ private:
     Status changeReplica(Round &round, const DurabilityStep &step);
     Status restore(Round &round, const Cluster &cluster);
     Status tidyRecord(const InstanceKey &key);
-    void watchReplicasOfReplaced(const Cluster &cluster, const Server &master);
+    void watchReplicasOfReplaced(const Cluster &cluster, const Server &master, const Admit &admit);
+    void releaseLockedReplicas(const Cluster &cluster, const Server &master);
+    Status onIdleReplica(const InstanceKey &replica, const InstanceKey &master,
+                         const std::function<Status(ServerJob &)> &work);
     Status stopAcknowledging(const InstanceKey &replica, const InstanceKey &master);
 
     const Parts m_parts;

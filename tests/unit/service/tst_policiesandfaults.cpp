@@ -115,6 +115,31 @@ private Q_SLOTS:
         QCOMPARE(site.state(u"a"_s), u"replica-unreachable"_s);
     }
 
+    void aFormerMasterDoesNotGoOnWaitingForAcknowledgements()
+    {
+        Site site;
+        site.servers.with(u"b"_s, [](MemoryServer &b) { b.awaitReplicas(); });
+        QCOMPARE(site.servers.write(u"a"_s, 2), 2);
+        QVERIFY(site.service->until([&site] { return site.servers.state(u"b"_s).executed.count() == 2; }));
+    }
+
+    void aReplicaThatMayNotBeMovedCannotConnectToAReplacedMaster()
+    {
+        Site site;
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.acknowledge(); });
+        site.servers.kill(u"c"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
+        site.set(u"a"_s, &MemoryServer::isFar, true);
+        QCOMPARE(site.service->becomes(u"a* b*"_s), u"a* b*"_s);
+        QVERIFY(site.service->real.marking.disableGlobalRecoveries(u"dba"_s).ok());
+        VirtualTime::pass(10s);
+        site.servers.start(u"c"_s);
+        VirtualTime::pass(5s);
+        QCOMPARE(site.servers.state(u"c"_s).link.receiver, MemoryServer::Thread::Stopped);
+        QVERIFY(site.service->real.marking.enableGlobalRecoveries(u"dba"_s).ok());
+        QCOMPARE(site.becomes(u"b"_s, u"protected c"_s), u"protected c"_s);
+    }
+
     void aReplicaThatMissedTheFailoverFollowsTheNewMaster()
     {
         Site site;

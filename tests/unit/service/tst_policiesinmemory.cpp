@@ -89,6 +89,7 @@ private Q_SLOTS:
     void aReplicaThatReturnsToAReplacedMasterIsStopped()
     {
         Site site;
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.acknowledge(); });
         QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
         site.servers.kill(u"c"_s);
         QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
@@ -98,6 +99,7 @@ private Q_SLOTS:
         VirtualTime::pass(1min);
         site.set(u"c"_s, &MemoryServer::reachesFarSide, true);
         site.servers.start(u"c"_s);
+        QCOMPARE(site.servers.write(u"a"_s), 1); // the manual lists this
         VirtualTime::pass(3s);
         QCOMPARE(site.servers.write(u"a"_s), 0);
     }
