@@ -33,6 +33,7 @@ void MemoryLife::bringNamedServersBack()
         const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;
         if (!record || record->successor.isValid() || lastCommitOf(*cluster, *master).doubt.isEmpty())
             continue;
+        m_world.servers.with(host, [](MemoryServer &one) { one.dnsRecord = one.ip; }); // Baton has to find it
         if (const MemoryServer server = m_world.servers.state(host); !server.runs)
             (void)boot(host, {});
         else if (server.hangs)
