@@ -113,7 +113,7 @@ class SemiSyncFacts(Scenario):
         self.master.sql(f"KILL QUERY {self.session}")
         self.assertTrue(commit.result(30) if self.is_mariadb else self.still_waits(commit))
 
-    def test_a_clean_shutdown_completes_a_commit_only_on_mysql(self):
+    def test_a_clean_shutdown_ends_a_waiting_commit_with_an_error_on_mariadb(self):
         self.thread("STOP")
         commit = self.waiting_commit()
         self.sb.fault("n1", "stop")

@@ -53,7 +53,10 @@ class Lossless(Partitioned):
             outside.await_ack(now(), 40, other_than="n1")
             self.baton.wait_recovered("n1")
             self.sb.fault("n4", "start")
-            self.wait(lambda: "so its IO thread is stopped" in self.baton.log_text(), 30, "Baton stops n4")
+            late = self.sb.node("n4")
+            # Baton moves it instead if it sees the replica before that has received anything.
+            self.wait(lambda: "so its IO thread is stopped" in self.baton.log_text() or servers.source_of(late) != self.sb.master.address,
+                      30, "Baton takes n4 away from n1")
             stopped = now()
             self.holds_for(3, lambda: not inside.first_ack_after(stopped + 0.5), "the old master completes commits")
             for name in ("n1", "n4"):
