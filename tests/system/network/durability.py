@@ -83,6 +83,19 @@ class AcrossDataCenters(Partitioned):
                                             "DetectDataCenterQuery": "SELECT IF(@@report_host REGEXP '[12]$', 'east', 'west')"}
     first_set = ("n3", "n4")
 
+    def test_a_replica_that_restarts_in_the_lost_site_does_not_acknowledge(self):
+        with self.sb.writer(rate=100, nodes=["n1"], home="n1") as east, self.sb.writer(rate=50) as west:
+            ack = west.await_ack(self.split(("n1", "n2")), 40, other_than="n1")
+            # As doctor advises across data centres.
+            self.sb.node("n2").argv += ["--loose-rpl-semi-sync-slave-enabled=0", "--loose-rpl-semi-sync-replica-enabled=0"]
+            for fault in ("kill9", "start"):
+                self.sb.fault("n2", fault)
+            self.wait(lambda: self.sb.node("n2").replica_status().io == "Yes", 30, "n2 connects to n1")
+            self.holds_for(3, lambda: not east.first_ack_after(ack.at), "the old master completes commits")
+            for name in ("n1", "n2"):
+                self.sb.fault(name, "kill9")
+        self.assert_has_all(east, next(node for node in self.sb.nodes if node.address == ack.node))
+
     def test_the_other_site_takes_over_with_every_row(self):
         with self.sb.writer(rate=100, nodes=["n1"], home="n1") as east, self.sb.writer(rate=50) as west:
             ack = west.await_ack(self.split(("n1", "n2")), 40, other_than="n1")
