@@ -34,7 +34,6 @@ Cluster withoutMaster(const Cluster &cluster, const ServerPtr &master, const Pol
     for (ServerPtr &server : view.servers) {
         Server changed = *server;
         Replication &link = changed.instance.replication;
-        changed.instance.logsInPart = server->instance.logsInPart || rehearsal.servers.value(server->key()).logsInPart;
         if (server == master || (link.master == master->key() && refusesLogins(*server, rehearsal))) {
             changed.observation.contact = Contact::Unreachable;
         } else if (link.master == master->key() && server->observation.valid() && link.ioThread == ThreadState::Running

@@ -19,7 +19,6 @@ struct ServerTrial {
     bool usesSourceList = false; ///< SOURCE_CONNECTION_AUTO_FAILOVER
     bool startsWritable = false; ///< on a master: its configuration is known to have read_only=0
     QString lockHolders{};       ///< on a replica whose SQL thread waits for a lock: the sessions that hold it
-    bool logsInPart = false;     ///< on a replica: see Instance
     bool isGood() const { return *this == ServerTrial(); }
     friend bool operator==(const ServerTrial &, const ServerTrial &) = default;
 };

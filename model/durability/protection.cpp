@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/durability/protection.h"
 
+#include "model/analysis/phrase.h"
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
 #include "model/text/printable.h"
@@ -78,6 +79,14 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
     if (master.observation.valid() && std::ranges::none_of(cluster.replicasOf(master.key()), isUsable))
         return {u"no-replica"_s, u"no working replica acknowledges for %1"_s.arg(master.key().toString()),
                 u"Start replication on a replica, or add one."_s};
+    for (const InstanceKey &key : last.intact) {
+        if (cluster.find(key)->observation.past.filtersBinlog)
+            return {
+                u"binlog-filter"_s,
+                u"%1 acknowledges, and has binlog filters, so it can neither take over nor pass on its transactions"_s
+                    .arg(key.toString()),
+                u"Remove binlog_do_db and binlog_ignore_db from its my.cnf, and restart it."_s};
+    }
     return crashRisk(master.instance);
 }
 
@@ -103,7 +112,7 @@ QString lossOfServer(const Protection &protection, const LastCommit &last, qsize
             : u"If the master fails, acknowledged writes can be lost."_s;
     if (protection.blocksFailover)
         return u"If the master fails, writes stop until it is back or you accept a possible loss."_s;
-    if (usable == 0)
+    if (usable == 0 || protection.reason == u"binlog-filter")
         return u"If the master fails, there may be no replica that can take over."_s;
     const QString master = u"If the master fails, a failover loses nothing."_s;
     return usable > 1 ? master + u" If a replica fails, another one acknowledges."_s
@@ -230,6 +239,8 @@ QStringList protectionLines(const Protection &protection)
     QStringList lines{u"The cluster is %1: %2."_s.arg(stateText(protection), why),
                       protection.remedy.isEmpty() ? QString() : u"Remedy: "_s + protection.remedy,
                       protection.ifServerFails, protection.ifDataCenterFails};
+    if (protection.commitsWait && protection.policy == DurabilityPolicy::Strict)
+        lines.prepend(u"Commits wait: %1."_s.arg(toText(say("start-acknowledging") + say("leave-strict"))));
     lines.removeAll(QString());
     for (QString &line : lines)
         line = u"  "_s + printable(line);

@@ -117,7 +117,10 @@ private:
         if (!claimHolder(replica, ClaimKind::Restart).isEmpty())
             return kRestartingRank;
         const bool isLocal = m_record.acrossDataCenters && !isRemote(replica, m_view.master);
-        return (isLocal ? kLocalRank : 0) + (keepsUp(replica, m_view.policy.reasonableLagSeconds) ? 0 : 1);
+        // Binlog filters are often on all servers, so they must not leave the master without replicas.
+        const bool isHealthy =
+            keepsUp(replica, m_view.policy.reasonableLagSeconds) && !replica.observation.past.filtersBinlog;
+        return (isLocal ? kLocalRank : 0) + (isHealthy ? 0 : 1);
     }
 
     int lowestRank(const std::function<bool(const Server &)> &among) const

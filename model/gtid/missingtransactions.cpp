@@ -186,6 +186,7 @@ ServerPast pastAfter(const Server &before, const Instance &now)
     // Before this probe, a master may have been made writable, and a replaced one read-only. FailoverTrials asks them again.
     if (hasRestartedSince(was, now) && (now.readOnly || !isAttached) && !isLostInRecovery(before.marks))
         past.startsWritable = false;
+    past.filtersBinlog = past.filtersBinlog && !hasRestartedSince(was, now);
     if (!now.readOnly || isAttached)
         past.truncatedAfter = {};
     else if (hasRestartedSince(was, now) && now.crashSafety.truncatesBinlog && !was.readOnly && !hasSource(was))
@@ -221,7 +222,8 @@ QJsonObject toJson(const ServerPast &past)
             {u"lostSemiSync"_s, past.lostSemiSync},
             {u"startsWritable"_s, past.startsWritable},
             {u"lostGtids"_s, past.lostGtids},
-            {u"truncatedAfter"_s, qint64(past.truncatedAfter.time_since_epoch().count())}};
+            {u"truncatedAfter"_s, qint64(past.truncatedAfter.time_since_epoch().count())},
+            {u"filtersBinlog"_s, past.filtersBinlog}};
 }
 
 ServerPast serverPastFrom(const QJsonObject &json)
@@ -232,7 +234,8 @@ ServerPast serverPastFrom(const QJsonObject &json)
             json[u"lostSemiSync"].toBool(),
             json[u"startsWritable"].toBool(),
             json[u"lostGtids"].toString(),
-            Wall(Duration(json[u"truncatedAfter"].toInteger()))};
+            Wall(Duration(json[u"truncatedAfter"].toInteger())),
+            json[u"filtersBinlog"].toBool()};
 }
 
 QString serverIdsToText(const QMap<QString, quint32> &serverIds)

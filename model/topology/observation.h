@@ -55,6 +55,7 @@ struct ServerPast {
     QString lostGtids{};         ///< transactions that it had as a master and no longer has, as after RESET MASTER
     /// For a master that has restarted with init_rpl_role=SLAVE, and has been read-only since: when it was last seen before that.
     Wall truncatedAfter{};
+    bool filtersBinlog = false; ///< it was seen with binlog_do_db or binlog_ignore_db since its last start
     bool operator==(const ServerPast &) const = default;
 };
 

@@ -168,9 +168,9 @@ void Watch::noteLastSeen(const InstanceKey &key, const LastSeen &seen)
     m_mail.post(LastSeenNote{key, seen});
 }
 
-void Watch::noteStart(const InstanceKey &key, bool startsWritable)
+void Watch::noteStart(const InstanceKey &key, bool ServerPast::*fact, bool value)
 {
-    m_mail.post(StartNote{key, startsWritable});
+    m_mail.post(StartNote{key, fact, value});
 }
 
 void Watch::noteWriting(const InstanceKey &key, const WriteTrouble &trouble)
@@ -417,7 +417,7 @@ void Watch::handle(StartNote &note)
     if (!server)
         return;
     Server after = *server;
-    after.observation.past.startsWritable = note.startsWritable;
+    after.observation.past.*note.fact = note.value;
     m_servers.record(std::move(after), true);
 }
 

@@ -87,8 +87,8 @@ public:
     void reconfigure(WatchOptions options);
     /// Where another node has last seen a server. Ignored if the server responds to this node.
     void noteLastSeen(const InstanceKey &key, const LastSeen &seen);
-    /// Sets ServerPast::startsWritable.
-    void noteStart(const InstanceKey &key, bool startsWritable);
+    /// Sets a fact about the options with which the server starts.
+    void noteStart(const InstanceKey &key, bool ServerPast::*fact, bool value);
     /// Whether a server that answers can write.
     void noteWriting(const InstanceKey &key, const WriteTrouble &trouble);
     void adopt(const InstanceKey &key, const ProbeResult &result, const AttemptTimes &times) override;
@@ -169,7 +169,8 @@ private:
     };
     struct StartNote {
         InstanceKey key;
-        bool startsWritable;
+        bool ServerPast::*fact;
+        bool value;
     };
     struct WritingNote {
         InstanceKey key;

@@ -146,7 +146,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , reasons(database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); })
     , failoverTrials(
           clock, [this](const InstanceKey &key) { return routineLink(key); }, settings.of(failoverTrials, hookSettings),
-          [this](const InstanceKey &key, bool startsWritable) { watch.noteStart(key, startsWritable); })
+          [this](const InstanceKey &key, bool ServerPast::*fact, bool value) { watch.noteStart(key, fact, value); })
     , checkups(
           database, clock, [this](const InstanceKey &key) { return routineLink(key); },
           settings.of(checkups, &Settings::policy), settings.of(checkups, &Settings::doctorSilencedRules))

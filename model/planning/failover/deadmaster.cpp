@@ -484,11 +484,24 @@ Status checkAsConfirmed(const Plan &confirmed, const Plan &revision)
                           .arg(confirmed.successor.toString(), transactionsText(revision.knownLoss)));
 }
 
+/// A failover queries the binlog filters at its checkpoint. Until then, and in a preview, the recorded ones count.
+static Cluster withBinlogFilters(Cluster cluster, PlanPhase phase)
+{
+    for (ServerPtr &server : cluster.servers) {
+        if (phase != PlanPhase::Whole || !server->observation.past.filtersBinlog)
+            continue;
+        Server changed = *server;
+        changed.instance.logsInPart = true;
+        server = std::make_shared<const Server>(std::move(changed));
+    }
+    return cluster;
+}
+
 Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, const Policy &policy, PlanPhase phase,
                             const FailoverTerms &ordered)
 {
-    const Cluster cluster =
-        withCountedReplicas(withStrayReplicas(withoutLogServersBetween(known, failed), failed, ordered.before), failed);
+    const Cluster direct = withoutLogServersBetween(withBinlogFilters(known, phase), failed);
+    const Cluster cluster = withCountedReplicas(withStrayReplicas(direct, failed, ordered.before), failed);
     const ServerPtr server = cluster.find(failed);
     if (!server)
         return Error{ErrorCode::NotFound,

@@ -58,14 +58,17 @@ bool FailoverTrials::noteLag(const InstanceKey &server, bool lags)
     return lags != lagged;
 }
 
-/// A server shows that it has started writable only until somebody sets read_only.
+/// A restart can change the binlog filters. A server shows that it has started writable only until somebody sets read_only.
 void FailoverTrials::hurryAfterRestart(const Instance &server)
 {
-    if (server.readOnly || server.startedAt == 0)
+    if (server.startedAt == 0)
         return;
     const std::lock_guard lock(m_mutex);
-    if (!isSameRun(std::exchange(m_starts[server.key], server.startedAt), server.startedAt))
-        m_attempts.isWell(server.key);
+    const auto [startedAt, wasWritable] = m_starts.value(server.key);
+    if (isSameRun(startedAt, server.startedAt) && (wasWritable || server.readOnly))
+        return;
+    m_starts.insert(server.key, {server.startedAt, !server.readOnly});
+    m_attempts.isWell(server.key);
 }
 
 /// Whether the server is known to start writable. `isShown`: it shows that now.
@@ -75,7 +78,7 @@ bool FailoverTrials::settleStart(Session &session, const Server &server, bool is
     const bool isKnown =
         (isShown || wasKnown) && !server.instance.belongsToGroup() && !startsReadOnly(session, server.instance.version);
     if (isKnown != wasKnown && m_noteStart)
-        m_noteStart(server.key(), isKnown);
+        m_noteStart(server.key(), &ServerPast::startsWritable, isKnown);
     return isKnown;
 }
 
@@ -104,8 +107,9 @@ void FailoverTrials::tryServer(const ClusterPtr &cluster, const ServerPtr &repli
         const Instance &instance = replica->instance;
         const std::unique_ptr<Session> session = m_connect(key);
         auto trial = trialOfReplica(*session, instance, accountsNeededAt(*cluster, *replica));
-        if (trial && trial->refusal.isEmpty())
-            trial->logsInPart = logsInPart(*session, instance);
+        const bool hadFilters = replica->observation.past.filtersBinlog;
+        if (trial && trial->refusal.isEmpty() && m_noteStart && logsInPart(*session, instance) != hadFilters)
+            m_noteStart(key, &ServerPast::filtersBinlog, !hadFilters);
         const bool isWritableAtStart = trial && trial->refusal.isEmpty()
             && settleStart(*session, *replica, !instance.readOnly && startsWritable(*session, instance.version));
         const bool hasTrouble = trial && !textOf(key, *trial).isEmpty();

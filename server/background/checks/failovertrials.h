@@ -19,8 +19,8 @@ class FailoverTrials
 public:
     /// Gives a session over a new connection.
     using Connect = std::function<std::unique_ptr<Session>(const InstanceKey &)>;
-    /// Gets a new value for a server's ServerPast::startsWritable.
-    using NoteStart = std::function<void(const InstanceKey &, bool startsWritable)>;
+    /// Gets a new value for a server's ServerPast::startsWritable or filtersBinlog.
+    using NoteStart = std::function<void(const InstanceKey &, bool ServerPast::*fact, bool value)>;
     FailoverTrials(const Clock &clock, Connect connect, const HookSettings &hooks, NoteStart noteStart = {});
 
     /// With new settings everything is tried anew.
@@ -54,9 +54,9 @@ private:
     const NoteStart m_noteStart;
     Published<HookSettings> m_hooks;
     mutable std::mutex m_mutex;
-    Rehearsal m_found;                   ///< guarded by m_mutex
-    QHash<InstanceKey, qint64> m_starts; ///< Instance::startedAt of servers that were writable; likewise
-    QSet<InstanceKey> m_lagging;         ///< guarded by m_mutex
+    Rehearsal m_found;                                    ///< guarded by m_mutex
+    QSet<InstanceKey> m_lagging;                          ///< likewise
+    QHash<InstanceKey, std::pair<qint64, bool>> m_starts; ///< Instance::startedAt, and if it was writable; likewise
     QHash<InstanceKey, std::pair<qint64, bool>> m_partialLogs; ///< Instance::startedAt and logsInPart; likewise
     std::atomic<bool> m_stopping{false};
     Attempts m_attempts; ///< last: its jobs use everything above

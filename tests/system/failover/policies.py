@@ -10,6 +10,7 @@ from sandbox.writer import Writer, now
 
 from .. import servers
 from ..stage import Scenario
+from .untidy import restart_with
 
 FOREVER = "4294967295"
 # As the manual recommends. Each server ignores the other flavour's names.
@@ -175,6 +176,18 @@ class FailingServers(Managed):
         self.assertEqual(self.record("n2")["phase"], "alone")
         with self.sb.writer(rate=50):
             self.assertTrue(servers.writeable(self.sb.node("n2")))
+
+    def test_a_replica_with_binlog_filters_stops_acknowledging_and_is_no_candidate(self):
+        restart_with(self.sb.node("n2"), "--binlog-ignore-db=elsewhere")
+        self.await_set("n1", "n3")
+        self.command("disable-global-recoveries")
+        self.sb.fault("n1", "kill9")
+        self.await_refusal("disabled")
+        self.assertIn(f"Promote {self.sb.node('n3').address}", self.command("recover", "-i", self.sb.master.address, "-dry-run"))
+        self.command("enable-global-recoveries")
+        self.wait(lambda: any(one["protection"]["reason"] == "binlog-filter" for one in self.baton.get("v2/readiness")), 40,
+                  "only n2 is left to acknowledge")
+        self.assertTrue(servers.writeable(self.sb.node("n3")))
 
     def test_a_switchover_and_a_move_keep_the_cluster_protected(self):
         address = {node.name: node.address for node in self.sb.nodes}

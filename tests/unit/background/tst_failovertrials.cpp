@@ -64,7 +64,7 @@ private Q_SLOTS:
                     asked.post({});
                     return connect(key);
                 },
-                {}, [&noted](const InstanceKey &, bool startsWritable) { noted = startsWritable; });
+                {}, [&noted](const InstanceKey &, bool ServerPast::*, bool startsWritable) { noted = startsWritable; });
             trials.tryMaster(master);
             (void)asked.take();
             trials.stop();

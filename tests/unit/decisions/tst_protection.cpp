@@ -68,6 +68,7 @@ constexpr auto kProtectionCases = std::to_array<ProtectionCase>({
     {"not protected (truncates-binlog)", false, [](ProtectedShop &s) { s.is('m').crashSafety.truncatesBinlog = true; }},
     {"not protected (no-replica)", false, [](ProtectedShop &s) { s.is('a').semiSync.replicaStatus = s.is('b').semiSync.replicaStatus = false; }},
     {"not protected (no-replica)", false, [](ProtectedShop &s) { s.is('a').replication.lastSqlErrno = s.is('b').replication.lastSqlErrno = 1062; }},
+    {"not protected (binlog-filter)", false, [](ProtectedShop &s) { s.server('a').server().observation.past.filtersBinlog = true; }},
     {"not protected (not-begun)", false, [](ProtectedShop &s) { s.record.reset(); }},
     {"not protected (unsupported)", false, [](ProtectedShop &s) { s.record.reset(); s.policy.applyPromotion = false; }},
     {"not protected (unmanaged)", false, [](ProtectedShop &s) { s.record.reset(); s.policy.durability = {}; }},
@@ -159,6 +160,9 @@ private Q_SLOTS:
         QVERIFY(!shop.readiness().protection.commitsWait);
         shop.server('m').server().observation.lastAnswered = at(2s);
         QVERIFY(shop.readiness().protection.commitsWait);
+        shop.record->policy = DurabilityPolicy::Strict;
+        QVERIFY(shop.lines().startsWith(u"  Commits wait: start")
+                && shop.lines().contains(u"set Durability to lossless"));
     }
 
     void aMasterThatLacksTransactionsIsNotToBeMadeWritable()

@@ -59,7 +59,7 @@ private Q_SLOTS:
     {
         Day day;
         day.fleet.find(b).rule(PromotionRule::Prefer);
-        day.rehearsal.servers[keyOf(b)].logsInPart = true;
+        day.fleet.find(b).server().observation.past.filtersBinlog = true;
         QVERIFY(day.readiness()->successor != keyOf(b));
     }
 

@@ -105,6 +105,9 @@ private Q_SLOTS:
         QCOMPARE(after([](C &c) { c.server("b").marks.tags.insert(claimTag(ClaimKind::Restart), u"job 1"_s); }),
                  u"disable b: protected a b");
         QCOMPARE(after([](C &c) { c.instance("a").lagSeconds = c.instance("b").lagSeconds = 100; }), u"none");
+        const auto filter = [](C &c, const char *name) { c.server(name).observation.past.filtersBinlog = true; };
+        QCOMPARE(after([&](C &c) { filter(c, "b"); }), u"disable b: protected a b");
+        QCOMPARE(after([&](C &c) { filter(c, "a"), filter(c, "b"); }), u"none");
         QCOMPARE(after([](C &c) { c.policy.hasSemiSyncPriorities = true, c.instance("a").semiSync.priority = 1; }),
                  u"disable b: protected a b");
         QCOMPARE(after([](C &c) { c.configure(DurabilityPolicy::Lossless, true); }), u"disable a: protected a b");

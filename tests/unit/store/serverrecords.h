@@ -24,7 +24,7 @@ inline ServerRecord fullRecord(DurabilityPhase phase = DurabilityPhase::Protecte
                              .formerSettings = {true, ~quint64(0), 2, true, true},
                              .formerReplicas = {{key("db2"), true}, {key("db3"), false}},
                              .revision = 9},
-            {{{{u"uuid"_s, 7}}, true, true, true, true, u"0-1-600"_s, at(3)}, u"0-1-9"_s, key("db0")}};
+            {{{{u"uuid"_s, 7}}, true, true, true, true, u"0-1-600"_s, at(3), true}, u"0-1-9"_s, key("db0")}};
 }
 
 /// Nothing if the backend cannot be read.

@@ -30,7 +30,7 @@ private Q_SLOTS:
                     "waitsWithoutReplicas": true,
                     "replicas": [{"host": "db2", "port": 3306, "enabled": true}, {"host": "db3", "port": 3306, "enabled": false}]}},
             "past": {"serverIds": "uuid=7", "wiped": true, "resumed": true, "lostSemiSync": true, "startsWritable": true,
-                "lostGtids": "0-1-600", "truncatedAfter": 1772366403000000},
+                "lostGtids": "0-1-600", "truncatedAfter": 1772366403000000, "filtersBinlog": true},
             "discarded": {"host": "db0", "port": 3306, "gtids": "0-1-9"}})"_s);
         QCOMPARE(jsonText(toJson(fullRecord())), jsonText(stored));
         QVERIFY(serverRecordFrom(stored) == fullRecord());
