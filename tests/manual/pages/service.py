@@ -129,6 +129,8 @@ class BackupPage(ServicePage):
     def test_a_master_that_died_before_the_restore_is_not_replaced(self):
         self.aliases |= {"/var/lib/baton/baton.sqlite3": str(self.baton.store), "/var/lib/baton/": f"{self.baton.folder}/"}
         self.set_rule("n2", "prefer")
+        self.wait(lambda: self.store("SELECT 1 FROM kv_store WHERE store_key LIKE 'baton/records/%'"), 30,
+                  "Baton records that the master starts writable")
         self.show("baton backup", has="3 servers")
         self.baton.stop()
         self.sb.fault("n1", "kill9")
