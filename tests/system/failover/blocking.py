@@ -89,6 +89,7 @@ class BlockedUnderPolicy(Blocked):
     test_a_table_lock_does_not_cost_the_only_copy = None
 
     def begin(self, **overrides) -> None:
+        self.sb.master.sql("SET GLOBAL read_only = 0")  # a master that is known to start writable is not replaced
         super().begin(**overrides)
         self.wait(lambda: self.store("SELECT 1 FROM kv_store WHERE store_value LIKE '%\"protected\"%'"), 30, "it is not protected")
 
