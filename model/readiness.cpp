@@ -106,6 +106,8 @@ QString noWriterText(const Readiness &readiness)
 {
     if (!readiness.nobodyWrites)
         return {};
+    if (readiness.protection.reason == u"restored") // its remedy has a condition
+        return QStringLiteral(" %1 is read-only.").arg(readiness.master.toString());
     return (readiness.lacksTransactions
                 ? QStringLiteral(
                     " No server is writable now: %1 is read-only, and has lost transactions that a replica "

@@ -73,6 +73,11 @@ QString whyUnfit(const Server &replica, const Policy &policy)
     return {};
 }
 
+bool hasServerFilters(const Server &replica)
+{
+    return replica.observation.past.filtersBinlog || replica.instance.skipsMarkedEvents;
+}
+
 bool hasNoPriority(const Server &replica, const Policy &policy)
 {
     return policy.hasSemiSyncPriorities && replica.instance.semiSync.priority <= 0;

@@ -44,4 +44,7 @@ bool mayAcknowledge(const Server &replica, const Server &master, const Durabilit
 QList<ServerPtr> chooseAcknowledgers(QList<ServerPtr> replicas, const Server &master, const DurabilityRecord &record,
                                      const Policy &policy);
 
+/// Whether it leaves out transactions by a setting that its replica status does not show.
+bool hasServerFilters(const Server &replica);
+
 } // namespace baton

@@ -52,8 +52,16 @@ LossReason masterDoubt(const Server &master, const DurabilityRecord &record, qsi
         return {u"replaced", u"%1 has been replaced by %2"_s.arg(name, record.successor.toString())};
     if (!master.observation.past.lostGtids.isEmpty())
         return {u"lost-gtids", u"%1 has lost GTIDs that its replicas have"_s.arg(name)};
+    if (record.isRestored)
+        return {u"restored",
+                u"Baton's records were restored, and %1 may have been replaced since they were saved"_s.arg(name)};
     if (record.phase == DurabilityPhase::Alone)
         return {u"alone", u"%1 commits alone, because no replica could acknowledge"_s.arg(name)};
+    const auto unknownClient = [&name] {
+        return LossReason{u"unknown-client", u"%1 has a semi-sync client that is not in its record"_s.arg(name)};
+    };
+    if (record.phase != DurabilityPhase::Protected && master.instance.semiSync.clients > holders)
+        return unknownClient();
     if (record.phase != DurabilityPhase::Protected)
         return {u"unconfirmed", u"it is not confirmed that the replicas have every commit of %1"_s.arg(name)};
     if (master.observation.past.startsWritable)
@@ -66,9 +74,7 @@ LossReason masterDoubt(const Server &master, const DurabilityRecord &record, qsi
         return {};
     if (!hasPolicySettings(instance.semiSync) || instance.commits.unacknowledged > record.unacknowledgedCommits)
         return {u"unacknowledged", u"%1 may have completed commits without an acknowledgement"_s.arg(name)};
-    if (instance.semiSync.clients > holders)
-        return {u"unknown-client", u"%1 has a semi-sync client that is not in its record"_s.arg(name)};
-    return {};
+    return instance.semiSync.clients > holders ? unknownClient() : LossReason();
 }
 
 /// Sets `last.needed`, and says why the reachable replicas may not have it.

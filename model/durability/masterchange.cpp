@@ -72,6 +72,7 @@ Result<DurabilityRecord> recordBeforeWrites(DurabilityRecord record, const Plan 
     }
     if (std::exchange(record.successor, {}).isValid() && record.phase == DurabilityPhase::Protected)
         record.phase = DurabilityPhase::Unconfirmed;
+    record.isRestored = record.isRestored && !isByPerson;
     require(record, committedOn(master));
     // A restart has switched its semi-sync off. Nobody may store "protected" from a response before that.
     ++record.revision;

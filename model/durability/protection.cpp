@@ -6,6 +6,7 @@
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
 #include "model/text/printable.h"
+#include "model/topology/lineage.h"
 
 #include <QJsonArray>
 
@@ -56,16 +57,32 @@ Shortfall crashRisk(const Instance &master)
     return {};
 }
 
+QString remedyForDoubt(QStringView reason, const Instance &master)
+{
+    if (reason == u"starts-writable")
+        return u"Set read_only=ON in my.cnf."_s;
+    if (reason == u"alone")
+        return u"Start replication on a replica, or add one."_s;
+    if (reason == u"unknown-client")
+        return u"Discover that replica, or switch its semi-sync off."_s;
+    if (reason != u"restored")
+        return {};
+    return u"Make sure that no other server was promoted, then "_s
+        + (master.readOnly ? u"run set-writeable -i %1."_s
+                           : u"start a semi-sync replica, or switch semi-sync off on %1."_s)
+              .arg(master.key.toString());
+}
+
 Shortfall underPolicy(const Cluster &cluster, const Server &master, const DurabilityRecord &record,
                       const LastCommit &last)
 {
-    const QString reason = last.risk.rule.toString();
-    if (reason == u"starts-writable")
-        return {reason, last.risk.text, u"Set read_only=ON in my.cnf."_s};
-    if (reason == u"alone")
-        return {reason, last.risk.text, u"Start replication on a replica, or add one."_s};
+    for (const OtherMaster &other : cluster.otherMasters) {
+        if (other.isWritable && !other.isNamedApart && isWritableMaster(master))
+            return {u"split-brain"_s, u"%1 is a writable master too"_s.arg(other.key.toString()),
+                    u"Make one of the two read-only."_s};
+    }
     if (!last.doubt.isEmpty())
-        return {reason, last.risk.text, {}};
+        return {last.risk.rule.toString(), last.risk.text, remedyForDoubt(last.risk.rule, master.instance)};
     if (!master.observation.valid() && !last.unapplied.isEmpty())
         return {u"sql-thread-failed"_s,
                 u"the last commits of %1 are only in the relay log of %2, whose SQL thread has failed"_s.arg(
@@ -80,12 +97,12 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
         return {u"no-replica"_s, u"no working replica acknowledges for %1"_s.arg(master.key().toString()),
                 u"Start replication on a replica, or add one."_s};
     for (const InstanceKey &key : last.intact) {
-        if (cluster.find(key)->observation.past.filtersBinlog)
+        if (hasServerFilters(*cluster.find(key)))
             return {
-                u"binlog-filter"_s,
-                u"%1 acknowledges, and has binlog filters, so it can neither take over nor pass on its transactions"_s
+                u"filtered"_s,
+                u"%1 acknowledges, and filters out part of the data, so it can neither take over nor pass on its transactions"_s
                     .arg(key.toString()),
-                u"Remove binlog_do_db and binlog_ignore_db from its my.cnf, and restart it."_s};
+                u"Remove binlog_do_db, binlog_ignore_db and replicate_events_marked_for_skip from its my.cnf, and restart it."_s};
     }
     return crashRisk(master.instance);
 }
@@ -110,9 +127,11 @@ QString lossOfServer(const Protection &protection, const LastCommit &last, qsize
         return last.risk.text.isEmpty()
             ? u"If the master fails together with a replica, or is cut off with one, acknowledged writes can be lost."_s
             : u"If the master fails, acknowledged writes can be lost."_s;
+    if (protection.reason == u"split-brain")
+        return u"Each master lacks the writes of the other."_s;
     if (protection.blocksFailover)
         return u"If the master fails, writes stop until it is back or you accept a possible loss."_s;
-    if (usable == 0 || protection.reason == u"binlog-filter")
+    if (usable == 0 || protection.reason == u"filtered")
         return u"If the master fails, there may be no replica that can take over."_s;
     const QString master = u"If the master fails, a failover loses nothing."_s;
     return usable > 1 ? master + u" If a replica fails, another one acknowledges."_s

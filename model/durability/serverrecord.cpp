@@ -99,7 +99,8 @@ QJsonObject toJson(const DurabilityRecord &record)
             {u"unacknowledgedCommits"_s, record.unacknowledgedCommits},
             {u"former"_s, formerSettingsJson(record)},
             {u"revision"_s, record.revision},
-            {u"rolledBack"_s, record.isRolledBack}};
+            {u"rolledBack"_s, record.isRolledBack},
+            {u"restored"_s, record.isRestored}};
 }
 
 DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
@@ -122,6 +123,7 @@ DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
     readFormerSettings(json[u"former"], record);
     record.revision = json[u"revision"].toInteger();
     record.isRolledBack = json[u"rolledBack"].toBool();
+    record.isRestored = json[u"restored"].toBool();
     return record;
 }
 

@@ -65,6 +65,9 @@ struct DurabilityRecord {
     qint64 revision = 0;                      ///< grows with each change, except those of a failover or switchover
 
     bool isRolledBack = false; ///< a failover was, and may have left one of `replicas` detached
+    /// It comes from a backup or a former raft group, so the master may have been replaced since. Baton does not help that master
+    /// to commit until it does so by itself, or a person makes it writable.
+    bool isRestored = false;
 
     bool operator==(const DurabilityRecord &) const = default;
 };

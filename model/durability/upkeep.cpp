@@ -32,6 +32,8 @@ public:
 
     DurabilityStep next() const
     {
+        if (m_record.isRestored)
+            return verifyRestored();
         DurabilityStep waiting;
         for (const auto rule : {&Upkeep::followSettings, &Upkeep::noteDoubt, &Upkeep::endStall, &Upkeep::confirm,
                                 &Upkeep::addReplicas, &Upkeep::enableReplica, &Upkeep::switchOn, &Upkeep::noteMaster,
@@ -117,9 +119,8 @@ private:
         if (!claimHolder(replica, ClaimKind::Restart).isEmpty())
             return kRestartingRank;
         const bool isLocal = m_record.acrossDataCenters && !isRemote(replica, m_view.master);
-        // Binlog filters are often on all servers, so they must not leave the master without replicas.
-        const bool isHealthy =
-            keepsUp(replica, m_view.policy.reasonableLagSeconds) && !replica.observation.past.filtersBinlog;
+        // Such filters are often on all servers, so they must not leave the master without replicas.
+        const bool isHealthy = keepsUp(replica, m_view.policy.reasonableLagSeconds) && !hasServerFilters(replica);
         return (isLocal ? kLocalRank : 0) + (isHealthy ? 0 : 1);
     }
 
@@ -256,6 +257,16 @@ private:
         return record == m_record ? DurabilityStep() : store(record);
     }
 
+    DurabilityStep verifyRestored() const
+    {
+        const bool completesCommits = !m_master.readOnly
+            && (!hasPolicySettings(m_master.semiSync)
+                || std::ranges::any_of(m_replicas, [](const ServerPtr &one) { return isAcknowledging(*one); }));
+        DurabilityRecord record = m_record;
+        record.isRestored = false;
+        return completesCommits ? store(record) : followSettings();
+    }
+
     DurabilityStep noteDoubt() const
     {
         if (m_record.phase != Phase::Protected)
@@ -350,8 +361,10 @@ private:
         // While commits flow, local replicas wait for endStall(): until then the other data centre has every commit.
         if (rank >= kLocalRank && working == kNoRank && m_record.phase == Phase::Protected)
             return {};
-        // A replica that lags leaves above the limit, and returns below half of it.
-        const bool isWellAhead = keepsUp(*spare, m_view.policy.reasonableLagSeconds / 2);
+        // A replica that lags leaves above the limit, and returns below half of it. With a stopped SQL thread it may only seem to keep
+        // up, because leaving has discarded its relay log.
+        const bool isWellAhead = spare->instance.replication.sqlThread != ThreadState::Stopped
+            && keepsUp(*spare, m_view.policy.reasonableLagSeconds / 2);
         if (rank > working || (rank == working && !isWellAhead))
             return {};
         // Until it can be confirmed, it would keep the master from being replaced.

@@ -107,6 +107,18 @@ InstanceKey formerReplicaWithMore(const FleetSnapshot &fleet, const Cluster &clu
     return {};
 }
 
+InstanceKey unseenFormerReplica(const FleetSnapshot &fleet, const InstanceKey &master)
+{
+    const ServerPtr own = fleet.find(master);
+    if (!own || !own->instance.readOnly || own->observation.closing.seen != kNever)
+        return {};
+    for (const ServerPtr &server : fleet.servers) {
+        if (!server->everSeen && server->observation.origin.clusterName == master.toString())
+            return server->key();
+    }
+    return {};
+}
+
 Status checkVerified(const Server &master)
 {
     if (!isUnverified(master.marks))

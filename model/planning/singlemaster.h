@@ -34,4 +34,8 @@ InstanceKey formerReplicaWithMore(const FleetSnapshot &fleet, const Cluster &clu
 /// An error when a restore has left it open whether `master` may be a master. For what Baton does by itself.
 Status checkVerified(const Server &master);
 
+/// After a restore: a former replica that has not responded since, and so may have replaced this read-only master. Invalid if there is
+/// none, or if Baton has seen the master writable.
+InstanceKey unseenFormerReplica(const FleetSnapshot &fleet, const InstanceKey &master);
+
 } // namespace baton

@@ -191,6 +191,7 @@ struct Instance {
     SemiSync semiSync;
     CommitCounts commits;
     CrashSafety crashSafety;
+    bool skipsMarkedEvents = false; ///< MariaDB: replicate_events_marked_for_skip filters; not stored
     Group group;
     QList<InstanceKey> replicas;      ///< connected replicas as this server names them
     int binlogReaders = 0;            ///< connections that read its binary log, whether or not their address is known

@@ -68,6 +68,7 @@ void lookElsewhere(const FleetPtr &fleet, const Cluster &cluster, const Instance
         terms.replacedBy = successor->key();
     else
         terms.replacedBy = formerReplicaWithMore(*fleet, cluster, master);
+    terms.unseenReplica = unseenFormerReplica(*fleet, master);
 }
 
 /// Why a recovery begins, and what it is to do.

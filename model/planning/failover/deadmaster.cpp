@@ -485,13 +485,18 @@ Status checkAsConfirmed(const Plan &confirmed, const Plan &revision)
 }
 
 /// A failover queries the binlog filters at its checkpoint. Until then, and in a preview, the recorded ones count.
-static Cluster withBinlogFilters(Cluster cluster, PlanPhase phase)
+/// Under a policy, replicate_events_marked_for_skip counts as a replication filter.
+static Cluster withServerFilters(Cluster cluster, const InstanceKey &failed, PlanPhase phase)
 {
+    const ServerPtr master = cluster.find(failed);
     for (ServerPtr &server : cluster.servers) {
-        if (phase != PlanPhase::Whole || !server->observation.past.filtersBinlog)
+        const bool logsInPart = phase == PlanPhase::Whole && server->observation.past.filtersBinlog;
+        const bool skips = server->instance.skipsMarkedEvents && master && durabilityOf(*master);
+        if (server == master || (!logsInPart && !skips))
             continue;
         Server changed = *server;
-        changed.instance.logsInPart = true;
+        changed.instance.logsInPart |= logsInPart;
+        changed.instance.replication.hasFilters |= skips;
         server = std::make_shared<const Server>(std::move(changed));
     }
     return cluster;
@@ -500,7 +505,7 @@ static Cluster withBinlogFilters(Cluster cluster, PlanPhase phase)
 Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, const Policy &policy, PlanPhase phase,
                             const FailoverTerms &ordered)
 {
-    const Cluster direct = withoutLogServersBetween(withBinlogFilters(known, phase), failed);
+    const Cluster direct = withoutLogServersBetween(withServerFilters(known, failed, phase), failed);
     const Cluster cluster = withCountedReplicas(withStrayReplicas(direct, failed, ordered.before), failed);
     const ServerPtr server = cluster.find(failed);
     if (!server)

@@ -36,6 +36,7 @@ struct FailoverTerms {
     /// The cluster as it was before the failover changed it: replication threads that were stopped then stay stopped. Null: the cluster
     /// that the plan is made for.
     const Cluster *before = nullptr;
+    InstanceKey unseenReplica{}; ///< a replica in a restored backup that has not responded since
 };
 
 /// A replica's standing as successor.

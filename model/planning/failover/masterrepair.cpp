@@ -33,6 +33,18 @@ Error replaced(const QString &name)
         QStringLiteral("another server took over from %1; let it replicate from that one: rejoin -i %1").arg(name));
 }
 
+Status checkAfterRestore(const Server &master, const FailoverTerms &terms)
+{
+    const DurabilityRecord *record = durabilityOf(master);
+    if (record ? !record->isRestored : !terms.unseenReplica.isValid())
+        return Done{};
+    return cannotPlan(
+        QStringLiteral(
+            "Baton's records were restored, and %2 may have been promoted since they were saved. If %1 is still the master: set-writeable -i %1")
+            .arg(master.key().toString(),
+                 terms.unseenReplica.isValid() ? terms.unseenReplica.toString() : QStringLiteral("another server")));
+}
+
 /// Whether a read-only master may be made writeable. Never a replaced one, and never beside another server that takes writes, since there
 /// would be two masters then.
 Status mayTakeWrites(const Cluster &cluster, const Server &master, const FailoverTerms &terms)
@@ -75,6 +87,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
                     .arg(other->key().toString(), name));
     }
     BATON_CHECK(checkNotReplaced(cluster, master));
+    BATON_CHECK(checkAfterRestore(master, terms));
     return checkHasSentTransactions(cluster, master);
 }
 

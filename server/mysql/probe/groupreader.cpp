@@ -65,7 +65,8 @@ QString variablesQuestion(const Dialect &dialect)
     if (groupMembersQuestion(dialect).isEmpty())
         return QStringLiteral(
             "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN "
-            "('wsrep_gtid_mode', 'binlog_storage_engine', 'sync_binlog', 'innodb_flush_log_at_trx_commit')");
+            "('wsrep_gtid_mode', 'binlog_storage_engine', 'sync_binlog', 'innodb_flush_log_at_trx_commit', "
+            "'replicate_events_marked_for_skip')");
     return QStringLiteral(
                "SHOW GLOBAL VARIABLES WHERE Variable_name LIKE 'rpl_semi_sync_%' OR Variable_name IN ('%1', "
                "'%2', 'offline_mode', 'sync_binlog', 'innodb_flush_log_at_trx_commit', 'relay_log_recovery', 'sync_relay_log')")
@@ -90,6 +91,7 @@ QString variablesByName(const ResultSet &variables)
     add("offline_mode");
     add("wsrep_gtid_mode");
     add("binlog_storage_engine");
+    add("replicate_events_marked_for_skip");
     for (const char *name : {"sync_binlog", "innodb_flush_log_at_trx_commit", "relay_log_recovery", "sync_relay_log"})
         add(name);
     // Servers with the same variables share one text.

@@ -178,6 +178,7 @@ Instance readAnswers(const ProbeScript &script, const QList<ResultSet> &sets, co
             readCrashSafety(set, read.crashSafety);
             read.offlineMode = isOn(set.named("offline_mode").value_or(QByteArrayView()));
             read.hasInnoDbBinlog = !set.named("binlog_storage_engine").value_or(QByteArrayView()).isEmpty();
+            read.skipsMarkedEvents = set.named("replicate_events_marked_for_skip").value_or("").startsWith("FILTER");
             variables = &set;
             break;
         case Section::GroupMembers: readGroup(variables ? *variables : ResultSet(), set, read); break;

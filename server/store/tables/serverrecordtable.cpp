@@ -37,10 +37,12 @@ Status ServerRecordTable::unconfirmAll(Wall now)
     BATON_TRY(records, readAll());
     QList<KeyValue> rows;
     for (const auto &[key, stored] : records.asKeyValueRange()) {
-        if (!stored.durability || stored.durability->phase != DurabilityPhase::Protected)
+        if (!stored.durability)
             continue;
         ServerRecord record = stored;
-        record.durability->phase = DurabilityPhase::Unconfirmed;
+        record.durability->isRestored = true;
+        if (record.durability->phase == DurabilityPhase::Protected)
+            record.durability->phase = DurabilityPhase::Unconfirmed;
         rows << recordRow(key, record);
     }
     return KeyValueTable(m_database).put(rows, now);

@@ -11,6 +11,7 @@ from harness.receiver import Receiver
 from sandbox import backends, process
 
 from .. import servers
+from ..failover import policies
 from ..failover.killing import Failover
 from ..stage import OPTIONS
 from .keeping import Kept
@@ -30,6 +31,7 @@ class BackedUp(Failover):
         return done.stdout + done.stderr
 
     def backup(self, name):
+        self.baton.wait_stored()
         file = self.sb.folder / name
         self.assertIn("Wrote 3 servers", self.run_word(0, self.baton, "backup", file))
         self.assertEqual(file.stat().st_mode & 0o777, 0o600)
@@ -86,6 +88,16 @@ class Unverified(BackedUp):
         self.command("rejoin", "-i", n1.address, "-d", n2.address)
         self.wait_verified()
 
+    def test_a_master_stays_read_only_while_a_replica_of_the_backup_has_not_responded(self) -> None:
+        file = self.backup("backup")
+        self.baton.stop()
+        self.sb.master.sql("SET GLOBAL read_only = 1")
+        self.sb.fault("n2", "kill9")
+        self.go_on_with(file, {})
+        self.wait(lambda: f"{self.sb.node('n2').address} may have been promoted" in str(self.baton.finding("n1")), 60, "the repair is refused")
+        self.sb.fault("n2", "start")
+        self.wait(lambda: servers.writeable(self.sb.master), process.HANG_LIMIT, "the repair runs")
+
     def test_a_fenced_cluster_stays_read_only_until_it_is_unfenced(self) -> None:
         n1 = self.sb.node("n1")
         self.command("fence", "-i", n1.address)
@@ -96,6 +108,42 @@ class Unverified(BackedUp):
         self.wait_verified()
         n1.sql("SET GLOBAL read_only = 1")
         self.wait(lambda: servers.writeable(n1), process.HANG_LIMIT, "the repair does not work again")
+
+
+class RestoredPolicy(policies.Managed, BackedUp):
+    """The backup is older than a failover."""
+
+    same_everywhere = True
+
+    def fail_over_after_backup(self, fault: str) -> pathlib.Path:
+        file = self.backup("backup")
+        self.sb.fault("n3", "kill9")
+        self.await_set("n1", "n2")
+        self.sb.fault("n1", fault)
+        self.wait(lambda: self.successful("n1"), 60, "n1 is replaced")
+        self.baton.kill9()
+        self.sb.fault("n2", "kill9")
+        return file
+
+    def test_only_a_person_makes_the_old_master_writable(self) -> None:
+        file = self.fail_over_after_backup("kill9")
+        for name in ("n1", "n3"):
+            self.sb.fault(name, "start")
+        self.go_on_with(file, {})
+        self.await_refusal("may have been promoted")
+        self.assertFalse(servers.writeable(self.sb.master))
+        self.command("set-writeable", "-i", self.sb.master.address)
+        self.await_set("n1", "n3")
+
+    def test_only_a_person_lets_the_old_master_commit_alone(self) -> None:
+        file = self.fail_over_after_backup("hang")
+        self.sb.fault("n1", "resume")
+        self.sb.master.sql("SET GLOBAL read_only = 0")  # in case the fence has arrived
+        self.go_on_with(file, {})
+        self.wait(lambda: "switch semi-sync off" in str(self.baton.get("v2/readiness")), 30, "readiness names the way out")
+        self.holds_for(10, lambda: servers.waits_for_replicas(self.sb.master), "the old master commits alone")
+        self.sb.master.sql(self.kind.semi_sync_switch(False))
+        self.await_phase("n1", "alone")
 
 
 class Restoring(Kept, BackedUp):

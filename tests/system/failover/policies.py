@@ -185,7 +185,7 @@ class FailingServers(Managed):
         self.await_refusal("disabled")
         self.assertIn(f"Promote {self.sb.node('n3').address}", self.command("recover", "-i", self.sb.master.address, "-dry-run"))
         self.command("enable-global-recoveries")
-        self.wait(lambda: any(one["protection"]["reason"] == "binlog-filter" for one in self.baton.get("v2/readiness")), 40,
+        self.wait(lambda: any(one["protection"]["reason"] == "filtered" for one in self.baton.get("v2/readiness")), 40,
                   "only n2 is left to acknowledge")
         self.assertTrue(servers.writeable(self.sb.node("n3")))
 
@@ -200,6 +200,20 @@ class FailingServers(Managed):
             self.assertNotIn("commits alone", self.baton.log_text())
             self.assertEqual(self.replaced(writer, "n2").name, "n1")
             self.await_set("n1", "n3")
+
+
+class SkippedEvents(Managed):
+    flavors, first_set = ("mariadb",), ("n3",)
+    ends_otherwise = "n2 lacks a row on purpose"
+
+    def prepare(self) -> None:
+        self.sb.node("n2").sql("STOP SLAVE; SET GLOBAL replicate_events_marked_for_skip = FILTER_ON_SLAVE; START SLAVE")
+
+    def test_a_replica_that_skips_marked_events_is_not_promoted(self):
+        self.command("register-candidate", "-i", self.sb.node("n2").address, "-promotion-rule", "prefer")
+        self.sb.master.sql("SET skip_replication = 1; INSERT INTO test_baton.acknowledged VALUES (0, 0)")
+        with self.sb.writer(rate=50) as writer:
+            self.assertIn(0, servers.rows_of(self.replaced(writer, "n1")))
 
 
 class Alerting(Managed):

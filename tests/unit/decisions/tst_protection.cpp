@@ -68,7 +68,10 @@ constexpr auto kProtectionCases = std::to_array<ProtectionCase>({
     {"not protected (truncates-binlog)", false, [](ProtectedShop &s) { s.is('m').crashSafety.truncatesBinlog = true; }},
     {"not protected (no-replica)", false, [](ProtectedShop &s) { s.is('a').semiSync.replicaStatus = s.is('b').semiSync.replicaStatus = false; }},
     {"not protected (no-replica)", false, [](ProtectedShop &s) { s.is('a').replication.lastSqlErrno = s.is('b').replication.lastSqlErrno = 1062; }},
-    {"not protected (binlog-filter)", false, [](ProtectedShop &s) { s.server('a').server().observation.past.filtersBinlog = true; }},
+    {"not protected (filtered)", false, [](ProtectedShop &s) { s.server('a').server().observation.past.filtersBinlog = true; }},
+    {"not protected (filtered)", false, [](ProtectedShop &s) { s.is('a').skipsMarkedEvents = true; }},
+    {"not protected (restored)", true, [](ProtectedShop &s) { s.record->isRestored = true; }},
+    {"not protected (unknown-client)", true, [](ProtectedShop &s) { s.record->phase = DurabilityPhase::Unconfirmed; s.is('m').semiSync.clients = 3; }},
     {"not protected (not-begun)", false, [](ProtectedShop &s) { s.record.reset(); }},
     {"not protected (unsupported)", false, [](ProtectedShop &s) { s.record.reset(); s.policy.applyPromotion = false; }},
     {"not protected (unmanaged)", false, [](ProtectedShop &s) { s.record.reset(); s.policy.durability = {}; }},
@@ -102,6 +105,26 @@ private Q_SLOTS:
             QVERIFY2(protectionFrom(toJson(told.protection)) == told.protection, one.state);
             QCOMPARE(shop.lines().contains(u"writes stop until"), one.blocksFailover);
         }
+    }
+
+    void aSecondMasterEndsTheProtection()
+    {
+        ProtectedShop shop;
+        QVERIFY(shop.readiness().protection.reason.isEmpty());
+        Cluster cluster = shop.fleet.cluster();
+        cluster.otherMasters << OtherMaster{keyOf(u"x"_s), {}};
+        QCOMPARE(protectionOf(cluster, *cluster.master(), shop.policy).reason, u"split-brain"_s);
+        cluster.otherMasters.first().isNamedApart = true;
+        QCOMPARE(protectionOf(cluster, *cluster.master(), shop.policy).reason, QString());
+    }
+
+    void onlyAPolicyRulesOutAReplicaThatSkipsMarkedEvents()
+    {
+        ProtectedShop shop;
+        shop.is('a').skipsMarkedEvents = true;
+        QCOMPARE(shop.readiness().successor.host, u"b"_s);
+        shop.record.reset();
+        QCOMPARE(shop.readiness().successor.host, u"a"_s);
     }
 
     void onlyAPolicyPromisesThatNothingIsLost()

@@ -91,6 +91,17 @@ private Q_SLOTS:
                  u"none");
     }
 
+    void aReplicaWithAStoppedSqlThreadReturnsOnlyIfItIsNeeded()
+    {
+        const auto stop = [](C &c) {
+            c.record.replicas.remove(keyOf(u"b"_s));
+            c.stopAcknowledging("b");
+            c.instance("b").replication.sqlThread = ThreadState::Stopped;
+        };
+        QCOMPARE(after(stop), u"none");
+        QCOMPARE(after([&](C &c) { stop(c), c.drop("a"); }), u"enable b: protected a b");
+    }
+
     void aLostRelayLogIsRecordedUntilAReplicaHasCaughtUp()
     {
         QCOMPARE(after([](C &c) { c.server("b").observation.discardedGtids = C::upTo(11); }), u"store: protected a b?");
@@ -147,6 +158,18 @@ private Q_SLOTS:
         QCOMPARE(after([&](C &c) { alone(c), c.instance("m").gtidExecuted = C::upTo(11); }), u"look");
         QCOMPARE(after([&](C &c) { alone(c), c.instance("m").semiSync.clients = 3; }), u"none");
         QCOMPARE(after(alone), u"store: protected a b");
+    }
+
+    void aRestoredRecordHelpsNoMasterThatDoesNotCommitByItself()
+    {
+        const auto restore = [](C &c) { c.record.isRestored = true, c.record.phase = DurabilityPhase::Unconfirmed; };
+        const auto stall = [&](C &c) { restore(c), c.stopAcknowledging("a"), c.drop("b"), c.stall(1min); };
+        QCOMPARE(after(restore), u"store: unconfirmed a b");
+        QCOMPARE(after([&](C &c) { restore(c), c.instance("m").readOnly = true; }), u"none");
+        QCOMPARE(after(stall), u"none");
+        QCOMPARE(after([&](C &c) { stall(c), c.instance("m").semiSync.masterEnabled = false; }),
+                 u"store: unconfirmed a b");
+        QCOMPARE(after([&](C &c) { stall(c), c.policy.durability = {}; }), u"store: ending a b");
     }
 
     void onlyAChangeOfTheKeyEndsThePolicy()

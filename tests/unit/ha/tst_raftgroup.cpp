@@ -209,7 +209,7 @@ private Q_SLOTS:
         for (const GroupNode *lost : {&trio.nodes[1], &trio.nodes[2]})
             QVERIFY(QDir(lost->options.dataDir + u"/baton-raft"_s).removeRecursively());
         trio.start();
-        QVERIFY(trio.awaitRecordEverywhere(fullRecord(DurabilityPhase::Unconfirmed)));
+        QVERIFY(trio.awaitRecordEverywhere(fullRecord(DurabilityPhase::Unconfirmed, true)));
     }
 
     void anEarlierVersionAndAnUnreachableNodeLackRecords()

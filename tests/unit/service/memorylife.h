@@ -94,7 +94,7 @@ private:
     int endHook(const MemorySite::HookRun &run);
     bool hasBlockers() const;
     void helpAfter(Duration time);
-    bool exceedsLossLimit() const;
+    bool isRefusedWith(QStringView words) const;
     void recoverByHand();
     QStringList staleAlerts(const Seen &seen) const;
     QStringList wrongReaders(const Seen &seen) const;

@@ -114,9 +114,12 @@ void MemoryLife::helpAfter(Duration time)
 {
     if (hasPolicy() && time >= 30s)
         bringNamedServersBack();
-    const bool isRefused = !hasPolicy() && m_policy.mostLostTransactions >= 0 && time >= 40s && exceedsLossLimit();
+    const bool isRefused =
+        !hasPolicy() && m_policy.mostLostTransactions >= 0 && time >= 40s && isRefusedWith(u"MaxLostTransactions");
     if (isRefused && !hasBlockers() && look().writers.isEmpty())
         recoverByHand();
+    if (time >= 40s && look().writers.isEmpty() && isRefusedWith(u"may have been promoted since"))
+        (void)change(u"set-writeable"_s, m_lastMaster);
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
         return;
     if (time >= 20s) {
@@ -126,11 +129,11 @@ void MemoryLife::helpAfter(Duration time)
     }
 }
 
-/// Whether a failover is refused, and the reason names MaxLostTransactions.
-bool MemoryLife::exceedsLossLimit() const
+/// Whether a recovery is refused, and the reason has these words.
+bool MemoryLife::isRefusedWith(QStringView words) const
 {
     return std::ranges::any_of(m_service->monitor.findings({}),
-                               [](const FindingView &view) { return view.gate.why.contains(u"MaxLostTransactions"); });
+                               [words](const FindingView &view) { return view.gate.why.contains(words); });
 }
 
 void MemoryLife::recoverByHand()

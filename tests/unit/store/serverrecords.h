@@ -8,7 +8,7 @@
 namespace baton::test {
 
 /// A record in which no member has its default.
-inline ServerRecord fullRecord(DurabilityPhase phase = DurabilityPhase::Protected)
+inline ServerRecord fullRecord(DurabilityPhase phase = DurabilityPhase::Protected, bool isRestored = false)
 {
     using namespace Qt::StringLiterals;
     return {DurabilityRecord{.policy = DurabilityPolicy::Strict,
@@ -23,7 +23,8 @@ inline ServerRecord fullRecord(DurabilityPhase phase = DurabilityPhase::Protecte
                              .unacknowledgedCommits = 3,
                              .formerSettings = {true, ~quint64(0), 2, true, true},
                              .formerReplicas = {{key("db2"), true}, {key("db3"), false}},
-                             .revision = 9},
+                             .revision = 9,
+                             .isRestored = isRestored},
             {{{{u"uuid"_s, 7}}, true, true, true, true, u"0-1-600"_s, at(3), true}, u"0-1-9"_s, key("db0")}};
 }
 

@@ -25,7 +25,7 @@ private Q_SLOTS:
             "durability": {"policy": "strict", "acrossDataCenters": true, "settings": "digest", "phase": "protected",
                 "replicas": [{"host": "::1", "port": 3306, "serverId": 4000000000, "startedAt": 1772366000, "mayHaveMoved": true}],
                 "required": "0-1-7", "successor": {"host": "db2", "port": 3307}, "confirmed": 1772366405000000,
-                "masterStartedAt": 1772360000, "unacknowledgedCommits": 3, "revision": 9, "rolledBack": false,
+                "masterStartedAt": 1772360000, "unacknowledgedCommits": 3, "revision": 9, "rolledBack": false, "restored": false,
                 "former": {"enabled": true, "timeoutMs": "18446744073709551615", "waitCount": 2, "afterSync": true,
                     "waitsWithoutReplicas": true,
                     "replicas": [{"host": "db2", "port": 3306, "enabled": true}, {"host": "db3", "port": 3306, "enabled": false}]}},
@@ -99,8 +99,8 @@ private Q_SLOTS:
         VERIFY_OK(writeBackup(old.db(), file, at(1)));
         QVERIFY(file.seek(0));
         VERIFY_OK(restoreBackup(restored.db(), file, at(2)));
-        QVERIFY(recordIn(restored.db(), key("db1")) == fullRecord(DurabilityPhase::Unconfirmed));
-        QVERIFY(recordIn(restored.db(), key("db2")) == fullRecord(DurabilityPhase::Alone));
+        QVERIFY(recordIn(restored.db(), key("db1")) == fullRecord(DurabilityPhase::Unconfirmed, true));
+        QVERIFY(recordIn(restored.db(), key("db2")) == fullRecord(DurabilityPhase::Alone, true));
     }
 
     void aForgottenServerLosesItsFactsAndKeepsItsPolicy()
