@@ -149,6 +149,7 @@ class Advised(WithJobs, NewUser):
     def kill_in_a_commit(self, master) -> float:
         """Its binlog then has a transaction that no replica has got."""
         replicas = [node for node in self.sb.nodes if node is not master]
+        self.baton.suspend()  # otherwise it lets the master commit alone if this takes 3 s
         servers.stop_receivers(replicas)
         position = master.binlog_position()
         self.enterContext(servers.LocalClient(master, 1))
@@ -156,6 +157,7 @@ class Advised(WithJobs, NewUser):
         killed = master.fault("kill9")
         for node in replicas:
             node.sql(f"START {self.kind.replica_word} IO_THREAD")
+        self.baton.resume()
         return killed
 
 
