@@ -94,7 +94,8 @@ class Unverified(BackedUp):
         self.sb.master.sql("SET GLOBAL read_only = 1")
         self.sb.fault("n2", "kill9")
         self.go_on_with(file, {})
-        self.wait(lambda: f"{self.sb.node('n2').address} may have been promoted" in str(self.baton.finding("n1")), 60, "the repair is refused")
+        self.wait(lambda: f"{self.sb.node('n2').address} may have been promoted" in str(self.baton.finding("n1")), 60,
+                  "the repair is refused")
         self.sb.fault("n2", "start")
         self.wait(lambda: servers.writeable(self.sb.master), process.HANG_LIMIT, "the repair runs")
 
