@@ -1821,6 +1821,10 @@
             <translation>在 %1 中的任意一台上启动复制。</translation>
         </message>
         <message>
+            <source>First make sure that no other server was promoted, because the records were restored.</source>
+            <translation>记录已从备份恢复，请先确认没有其他服务器被提升。</translation>
+        </message>
+        <message>
             <source>In an emergency, disable semi-sync on the master. A failover can then lose commits.</source>
             <translation>紧急情况下可在主库上关闭半同步，此后故障切换可能丢失提交。</translation>
         </message>

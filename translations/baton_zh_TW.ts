@@ -1821,6 +1821,10 @@
             <translation>在 %1 中的任一部上啟動複寫。</translation>
         </message>
         <message>
+            <source>First make sure that no other server was promoted, because the records were restored.</source>
+            <translation>記錄已從備份還原，請先確認沒有其他伺服器被提升。</translation>
+        </message>
+        <message>
             <source>In an emergency, disable semi-sync on the master. A failover can then lose commits.</source>
             <translation>緊急時可在主節點上關閉半同步，此後容錯移轉可能遺失提交。</translation>
         </message>

@@ -211,6 +211,7 @@ void takeDurabilityFacts(const Server &server, Facts &facts)
     if (!record || record->successor.isValid() || !facts.isMaster)
         return;
     facts.durability = record->policy;
+    facts.hasRestoredRecord = record->isRestored;
     facts.wasRestartedUnderPolicy = server.instance.readOnly && server.instance.startedAt != 0
         && !isSameRun(record->masterStartedAt, server.instance.startedAt) && !isLostInRecovery(server.marks)
         && !isFenced(server.marks);

@@ -111,6 +111,7 @@ struct Facts {
     bool isSilent = false;          ///< see Observation::isSilent()
     bool isLossless = false;        ///< for a silent server: see LastCommit::risk
     DurabilityPolicy durability = DurabilityPolicy::Unmanaged; ///< for a master: the policy in effect
+    bool hasRestoredRecord = false;                            ///< see DurabilityRecord::isRestored
     bool wasRestartedUnderPolicy = false; ///< it is such a master, and has not been seen writable since it started
     bool lastCheckValid = false;
     bool lastCheckPartialSuccess = false;

@@ -224,11 +224,13 @@ GateVerdict evidenceGate(const Question &q)
 }
 
 /// How to release waiting commits when no replica can be brought back, and at which price.
-Phrases emergencyExit(DurabilityPolicy policy)
+Phrases emergencyExit(const Facts &facts)
 {
-    if (policy == DurabilityPolicy::Strict)
+    if (facts.hasRestoredRecord)
+        return say("verify-restored") + say("semi-sync-off");
+    if (facts.durability == DurabilityPolicy::Strict)
         return say("leave-strict");
-    return policy == DurabilityPolicy::Lossless ? say("goes-alone") : say("semi-sync-off");
+    return facts.durability == DurabilityPolicy::Lossless ? say("goes-alone") : say("semi-sync-off");
 }
 
 /// The recovery only enables semi-sync on replicas that replicate. Under a durability policy Baton does that anyway.
@@ -246,7 +248,7 @@ GateVerdict lockedGate(const Question &q)
                                                                : say("start-one-of", {serverNames(facts.replicas)});
     const bool lacksOnlyReplicas = isAllowed && facts.durability == DurabilityPolicy::Unmanaged;
     return closed(lacksOnlyReplicas ? Gate::NoCandidate : Gate::NotActionable,
-                  say("unacknowledged", {q.finding.key().toString()}), start + emergencyExit(facts.durability));
+                  say("unacknowledged", {q.finding.key().toString()}), start + emergencyExit(facts));
 }
 
 /// A master that cannot write is replaced only if another server could write, and if the operator has set after how long.
@@ -260,7 +262,7 @@ GateVerdict unwritableGate(const Question &q)
         return closed(Gate::NotActionable, say("locked", {key}), say("end-lock", {key}));
     if (trouble.hindrance == WriteHindrance::Acknowledgement)
         return closed(Gate::NotActionable, say("unacknowledged", {key}),
-                      say("start-acknowledging") + emergencyExit(q.finding.facts.durability));
+                      say("start-acknowledging") + emergencyExit(q.finding.facts));
     const QString setting = QStringLiteral("RecoverUnwritableMasterAfterSeconds");
     return q.policy.recoverUnwritableAfter > Duration::zero() || q.context.forced
         ? GateVerdict{}

@@ -60,6 +60,8 @@ constexpr std::array kRows{
     Row{u"semi-sync-off",
         u"in an emergency, set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to OFF on the master, after which a "
         u"failover can lose commits"},
+    Row{u"verify-restored",
+        u"first make sure that no other server was promoted, because Baton's records were restored"},
     Row{u"goes-alone",
         u"Baton's leader lets the master commit alone after a few seconds; without a leader, set rpl_semi_sync_master_enabled "
         u"(rpl_semi_sync_source_enabled) to OFF there, after which a failover can lose commits"},

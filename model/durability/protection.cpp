@@ -258,7 +258,9 @@ QStringList protectionLines(const Protection &protection)
     QStringList lines{u"The cluster is %1: %2."_s.arg(stateText(protection), why),
                       protection.remedy.isEmpty() ? QString() : u"Remedy: "_s + protection.remedy,
                       protection.ifServerFails, protection.ifDataCenterFails};
-    if (protection.commitsWait && protection.policy == DurabilityPolicy::Strict)
+    if (protection.commitsWait && protection.reason == u"restored")
+        lines.prepend(u"Commits wait."_s);
+    else if (protection.commitsWait && protection.policy == DurabilityPolicy::Strict)
         lines.prepend(u"Commits wait: %1."_s.arg(toText(say("start-acknowledging") + say("leave-strict"))));
     lines.removeAll(QString());
     for (QString &line : lines)

@@ -67,6 +67,7 @@ QtObject {
         case "set-seconds": return qsTr("Set a time limit in %1, or fail over manually: recover -i %2")
         case "start-acknowledging": return qsTr("Start or add a replica that can acknowledge.")
         case "start-one-of": return qsTr("Start replication on one of %1.")
+        case "verify-restored": return qsTr("First make sure that no other server was promoted, because the records were restored.")
         case "semi-sync-off": return qsTr("In an emergency, disable semi-sync on the master. A failover can then lose commits.")
         case "goes-alone": return qsTr("The leader lets the master commit alone after a few seconds. Without a leader, disable semi-sync on the master; a failover can then lose commits.")
         case "leave-strict": return qsTr("In an emergency, set Durability to lossless and reload. The master then commits alone, and is not replaced until a replica has caught up.")

@@ -67,6 +67,22 @@ QString obstacleOf(const Candidate &candidate, const Policy &policy, bool forced
     return {};
 }
 
+/// Under a durability policy. Binlog filters that every replica has are taken to be the master's too.
+bool filtersOutWrites(const Server &replica, const Server &master, const QList<Candidate> &all)
+{
+    const auto logsEverything = [](const Candidate &one) { return !one.server->observation.past.filtersBinlog; };
+    return durabilityOf(master)
+        && (replica.instance.skipsMarkedEvents
+            || (replica.observation.past.filtersBinlog && std::ranges::any_of(all, logsEverything)));
+}
+
+QString filterText(const Server &replica)
+{
+    return QStringLiteral("it filters out part of the data (%1)")
+        .arg(replica.instance.skipsMarkedEvents ? QStringLiteral("replicate_events_marked_for_skip")
+                                                : QStringLiteral("binlog_do_db or binlog_ignore_db"));
+}
+
 Result<ServerPtr> chosen(const QList<Candidate> &ranked, const Server &master, const ChangeOrder &order,
                          const InstanceKey &wanted, const Policy &policy)
 {
@@ -88,7 +104,10 @@ Result<ServerPtr> chosen(const QList<Candidate> &ranked, const Server &master, c
         const InstanceKey &key = candidate.server->key();
         if (!chooses && key != wanted)
             continue;
-        const QString obstacle = obstacleOf(candidate, policy, isForced(order));
+        const bool isAccepted = isForced(order) && key == wanted;
+        const QString obstacle = !isAccepted && filtersOutWrites(*candidate.server, master, ranked)
+            ? filterText(*candidate.server)
+            : obstacleOf(candidate, policy, isForced(order));
         if (obstacle.isEmpty())
             return candidate.server;
         obstacles << QStringLiteral("%1 cannot take over from %2: %3").arg(key.toString(), old, obstacle);
@@ -503,6 +522,9 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
         BATON_CHECK(acceptIncomplete(plan, h,
                                      QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
                                          .arg(successor->key().toString(), successor->instance.replication.filters)));
+    if (filtersOutWrites(*successor, *master, ranked))
+        BATON_CHECK(
+            acceptIncomplete(plan, h, successor->key().toString() + QStringLiteral(": ") + filterText(*successor)));
     if (hasResumedWithoutOwn(*successor, master->instance))
         BATON_CHECK(acceptIncomplete(
             plan, h,

@@ -69,6 +69,8 @@ private Q_SLOTS:
         r.policy.recoverLockedSemiSync = false;
         QVERIFY(r.admitted().remedy.contains(u"set Durability to lossless"));
         QVERIFY(!r.admitted().why.contains(u"RecoverLockedSemiSyncMaster"));
+        facts.hasRestoredRecord = true;
+        QVERIFY(r.admitted().remedy.contains(u"were restored; in an emergency, set rpl"));
     }
 
     void noFencingIsPromisedWithoutABackend()

@@ -186,6 +186,8 @@ private Q_SLOTS:
         shop.record->policy = DurabilityPolicy::Strict;
         QVERIFY(shop.lines().startsWith(u"  Commits wait: start")
                 && shop.lines().contains(u"set Durability to lossless"));
+        shop.record->isRestored = true;
+        QVERIFY(shop.lines().startsWith(u"  Commits wait.") && !shop.lines().contains(u"set Durability"));
     }
 
     void aMasterThatLacksTransactionsIsNotToBeMadeWritable()

@@ -68,6 +68,21 @@ private Q_SLOTS:
         QCOMPARE(plan->unknownLoss, std::optional(QString()));
     }
 
+    void aSwitchoverPassesOverAReplicaThatFiltersOutWrites()
+    {
+        const QString automatic = u"graceful-master-takeover-auto"_s;
+        for (const bool skips : {true, false}) {
+            C c;
+            (skips ? c.instance("a").skipsMarkedEvents : c.server("a").observation.past.filtersBinlog) = true;
+            QCOMPARE(change(c, automatic, "m").valueOr({}).successor, keyOf(u"b"_s));
+            QVERIFY(refusalOf(change(c, automatic, "m", "a")).contains(u"filters out part of the data"));
+            const Plan forced = change(c, u"force-master-takeover"_s, "m", "a").valueOr({});
+            QVERIFY(forced.unknownLoss.value_or(QString()).contains(u"filters out part of the data"));
+            c.server("b").observation.past.filtersBinlog = true;
+            QCOMPARE(change(c, automatic, "m", "a").ok(), !skips);
+        }
+    }
+
     void aReplicaThatCannotFollowIsDetached()
     {
         C c;
