@@ -21,6 +21,7 @@ if(CMAKE_INSTALL_PREFIX_INITIALIZED_TO_DEFAULT) # where packages go
 endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core HttpServer Network Sql WebSockets)
+include(resources/cmake/CheckSqlDriver.cmake)
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(MARIADB REQUIRED IMPORTED_TARGET libmariadb)
 pkg_check_modules(OPENSSL REQUIRED IMPORTED_TARGET openssl)

@@ -22,7 +22,8 @@ jobs:
       - uses: actions/upload-artifact@v4
         with:
           name: packages-${{ matrix.debian }}-${{ runner.arch }}
-          path: build/packages/release/
+          # Only the console depends on the release that has built it.
+          path: build/packages/release/${{ matrix.debian == 'bookworm' && 'baton*' || 'baton-console_*' }}
           if-no-files-found: error
   image:
     strategy:
@@ -35,5 +36,20 @@ jobs:
       - uses: actions/upload-artifact@v4
         with:
           name: image-${{ runner.arch }}
-          path: build/packages/image/
+          path: build/packages/image/baton*
           if-no-files-found: error
+  publish:
+    needs: [packages, image]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+    env:
+      GH_TOKEN: ${{ github.token }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/download-artifact@v4
+        with:
+          path: downloads
+          merge-multiple: true
+      - run: cd downloads && sha256sum baton* >SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes-file resources/docs/release-notes.md downloads/*

@@ -113,8 +113,36 @@ as_root() {
   elif command -v sudo >/dev/null; then
     sudo ${CI:+-n} "$@"
   else
-    die "cannot install packages: neither root nor sudo; as root: apt-get install --no-install-recommends ${missing[*]}"
+    die "cannot install packages: neither root nor sudo; as root, on a host without a MySQL server: apt-get install --no-remove --no-install-recommends ${missing[*]}"
   fi
+}
+
+# Whether mariadb-common, whose my.cnf has the highest priority, would change what a server of this host reads.
+would_change_my_cnf() {
+  local state
+  state=$(update-alternatives --query my.cnf 2>/dev/null) || true
+  case $state in
+    *'Value: /etc/mysql/mariadb.cnf'* | *'Status: manual'*) return 1 ;;
+    *'Value: /etc/mysql/my.cnf.fallback'*) ;;
+    *) [ ! -e /etc/mysql/my.cnf ] || return 0 ;;
+  esac
+  [ -e /etc/my.cnf ] || [ -e /usr/sbin/mysqld ] || [ -e /usr/local/mysql/bin/mysqld ]
+}
+
+# refuse_harm PACKAGE...: stops if installing them would remove a package, or touch a database server of this host.
+refuse_harm() {
+  local plan removed upgraded remedy
+  remedy='Nothing was installed. Run ./dev on another Debian host or in a container; the packages of ./dev package are safe to install here.'
+  plan=$(LC_ALL=C apt-get -c "${apt_config:-/dev/null}" --simulate install --no-install-recommends "$@" 2>&1) \
+    || die "apt-get cannot install: $*"$'\n'"$(tail -n 12 <<<"$plan")"$'\n'"$remedy"
+  removed=$(awk '$1 == "Remv" || $1 == "Purg" { printf " %s", $2 }' <<<"$plan")
+  [ -z "$removed" ] || die "installing these packages would remove$removed. $remedy"
+  upgraded=$(awk '$1 == "Inst" && $2 ~ /^(mariadb|mysql|percona).*-server/ && $3 ~ /^\[/ { printf " %s", $2 }' <<<"$plan")
+  [ -z "$upgraded" ] || die "installing these packages would upgrade$upgraded, unless you do that first. $remedy"
+  grep -qE '^Inst (mariadb|mysql)-common ' <<<"$plan" && would_change_my_cnf || return 0
+  [ ! -L /etc/alternatives/my.cnf ] \
+    || remedy+=" Or keep the present file: sudo update-alternatives --set my.cnf $(readlink /etc/alternatives/my.cnf)"
+  die "these packages need mariadb-common, which would change the my.cnf that this host's MySQL server reads. $remedy"
 }
 
 # install_packages PACKAGE... (with `apt_config`, a file of further settings for apt).
@@ -122,6 +150,8 @@ as_root() {
 install_packages() {
   local policy=/usr/sbin/policy-rc.d status=0
   local ours=no
+  as_root apt-get -c "${apt_config:-/dev/null}" -q update >/dev/null || die "apt-get could not read the package lists"
+  refuse_harm "$@"
   say "installing with apt-get (no recommended packages; no service is started)"
   if [ ! -e $policy ]; then
     ours=yes
@@ -129,8 +159,8 @@ install_packages() {
     # shellcheck disable=SC2064
     trap "as_root rm -f $policy" EXIT
   fi
-  as_root env DEBIAN_FRONTEND=noninteractive config="${apt_config:-/dev/null}" sh -c '
-    apt-get -c "$config" -q update >/dev/null && apt-get -c "$config" -q install --yes --no-install-recommends "$@"' apt "$@" >&2 || status=$?
+  as_root env DEBIAN_FRONTEND=noninteractive \
+    apt-get -c "${apt_config:-/dev/null}" -q install --yes --no-remove --no-install-recommends "$@" >&2 || status=$?
   if [ $ours = yes ]; then
     as_root rm -f $policy
     trap - EXIT

@@ -26,7 +26,7 @@ add_custom_command(OUTPUT ${from_help} COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/fr
   COMMENT "Generating completion, and the pages for orchestrator's names" VERBATIM)
 add_custom_target(manuals ALL DEPENDS ${manuals} ${from_help})
 
-# For archive.sh. Only built on request, because not every distribution installs a static C library.
+# For bundle.sh. Only built on request, because not every distribution installs a static C library.
 add_executable(baton-launcher EXCLUDE_FROM_ALL launcher.c)
 target_link_options(baton-launcher PRIVATE -static)
 
@@ -67,9 +67,9 @@ baton_shell_help(baton "orchestrator;orchestrator-client" COMPONENT server)
 # The client is the same program, which acts by the name that it is called with. It has a copy of its own, so that neither package
 # needs the other and no file has two owners. A plain `cmake --install` has no use for it.
 set(client COMPONENT client EXCLUDE_FROM_ALL)
-install(TARGETS baton RUNTIME DESTINATION lib/baton-client ${client})
+install(TARGETS baton RUNTIME DESTINATION lib/baton-client/bin ${client})
 install(CODE [[set(folder "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}/lib/baton-client")
-  file(RENAME "${folder}/baton" "${folder}/orchestrator-client")]] ${client})
+  file(CREATE_LINK bin/baton "${folder}/orchestrator-client" SYMBOLIC)]] ${client})
 install(FILES debian/copyright DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/baton-client ${client})
 baton_shell_help(baton-client orchestrator-client ${client})
 
@@ -93,21 +93,21 @@ set(BATON_MAINTAINER "The Baton authors <maintainers@baton.invalid>" CACHE STRIN
 set(CPACK_PACKAGE_CONTACT "${BATON_MAINTAINER}")
 set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_SOURCE_DIR}/version.cmake)
 set(CPACK_BATON_SOURCE ${PROJECT_SOURCE_DIR})
-set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_SOURCE_DIR}/changelog.cmake)
+set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_SOURCE_DIR}/changelog.cmake ${CMAKE_CURRENT_SOURCE_DIR}/bundle.cmake)
+set(CPACK_BATON_LAUNCHER ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/baton-launcher)
 set(CPACK_SET_DESTDIR ON) # what goes to /etc has an absolute path
 set(CPACK_INSTALL_PREFIX ${CMAKE_INSTALL_PREFIX})
 set(CPACK_STRIP_FILES ON)
 set(CPACK_DEB_COMPONENT_INSTALL ON)
 set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 
 set(CPACK_DEBIAN_SERVER_PACKAGE_NAME baton)
 set(CPACK_DEBIAN_SERVER_PACKAGE_SECTION database)
-# Libraries are found by dpkg-shlibdeps; drivers that Qt loads by name are not.
-set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS "adduser, libqt6sql6-mysql, libqt6sql6-sqlite")
-set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS "ca-certificates, logrotate, mariadb-client | mysql-server-core")
-set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS baton-console)
+set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS adduser)
+set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS "ca-certificates, logrotate")
+# apt would remove a MySQL server to install a recommended mariadb-client. A suggestion only keeps it from `apt autoremove`.
+set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "baton-console, mariadb-client | mysql-server-core")
 set(CPACK_COMPONENT_SERVER_DESCRIPTION "keeps MySQL and MariaDB replication topologies alive
 Baton discovers replication topologies, notices that a master has died,
 promotes the right replica and points the others at it. It takes over
@@ -127,6 +127,7 @@ set(CPACK_DEBIAN_CLIENT_PACKAGE_CONTROL_EXTRA
 
 set(CPACK_DEBIAN_CONSOLE_PACKAGE_NAME baton-console)
 set(CPACK_DEBIAN_CONSOLE_PACKAGE_SECTION database)
+set(CPACK_DEBIAN_CONSOLE_PACKAGE_SHLIBDEPS ON)
 # Libraries are found by dpkg-shlibdeps; what QML imports and what Qt loads by name are not.
 set(CPACK_DEBIAN_CONSOLE_PACKAGE_DEPENDS "qml6-module-qtqml, qml6-module-qtqml-models, qml6-module-qtqml-workerscript, \
 qml6-module-qtquick, qml6-module-qtquick-controls, qml6-module-qtquick-layouts, qml6-module-qtquick-shapes, \

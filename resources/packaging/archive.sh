@@ -3,74 +3,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # archive.sh BUILD FOLDER: fills FOLDER with the self-contained server and client of a build directory, laid out like /usr/local.
-# The libraries and their licences come from this machine's Debian packages.
 set -euo pipefail
 umask 022
 build=$1 top=$2
-lib=$top/lib/baton
-licences=$top/share/doc/baton/licenses
-bundled=()
-
-# bundle FILE DESTINATION
-bundle() {
-  install -D -m 755 "$1" "$2"
-  bundled+=("$1")
-}
-
-# Debian knows a library under /lib or under /usr/lib, whichever its package names.
-package_of() {
-  local file
-  file=$(realpath "$1")
-  { dpkg-query --search "$file" 2>/dev/null || dpkg-query --search "${file#/usr}"; } | cut -d : -f 1
-}
 
 staging=$(mktemp -d)
 trap 'rm -rf "$staging"' EXIT
 DESTDIR=$staging cmake --install "$build" --component server --strip >/dev/null
-mkdir -p "$lib" "$licences"
+mkdir -p "$top"
 cp -a "$staging/etc" "$staging/usr/"* "$top"
 rm -r "$top/share/lintian"
 mv "$top/share/zsh/vendor-completions" "$top/share/zsh/site-functions"
 sed -i -E 's,/usr/(bin|share)/,/usr/local/\1/,' "$top/lib/systemd/system/baton.service"
 
-mv "$top/bin/baton" "$lib/baton.bin"
-install -s "$build/bin/baton-launcher" "$top/bin/baton"
+"${0%/*}/bundle.sh" "$build/bin/baton-launcher" "$top" "$top/share/doc/baton/licenses"
 for name in orchestrator orchestrator-client; do
   ln -s baton "$top/bin/$name"
   ln -s baton "$top/share/bash-completion/completions/$name"
   mv "$top/share/man/man1/$name.baton.1.gz" "$top/share/man/man1/$name.1.gz"
 done
-
-qt_libraries=$(pkg-config --variable=libdir Qt6Core)
-for plugin in sqldrivers/libqsqlite.so sqldrivers/libqsqlmysql.so tls/libqopensslbackend.so; do
-  bundle "$qt_libraries/qt6/plugins/$plugin" "$lib/plugins/$plugin"
-done
-for plugin in "$(pkg-config --variable=libdir libmariadb)"/libmariadb3/plugin/*.so; do
-  bundle "$plugin" "$lib/plugins/mariadb/${plugin##*/}"
-done
-printf '[Paths]\nPlugins=plugins\n' >"$lib/qt.conf"
-
-needed=$(ldd "$lib/baton.bin" "$lib"/plugins/*/*.so)
-! grep 'not found' <<<"$needed" >&2 || exit 1
-bundle "$(awk '$1 ~ /^\/.*ld-linux/ { print $1; exit }' <<<"$needed")" "$lib/baton"
-while read -r library; do
-  bundle "$library" "$lib/${library##*/}"
-done < <(awk '$2 == "=>" { print $3 }' <<<"$needed" | sort -u)
-# The name service modules of an older host need these, and its own copies do not work with another C library.
-libc=$(awk '$1 == "libc.so.6" { print $3; exit }' <<<"$needed")
-for name in libdl.so.2 libpthread.so.0 librt.so.1 libutil.so.1; do
-  bundle "${libc%/*}/$name" "$lib/$name"
-done
-
-# libraft is linked statically.
-packages=$({ echo libraft-dev; for file in "${bundled[@]}"; do package_of "$file"; done; } | sort -u)
-cp -rL /usr/share/common-licenses "$licences"
-{
-  echo "Baton includes unmodified libraries of these Debian packages. Each has its copyright file here; the license texts that those"
-  echo "refer to are in common-licenses. To get the source code, run apt-get source with the second column on Debian."
-  echo
-  for package in $packages; do
-    cp "/usr/share/doc/$package/copyright" "$licences/$package.copyright"
-    dpkg-query --show --showformat='${Package;-28} ${source:Package}=${source:Version}\n' "$package:$(dpkg --print-architecture)"
-  done
-} >"$licences/README"

@@ -17,7 +17,8 @@ License: GPL-3.0-or-later
 # The bundled libraries must neither be required of the host nor be offered to other packages.
 AutoReqProv: no
 Requires(pre): /usr/sbin/useradd
-Recommends: /usr/bin/mysqlbinlog
+# A recommendation would let dnf install a MySQL or MariaDB package that changes /etc/my.cnf.
+Suggests: /usr/bin/mysqlbinlog
 
 %description
 Baton discovers replication topologies, detects a dead master, promotes the

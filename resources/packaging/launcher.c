@@ -1,13 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// bin/baton of the self-contained archive. It is linked statically, and runs the real program with the bundled dynamic loader and
+// bin/baton of the packages and the archive. It is linked statically, and runs the real program with the bundled dynamic loader and
 // libraries. Nothing is passed through the environment, because hooks inherit that and must use the host's libraries.
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/auxv.h>
 #include <unistd.h>
 
 enum { CannotRun = 127, LoaderArguments = 6, PathSize = PATH_MAX + 32 };
@@ -18,10 +19,22 @@ static int fail(const char *path, const char *remedy)
     return CannotRun;
 }
 
+// Without /proc, as in a chroot, Qt looks for its plugins beside argv[0].
+static char *nameWithin(const char *libraries, const char *called)
+{
+    static char path[PathSize + NAME_MAX];
+    const char *slash = strrchr(called, '/');
+    const char *name = slash ? slash + 1 : called;
+    const int isLinked = strcmp(name, "orchestrator") == 0 || strcmp(name, "orchestrator-client") == 0;
+    stpcpy(stpcpy(stpcpy(path, libraries), "/"), isLinked ? name : "baton");
+    return path;
+}
+
 int main(int argc, char **argv)
 {
     char prefix[PATH_MAX];
-    if (!realpath("/proc/self/exe", prefix))
+    const int hasProc = realpath("/proc/self/exe", prefix) != NULL;
+    if (!hasProc && !realpath((const char *)getauxval(AT_EXECFN), prefix)) // NOLINT(performance-no-int-to-ptr)
         return fail("/proc/self/exe", "Mount /proc.");
     for (int level = 0; level < 2; ++level) {
         char *slash = strrchr(prefix, '/');
@@ -45,7 +58,8 @@ int main(int argc, char **argv)
     if (!arguments)
         return fail(loader, "Free some memory.");
     // The program is the client if it is called orchestrator-client, so it gets the name that the launcher was called by.
-    char *const first[LoaderArguments] = {loader, "--library-path", libraries, "--argv0", argv[0], program};
+    char *const name = hasProc ? argv[0] : nameWithin(libraries, argv[0]);
+    char *const first[LoaderArguments] = {loader, "--library-path", libraries, "--argv0", name, program};
     for (int i = 0; i < LoaderArguments; ++i)
         arguments[i] = first[i];
     for (int i = 1; i < argc; ++i)

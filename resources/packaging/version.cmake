@@ -9,3 +9,8 @@ set(CPACK_DEBIAN_PACKAGE_VERSION ${CPACK_PACKAGE_VERSION})
 if(commit)
   string(APPEND CPACK_DEBIAN_PACKAGE_VERSION "+${commit}")
 endif()
+
+# The console uses the system's libraries, so its file is named after the release that built it.
+execute_process(COMMAND sh -c [[. /etc/os-release && echo "$ID${VERSION_ID}_$(dpkg --print-architecture)"]]
+  OUTPUT_VARIABLE system OUTPUT_STRIP_TRAILING_WHITESPACE)
+set(CPACK_DEBIAN_CONSOLE_FILE_NAME baton-console_${CPACK_DEBIAN_PACKAGE_VERSION}_${system}.deb)

@@ -34,7 +34,9 @@ FILES = {
         "/usr/share/zsh/vendor-completions/_baton": "-rw-r--r--",
     },
     "baton-client": {
-        "/usr/lib/baton-client/orchestrator-client": "-rwxr-xr-x",
+        "/usr/lib/baton-client/bin/baton": "-rwxr-xr-x",
+        "/usr/lib/baton-client/check-my-cnf": "-rwxr-xr-x",
+        "/usr/lib/baton-client/orchestrator-client": "lrwxrwxrwx",
         "/usr/share/bash-completion/completions/baton-client": "-rw-r--r--",
         "/usr/share/doc/baton-client/changelog.gz": "-rw-r--r--",
         "/usr/share/doc/baton-client/copyright": "-rw-r--r--",
@@ -51,9 +53,7 @@ FILES = {
 }
 # The dependencies that dpkg-shlibdeps has to find, and those that only the package's author can know.
 DEPENDS = {
-    "baton": {"adduser", "libc6", "libmariadb3", "libqt6core6", "libqt6httpserver6", "libqt6network6", "libqt6sql6",
-              "libqt6sql6-mysql", "libqt6sql6-sqlite", "libssl3"},
-    "baton-client": {"libc6", "libqt6core6", "libqt6network6", "libssl3"},
+    "baton": {"adduser"},
     "baton-console": {"libqt6quick6", "libqt6websockets6", "qml6-module-qtquick-controls", "qt6-qpa-plugins"},
 }
 
@@ -81,7 +81,8 @@ class Contents(unittest.TestCase):
     def test_every_file_is_where_debian_wants_it_and_belongs_to_root(self):
         for name, files in FILES.items():
             rows = [line.split() for line in _said("dpkg-deb", "--contents", str(package(name))).splitlines()]
-            found = {row[5].removeprefix("."): row[0] for row in rows if not row[0].startswith("d")}
+            found = {row[5].removeprefix("."): row[0] for row in rows
+                     if not row[0].startswith("d") and not re.search("/lib/baton/|/licenses/", row[5])}
             self.assertEqual(found, files | (_whole_folders() if name == "baton" else {}))
             self.assertEqual({row[1] for row in rows}, {"root/root"}, name)
 
@@ -90,6 +91,22 @@ class Contents(unittest.TestCase):
             said = _said("dpkg-deb", "--field", str(package(name)), "Depends")
             # Debian 13 has renamed libraries whose times have 64 bits.
             self.assertLessEqual(wanted, {one.split()[0].removesuffix("t64") for one in said.split(",")}, name)
+
+    def test_no_package_brings_or_excludes_one_of_a_database(self):
+        for name in FILES:
+            said = _said("dpkg-deb", "--field", str(package(name)), "Pre-Depends", "Depends", "Recommends", "Conflicts", "Breaks")
+            self.assertNotRegex(said, "mysql|maria" if name == "baton-console" else "mysql|maria|lib")
+
+    def test_systemd_leaves_running_hooks_to_baton(self):
+        self.assertIn("\nKillMode=mixed\n", (unpacked("baton") / "usr/lib/systemd/system/baton.service").read_text(encoding="utf-8"))
+
+    def test_a_driver_with_oracles_library_stops_the_build(self):
+        with tempfile.NamedTemporaryFile() as driver:
+            for library, code in ((b"libmariadb.so.3\0libmysqlclient_18", 0), (b"libmysqlclient.so.21", 1)):
+                pathlib.Path(driver.name).write_bytes(b"\0" + library + b"\0")
+                done = subprocess.run(["cmake", f"-DBATON_MYSQL_DRIVER={driver.name}", "-P", RESOURCES / "cmake/CheckSqlDriver.cmake"],
+                                      capture_output=True, text=True, check=False)
+                self.assertEqual((done.returncode, "Ubuntu" in done.stderr), (code, bool(code)), done.stderr)
 
     def test_each_package_goes_alone_and_beside_the_others(self):
         for one, other in itertools.combinations(FILES, 2):

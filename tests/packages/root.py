@@ -92,7 +92,7 @@ class Service(Baton):
 
     @property
     def _mark(self) -> str:
-        return "/usr/bin/baton"
+        return "/usr/lib/baton/baton.bin"
 
 
 def run(argv: list[str]) -> str:
