@@ -72,7 +72,12 @@ public:
         BATON_TRY(clusters, list(u"clusters-info"_s));
         BATON_TRY(analyses, list(u"replication-analysis"_s));
         const Result<ReportedFleet> fleet = ReportedFleet::from(instances, clusters, analyses);
-        return fleet ? fleet : failure({}, fleet.error().message);
+        if (!fleet)
+            return failure({}, fleet.error().message);
+        BATON_TRY(recoveries, request(u"check-global-recoveries"_s));
+        ReportedFleet whole = *fleet;
+        whole.globalRecoveries = recoveries.toString();
+        return whole;
     }
 
 private:
@@ -173,18 +178,18 @@ Status compareFleets(Api &orchestrator, Api &baton, Outcome &outcome)
     return Done{};
 }
 
-Result<QList<ComparedRecovery>> recoveriesSince(Api &orchestrator, const QJsonObject &shadow)
+Result<QJsonArray> recoveriesSince(Api &orchestrator, const QJsonObject &shadow)
 {
     constexpr int kMostPages = 25;
     QJsonArray all;
     for (int page = 0; page < kMostPages; ++page) {
         BATON_TRY(recoveries, orchestrator.list(u"audit-recovery/%1"_s.arg(page)));
-        if (compareRecoveries(recoveries, shadow).isEmpty())
-            break;
         for (const QJsonValue recovery : std::as_const(recoveries))
             all << recovery;
+        if (compareRecoveries(recoveries, shadow).isEmpty())
+            break;
     }
-    return compareRecoveries(all, shadow);
+    return all;
 }
 
 Result<Outcome> compare(Api &orchestrator, Api &baton, bool copies, Duration settling)
@@ -211,7 +216,8 @@ Result<Outcome> compare(Api &orchestrator, Api &baton, bool copies, Duration set
     }
     if ((*shadow)[u"isShadow"].toBool()) {
         BATON_TRY(recoveries, recoveriesSince(orchestrator, shadow->toObject()));
-        outcome.recoveries = recoveries;
+        outcome.recoveries = compareRecoveries(recoveries, shadow->toObject());
+        outcome.differences << recoveriesOnlyOfShadow(recoveries, shadow->toObject());
     }
     return outcome;
 }

@@ -11,6 +11,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr Duration kShadowIsSlowerBy = 30s;
+constexpr Duration kShadowIsFasterBy = 10min;
+
 InstanceKey reportedKey(const QJsonValue &key)
 {
     return key[u"Hostname"].isString() ? InstanceKey{key[u"Hostname"].toString(), key[u"Port"].toInt()}
@@ -74,10 +77,13 @@ public:
 
     QList<Difference> run()
     {
+        add({u"global-recoveries"_s, u"all clusters"_s, m_theirs.globalRecoveries, m_ours.globalRecoveries,
+             u"Each has its own switch. After the cut-over, Baton has orchestrator's."_s});
         matchServers();
         for (const auto &[theirs, ours] : std::as_const(m_matches).asKeyValueRange()) {
             compareSource(theirs, ours);
             compareCluster(m_theirs.servers[theirs], m_ours.servers[ours]);
+            compareLocation(m_theirs.servers[theirs], m_ours.servers[ours], theirs.toString());
             compareProblems(theirs, ours);
             compareDecisions(m_theirs.servers[theirs], m_ours.servers[ours], theirs.toString());
         }
@@ -161,6 +167,22 @@ private:
         const auto text = [](bool isOn) { return isOn ? u"on"_s : u"off"_s; };
         add({u"automatic-failover"_s, theirs, text(m_theirs.failingOver.contains(theirs)),
              text(m_ours.failingOver.contains(ours)), u"RecoverMasterClusterFilters names it for only one of them."_s});
+        add({u"intermediate-recovery"_s, theirs, text(m_theirs.recoveringIntermediates.contains(theirs)),
+             text(m_ours.recoveringIntermediates.contains(ours)),
+             u"RecoverIntermediateMasterClusterFilters names it for only one of them."_s});
+    }
+
+    void compareLocation(const QJsonObject &theirs, const QJsonObject &ours, const QString &name)
+    {
+        const auto compare = [&](const QString &kind, const QString &member) {
+            const auto text = [&member](const QJsonObject &server) {
+                return server[member].toString().isEmpty() ? u"none"_s : server[member].toString();
+            };
+            add({kind, name, text(theirs), text(ours), u"Compare %1Pattern and Detect%1Query."_s.arg(member)});
+        };
+        compare(u"data-center"_s, u"DataCenter"_s);
+        compare(u"region"_s, u"Region"_s);
+        compare(u"environment"_s, u"PhysicalEnvironment"_s);
     }
 
     void compareProblems(const InstanceKey &theirKey, const InstanceKey &ourKey)
@@ -201,7 +223,6 @@ Wall timeOf(const QJsonValue &verdict)
 /// The shadow records a plan or a refusal once, when it has found the failure. orchestrator may be a little faster, or be blocked for a while.
 QJsonValue verdictFor(const ComparedRecovery &recovery, const QJsonArray &verdicts, const QJsonArray &recoveries)
 {
-    constexpr Duration kShadowIsSlowerBy = 30s;
     const auto distance = [&](Wall at) { return std::chrono::abs(at - recovery.at); };
     // A server can fail repeatedly. Only an earlier attempt that promoted no server may be about the same failure.
     const auto belongsToAnother = [&](Wall at) {
@@ -217,7 +238,7 @@ QJsonValue verdictFor(const ComparedRecovery &recovery, const QJsonArray &verdic
         if (reportedKey(one[u"plan"][u"failed"]) != recovery.failed)
             continue;
         const Wall at = timeOf(one);
-        if (at >= recovery.at - 10min && at <= recovery.at + kShadowIsSlowerBy && !belongsToAnother(at)
+        if (at >= recovery.at - kShadowIsFasterBy && at <= recovery.at + kShadowIsSlowerBy && !belongsToAnother(at)
             && (nearest.isNull() || distance(at) < distance(timeOf(nearest))))
             nearest = one;
     }
@@ -242,6 +263,8 @@ Result<ReportedFleet> ReportedFleet::from(const QJsonArray &instances, const QJs
         fleet.aliases.insert(cluster[u"ClusterName"].toString(), cluster[u"ClusterAlias"].toString());
         if (cluster[u"HasAutomatedMasterRecovery"].toBool())
             fleet.failingOver.insert(cluster[u"ClusterName"].toString());
+        if (cluster[u"HasAutomatedIntermediateMasterRecovery"].toBool())
+            fleet.recoveringIntermediates.insert(cluster[u"ClusterName"].toString());
     }
     for (const QJsonValue analysis : analyses)
         fleet.analyses[reportedKey(analysis[u"AnalyzedInstanceKey"])] << analysis[u"Analysis"].toString();
@@ -296,6 +319,24 @@ QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJ
         compared.prepend(one);
     }
     return compared;
+}
+
+QList<Difference> recoveriesOnlyOfShadow(const QJsonArray &recoveries, const QJsonObject &shadow)
+{
+    QList<Difference> found;
+    for (const QJsonValue verdict : shadow[u"plans"].toArray()) {
+        const InstanceKey failed = reportedKey(verdict[u"plan"][u"failed"]);
+        const Wall at = timeOf(verdict);
+        const auto isSame = [&](const QJsonValue &recovery) {
+            return reportedKey(recovery[u"AnalysisEntry"][u"AnalyzedInstanceKey"]) == failed
+                && at >= startOf(recovery) - kShadowIsFasterBy && at <= startOf(recovery) + kShadowIsSlowerBy;
+        };
+        if (!verdict[u"refused"].toBool() && at >= reportedTime(shadow[u"since"])
+            && std::none_of(recoveries.begin(), recoveries.end(), isSame))
+            found << Difference{u"shadow-recovery"_s, failed.toString(), u"has made no recovery"_s,
+                                u"would have recovered at "_s + toIsoText(at), verdict[u"plan"][u"summary"].toString()};
+    }
+    return found;
 }
 
 } // namespace baton

@@ -19,6 +19,8 @@ struct ReportedFleet {
     QMap<QString, QString> aliases;          ///< by cluster name
     QSet<QString> failingOver;               ///< the clusters with automatic failover
     QMap<InstanceKey, QStringList> analyses; ///< their codes
+    QSet<QString> recoveringIntermediates;   ///< the clusters with automatic recovery of intermediate masters
+    QString globalRecoveries;                ///< enabled or disabled
 
     /// From the responses of all-instances, clusters-info and replication-analysis. An error if they have another shape.
     static Result<ReportedFleet> from(const QJsonArray &instances, const QJsonArray &clusters,
@@ -31,7 +33,7 @@ private:
 };
 
 struct Difference {
-    QString kind; ///< server, source, cluster, alias, automatic-failover, problems, downtime or promotion-rule
+    QString kind; ///< such as server, source or downtime; the manual lists them
     QString subject;
     QString orchestrator, baton;
     QString reason{}; ///< empty if it is not known
@@ -58,5 +60,8 @@ struct ComparedRecovery {
 Wall startOf(const QJsonValue &recovery);
 /// `shadow` is the response of /api/v2/shadow. Leaves out recoveries that are running, and those from before the shadow ran.
 QList<ComparedRecovery> compareRecoveries(const QJsonArray &recoveries, const QJsonObject &shadow);
+
+/// The recoveries that the shadow would have made, and that orchestrator has not begun.
+QList<Difference> recoveriesOnlyOfShadow(const QJsonArray &recoveries, const QJsonObject &shadow);
 
 } // namespace baton

@@ -72,6 +72,28 @@ private Q_SLOTS:
         QCOMPARE(summaryOf({db1, withProblem(u"not_replicating"_s)}, {db1, db2}), u"problems db2:3306"_s);
     }
 
+    void whatDecidesARecoveryIsCompared()
+    {
+        const QJsonObject placed{{u"DataCenter"_s, u"a"_s}, {u"Region"_s, u"b"_s}, {u"PhysicalEnvironment"_s, u"c"_s}};
+        QCOMPARE(summaryOf({db1}, {instanceJson(u"db1"_s, 1, placed)}),
+                 u"data-center db1:3306; region db1:3306; environment db1:3306"_s);
+    }
+
+    void aRecoveryThatOnlyTheShadowWouldMakeIsADifference()
+    {
+        const auto shadow = [](bool refuses) {
+            const QJsonObject verdict{{u"at"_s, u"2026-03-01T12:00:00.000Z"_s},
+                                      {u"refused"_s, refuses},
+                                      {u"plan"_s, QJsonObject{{u"failed"_s, keyJson(u"db1"_s)}}}};
+            return QJsonObject{{u"since"_s, u"2026-03-01T11:00:00Z"_s}, {u"plans"_s, QJsonArray{verdict}}};
+        };
+        QCOMPARE(recoveriesOnlyOfShadow({}, shadow(false)).size(), 1);
+        QCOMPARE(recoveriesOnlyOfShadow({}, shadow(true)).size(), 0);
+        for (const int second : {-60, -5, 500, 700})
+            QCOMPARE(recoveriesOnlyOfShadow({recovery(second, u"db2"_s)}, shadow(false)).isEmpty(),
+                     second == -5 || second == 500);
+    }
+
     void intendedDifferencesAreNamed()
     {
         QCOMPARE(summaryOf({db1, db2}, {db1, withProblem(u"errant_gtid"_s)}), u"problems db2:3306 intended"_s);
