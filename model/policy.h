@@ -63,6 +63,7 @@ struct Policy {
     bool requireSavedTransactions = false; ///< RequireSavedTransactions (Baton's own)
     bool lacksMariaDbBinlog = false;       ///< this machine has no program for saving; set only for the doctor
     bool lacksMySqlBinlog = false;         ///< the same for MySQL
+    bool lacksTaggedBinlog = false;        ///< the same for MySQL with tagged GTIDs
     bool hasHooksToFetch = false;          ///< FetchFromOldMasterProcesses (Baton's own)
     Duration fetchTimeout = 10s;           ///< FetchFromOldMasterSeconds (Baton's own)
     bool verifyReplicationFilters = false; ///< VerifyReplicationFilters

@@ -62,12 +62,21 @@ Verdict binlogProgram(const Subject &s)
 {
     const Policy &policy = s.all.policy;
     const bool isMariaDb = s.instance.version.isMariaDb();
+    // Any client may write the first tagged GTID.
+    const bool knowsTags = !isMariaDb && s.instance.version.isAtLeast(8, 3);
+    const bool lacksAny = isMariaDb ? policy.lacksMariaDbBinlog : policy.lacksMySqlBinlog;
     const bool canRebuild = policy.hasHooksToRebuild || canClone(s.instance, s.instance).ok();
-    if (!s.isMaster || !canRebuild || !(isMariaDb ? policy.lacksMariaDbBinlog : policy.lacksMySqlBinlog))
+    if (!s.isMaster || !canRebuild || !(lacksAny || (knowsTags && policy.lacksTaggedBinlog)))
         return {};
-    return Advice{QStringLiteral("A rebuild cannot save the transactions that only an old master has."),
-                  QStringLiteral("Install %1 in the PATH of every Baton node.").arg(binlogProgramName(isMariaDb)),
-                  policy.hasHooksToRebuild && policy.rejoinOldMaster ? CheckSeverity::Warning : CheckSeverity::Info};
+    const BinlogProgram program = knowsTags ? BinlogProgram::MySqlWithTags : binlogProgramFor(s.instance);
+    return Advice{
+        lacksAny
+            ? QStringLiteral("A rebuild cannot save the transactions that only an old master has.")
+            : QStringLiteral(
+                "The installed mysqlbinlog fails on tagged GTIDs, so a rebuild may be unable to save transactions."),
+        QStringLiteral("Install %1 in the PATH of every Baton node. The package %2 has it.")
+            .arg(binlogProgramName(program), binlogProgramPackage(program)),
+        policy.hasHooksToRebuild && policy.rejoinOldMaster ? CheckSeverity::Warning : CheckSeverity::Info};
 }
 
 Verdict unsavedRebuild(const Subject &s)

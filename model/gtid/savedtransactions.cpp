@@ -8,9 +8,26 @@ namespace baton {
 
 using namespace Qt::StringLiterals;
 
-QString binlogProgramName(bool forMariaDb)
+BinlogProgram binlogProgramFor(const Instance &server)
 {
-    return forMariaDb ? u"mariadb-binlog (10.9+)"_s : u"mysqlbinlog (MySQL)"_s;
+    if (server.version.isMariaDb())
+        return BinlogProgram::MariaDb;
+    const auto hasTag = [](const GtidSet::Origin &origin) { return !origin.tag.isEmpty(); };
+    return std::ranges::any_of(GtidSet::parse(server.gtidExecuted).valueOr({}).origins(), hasTag)
+        ? BinlogProgram::MySqlWithTags
+        : BinlogProgram::MySql;
+}
+
+QString binlogProgramName(BinlogProgram program)
+{
+    if (program == BinlogProgram::MariaDb)
+        return u"mariadb-binlog (10.9+)"_s;
+    return program == BinlogProgram::MySql ? u"mysqlbinlog (MySQL)"_s : u"mysqlbinlog (MySQL 8.3+)"_s;
+}
+
+QString binlogProgramPackage(BinlogProgram program)
+{
+    return program == BinlogProgram::MariaDb ? u"mariadb-client"_s : u"mysql-community-server-core"_s;
 }
 
 QList<QList<OwnSequence>> ownSequences(const Instance &server, const Instance &master)

@@ -7,8 +7,12 @@
 
 namespace baton {
 
-/// The program that can read single transactions from this family of servers, for messages.
-QString binlogProgramName(bool forMariaDb);
+/// The program that reads a server's binary logs. mysqlbinlog knows tagged GTIDs from 8.3 on.
+enum class BinlogProgram { MariaDb, MySql, MySqlWithTags };
+BinlogProgram binlogProgramFor(const Instance &server);
+QString binlogProgramName(BinlogProgram program);
+/// The package that has it.
+QString binlogProgramPackage(BinlogProgram program);
 
 /// What one MariaDB server has written in one domain, and another server lacks.
 struct OwnSequence {

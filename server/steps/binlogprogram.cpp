@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/binlogprogram.h"
 
-#include "model/gtid/savedtransactions.h"
 #include "server/core/childprocess.h"
 #include "server/core/tlsrequirements.h"
 #include "server/steps/cloning.h"
@@ -17,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Remembered until the file changes, because the doctor asks for every cluster.
-bool hasOption(const QFileInfo &program, const QByteArray &option)
+QString helpTextOf(const QFileInfo &program)
 {
     static std::mutex mutex;
     static QHash<QString, std::pair<QDateTime, QByteArray>> helpTexts;
@@ -30,7 +29,15 @@ bool hasOption(const QFileInfo &program, const QByteArray &option)
         text = exit.ok() ? exit->output : QByteArray();
         modified = exit.ok() && !exit->code ? QDateTime() : program.lastModified();
     }
-    return text.contains(option);
+    return QString::fromUtf8(text);
+}
+
+bool isProgram(const QString &help, BinlogProgram wanted)
+{
+    if (wanted == BinlogProgram::MariaDb)
+        return help.contains(u"--do-server-ids");
+    const ServerVersion version = ServerVersion::parse(help.section(u" Ver "_s, 1).section(u' ', 0, 0));
+    return help.contains(u"--include-gtids") && (wanted == BinlogProgram::MySql || version.isAtLeast(8, 3));
 }
 
 QString optionLine(const QString &name, QString value)
@@ -61,23 +68,26 @@ QString optionFileText(const ServerJobs::Line &server)
 
 } // namespace
 
-Result<QString> findBinlogProgram(bool forMariaDb)
+Result<QString> findBinlogProgram(BinlogProgram wanted)
 {
     for (const QString &directory : qEnvironmentVariable("PATH").split(u':', Qt::SkipEmptyParts)) {
         for (const QString &name : {u"mariadb-binlog"_s, u"mysqlbinlog"_s}) {
             const QFileInfo program(QDir(directory), name);
-            if (program.isExecutable() && hasOption(program, forMariaDb ? "--do-server-ids" : "--include-gtids"))
+            if (program.isExecutable() && isProgram(helpTextOf(program), wanted))
                 return program.filePath();
         }
     }
-    return Error{ErrorCode::NotFound, u"Baton's PATH has no %1; install it"_s.arg(binlogProgramName(forMariaDb))};
+    return Error{ErrorCode::NotFound,
+                 u"Baton's PATH has no %1; install it from the package %2"_s.arg(binlogProgramName(wanted),
+                                                                                 binlogProgramPackage(wanted))};
 }
 
 Policy withBinlogPrograms(Policy policy)
 {
     if (!policy.savedTransactionsDirectory.isEmpty()) {
-        policy.lacksMariaDbBinlog = !findBinlogProgram(true).ok();
-        policy.lacksMySqlBinlog = !findBinlogProgram(false).ok();
+        policy.lacksMariaDbBinlog = !findBinlogProgram(BinlogProgram::MariaDb).ok();
+        policy.lacksMySqlBinlog = !findBinlogProgram(BinlogProgram::MySql).ok();
+        policy.lacksTaggedBinlog = !findBinlogProgram(BinlogProgram::MySqlWithTags).ok();
     }
     return policy;
 }

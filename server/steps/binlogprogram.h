@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/gtid/savedtransactions.h"
 #include "model/policy.h"
 #include "server/steps/serverjobs.h"
 
@@ -9,7 +10,7 @@ namespace baton {
 
 /// The first program in PATH that can read single transactions from this family of servers: mariadb-binlog, or MySQL's mysqlbinlog.
 /// MariaDB also installs its program as mysqlbinlog, so each is asked for its options. The error says what to install.
-Result<QString> findBinlogProgram(bool forMariaDb);
+Result<QString> findBinlogProgram(BinlogProgram wanted);
 
 /// The policy with what findBinlogProgram() finds, for the doctor.
 Policy withBinlogPrograms(Policy policy);

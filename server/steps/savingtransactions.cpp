@@ -102,7 +102,7 @@ Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKe
         return isMariaDb ? withMariaDbLogs(job.link, loss) : withMySqlLogs(job.link, loss, server);
     }));
     loss = found;
-    BATON_TRY(program, findBinlogProgram(isMariaDb));
+    BATON_TRY(program, findBinlogProgram(binlogProgramFor(server)));
     if (!QFileInfo(directory).isDir()
         && (!QDir().mkpath(directory) || !QFile::setPermissions(directory, kOwnerOnly | QFile::ExeOwner)))
         return cannotSave(u"cannot create %1 (SavedTransactionsDirectory)"_s.arg(directory));

@@ -212,6 +212,7 @@ const QList<Defect> kDefects{
     {"held-traffic info m", [](Patient &p) { p.policy.proxies = {{{}, {u"HAProxyHoldTraffic"_s}}}; }},
     {"", [](Patient &p) { p.policy.proxies = {{}, {u"another"_s, {u"HAProxyHoldTraffic"_s}}}; }},
     {"binlog-program info m", [](Patient &p) { p.policy.lacksMySqlBinlog = true; }},
+    {"binlog-program info m", [](Patient &p) { p.policy.lacksTaggedBinlog = true; }},
     {"", [](Patient &p) { p.policy.lacksMariaDbBinlog = true; }},
     {"unsaved-rebuild warning m", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = true; }},
     {"", [](Patient &p) { p.policy.hasHooksToRebuild = p.policy.rejoinOldMaster = p.policy.requireSavedTransactions = true; }},
