@@ -9,6 +9,7 @@
 #include "server/core/randomtoken.h"
 #include "server/core/wakeup.h"
 #include "server/ha/raftforcing.h"
+#include "server/ha/raftoutdated.h"
 #include "server/store/schema/schema.h"
 #include "server/store/tables/accesstokentable.h"
 #include "server/wiring/services.h"
@@ -110,6 +111,7 @@ Result<std::optional<RaftOptions>> raftGroup(const Settings &settings, const Ser
         return std::optional<RaftOptions>();
     }
     BATON_TRY(raft, raftOptions(settings, options.listens));
+    BATON_CHECK(checkLogIsCurrent(settings.raftDataDir, database));
     if (!raft.tls && !QHostAddress(raft.bind.host).isLoopback())
         logWarning(
             QStringLiteral(
@@ -152,7 +154,10 @@ void serveUntilStopped(Services &services)
     second.stop();
     if (services.raft)
         handOverLead(*services.raft);
+    const bool isHealthyMember = services.raft && services.backendSync.node().healthy;
     services.stop();
+    if (const Status stored = isHealthyMember ? ReplicatedStore::storeChecksum(services.database) : Done{}; !stored)
+        logWarning(stored.error().message);
 }
 
 } // namespace

@@ -30,6 +30,7 @@ baton_add_library(baton_ha
     raftentries.cpp
     raftfolder.cpp
     raftforcing.cpp
+    raftoutdated.cpp
     raftgreeting.cpp
     raftleadership.cpp
     raftloop.cpp

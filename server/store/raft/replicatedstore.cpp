@@ -6,8 +6,11 @@
 #include "server/store/decisions/decisionhandlers.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/raft/storeimage.h"
+#include "server/store/schema/schema.h"
+#include "server/store/tablecopy.h"
 #include "server/store/tables/serverrecordtable.h"
 
+#include <QCryptographicHash>
 #include <QDateTime>
 #include <QJsonDocument>
 #include <QSaveFile>
@@ -18,27 +21,72 @@ namespace {
 using namespace Qt::StringLiterals;
 
 const QString kPositionKey = u"baton/position"_s;
+const QString kChecksumKey = u"baton/checksum"_s;
+const QString kOrchestratorKey = u"baton/last-orchestrator"_s;
+const QString kNoToken = u"none"_s;
 /// An image is this byte and compressed JSON; a command is JSON, and begins with a bracket.
 constexpr char kImageMark = 'I';
 
+Result<QString> raftValue(Database &database, const QString &key)
+{
+    QString value;
+    BATON_CHECK(database.read(u"select store_value from raft_store where store_key = ?"_s, {key},
+                              [&value](const Row &row) { value = row.text(0); }));
+    return value;
+}
+
+Status storeRaftValue(Database &database, const QString &key, const QString &value)
+{
+    BATON_TRY(updated, database.write(u"update raft_store set store_value = ? where store_key = ?"_s, {value, key}));
+    if (updated.rows == 0)
+        BATON_CHECK(database.write(u"insert into raft_store (store_value, store_key) values (?, ?)"_s, {value, key}));
+    return Done{};
+}
+
 Result<LogPosition> storedPosition(Database &database)
 {
-    LogPosition position;
-    BATON_CHECK(
-        database.read(u"select store_value from raft_store where store_key = ?"_s, {kPositionKey}, [&](const Row &row) {
-            const QStringList parts = row.text(0).split(u' ');
-            position = {parts.value(0).toULongLong(), parts.value(1).toULongLong(), parts.value(2).toULongLong()};
-        }));
-    return position;
+    BATON_TRY(text, raftValue(database, kPositionKey));
+    const QStringList parts = text.split(u' ');
+    return LogPosition{parts.value(0).toULongLong(), parts.value(1).toULongLong(), parts.value(2).toULongLong()};
 }
 
 Status storePosition(Database &database, const LogPosition &position)
 {
-    const Binds row{u"%1 %2 %3"_s.arg(position.group).arg(position.node).arg(position.index), kPositionKey};
-    BATON_TRY(updated, database.write(u"update raft_store set store_value = ? where store_key = ?"_s, row));
-    if (updated.rows == 0)
-        BATON_CHECK(database.write(u"insert into raft_store (store_value, store_key) values (?, ?)"_s, row));
-    return Done{};
+    return storeRaftValue(database, kPositionKey,
+                          u"%1 %2 %3"_s.arg(position.group).arg(position.node).arg(position.index));
+}
+
+/// Identifies the last service of orchestrator that has started on this backend.
+Result<QString> lastOrchestratorToken(Database &database)
+{
+    QString token = kNoToken;
+    BATON_CHECK(database.read(u"select token from node_health_history where extra_info = 'HttpMode' and app_version "
+                              "like '3.%' order by history_id desc limit 1"_s,
+                              {}, [&token](const Row &row) { token = row.text(0); }));
+    return token;
+}
+
+/// `POSITION SCHEMA/HASH`. Two checksums can be compared only if the part before the slash is the same.
+Result<QString> checksumOfDecisions(Database &database)
+{
+    QCryptographicHash hash(QCryptographicHash::Sha256);
+    for (const QString &table :
+         {u"candidate_database_instance"_s, u"cluster_alias_override"_s, u"database_instance_downtime"_s,
+          u"database_instance_maintenance"_s, u"database_instance_pool"_s, u"database_instance_tags"_s,
+          u"global_recovery_disable"_s, u"hostname_unresolve"_s, u"topology_recovery"_s}) {
+        BATON_TRY(columns, copiedColumnsOf(database, table));
+        QByteArrayList rows;
+        BATON_CHECK(dumpRows(database, table, columns, [&rows](const QJsonArray &row) {
+            rows << QJsonDocument(row).toJson(QJsonDocument::Compact);
+        }));
+        std::ranges::sort(rows);
+        hash.addData(table.toUtf8() + rows.join());
+    }
+    BATON_TRY(position, storedPosition(database));
+    return u"%1 %2 %3/%4"_s.arg(position.group)
+        .arg(position.index)
+        .arg(migrations().last().version)
+        .arg(QString::fromLatin1(hash.result().toHex()));
 }
 
 } // namespace
@@ -141,8 +189,38 @@ Status ReplicatedStore::leaveGroup(Database &database)
 {
     BATON_TRY(position, storedPosition(database));
     if (position.group != 0)
-        BATON_CHECK(database.write(u"delete from raft_store where store_key = ?"_s, {kPositionKey}));
+        BATON_CHECK(
+            database.write(u"delete from raft_store where store_key in (?, ?)"_s, {kPositionKey, kChecksumKey}));
     return Done{};
+}
+
+Status ReplicatedStore::storeChecksum(Database &database)
+{
+    return database.replay([&]() -> Status {
+        BATON_TRY(checksum, checksumOfDecisions(database));
+        return storeRaftValue(database, kChecksumKey, checksum);
+    });
+}
+
+Status ReplicatedStore::noteStart(Database &database)
+{
+    BATON_TRY(token, lastOrchestratorToken(database));
+    return storeRaftValue(database, kOrchestratorKey, token);
+}
+
+Result<QString> ReplicatedStore::outsideChange(Database &database)
+{
+    BATON_TRY(position, storedPosition(database));
+    if (position.group == 0)
+        return QString();
+    BATON_TRY(token, lastOrchestratorToken(database));
+    BATON_TRY(known, raftValue(database, kOrchestratorKey));
+    if (!known.isEmpty() && token != kNoToken && token != known)
+        return u"orchestrator has used it"_s;
+    BATON_TRY(stored, raftValue(database, kChecksumKey));
+    BATON_TRY(checksum, checksumOfDecisions(database));
+    const bool differs = stored != checksum && stored.section(u'/', 0, 0) == checksum.section(u'/', 0, 0);
+    return differs ? u"its downtimes, tags, rules or recoveries are not as this node left them"_s : QString();
 }
 
 } // namespace baton

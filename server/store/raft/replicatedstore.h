@@ -46,6 +46,12 @@ public:
     Result<quint64> group();
     /// For a service that runs without raft: the store no longer is what a log says.
     static Status leaveGroup(Database &database);
+    /// For a node that stops: stores a checksum of the tables that operators and orchestrator change.
+    static Status storeChecksum(Database &database);
+    /// For a node that starts: notes which runs of orchestrator the store has seen. Unlike the checksum, this outlasts a crash.
+    static Status noteStart(Database &database);
+    /// How the store was changed outside the log since its node has stopped; empty if there is no sign of that.
+    static Result<QString> outsideChange(Database &database);
 
 private:
     Result<Outcome> applyOnce(const LogPosition &position, const std::function<Result<Outcome>(bool isMember)> &run);

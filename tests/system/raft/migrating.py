@@ -6,6 +6,7 @@ import contextlib
 import datetime
 import json
 import pathlib
+import shutil
 import sqlite3
 import subprocess
 import time
@@ -168,6 +169,52 @@ class MovingInUnevenly(Trio):
         self.group.assert_alike()
         for node in self.group.nodes:
             self.assertEqual((missing(node, self.leaders_own), stored(node, TAGS), replaced(node)), ([], [("kept",)], ""))
+
+
+class MovingInAgain(Trio):
+    """Baton has run, then orchestrator, and baton-raft is still there."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.tag(self.group.start(), "old")
+        self.assert_tags(["old"])
+
+    def change(self, node: Baton, sql: str = "UPDATE database_instance_tags SET tag_name = 'new'") -> None:
+        with contextlib.closing(sqlite3.connect(node.store)) as store, store:
+            store.execute(sql)
+
+    def refuses(self, node: Baton, reason: str) -> None:
+        """Then removes its log, as it advises."""
+        done = subprocess.run(node.command_line([]), capture_output=True, text=True, timeout=60, check=False)
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stderr, f"changed outside Baton's raft log: .*{reason}.*remove .*baton-raft")
+        shutil.rmtree(pathlib.Path(node.settings["RaftDataDir"], "baton-raft"))
+
+    def test_every_node_refuses_and_the_remedy_keeps_the_changes(self):
+        first, *others = self.group.nodes
+        for node in self.group.nodes:
+            node.kill9()
+        self.change(first)
+        self.change(first, "INSERT INTO node_health_history (hostname, token, first_seen_active, extra_info, command, app_version) "
+                           f"VALUES ('orc', 'b7f0', '{at(0)}', 'HttpMode', '', '3.2.6')")
+        self.refuses(first, "orchestrator has used it")
+        for node in others:
+            wipe(node, log=False)
+            pathlib.Path(node.settings["RaftDataDir"], "raft_store.db").write_bytes(b"log")
+            self.refuses(node, "raft_store.db")
+        self.group.start()
+        self.assert_tags(["new"])
+        for node in self.group.nodes:
+            node.restart()
+
+    def test_one_changed_node_refuses_and_can_take_the_groups_state(self):
+        node = self.group.others(self.group.whole())[0]
+        node.stop()
+        self.change(node)
+        self.refuses(node, "tags")
+        node.start()
+        self.assert_tags(["old"])
+        self.assertIn('"new"', replaced(node))
 
 
 class Unsharing(Kept, Trio):
