@@ -9,6 +9,7 @@ baton_add_library(baton_config
     commonsettings.cpp
     credentials.cpp
     keys/effects.cpp
+    keys/forkkeys.cpp
     fillpolicy.cpp
     checks/goexpressions.cpp
     hostfilters.cpp

@@ -273,6 +273,7 @@ struct Settings {
     qint64 failoverBrakeMasters = 0;
     qint64 failoverBrakeWindowSeconds = 60;
     QStringList doctorSilencedRules;
+    QStringList discoveryIgnoreReplicationUsernameFilters;
     bool everyAddressIsAServer = false;
     QStringList hookHiddenVariables;
     QString etcdAddress;

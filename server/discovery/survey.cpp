@@ -10,6 +10,7 @@
 #include "server/discovery/fleetstate.h"
 #include "server/discovery/names/hostnameresolver.h"
 #include "server/discovery/probes/observing.h"
+#include "server/discovery/probes/pace.h"
 #include "server/mysql/probe/configreader.h"
 #include "server/mysql/probe/probesession.h"
 #include "server/mysql/remedies.h"
@@ -41,6 +42,7 @@ public:
         , m_ignored(hostAndPortFilters(settings.discoveryIgnoreHostnameFilters))
         , m_ignoredReplicas(m_ignored + hostAndPortFilters(settings.discoveryIgnoreReplicaHostnameFilters))
         , m_ignoredMasters(m_ignored + hostAndPortFilters(settings.discoveryIgnoreMasterHostnameFilters))
+        , m_ignoredUsers(hostAndPortFilters(settings.discoveryIgnoreReplicationUsernameFilters))
     {
     }
 
@@ -55,6 +57,11 @@ public:
             nameNeighbours(one.server.instance);
         for (Surveyed &one : m_found)
             claimUnreachable(one);
+        for (const InstanceKey &key : m_found.keys()) {
+            const bool isSeed = std::ranges::any_of(seeds, [&](const InstanceKey &one) { return keyOf(one) == key; });
+            if (hasIgnoredUser(m_found[key].server.instance, m_ignoredUsers) && !isSeed && connectedTo(key) == 0)
+                m_found.remove(key);
+        }
         findErrant();
         Survey survey;
         for (const Surveyed &one : std::as_const(m_found)) {
@@ -253,7 +260,7 @@ private:
     const bool m_asksMaxScale;
     const bool m_asksForReplicas; ///< the service does; the survey always does
     const ServerNaming m_naming;
-    const QList<QRegularExpression> m_ignored, m_ignoredReplicas, m_ignoredMasters;
+    const QList<QRegularExpression> m_ignored, m_ignoredReplicas, m_ignoredMasters, m_ignoredUsers;
     QMap<InstanceKey, Surveyed> m_found;    ///< by the first address at which each server was met
     QHash<InstanceKey, InstanceKey> m_keys; ///< for each address that was tried, its key in m_found
 };

@@ -274,6 +274,7 @@ private:
     KnownServers m_servers;
     ServerNames m_names;
     Unfollowed m_unfollowed;
+    QSet<InstanceKey> m_ignoredByUser;                         ///< see hasIgnoredUser()
     std::unordered_map<InstanceKey, Entry, KeyHash> m_entries; ///< references stay good while others are added
     using Agenda = std::set<std::pair<Mono, InstanceKey>>;
     Agenda m_due;

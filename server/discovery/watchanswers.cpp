@@ -60,7 +60,11 @@ void Watch::handle(ProbeDone &done)
     const Error error = done.result.error.value_or(Error{});
     // A new server that has not answered is no part of the fleet unless another one replicates from it; nor is a server that was forgotten
     // while it was being asked.
-    const bool wanted = known || answered || !m_servers.replicasOf(done.key).isEmpty();
+    const bool isIgnored = answered && !known && answering.isEmpty()
+        && hasIgnoredUser(done.result.instance, m_options.filters.ignoreUsers);
+    if (isIgnored)
+        m_ignoredByUser << done.key;
+    const bool wanted = known || (answered && !isIgnored) || !m_servers.replicasOf(done.key).isEmpty();
     if (learnt(done, std::exchange(entry.unjudged, std::nullopt)) && wanted
         && (known || !m_unfollowed.isForgotten(done.key, m_clock.now())) && !take(done, entry, answering, adopted))
         return drop(done.key);
@@ -201,6 +205,8 @@ QList<InstanceKey> Watch::refine(const Server &before, Server &after)
             newStall(before, after, [this](const InstanceKey &one) { return m_servers.find(one); });
     QList<InstanceKey> next = neighbours(after.instance, m_options.filters);
     next.removeIf([&named](const InstanceKey &one) { return named.unsettled.contains(one); });
+    after.instance.replicas.removeIf(
+        [this](const InstanceKey &one) { return m_ignoredByUser.contains(one) && !m_servers.contains(one); });
     after.instance.replicas = withoutWrongGuesses(after.instance.replicas,
                                                   [this](const InstanceKey &one) { return m_servers.contains(one); });
     return next;

@@ -132,6 +132,7 @@ WatchOptions watchOptions(const Settings &settings, const TlsRequirementsPtr &tl
     options.mostWorkers = int(std::max<qint64>(1, settings.discoveryMaxConcurrency));
     options.everyAddressIsAServer = settings.everyAddressIsAServer;
     options.filters.ignore = hostAndPortFilters(settings.discoveryIgnoreHostnameFilters);
+    options.filters.ignoreUsers = hostAndPortFilters(settings.discoveryIgnoreReplicationUsernameFilters);
     options.filters.ignoreReplicas = hostAndPortFilters(settings.discoveryIgnoreReplicaHostnameFilters);
     options.filters.ignoreMasters = hostAndPortFilters(settings.discoveryIgnoreMasterHostnameFilters);
     return options;

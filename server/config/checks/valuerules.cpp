@@ -42,6 +42,7 @@ constexpr ValueRule kRules[] = {
     {u"DiscoveryIgnoreHostnameFilters", K::HostFilters},
     {u"DiscoveryIgnoreMasterHostnameFilters", K::HostFilters},
     {u"DiscoveryIgnoreReplicaHostnameFilters", K::HostFilters},
+    {u"DiscoveryIgnoreReplicationUsernameFilters", K::Expressions},
     // Names and numbers of servers
     {u"HostnameResolveMethod", K::Words, 0, 0, u" ,none,default,cname,ip", u"default"},
     {u"MySQLHostnameResolveMethod", K::Words, 0, 0, u" ,none,default,hostname,@@hostname,report_host,@@report_host",
@@ -135,7 +136,7 @@ QString rangeText(const SettingRow &row)
     case K::Expression: return QStringLiteral("a regular expression, or empty");
     case K::NamePattern: return QStringLiteral("a regular expression with one group in brackets, or empty");
     case K::HostFilters: return QStringLiteral("IP addresses, or regular expressions on host:port");
-    case K::Expressions: return QStringLiteral("regular expressions on the host name");
+    case K::Expressions: return QStringLiteral("regular expressions");
     case K::ClusterFilters:
         return QStringLiteral("a name, an alias, alias=X, alias~=REGEXP, *, or a regular expression on the name");
     case K::AliasMap: return QStringLiteral("regular expressions on the cluster's name");

@@ -124,6 +124,8 @@ const QList<SettingRow> &recoverySettingRows()
          SettingUse::Live, 1},
         {u"SilentLosslessMasterWaitMilliseconds", &Settings::silentLosslessMasterWaitMilliseconds,
          u"How long a master with lossless semi-sync may be unresponsive before a failover", SettingUse::Live, 0},
+        {u"DiscoveryIgnoreReplicationUsernameFilters", &Settings::discoveryIgnoreReplicationUsernameFilters,
+         u"Replication users whose replicas are not auto-discovered"},
         {u"DoctorSilencedRules", &Settings::doctorSilencedRules, u"Rules that doctor and readiness skip",
          SettingUse::Live},
         {u"MaxLostTransactions", &Settings::maxLostTransactions,

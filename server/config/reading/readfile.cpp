@@ -7,6 +7,7 @@
 
 #include "server/config/checks/shownvalue.h"
 #include "server/config/keys/effects.h"
+#include "server/config/keys/forkkeys.h"
 #include "server/config/keys/settingsrows.h"
 #include "server/config/reading/jsonreader.h"
 #include "server/config/reading/textfile.h"
@@ -293,12 +294,15 @@ void setKey(Draft &draft, const QString &key, const JsonNode &node)
         return setCredentials(draft, key, node);
     if (isIgnoredKey(key))
         return;
+    const QString place = QStringLiteral("%1:%2: ").arg(draft.lastFile).arg(node.line);
+    if (const QString instead = insteadOfForkKey(key); !instead.isEmpty())
+        return draft.settings.warnings.append(
+            place + QStringLiteral("%1: a key of Percona's fork, which has no effect here: %2").arg(key, instead));
     const SettingRow *begins = settingInFront(key);
     // Each suggestion compares the key with all known ones.
     constexpr qsizetype kMostSuggestions = 100, kLongestKey = 100;
     const bool suggests = draft.settings.warnings.size() < kMostSuggestions && key.size() <= kLongestKey;
     const QString nearest = begins ? begins->name() : suggests ? nearestSetting(key) : QString();
-    const QString place = QStringLiteral("%1:%2: ").arg(draft.lastFile).arg(node.line);
     draft.settings.warnings.append(
         place + (isWord(key) ? key + QStringLiteral(": ") : QString())
         + QStringLiteral("not a known key; it is ignored")

@@ -111,6 +111,13 @@ Extent extentFor(const Urgency &urgency, const Server &known, Duration sinceWhol
                                                                                         : Extent::Whole;
 }
 
+bool hasIgnoredUser(const Instance &instance, const QList<QRegularExpression> &users)
+{
+    return instance.isReplica() && std::ranges::any_of(users, [&instance](const QRegularExpression &user) {
+               return user.match(instance.replication.user).hasMatch();
+           });
+}
+
 QList<InstanceKey> neighbours(const Instance &instance, const DiscoveryFilters &filters)
 {
     QList<InstanceKey> keys;

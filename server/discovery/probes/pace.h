@@ -76,7 +76,11 @@ struct DiscoveryFilters {
     QList<QRegularExpression> ignore;         ///< DiscoveryIgnoreHostnameFilters
     QList<QRegularExpression> ignoreReplicas; ///< DiscoveryIgnoreReplicaHostnameFilters
     QList<QRegularExpression> ignoreMasters;  ///< DiscoveryIgnoreMasterHostnameFilters
+    QList<QRegularExpression> ignoreUsers{};  ///< DiscoveryIgnoreReplicationUsernameFilters
 };
+
+/// Whether the server is a replica whose replication user matches one of the expressions.
+bool hasIgnoredUser(const Instance &instance, const QList<QRegularExpression> &users);
 
 /// The neighbours of a server that are worth knowing: its replicas, then its master.
 QList<InstanceKey> neighbours(const Instance &instance, const DiscoveryFilters &filters);
