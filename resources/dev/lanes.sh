@@ -11,7 +11,7 @@ lanes_default="$lanes_quick core-mariadb core-mysql97 core-console"
 # These build Baton themselves, on another platform.
 lanes_elsewhere="debian13 arm64 docker kubernetes"
 # The core-* lanes are subsets of these.
-lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 chaos year simulation checker raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual unit-asan unit-tsan fuzz install image $lanes_elsewhere"
+lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 system-mysql84 system-mysql8020 system-mysql57 system-mariadb118 system-mariadb105 chaos year simulation checker raft-upgrade sandbox compat-mariadb compat-mysql97 fleet fleet-mysql97 publishing console web manual unit-asan unit-tsan fuzz install image $lanes_elsewhere"
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
@@ -192,6 +192,7 @@ run_lanes() {
       mapfile -t -O ${#names[@]} names < <(names_of_failed "$lane")
     fi
     say "lane $lane: $state ($passed passed, ${#late[@]} late, $failed failed, $skipped skipped)${why:+: $why}"
+    [ -z "${GITHUB_ACTIONS:-}" ] || [ "$skipped" -eq 0 ] || echo "::warning title=Skipped in $lane::${why:-$skipped tests}"
     rows+=("$(printf '%-17s %-8s %7d %5d %7d %8d %7ss  %s' "$lane" $state "$passed" ${#late[@]} "$failed" "$skipped" "$seconds" "$why")")
     total_passed=$((total_passed + passed)) total_failed=$((total_failed + failed)) total_skipped=$((total_skipped + skipped))
   done
@@ -240,6 +241,7 @@ lane_fleet() { python_lane system --fleet --flavor mariadb; }
 lane_fleet_mysql97() { python_lane system --fleet --flavor mysql97; }
 lane_publishing() { python_lane system --publishing; }
 lane_system_mariadb() { python_lane system --flavor mariadb; }
+lane_system_mariadb105() { python_lane system --flavor mariadb105; }
 lane_system_mariadb118() { python_lane system --flavor mariadb118; }
 lane_system_mysql97() { python_lane system --flavor mysql97; }
 lane_system_mysql84() { python_lane system --flavor mysql84; }

@@ -6,6 +6,7 @@ import time
 
 from harness import Baton
 from sandbox import Sandbox, now
+from sandbox.flavours.base import IS_READ_ONLY
 
 from .paper import Paper, count, span, stamp
 from .story import Clock, Moment, Names, chapters, testimonies
@@ -163,7 +164,7 @@ class Show:
         if self.fault == "kill9":
             self.paper.at((now() - began) * 1000, master.name, "has started and responds", "yellow")
         try:
-            self.baton.wait_for(lambda: int(master.value("SELECT @@GLOBAL.read_only", 5)), 30, f"{master.name} is not fenced")
+            self.baton.wait_for(lambda: int(master.value(f"SELECT {IS_READ_ONLY}", 5)), 30, f"{master.name} is not fenced")
         except Exception as error:
             self.paper.say(f"It was not made read-only: {error}", "red", "bold")
             return False

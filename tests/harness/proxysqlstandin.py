@@ -11,6 +11,7 @@ import time
 
 import pymysql
 from sandbox import Sandbox, process
+from sandbox.flavours.base import IS_READ_ONLY
 from sandbox.topology import WRITER
 
 from .finder import connect
@@ -199,7 +200,7 @@ class ProxySqlStandIn(ProxySql):
 
     def _follow_read_only(self, host: str, port: int) -> None:
         with connect(f"{host}:{port}", 1) as connection, connection.cursor() as cursor:
-            cursor.execute("SELECT @@read_only")
+            cursor.execute(f"SELECT {IS_READ_ONLY}")
             is_read_only, = cursor.fetchone()
         server = f"hostname = '{host}' AND port = {port}"
         statements = [_COPY_ROW.format(source=READERS, to=WRITERS, server=server)]

@@ -12,6 +12,7 @@ from .backends import run_beside
 from .build import TIMEOUTS
 from .errors import SandboxError
 from .flavours import FLAVOURS, flavour
+from .flavours.base import IS_READ_ONLY
 from .node import FAULTS, Node
 from .sandbox import Sandbox
 from .shapes import SHAPES
@@ -124,7 +125,7 @@ def _now(node: Node) -> str:
     if node.state != "running":
         return "-"
     try:
-        writable = "read-only" if node.value("SELECT @@GLOBAL.read_only", 5) else "writable"
+        writable = "read-only" if node.value(f"SELECT {IS_READ_ONLY}", 5) else "writable"
         status = node.replica_status()
     except Exception as error:  # whatever it is, it belongs into the table
         return f"? {error}"

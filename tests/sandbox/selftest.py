@@ -18,6 +18,7 @@ from harness import Baton, BatonError
 
 from .errors import SandboxError
 from .flavours import flavour
+from .flavours.base import IS_READ_ONLY
 from .network import Network
 from .paths import locked, made_whole, sandbox_root
 from .process import wait_until
@@ -133,7 +134,7 @@ class Servers(unittest.TestCase):
             self.assertGreater(first.at, writer.last_ack_before(moment).at)
             self.assertTrue(all(error["node"] == old.address for error in writer.errors()))
             sandbox.fault("n1", "start")
-            self.assertEqual(old.value("SELECT @@GLOBAL.read_only"), 0)
+            self.assertEqual(old.value(f"SELECT {IS_READ_ONLY}"), 0)
             writer.stop()
             rows = new.value("SELECT COUNT(*) FROM test_baton.acknowledged")
             self.assertGreaterEqual(rows, len(before))
@@ -154,7 +155,7 @@ class Servers(unittest.TestCase):
             self.assertRaises(SandboxError, sandbox.fault, "n2", "hang")
             sandbox.fault("n2", "start")
             sandbox.caught_up("n2", "n1")
-            self.assertEqual(replica.value("SELECT @@GLOBAL.read_only"), 1)
+            self.assertEqual(replica.value(f"SELECT {IS_READ_ONLY}"), 1)
             self.assertRaises(SandboxError, sandbox.fault, "n2", "start")
             self.assertRaises(SandboxError, sandbox.fault, "n2", "isolate")
 

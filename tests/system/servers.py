@@ -6,6 +6,8 @@ import contextlib
 import threading
 
 import pymysql
+
+from sandbox.flavours.base import IS_READ_ONLY
 from sandbox.flavours import flavour
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from sandbox.grants import ACCOUNT, PASSWORD
@@ -27,7 +29,7 @@ def asked(node, question: str) -> list[dict]:
 
 
 def writeable(node) -> bool:
-    return int(asked(node, "SELECT @@GLOBAL.read_only AS closed")[0]["closed"]) == 0
+    return int(asked(node, f"SELECT {IS_READ_ONLY} AS closed")[0]["closed"]) == 0
 
 
 def ended_or_closed(node) -> bool:

@@ -5,6 +5,7 @@
 from ..errors import SandboxError
 from .base import Flavour, ReplicaStatus
 from .mariadb import MariaDb
+from .mariadb105 import MariaDb105
 from .mariadb118 import MariaDb118
 from .mysql56 import MySql56
 from .mysql57 import MySql57
@@ -14,7 +15,7 @@ from .mysql84 import MySql84
 from .mysql97 import MySql97
 
 FLAVOURS: dict[str, Flavour] = {kind.name: kind for kind in (MariaDb(), MariaDb118(), MySql97(), MySql84(), MySql80(), MySql8020(),
-                                                             MySql57(), MySql56())}
+                                                             MySql57(), MySql56(), MariaDb105())}
 
 # One of each way of speaking: what benchmarks and long runs take.
 USUAL = ("mariadb", "mariadb118", "mysql97", "mysql8020")

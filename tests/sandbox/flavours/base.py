@@ -11,6 +11,9 @@ import subprocess
 from ..errors import SandboxError, TooLate
 from ..process import wait_until
 
+# 1 or 0. MariaDB 12 returns a word for the variable itself.
+IS_READ_ONLY = "CONCAT(@@read_only) NOT IN ('0', 'OFF')"
+
 REPLICATION_USER = "repl"
 REPLICATION_PASSWORD = "repl-sandbox"
 

@@ -17,7 +17,8 @@ _SYSTEM_TABLES = ("mariadb_system_tables.sql", "mariadb_performance_tables.sql",
 
 
 class MariaDb118(MariaDb):
-    name = "mariadb118"
+    name, suite, package = "mariadb118", "trixie", "mariadb-server-core"
+    prefix, scripts = "mariadb", _SYSTEM_TABLES  # the folder in /usr/share, and the files there
 
     @property
     def _root(self) -> pathlib.Path:
@@ -27,18 +28,19 @@ class MariaDb118(MariaDb):
         return (self._root / "usr/sbin/mariadbd").exists()
 
     def fetch(self, say, refresh: bool = False) -> None:
-        fetch_debian.fetch(cache_root() / self.name, "trixie", ["mariadb-server-core"], say, refresh)
-        say(f"mariadb118: {self.version()}")
+        fetch_debian.fetch(cache_root() / self.name, self.suite, [self.package], say, refresh)
+        say(f"{self.name}: {self.version()}")
 
     def server_argv(self) -> list[str]:
         if not self.installed():
-            raise SandboxError("mariadb118 is not there yet: sandbox fetch mariadb118")
-        loader = next((self._root / "usr/lib").glob("*/ld-linux*.so*"))
-        return [str(loader), "--library-path", str(loader.parent), f"{self._root}/usr/sbin/mariadbd"]
+            raise SandboxError(f"{self.name} is not there yet: sandbox fetch {self.name}")
+        folders = [*self._root.glob("usr/lib/*-linux-gnu"), *self._root.glob("lib/*-linux-gnu")]
+        loader = next(one for folder in folders for one in folder.glob("ld-linux*.so*"))
+        return [str(loader), "--library-path", ":".join(map(str, folders)), f"{self._root}/usr/sbin/mariadbd"]
 
     def base_options(self) -> list[str]:
         usr = self._root / "usr"
-        return [*super().base_options(), f"--basedir={usr}", f"--lc-messages-dir={usr}/share/mariadb",
+        return [*super().base_options(), f"--basedir={usr}", f"--lc-messages-dir={usr}/share/{self.prefix}",
                 f"--plugin-dir={usr}/lib/mysql/plugin"]
 
     def small_options(self) -> list[str]:
@@ -62,7 +64,7 @@ class MariaDb118(MariaDb):
         data.mkdir()
         argv = [*self.server_argv(), "--no-defaults", "--bootstrap", f"--datadir={data}", *self.base_options(),
                 *self.layout_options(), "--log-warnings=0", "--enforce-storage-engine=", "--max-allowed-packet=8M"]
-        share = self._root / "usr/share/mariadb"
+        share = self._root / "usr/share" / self.prefix
         script = b"CREATE DATABASE mysql;\nUSE mysql;\nSET @auth_root_socket=NULL;\n"
-        script += b"".join((share / name).read_bytes() for name in _SYSTEM_TABLES)
+        script += b"".join((share / name).read_bytes() for name in self.scripts)
         self.run_initialiser(argv, log, script)

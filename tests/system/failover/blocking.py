@@ -6,6 +6,8 @@ import concurrent.futures
 import contextlib
 
 import pymysql
+
+from sandbox.flavours.base import IS_READ_ONLY
 from sandbox.topology import WRITER, WRITER_PASSWORD
 
 from .. import servers
@@ -106,7 +108,7 @@ class Working(Failover):
         master = self.sb.master
         with servers.root_session(master) as session:
             session("SET SESSION binlog_format = STATEMENT")
-            session(f"INSERT INTO {TABLE} SELECT SLEEP(IF(@@read_only, 8, 0))")
+            session(f"INSERT INTO {TABLE} SELECT SLEEP(IF({IS_READ_ONLY}, 8, 0))")
         for node in self.sb.nodes[1:]:
             self.wait(lambda one=node: received(one) == master.binlog_position(), 20, f"{node.name} has not received it")
         self.sb.fault("n1", "kill9")

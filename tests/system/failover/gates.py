@@ -5,6 +5,8 @@
 import json
 import time
 
+from sandbox.flavours.base import IS_READ_ONLY
+
 from .killing import Failover
 
 
@@ -102,7 +104,7 @@ class Shadow(Failover):
         self.assertIn("--noop", found["evidence"]["gate"]["why"])
         self.assertEqual(self.baton.recoveries(), [])
         for node in self.sb.nodes[1:]:
-            self.assertEqual(int(node.value("SELECT @@GLOBAL.read_only")), 1)
+            self.assertEqual(int(node.value(f"SELECT {IS_READ_ONLY}")), 1)
 
 
 class Held(Failover):

@@ -30,7 +30,7 @@ class Managed(Scenario):
     """A cluster whose policy is in effect when the test begins."""
 
     nodes, semi_sync, timeouts, options = 3, True, "tuned", RECOMMENDED
-    flavors = ("mariadb", "mariadb118", "mysql97", "mysql84", "mysql80")
+    flavors = ("mariadb", "mariadb105", "mariadb118", "mysql97", "mysql84", "mysql80")
     settings = {"Durability": "lossless", "RejoinOldMaster": True, "ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY}
     first_set: tuple[str, ...] = ()  # empty: all replicas
 

@@ -5,6 +5,8 @@
 import concurrent.futures
 import contextlib
 
+from sandbox.flavours.base import IS_READ_ONLY
+
 from harness import ApiError
 from harness.clients import Clients
 from harness.finder import connect
@@ -48,7 +50,7 @@ class Held(Published):
                 self.move(AUTO, "n1", "n2")
         self.enterContext(concurrent.futures.ThreadPoolExecutor(1)).submit(ask)
         self.await_held()
-        self.wait(lambda: self.sb.master.value("SELECT @@read_only"), LIMIT, "the master is not made read-only")
+        self.wait(lambda: self.sb.master.value(f"SELECT {IS_READ_ONLY}"), LIMIT, "the master is not made read-only")
 
 
 class Holding(Held):

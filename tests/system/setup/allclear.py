@@ -162,7 +162,7 @@ class Advised(WithJobs, NewUser):
 
 
 class AllClear(Advised):
-    flavors = ("mariadb", "mariadb118", "mysql57", "mysql80", "mysql84", "mysql97")
+    flavors = ("mariadb", "mariadb105", "mariadb118", "mysql57", "mysql80", "mysql84", "mysql97")
     lasts = 200
 
     def test_the_cluster_survives_restarts_switchovers_and_a_crash(self):
@@ -195,7 +195,7 @@ class AllClear(Advised):
 
 
 class AllClearAfterFormerAdvice(Advised):
-    flavors = ("mariadb", "mariadb118")
+    flavors = ("mariadb", "mariadb105", "mariadb118")
 
     def protection(self) -> dict:
         """As a command beside the service has it."""

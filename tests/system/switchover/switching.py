@@ -9,6 +9,8 @@ import threading
 import time
 
 import pymysql
+
+from sandbox.flavours.base import IS_READ_ONLY
 from harness import ApiError
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 
@@ -303,7 +305,7 @@ class Mighty:
             master, until = next((node for node in self._nodes if servers.writeable(node)), None), time.monotonic() + 1
             while master and time.monotonic() < until and not self._stop.wait(0.01):
                 with contextlib.suppress(pymysql.MySQLError, OSError), servers.root_session(master) as session:
-                    if int(session("SELECT @@GLOBAL.read_only AS closed")[0]["closed"]):
+                    if int(session(f"SELECT {IS_READ_ONLY} AS closed")[0]["closed"]):
                         break  # handed over since it looked: Baton ended the sessions of that time, and does not know this one
                     while time.monotonic() < until and not self._stop.wait(0.01):
                         self._next += 1
