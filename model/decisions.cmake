@@ -53,6 +53,7 @@ set(BATON_MODEL_DECISIONS
   planning/failover/deadmaster.cpp
   planning/failover/losschecks.cpp
   planning/acknowledgersteps.cpp
+  planning/enforcedsemisync.cpp
   planning/changes/destinations.cpp
   planning/failover/donors.cpp
   planning/plan/plantexts.cpp

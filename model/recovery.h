@@ -40,7 +40,18 @@ struct Recovery {
 
     /// The comment with which Baton acknowledges a planned switch, when it ends.
     static constexpr QStringView kPlanned = u"planned";
+    void takeSuccessorOf(const Plan &plan)
+    {
+        successor = plan.successor;
+        successorAlias = plan.successorAlias;
+    }
     bool wasPlanned() const { return acknowledged && acknowledgedComment == kPlanned; }
+};
+
+/// The state of a cluster when a person ordered a recovery. It is not stored.
+struct RecoveryAnalysis {
+    Finding finding{};
+    qsizetype countInstances = 0;
 };
 
 /// The server that took over from a master, and where its own writes begin.

@@ -36,6 +36,7 @@ set(BATON_MODEL_VALUES
   binlog/logevent.cpp
   binlog/logmatching.cpp
   topology/lostservers.cpp
+  topology/importedhistory.cpp
   topology/replicationfilters.cpp
   topology/restoredservers.cpp
   notices.cpp

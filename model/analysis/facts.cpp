@@ -324,6 +324,7 @@ Facts countFacts(const Cluster &cluster, const Server &server, const ClusterFact
     facts.otherMaster = otherMasterOf(cluster, server);
     facts.hasReplacedSource = hasReplacedSource(cluster, server);
     facts.isSilent = server.observation.isSilent();
+    facts.lastResponse = server.observation.valid() ? Wall{} : server.observation.lastSeenWall;
     facts.applierIsBehind = isApplierBehind(server.instance, policy);
     const QList<ServerPtr> replicas = known.replicasOf.value(server.key());
     if (!server.observation.valid() && !replicas.isEmpty()) {

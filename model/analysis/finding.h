@@ -115,6 +115,7 @@ struct Facts {
     bool wasRestartedUnderPolicy = false; ///< it is such a master, and has not been seen writable since it started
     bool lastCheckValid = false;
     bool lastCheckPartialSuccess = false;
+    Wall lastResponse{}; ///< only for a server that does not respond
     bool everSeen = false;
     bool failingToConnectToMaster = false;
     bool applierIsBehind = false; ///< the applier runs and lags more than its configured delay

@@ -13,7 +13,8 @@ struct Shape {
     QStringList errors;
     QString started, ended, acknowledgedAt;
     qint64 relatedRecoveryId = 0;
-    QString recoveryType;
+    QString type, recoveryType;
+    Coordinates successorBinlog;
 };
 
 void writeOutcome(JsonWriter &out, const Recovery &recovery, const Shape &shape)
@@ -21,7 +22,8 @@ void writeOutcome(JsonWriter &out, const Recovery &recovery, const Shape &shape)
     out.name("SuccessorKey");
     shape.nullSuccessor ? out.null() : write(out, recovery.successor);
     out.text("SuccessorAlias", recovery.successorAlias);
-    out.null("SuccessorBinlogCoordinates");
+    out.name("SuccessorBinlogCoordinates");
+    shape.successorBinlog.isEmpty() ? out.null() : write(out, shape.successorBinlog);
     out.flag("IsActive", recovery.active);
     out.flag("IsSuccessful", recovery.successful);
     out.name("LostReplicas");
@@ -44,7 +46,7 @@ void writeRecord(JsonWriter &out, const Recovery &recovery, const Shape &shape)
     out.text("AcknowledgedComment", recovery.acknowledgedComment);
     out.number("LastDetectionId", recovery.detectionId);
     out.number("RelatedRecoveryId", shape.relatedRecoveryId);
-    out.text("Type", {});
+    out.text("Type", shape.type);
     out.text("RecoveryType", shape.recoveryType);
 }
 
@@ -100,6 +102,30 @@ void writeRecordedRecovery(JsonWriter &out, const Recovery &recovery, const Wire
     FindingExtras extras;
     extras.domainFallsBack = false;
     writeRow(out, recovery, partialFinding(recovery, context.policy), withoutNode(context), extras, shape);
+}
+
+void writeOrderedRecovery(JsonWriter &out, const Recovery &recovery, const RecoveryAnalysis &analysis,
+                          const QString &command, const WireContext &context)
+{
+    const Facts &facts = analysis.finding.facts;
+    Shape shape;
+    shape.errors = recovery.errors;
+    shape.started = columnTime(recovery.start, context.timeForm);
+    shape.ended = toSqlText(recovery.end);
+    shape.acknowledgedAt = columnTime(recovery.acknowledgedAt, context.timeForm);
+    shape.successorBinlog = recovery.successorBinlog;
+    shape.type = QStringLiteral("MasterRecovery");
+    shape.recoveryType = !facts.key.isValid()                                    ? QStringLiteral("NotMasterRecovery")
+        : facts.mySqlGtidImmediateTopology || facts.mariaDbGtidImmediateTopology ? QStringLiteral("MasterRecoveryGTID")
+        : facts.binlogServerImmediateTopology ? QStringLiteral("MasterRecoveryBinlogServer")
+                                              : QStringLiteral("MasterRecoveryPseudoGTID");
+    FindingExtras extras;
+    extras.commandHint = QString(command).remove(QStringLiteral("-auto"));
+    extras.countInstances = analysis.countInstances;
+    Recovery ended = recovery;
+    ended.active = false;
+    writeRow(out, ended, facts.key.isValid() ? analysis.finding : partialFinding(recovery, context.policy), context,
+             extras, shape);
 }
 
 void write(JsonWriter &out, const DetectionRecord &detection, const WireContext &context)

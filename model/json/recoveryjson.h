@@ -7,10 +7,14 @@
 
 namespace baton {
 
-/// The TopologyRecovery of the wire has two dialects; both have the same 23 fields.
+/// The TopologyRecovery of the wire has three dialects; all have the same 23 fields.
 
 /// As read back by `audit-recovery`: a partial analysis, `[""]` for no errors.
 void writeRecordedRecovery(JsonWriter &out, const Recovery &recovery, const WireContext &context);
+
+/// As the result of a switchover or a forced failover. Without an `analysis`, it has the record's.
+void writeOrderedRecovery(JsonWriter &out, const Recovery &recovery, const RecoveryAnalysis &analysis,
+                          const QString &command, const WireContext &context);
 
 /// One row of `audit-failure-detection`.
 struct DetectionRecord {

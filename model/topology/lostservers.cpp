@@ -62,7 +62,9 @@ QList<InstanceKey> foundAgain(const FleetSnapshot &fleet, const Policy &policy, 
         const ServerPtr successor = successorOf(fleet, server->key());
         const QString &alias = server->instance.suggestedClusterAlias;
         // Not a replaced master: its configured alias may simply follow from its host name, although another server has taken over.
-        const bool onlyRoot = !successor && server->depth == 0 && !alias.isEmpty() && roots.value(alias) == 1;
+        // Nor a read-only one: orchestrator's record of its successor may have been purged.
+        const bool onlyRoot = !successor && server->depth == 0 && !server->instance.readOnly && !alias.isEmpty()
+            && roots.value(alias) == 1;
         if (followsWhoWrites(fleet, *server, successor) || onlyRoot)
             found.append(server->key());
     }

@@ -41,4 +41,5 @@ baton_add_library(baton_background
     watchedfleet.cpp
     checks/writewatch.cpp
     housekeeping/factrecording.cpp
+    housekeeping/historyimport.cpp
   LINK baton_ha baton_recovery baton_usecases)

@@ -277,6 +277,14 @@ bool wantsRemedies(const Arguments &arguments)
     return arguments.positional.mid(1) == QStringList{u"remedies"_s};
 }
 
+QStringList defaultSeeds(const Arguments &arguments, const Settings &settings)
+{
+    const bool isConfigured = !arguments.given.contains(u"user") || !arguments.config.isEmpty();
+    const QStringList known = settings.discoverySeeds.isEmpty() && isConfigured ? DoctorRecords::storedServers(settings)
+                                                                                : settings.discoverySeeds;
+    return known.isEmpty() ? QStringList{u"127.0.0.1"_s} : known;
+}
+
 Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &ports)
 {
     if (arguments.positional.size() > 1 && !wantsRemedies(arguments))
@@ -287,9 +295,8 @@ Result<Checkup> requestedCheckup(const Arguments &arguments, const CliPorts &por
             return Error{ErrorCode::InvalidArgument, u"doctor does not use -%1; see `baton help doctor`"_s.arg(flag)};
     }
     BATON_TRY(settings, doctorSettings(arguments));
-    QStringList names = settings.discoverySeeds.isEmpty() ? QStringList{u"127.0.0.1"_s} : settings.discoverySeeds;
-    if (arguments.given.contains(u"i"))
-        names = splitInstances(arguments.instance);
+    const QStringList names =
+        arguments.given.contains(u"i") ? splitInstances(arguments.instance) : defaultSeeds(arguments, settings);
     if (names.isEmpty())
         return Error{ErrorCode::InvalidArgument, u"-i is empty: it names no server"_s};
     QList<InstanceKey> seeds;

@@ -18,11 +18,31 @@ DoctorRecords::DoctorRecords(const Settings &settings, Wall now) : m_settings(se
         (void)load(now);
 }
 
+static Result<std::unique_ptr<Database>> openBackendToRead(const Settings &settings)
+{
+    return settings.usesSqlite() ? Database::openToRead(settings.sqlite3DataFile)
+                                 : Database::connect(backendAddress(settings), false);
+}
+
+QStringList DoctorRecords::storedServers(const Settings &settings)
+{
+    QStringList names;
+    // Not loadFleet(), which needs Baton's own tables.
+    if (const auto database = openBackendToRead(settings))
+        (void)(*database)->read(
+            QStringLiteral(
+                "select hostname, port from database_instance i where not exists (select 1 from "
+                "database_instance_downtime d where d.hostname = i.hostname and d.port = i.port and reason = ?) "
+                "order by hostname, port"),
+            {kLostInRecovery.toString()}, [&names](const Row &row) {
+                names << InstanceKey{row.text(0), int(row.number(1))}.toString();
+            });
+    return names;
+}
+
 Status DoctorRecords::load(Wall now)
 {
-    BATON_TRY(database,
-              m_settings.usesSqlite() ? Database::openToRead(m_settings.sqlite3DataFile)
-                                      : Database::connect(backendAddress(m_settings), false));
+    BATON_TRY(database, openBackendToRead(m_settings));
     BATON_TRY(stored, loadFleet(*database, now));
     BATON_TRY(protection, loadProtection(*database, stored, m_settings.policy));
     m_fleet = stored.fleet;

@@ -16,6 +16,9 @@ public:
     /// Only reads; blocks.
     DoctorRecords(const Settings &settings, Wall now);
 
+    /// The servers in the backend, except those that a recovery has lost; none without a backend. It may be orchestrator's.
+    static QStringList storedServers(const Settings &settings);
+
     /// The cluster with the data centres that the service has stored, or else those of DataCenterPattern.
     ClusterPtr withDataCenters(Cluster cluster) const;
     /// Nothing unless the backend shows a policy in effect.

@@ -10,6 +10,8 @@
 #include "server/cli/storedfleet.h"
 #include "server/config/keys/settingstext.h"
 #include "server/config/settings.h"
+#include "server/recovery/hooks.h"
+#include "server/recovery/recoveryrecord.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoverytable.h"
 #include "server/store/schema/schema.h"
@@ -74,6 +76,57 @@ QList<QRegularExpressionMatch> failedHooks(const QList<RecoveryAuditLine> &log)
     return hooks;
 }
 
+QString successorLine(const Recovery &recovery)
+{
+    const QString name = recovery.successor.isValid() ? recovery.successor.toString() : u"none"_s;
+    switch (recoveryClassOf(recovery.code)) {
+    case RecoveryClass::Master: return u"New master: "_s + name;
+    case RecoveryClass::IntermediateMaster:
+    case RecoveryClass::GroupMember: return u"New source of its replicas: "_s + name;
+    default: return u"Repaired master: "_s + name;
+    }
+}
+
+/// When the old master stopped accepting writes, and when the new one began.
+QStringList outageLines(const Recovery &recovery, const QList<StepRecord> &steps, const QList<RecoveryAuditLine> &log)
+{
+    QStringList stopped, resumed;
+    for (const RecoveryAuditLine &line : log) {
+        if (line.message.startsWith(kLastResponseNote) && recoveryClassOf(recovery.code) == RecoveryClass::Master)
+            stopped << u"Writes stopped: after %1, the master's last response"_s.arg(
+                line.message.mid(kLastResponseNote.size()));
+    }
+    for (const StepRecord &one : steps) {
+        const StepKind kind = one.step.kind;
+        const bool stops =
+            kind == StepKind::HoldTraffic || kind == StepKind::SetReadOnly || kind == StepKind::EndWriting;
+        if (stops && one.step.target == recovery.oldMaster && one.state != StepState::Skipped)
+            stopped << u"Writes stopped: "_s + toIsoText(one.started);
+        if ((kind == StepKind::SetWriteable || kind == StepKind::ReleaseTraffic) && one.state == StepState::Done)
+            resumed = {u"Writes resumed: "_s + toIsoText(one.ended)};
+    }
+    return stopped.mid(0, 1) + resumed;
+}
+
+/// Why each replica was promoted or not. orchestrator records only who took part.
+QString replicasText(const Recovery &recovery, const Result<Plan> &plan)
+{
+    QStringList lines;
+    for (const ReplicaAccount &replica : plan ? plan->replicas : QList<ReplicaAccount>())
+        lines << u"%1 (%2): %3"_s.arg(replica.key.toString(), toString(replica.fate), replica.why);
+    for (const InstanceKey &replica : plan ? QList<InstanceKey>() : recovery.replicas)
+        lines << replica.toString();
+    return lines.join(u'\n');
+}
+
+QString logText(const QList<RecoveryAuditLine> &log)
+{
+    QStringList lines;
+    for (const RecoveryAuditLine &line : log)
+        lines << toIsoText(line.at) + u"  "_s + withoutHookCommands(line.message).simplified();
+    return lines.join(u'\n');
+}
+
 QString summaryText(const Recovery &recovery, const QList<StepRecord> &steps, const QList<RecoveryAuditLine> &log)
 {
     // The recovery's own timestamps have only whole seconds.
@@ -83,8 +136,8 @@ QString summaryText(const Recovery &recovery, const QList<StepRecord> &steps, co
         ? u"still running"_s
         : u"%1 after %2"_s.arg(recovery.successful ? u"succeeded"_s : u"failed"_s, toHumanText(took));
     QStringList lines{u"Began: "_s + toIsoText(steps.isEmpty() ? recovery.start : steps.first().started),
-                      u"Result: "_s + result,
-                      u"New master: "_s + (recovery.successor.isValid() ? recovery.successor.toString() : u"none"_s)};
+                      u"Result: "_s + result, successorLine(recovery)};
+    lines << outageLines(recovery, steps, log);
     for (const QString &error : recovery.errors) {
         if (!error.isEmpty())
             lines << u"Error: "_s + error.simplified();
@@ -127,7 +180,9 @@ Result<QString> recoveryText(Database &database, const Recovery &recovery)
                                                  recovery.oldMaster.toString())
         + block(summaryText(recovery, steps, log)) + part(u"Evidence"_s, evidence.join(u'\n'))
         + part(u"Plan"_s, plan ? describePlan(*plan, {}).trimmed().section(u'\n', 0, -2) : QString())
-        + part(u"Timings"_s, timings.join(u'\n')) + part(u"Loss"_s, lossText(recovery, plan));
+        + part(u"Replicas"_s, replicasText(recovery, plan))
+        + part(u"orchestrator's log"_s, plan ? QString() : logText(log)) + part(u"Timings"_s, timings.join(u'\n'))
+        + part(u"Loss"_s, lossText(recovery, plan));
 }
 
 /// Replaces the names that Baton knows, and every IP address, by host1, host2 and so on.

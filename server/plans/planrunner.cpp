@@ -206,6 +206,9 @@ bool PlanRunner::mayPassNoReturn(int index)
     m_result.pastNoReturn = m_isAnnounced = true;
     m_passedAt = index;
     m_delegate.passingNoReturn(m_result.plan);
+    // A recovery that promotes no server passes this point with its hooks, which are told the position.
+    if (m_result.plan.successor.isValid() && m_result.plan.stages.at(index).steps.value(0).kind == StepKind::RunHooks)
+        readSuccessor();
     return true;
 }
 

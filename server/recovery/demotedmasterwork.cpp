@@ -4,6 +4,7 @@
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/transactions.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
@@ -308,6 +309,10 @@ bool Recoverer::standsReplaced(const InstanceKey &key) const
     if (!wasReplacedLast(key))
         return false;
     const std::optional<Recovery> last = lastRecoveryOf(key);
+    // orchestrator's recoveries have no plan, and it records no rejoin: importedHistory() has decided on those.
+    const Result<Plan> plan = last ? m_parts.plans.plan(last->uid) : Plan();
+    if (!plan.ok() && plan.error().code == ErrorCode::NotFound && !baton::successorOf(*m_parts.watch.fleet(), key))
+        return false;
     return !last || !m_parts.plans.wasAttachedSince(key, last->start).valueOr(false);
 }
 

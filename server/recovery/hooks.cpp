@@ -74,7 +74,7 @@ QList<Value> commonValues(const HookFacts &told)
                   boolText(facts.hasAutomatedIntermediateMasterRecovery)),
         hookValue("{orchestratorHost}", "ORC_ORCHESTRATOR_HOST", told.nodeHost),
         hookValue("{recoveryUID}", "ORC_RECOVERY_UID", recovery.uid),
-        hookValue("{isSuccessful}", "ORC_IS_SUCCESSFUL", boolText(recovery.successor.isValid())),
+        hookValue("{isSuccessful}", "ORC_IS_SUCCESSFUL", boolText(recovery.successor.isValid() && !told.isOnlyChosen)),
         {{QStringLiteral("{lostReplicas}"), QStringLiteral("{lostSlaves}")},
          QStringLiteral("ORC_LOST_REPLICAS"),
          keysText(recovery.lostReplicas)},
@@ -178,6 +178,8 @@ HookFacts trialFacts(const QString &list)
         list.startsWith(u"On") || list == u"PreFailoverProcesses" || list.contains(u"Unsuccessful");
     if (!isUndecided)
         told.recovery.successor = successor;
+    told.recovery.successorAlias = QStringLiteral("new-master");
+    told.isOnlyChosen = list == u"PreGracefulTakeoverProcesses";
     if (list == kRebuildHooks)
         told.donor = successor;
     if (list == kRestartHooks)

@@ -34,6 +34,7 @@ struct HookFacts {
     QString ownTransactions{}; ///< kRebuildHooks: transactions that the server has and its successor lacks
     Coordinates failedLog{};   ///< kFetchHooks: how far the successor has come in the failed server's binary log
     InstanceKey restarted{};   ///< kRestartHooks
+    bool isOnlyChosen = false; ///< the successor has not been promoted yet
 };
 
 /// How long a list may take.

@@ -65,6 +65,7 @@ PlannedSwitch::PlannedSwitch(const TakeoverRecord &record, const Plan &plan, Ser
     , m_told(record.recovery(), record.finding(), hooks, decisions, clock,
              {{}, {}, {}, {}, {}, std::move(promoted), std::move(isEnding)}, record.command())
 {
+    m_told.choose(plan);
     if (traffic)
         m_hold = std::make_unique<TrafficHold>(*traffic, jobs, m_master, [this](const QString &text) { note(text); });
 }

@@ -81,7 +81,7 @@ QStringList reasonsFor(const Finding &finding, const Plan &forecast)
         reasons << QStringLiteral("Evidence from %1, %2 ago: %3: %4")
                        .arg(witness.key.toString(), toHumanText(witness.age), toString(witness.testimony),
                             witness.said);
-    return reasons << QStringLiteral("Plan: %1").arg(forecast.summary);
+    return reasons << lastResponseNote(finding.facts) << QStringLiteral("Plan: %1").arg(forecast.summary);
 }
 
 } // namespace

@@ -20,7 +20,9 @@ RecoveryDelegate::RecoveryDelegate(Recovery recovery, Finding finding, const Hoo
 
 Result<Plan> RecoveryDelegate::planAgain(const Lessons &lessons)
 {
-    return m_questions.planAgain ? m_questions.planAgain(lessons) : PlanDelegate::planAgain(lessons);
+    BATON_TRY(plan, m_questions.planAgain ? m_questions.planAgain(lessons) : PlanDelegate::planAgain(lessons));
+    choose(plan);
+    return plan;
 }
 
 Status RecoveryDelegate::stillStands()
@@ -32,7 +34,7 @@ void RecoveryDelegate::passingNoReturn(const Plan &plan)
 {
     if (m_questions.passingNoReturn)
         m_questions.passingNoReturn();
-    m_recovery.successor = plan.successor;
+    m_recovery.takeSuccessorOf(plan);
 }
 
 void RecoveryDelegate::notPassed()
@@ -71,9 +73,13 @@ Status RecoveryDelegate::objectionTo(const Step &step)
 
 Status RecoveryDelegate::runHooksWithin(const Step &step, const HookPatience &patience)
 {
+    HookFacts facts{m_finding, m_recovery, m_command, m_recovery.nodeHost};
+    facts.isOnlyChosen = step.hooks == u"PreGracefulTakeoverProcesses";
+    if (facts.isOnlyChosen)
+        facts.recovery = m_chosen;
     return m_hooks.run(
-        step.hooks, {m_finding, m_recovery, m_command, m_recovery.nodeHost}, step.onFailure == OnFailure::Abort,
-        [this](const QString &message) { note(message); }, patience);
+        step.hooks, facts, step.onFailure == OnFailure::Abort, [this](const QString &message) { note(message); },
+        patience);
 }
 
 Status RecoveryDelegate::fetchFromLogs(const Step &step, const Coordinates &from, Duration left)
@@ -85,6 +91,7 @@ Status RecoveryDelegate::fetchFromLogs(const Step &step, const Coordinates &from
         return Error{ErrorCode::Timeout, QStringLiteral("no time was left for the hooks"), 0};
     HookFacts facts{m_finding, m_recovery, m_command, m_recovery.nodeHost};
     facts.recovery.successor = step.target;
+    facts.recovery.successorAlias = m_chosen.successorAlias;
     facts.failedLog = from;
     return m_hooks.run(kFetchHooks.toString(), facts, true, [this](const QString &message) { note(message); }, {limit});
 }

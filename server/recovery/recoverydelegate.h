@@ -29,6 +29,8 @@ public:
     RecoveryDelegate(Recovery recovery, Finding finding, const HookRunner &hooks, DecisionLog &decisions,
                      const Clock &clock, FailoverQuestions questions = {}, QString command = {});
 
+    /// Notes the successor, for the hooks that are told of it before its promotion.
+    void choose(const Plan &plan) { m_chosen.takeSuccessorOf(plan); }
     Result<Plan> planAgain(const Lessons &lessons) override;
     Status stillStands() override;
     void passingNoReturn(const Plan &plan) override;
@@ -45,6 +47,7 @@ public:
 
 private:
     Recovery m_recovery;
+    Recovery m_chosen = m_recovery; ///< with the successor that the latest plan has
     const Finding m_finding;
     const HookRunner &m_hooks;
     DecisionLog &m_decisions;

@@ -40,6 +40,24 @@ Finding findingOf(const Recovery &recovery, const InstanceKey &failed)
     return finding;
 }
 
+void takeClusterFacts(Facts &facts, const Plan &plan, const Policy &policy)
+{
+    facts.clusterName = plan.clusterName;
+    facts.clusterAlias = plan.clusterAlias;
+    facts.clusterDomain = plan.clusterDomain.isEmpty() ? plan.clusterName : plan.clusterDomain;
+    const auto matches = [&plan](const QStringList &filters) {
+        return clusterMatches(filters, plan.clusterName, plan.clusterAlias, plan.formerClusterNames);
+    };
+    facts.hasAutomatedMasterRecovery = matches(policy.recoverMasterFilters);
+    facts.hasAutomatedIntermediateMasterRecovery = matches(policy.recoverIntermediateMasterFilters);
+}
+
+QStringList lastResponseNote(const Facts &facts)
+{
+    return facts.lastResponse == Wall{} ? QStringList()
+                                        : QStringList{kLastResponseNote + toIsoText(facts.lastResponse)};
+}
+
 QList<InstanceKey> lostIn(const Execution &execution)
 {
     QList<InstanceKey> lost = execution.lost;
@@ -59,7 +77,7 @@ Recovery concluded(Recovery recovery, const Execution &execution, Wall end)
 {
     recovery.successful = execution.successful;
     if (execution.successful)
-        recovery.successor = execution.plan.successor;
+        recovery.takeSuccessorOf(execution.plan);
     recovery.successorBinlog = execution.successorBinlog;
     recovery.errors = execution.errors;
     recovery.end = end;

@@ -14,6 +14,14 @@ QString newRecoveryUid(Wall now);
 /// The finding that led to a recovery, as far as its record tells.
 Finding findingOf(const Recovery &recovery, const InstanceKey &failed);
 
+/// Sets the cluster's names as they were when the plan was made, and whether the recovery filters match them.
+void takeClusterFacts(Facts &facts, const Plan &plan, const Policy &policy);
+
+/// The beginning of the line of a recovery's audit that `baton report` reads.
+inline constexpr QLatin1StringView kLastResponseNote("The failed server last responded at ");
+/// That line; none for a server that responds.
+QStringList lastResponseNote(const Facts &facts);
+
 /// Replicas that get no new writes any more, by what was done so far.
 QList<InstanceKey> lostIn(const Execution &execution);
 

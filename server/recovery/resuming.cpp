@@ -172,13 +172,15 @@ bool Recoverer::resume(const UnfinishedPlan &found)
     logWarning(
         QStringLiteral("A former process left \"%1\" unfinished; %2")
             .arg(left.plan.summary, passed ? QStringLiteral("finishing it") : QStringLiteral("rolling it back")));
-    const Finding finding = findingOf(left.recovery, left.plan.oldMaster);
+    Finding finding = findingOf(left.recovery, left.plan.oldMaster);
+    finding.description = QStringLiteral("Resumed: %1").arg(left.plan.summary);
+    takeClusterFacts(finding.facts, left.plan, settings()->policy);
     if (left.plan.isSwitch())
         releaseOldMaster(jobs, left.plan.oldMaster, passed);
     Recovery recovery = left.recovery;
     recovery.uid = left.uid;
     if (passed)
-        recovery.successor = left.plan.successor;
+        recovery.takeSuccessorOf(left.plan);
     RecoveryDelegate delegate(recovery, finding, m_parts.hooks, m_parts.decisions, m_parts.clock, {},
                               left.plan.order.command);
     PlanRunner runner(records(), jobs, settings()->policy, delegate);

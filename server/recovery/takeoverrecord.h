@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/topology/fleet.h"
 #include "server/recovery/recoverydelegate.h"
 
 namespace baton {
@@ -14,7 +15,10 @@ public:
     TakeoverRecord(const QString &uid, const Plan &plan, const QString &nodeHost, const QString &nodeToken,
                    DecisionLog &decisions, Wall now);
 
-    /// Adds the record; an error when another recovery of the server is under way.
+    /// Completes finding() by what is known of the old master and its replicas. Before begin().
+    void takeFacts(const Cluster &cluster, const Policy &policy);
+    /// Adds the record and its detection; an error when another recovery of the server is under way. The detection is stored as not
+    /// actionable, so that a real failure afterwards is still a new one.
     Status begin();
     /// The decision that ends the record and the plan. A planned switch does not hold up later
     /// recoveries, nor does a takeover that promoted no server.

@@ -63,6 +63,20 @@ StepOutcome enableSemiSync(ServerJob &job, int count)
     return ended(runAll(job, statements), QStringLiteral("waits for acknowledgements"));
 }
 
+StepOutcome enableSemiSyncIfAcknowledged(ServerJob &job, const Clock &clock)
+{
+    const Deadline deadline{clock.now() + 1s};
+    const SemiSync &semiSync = job.instance.semiSync;
+    while (!semiSync.masterEnabled && semiSync.clients < std::max(1, semiSync.waitForReplicaCount)) {
+        if (deadline.passed(clock.now()))
+            return {Done{}, QStringLiteral("semi-sync stays off, because too few replicas would acknowledge")};
+        std::this_thread::sleep_for(20ms);
+        if (const Status looked = job.look(); !looked.ok())
+            return failed(looked.error());
+    }
+    return enableSemiSync(job, 0);
+}
+
 StepOutcome takeBackSemiSync(ServerJob &job, const QJsonObject &prior)
 {
     QStringList statements = countStatement(job.instance, prior.value(u"semiSyncCount").toInt());

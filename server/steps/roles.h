@@ -14,6 +14,8 @@ StepOutcome makeReadOnly(ServerJob &job, const Policy &policy);
 StepOutcome setWriteable(ServerJob &job, const WriteGate &gate);
 /// Lets its commits wait for `count` acknowledgements.
 StepOutcome enableSemiSync(ServerJob &job, int count);
+/// The same, unless its commits would hang. Waits a moment for replicas that are reconnecting.
+StepOutcome enableSemiSyncIfAcknowledged(ServerJob &job, const Clock &clock);
 StepOutcome takeBackSemiSync(ServerJob &job, const QJsonObject &prior);
 /// The server forgets its master.
 StepOutcome resetReplication(ServerJob &job);

@@ -285,7 +285,10 @@ constexpr std::array kServerSteps{
     StepRow{StepKind::ResetReplication,
             [](ServerJob &job, const Task &) { return released(job, [&] { return resetReplication(job); }); }, stays},
     StepRow{StepKind::EnableSemiSync,
-            [](ServerJob &job, const Task &t) { return enableSemiSync(job, t.step.text.toInt()); },
+            [](ServerJob &job, const Task &t) {
+                return t.step.text == kIfAcknowledged ? enableSemiSyncIfAcknowledged(job, t.clock)
+                                                      : enableSemiSync(job, t.step.text.toInt());
+            },
             [](ServerJob &job, const Undoing &u) { return takeBackSemiSync(job, u.prior); }},
     StepRow{StepKind::SetWriteable, [](ServerJob &job, const Task &t) { return setWriteable(job, t.gate); }, stays},
     StepRow{StepKind::Match, pointToOther, takeBackMove},

@@ -4,6 +4,7 @@
 
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
+#include "server/recovery/recoveryrecord.h"
 #include "server/steps/savingtransactions.h"
 
 namespace baton {
@@ -100,9 +101,10 @@ Status ChangeDelegate::rebuild(const Step &step, const InstanceKey &successor, c
     HookFacts facts;
     facts.finding.facts.key = step.target;
     facts.finding.facts.isMaster = true;
-    facts.finding.facts.clusterName = m_plan.clusterName;
-    facts.finding.facts.clusterAlias = m_plan.clusterAlias;
+    takeClusterFacts(facts.finding.facts, m_plan, m_policy);
     facts.recovery.successor = successor;
+    if (const ServerPtr master = m_parts.fleet()->find(successor))
+        facts.recovery.successorAlias = master->instance.alias;
     facts.command = m_plan.order.command;
     facts.nodeHost = m_parts.nodeHost;
     facts.donor = step.other;

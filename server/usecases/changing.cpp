@@ -399,6 +399,7 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     ChangeEnd end{Done{}, plan, false, {}, execution.errors, ended.recovery, execution.outage};
     if (execution.plan.successor != plan.successor) // a failover has chosen again
         end.plan = execution.plan;
+    end.analysis = ended.analysis;
     end.offEvents = execution.offEvents;
     end.remarks = execution.remarks + QStringList{execution.offEvents, saving};
     if (plan.order.command == u"set-writeable") // it forces what Baton would refuse by itself

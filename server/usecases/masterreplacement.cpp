@@ -139,6 +139,9 @@ TakeoverEnd replaceMaster(const ChangeParts &parts, ServerJobs &jobs, const QStr
     TakeoverEnd end;
     end.execution.plan = plan;
     TakeoverRecord record(uid, plan, parts.nodeHost, parts.nodeToken, parts.decisions, parts.clock.wall());
+    const Cluster cluster = clusterAround(*parts.fleet(), plan.oldMaster);
+    record.takeFacts(cluster, policy);
+    end.analysis = {record.finding(), cluster.servers.size()};
     if (const Status begun = record.begin(); !begun.ok()) {
         end.execution.errors << begun.error().message;
         return end;

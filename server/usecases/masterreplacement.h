@@ -12,6 +12,7 @@ struct TakeoverEnd {
     Execution execution;
     Recovery recovery{};      ///< as it is to be recorded
     QList<Decision> record{}; ///< the last one closes it, and its plan; empty when it never began
+    RecoveryAnalysis analysis{};
 };
 
 /// The hooks that run for an order; none for recover-lite.

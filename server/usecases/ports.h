@@ -72,7 +72,8 @@ struct ChangeEnd {
     bool repeated = false;            ///< an earlier request has led to it; this one did nothing
     /// No errors, but the operator has to know: where a rebuild has saved transactions, killed sessions, events that run nowhere.
     QStringList remarks{};
-    QString offEvents{}; ///< the one of `remarks` that a later switchover makes obsolete
+    QString offEvents{};         ///< the one of `remarks` that a later switchover makes obsolete
+    RecoveryAnalysis analysis{}; ///< of a takeover, unless `repeated`
 };
 
 /// Changes topologies at a person's request. Every function blocks; any thread.

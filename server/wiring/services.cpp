@@ -4,6 +4,7 @@
 
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
+#include "server/background/housekeeping/historyimport.h"
 #include "server/config/accountresolver.h"
 #include "server/core/log.h"
 #include "server/core/randomtoken.h"
@@ -178,7 +179,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                    monitor, events, settings.of(backendSync, backendSyncRules), self, discovers,
                    [this](const QList<UnfinishedPlan> &left) { dispatcher.resume(left); },
                    [this](bool hasBackend, bool leads) { tasks.tick(hasBackend, leads); },
-                   [this] { return failoverTrials.refusing(); }})
+                   [this] { return failoverTrials.refusing(); },
+                   [this, host = self.host] { return importOrchestratorHistory(database, decisionLog, host, clock); }})
     , follower(backendSync, watch, events)
     , marking(database, decisionLog, clock, settings.of(marking, markingPolicy),
               [this](const Decision &decision, const AuditEntry &entry) { follower.decided(decision, entry); })
@@ -218,7 +220,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
           [this](const InstanceKey &former) -> std::optional<Status> {
               // In an upgrade, the old master cannot rejoin until its job has restarted it.
               if (!hooks.hasHooks(kRebuildHooks.toString()) || isInActiveJob(jobBook, former)
-                  || plans.hasUnfinishedRebuild(former).valueOr(true))
+                  || plans.hasUnfinishedRebuild(former).valueOr(true)
+                  || wasLostByOrchestrator(database, former).valueOr(true))
                   return std::nullopt;
               const ChangeEnd end =
                   changes.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), former));

@@ -39,7 +39,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
-        "blocking", "resetting")
+        "blocking", "resetting", "values", "cutover", "enforcing")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability")
 PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging"), ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
@@ -54,9 +54,11 @@ SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
            # To Baton it differs from MariaDB 10.11 only in how a hung receiver is stopped.
            "mariadb118": ("discovery", "inventory", "killing", "hanging", "mistaking", "semisync", "trusting", "moving", "switching", "returning",
                           "salvaging", "choking", "tending", "serversettings", "allclear"),
+           "mariadb105": ("discovery", "inventory", "killing", "hanging", "semisync", "moving", "switching", "returning", "tending",
+                          "allclear", "policies"),
            "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts", "adding"),
            "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses",
-                       "durability", "blocking", "resetting"),
+                       "durability", "blocking", "resetting", "values", "cutover", "enforcing"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",

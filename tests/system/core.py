@@ -36,6 +36,8 @@ ON_MARIADB = (
     "backing.OnServer.test_a_failover",
     "electing.Electing.test_a_leader_that_dies",
     "electing.Electing.test_without_a_quorum",
+    "values.Values.test_a_switchover",
+    "cutover.CutOver.test_a_replaced_master",
     "finding.Finding.",
     "policies.FailingServers.test_a_master_without_replicas",
 )

@@ -6,6 +6,7 @@
 #include "model/gtid/transactions.h"
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/channels.h"
+#include "model/planning/enforcedsemisync.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/donors.h"
 #include "model/planning/failover/restartingreplicas.h"
@@ -387,6 +388,7 @@ void ChangeWriter::finish()
     m_writer.dropEmptyStages();
     nameChannels(m_plan, [this](const InstanceKey &key) { return m_fleet.find(key); });
     nameManagedMasters(m_plan, [this](const InstanceKey &key) { return m_fleet.find(key); });
+    enforceSemiSync(m_plan, m_fleet, m_policy);
     const QList<InstanceKey> targets = [this] {
         QList<InstanceKey> keys;
         for (const Stage &stage : std::as_const(m_plan.stages)) {

@@ -245,6 +245,7 @@ Result<Plan> planDeadIntermediate(const Cluster &cluster, const InstanceKey &fai
     plan.successor = std::max_element(below.cbegin(), below.cend(), [](const auto &one, const auto &other) {
                          return one.size() < other.size();
                      }).key();
+    plan.successorAlias = fleet.find(plan.successor)->instance.alias;
     writeHooks(writer.stages());
     writer.finish();
     plan.summary = summaryOf(plan, below);

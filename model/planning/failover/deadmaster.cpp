@@ -12,6 +12,7 @@
 #include "model/planning/channels.h"
 #include "model/planning/claims.h"
 #include "model/planning/completehistory.h"
+#include "model/planning/enforcedsemisync.h"
 #include "model/planning/failover/logservers.h"
 #include "model/planning/failover/losschecks.h"
 #include "model/planning/failover/replicafates.h"
@@ -439,6 +440,7 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
                                                                  : kDeadMasterKind);
     plan.oldMaster = c.failed->key();
     plan.successor = c.successor->key();
+    plan.successorAlias = c.successor->instance.alias;
     plan.replicas = accountReplicas(c);
     plan.peers = peersBelow(c.cluster, c.failed->key());
     plan.knownLoss = std::max(c.lost, c.more.transactions);
@@ -463,6 +465,7 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
     writeAccount(writer, plan, c);
     writer.dropEmptyStages();
     nameChannels(plan, [&c](const InstanceKey &key) { return c.cluster.find(key); });
+    enforceSemiSync(plan, c.cluster, c.policy);
     plan.summary = summaryOf(plan);
     plan.warnings = warningsOf(plan, c);
     return plan;

@@ -7,6 +7,7 @@
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/completehistory.h"
+#include "model/planning/enforcedsemisync.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/groups.h"
 
@@ -227,13 +228,14 @@ void writeSemiSyncRestore(PlanWriter &writer, const Cluster &cluster, const Serv
         .text = QString::number(needed);
 }
 
-Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &master, const Policy &, PlanPhase phase,
-                                    const FailoverTerms &terms)
+Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &master, const Policy &policy,
+                                    PlanPhase phase, const FailoverTerms &terms)
 {
     BATON_TRY(server, masterToRepair(cluster, master));
     BATON_CHECK(mayTakeWrites(cluster, *server, terms));
     Plan plan = planBegun(cluster, kNonWriteableKind);
     plan.oldMaster = plan.successor = master;
+    plan.successorAlias = server->instance.alias;
     plan.peers = peersBelow(cluster, master);
     if (const QString why = whyLossIsHidden(cluster, *server); !why.isEmpty())
         plan.unknownLoss = why;
@@ -255,6 +257,7 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
     }
     writer.finalHooks();
     nameManagedMasters(plan, [&cluster](const InstanceKey &key) { return cluster.find(key); });
+    enforceSemiSync(plan, cluster, policy);
     plan.summary = QStringLiteral("Make %1 writable again: it is the master and read-only.").arg(master.toString());
     return plan;
 }
@@ -278,6 +281,7 @@ Result<Plan> planSemiSync(const Cluster &cluster, const InstanceKey &master, con
                 .arg(master.toString(), QString::number(needed), QString::number(willBe)));
     Plan plan = planBegun(cluster, kSemiSyncKind);
     plan.oldMaster = plan.successor = master;
+    plan.successorAlias = server->instance.alias;
     PlanWriter writer(plan);
     if (phase == PlanPhase::Whole)
         writer.lookAgain(QStringLiteral("The replicas that acknowledge may have changed."));

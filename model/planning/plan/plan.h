@@ -92,6 +92,9 @@ inline const QString kFromNewerVersion = QStringLiteral("from-newer-version");
 /// Step::text of a StopReplication that ends a backup which holds LOCK INSTANCE FOR BACKUP there.
 inline const QString kEndsBackup = QStringLiteral("ends-backup");
 
+/// Step::text of an EnableSemiSync that leaves semi-sync off unless enough replicas are connected to acknowledge.
+inline const QString kIfAcknowledged = QStringLiteral("if-acknowledged");
+
 /// Which replication threads are started.
 enum class Threads { Both, Receiver, Applier, None };
 
@@ -197,6 +200,7 @@ struct Plan {
     bool leavesDetached = false; ///< of a preview: a server cannot be attached, for want of an account; not stored
     /// Why more than `knownLoss` may be lost; empty when that is ruled out. std::nullopt: the plan makes no statement about loss.
     std::optional<QString> unknownLoss{};
+    QString successorAlias{}; ///< from DetectInstanceAliasQuery
     QList<Peer> peers{};
     /// The masters with a durability policy whose records the steps may concern, including a new one.
     QList<InstanceKey> managedMasters{};

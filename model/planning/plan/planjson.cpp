@@ -195,6 +195,8 @@ QJsonObject toJson(const Plan &plan)
         json.insert(QStringLiteral("masterChange"), plan.masterChange);
     if (!plan.clusterAlias.isEmpty())
         json.insert(QStringLiteral("clusterAlias"), plan.clusterAlias);
+    if (!plan.successorAlias.isEmpty())
+        json.insert(QStringLiteral("successorAlias"), plan.successorAlias);
     if (!plan.clusterDomain.isEmpty())
         json.insert(QStringLiteral("clusterDomain"), plan.clusterDomain);
     if (!plan.formerClusterNames.isEmpty())
@@ -216,6 +218,7 @@ Result<Plan> planFromJson(const QJsonObject &json)
         plan.formerClusterNames << name.toString();
     plan.oldMaster = keyFrom(json.value(u"failed"));
     plan.successor = keyFrom(json.value(u"successor"));
+    plan.successorAlias = json.value(u"successorAlias").toString();
     plan.summary = json.value(u"summary").toString();
     plan.knownLoss = json.value(u"knownLoss").toInteger();
     if (json.value(u"unknownLoss").isString())

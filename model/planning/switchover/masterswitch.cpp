@@ -515,6 +515,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     h.needed = neededByMaster(h, siblings);
     plan.oldMaster = master->key();
     plan.successor = successor->key();
+    plan.successorAlias = successor->instance.alias;
     plan.outage = expectedOutage(h);
     plan.unknownLoss = QString(); // the candidate catches up with a read-only master
     plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key());

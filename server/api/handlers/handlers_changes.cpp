@@ -58,7 +58,7 @@ QByteArray detailsOf(const HandlerParts &parts, const ChangeEnd &end, Answer tol
 {
     if (told == Answer::Recovery) {
         JsonWriter out;
-        writeRecordedRecovery(out, end.recovery, parts.context());
+        writeOrderedRecovery(out, end.recovery, end.analysis, end.plan.order.command, parts.context());
         return out.take();
     }
     if (told == Answer::Value)

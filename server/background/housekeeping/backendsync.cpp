@@ -151,6 +151,8 @@ Status BackendSync::run()
     if (!m_parts.discovers)
         return show();
     const bool leading = leads();
+    if (leading && !m_hasImported && !rules()->policy.noop)
+        BATON_CHECK(importHistory());
     BATON_CHECK(readDecisions());
     BATON_CHECK(followKeys());
     const Wall now = m_parts.clock.wall();
@@ -161,6 +163,20 @@ Status BackendSync::run()
             m_parts.recoveries.expireBlocks(rules()->policy.recoveryBlock.period, rules()->policy.detectionBlock, now));
     BATON_CHECK(followLost(leading));
     return resumeLeft();
+}
+
+/// Waits until the fleet shows the result, because this node begins to act at the end of the tick.
+Status BackendSync::importHistory()
+{
+    BATON_TRY(hasStored, m_parts.importHistory());
+    m_hasImported = true;
+    if (!hasStored)
+        return Done{};
+    BATON_CHECK(readDecisions());
+    const auto shown = std::make_shared<Gateway>();
+    m_parts.watch.settle([shown] { shown->unlock(); });
+    shown->waitFor(2s);
+    return Done{};
 }
 
 bool BackendSync::leads() const

@@ -49,6 +49,8 @@ struct BackendSyncParts {
     std::function<void(bool hasBackend, bool leads)> startTasks;
     /// See serverViewOf().
     std::function<QSet<InstanceKey>()> refusingServers = [] { return QSet<InstanceKey>(); };
+    /// See importOrchestratorHistory().
+    std::function<Result<bool>()> importHistory = [] { return false; };
 };
 
 /// Keeps the service and its backend in step: every second, on the store's thread, it renews the lease of the leader,
@@ -75,6 +77,7 @@ private:
     Status run();
     Status show();
     Status resumeLeft();
+    Status importHistory();
     bool leads() const;
     Status followLost(bool leads);
     Status followKeys();
@@ -96,6 +99,7 @@ private:
     Mono m_asked = kNever; ///< when the tick under way began; the ticking thread only
     Published<Standing> m_standing{std::make_shared<const Standing>()}; ///< as the failure monitor was told
     // The store's thread only.
+    bool m_hasImported = false;
     Mono m_nextLost = kNever;
     RoutineInterval m_lostInterval;
     Mono m_nextKeys = kNever;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/publishing/recordnotices.h"
 
+#include "model/analysis/codes.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoverytable.h"
 
@@ -116,7 +117,8 @@ Result<QList<Notice>> recordNotices(Database &database, Wall now, ToldRecords &t
               }));
     QList<Notice> notices;
     for (const Detection &one : std::as_const(detections)) {
-        if (!told.detections.ended.contains(one.id))
+        const bool wasOrdered = !one.actionable && isActionable(one.code); // see TakeoverRecord::begin()
+        if (!wasOrdered && !told.detections.ended.contains(one.id))
             notices << Notice{u"failure.detected"_s, one.at,
                               aboutRecord(one.clusterName, one.clusterAlias, one.key, one.code)};
         told.detections.ended.insert(one.id, true);

@@ -89,8 +89,10 @@ Attempts::End SemiSyncKeeper::seeTo(const Server &master, const QStringList &bef
     const SemiSync &semiSync = master.instance.semiSync;
     if (semiSync.masterEnabled)
         return isOwn && newest.state == kWaits ? Attempts::End{kLookAgain} : note(kWaits);
-    if (newest.state.isEmpty())
-        return {kStranger};
+    if (newest.state.isEmpty()) {
+        const bool isEnforced = semiSync.priority > 0 && m_callbacks.promoted(master.key()).valueOr(std::nullopt);
+        return isEnforced ? note(kOught) : Attempts::End{kStranger};
+    }
     if (newest.state == kOff)
         return {kLookAgain};
     if (!isOwn)

@@ -78,6 +78,15 @@ Result<QList<Recovery>> RecoveryQuestions::ofMastersSince(Wall since)
     return found;
 }
 
+Result<QSet<QString>> RecoveryQuestions::uidsOfOrchestrator()
+{
+    QSet<QString> uids;
+    BATON_CHECK(m_database.read(QStringLiteral("select uid from topology_recovery where not exists (select 1 from "
+                                               "baton_plan where recovery_uid = uid)"),
+                                {}, [&uids](const Row &row) { uids << row.text(0); }));
+    return uids;
+}
+
 Result<QList<Recovery>> RecoveryQuestions::promotedSince(const InstanceKey &successor, Wall since)
 {
     return recoveries(QStringLiteral("successor_hostname = ? and successor_port = ? and end_recovery >= ?"),

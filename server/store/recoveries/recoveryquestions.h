@@ -35,6 +35,8 @@ public:
     Result<QList<Recovery>> endedSince(const QString &clusterName, Wall since);
     /// Recoveries of masters that began at `since` or later.
     Result<QList<Recovery>> ofMastersSince(Wall since);
+    /// The UIDs of the recoveries that orchestrator has made, which have no plan.
+    Result<QSet<QString>> uidsOfOrchestrator();
     /// Recoveries that ended at `since` or later and promoted `successor`.
     Result<QList<Recovery>> promotedSince(const InstanceKey &successor, Wall since);
     /// Recoveries of, or with, a server as failed one or as successor; newest first, at most 20.

@@ -22,6 +22,8 @@ inline constexpr QLatin1StringView kSemiSyncUnder("baton/semi-sync/");
 inline constexpr QLatin1StringView kIdentitiesUnder("baton/identities/");
 /// Before a server's name: its ServerRecord.
 inline constexpr QLatin1StringView kServerRecordsUnder("baton/records/");
+/// Before a server's name: the UID of the latest recovery in which orchestrator replaced or lost it, once Baton has read that.
+inline constexpr QLatin1StringView kImportedUnder("baton/imported/");
 /// Before a master's name: its cluster's failover pause.
 inline constexpr QLatin1StringView kPausesUnder("baton/pauses/");
 /// Before `id-` and the id of the first job that was stored there, or before a slot number that an earlier version chose.
@@ -83,6 +85,7 @@ inline constexpr std::array kRecordKinds{
     RecordKind{kSemiSyncUnder,         true,      false,    Expiry::Never}, // later masters inherit the newest one
     RecordKind{kIdentitiesUnder,       true,      false,    Expiry::WhenServerIsForgotten},
     RecordKind{kServerRecordsUnder,    true,      true,     Expiry::WhenServerIsForgotten}, // a restore makes them unconfirmed
+    RecordKind{kImportedUnder,         true,      true,     Expiry::WhenServerIsForgotten},
     RecordKind{kPausesUnder,           true,      true,     Expiry::WhenPauseHasEnded},
     RecordKind{kJobsUnder,             true,      false,    Expiry::WhenJobHasEnded},
     RecordKind{kEngagedKey,            true,      false,    Expiry::Never},

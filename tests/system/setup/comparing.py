@@ -74,6 +74,15 @@ class Comparing(Scenario):
         self.assertRegex(done.stdout, r"Z\n  orchestrator: promoted \S+\n  Baton: +would have refused\n  The shadow .*can take over")
         self.assertIn("refuse to recover DeadMaster", shadow.log_text())
 
+    def test_what_keeps_only_one_from_recovering_is_a_difference(self):
+        self.ends_otherwise = "recoveries are disabled"
+        shadow = self.start_shadow(RecoverIntermediateMasterClusterFilters=[], DataCenterPattern="^(127)")
+        self.baton.api("disable-global-recoveries")
+        self.sb.fault("n1", "kill9")
+        self.wait(lambda: shadow.get("v2/shadow")["plans"], process.HANG_LIMIT, "the shadow records no plan")
+        kinds = {one["kind"] for one in json.loads(self.compare(shadow, "-output", "json").stdout)["differences"]}
+        self.assertLessEqual({"global-recoveries", "intermediate-recovery", "data-center", "shadow-recovery"}, kinds)
+
     def test_only_a_shadow_is_written_to(self):
         done = self.compare(self.start_shadow(arguments=()), "-copy")
         self.assertEqual(done.returncode, 2)
@@ -139,6 +148,7 @@ class Reporting(Scenario):
                          "A hook failed (exit code 1): PostFailoverProcesses", "(failed): PostFailoverProcesses",
                          "(done): PreFailoverProcesses", "ReasonableLockedSemiSyncMasterSeconds: 10 (derived)"):
                 self.assertIn(part, text)
+            self.assertRegex(text, r"(?s)Writes stopped: after \d.*Writes resumed: \d.*### Replicas\n.*\(promoted\): \w")
             self.assertRegex(text, r"Result: succeeded after (?!0 s)")
             self.assertNotIn("planted", text)
             self.assertNotIn(PASSWORD, text.replace(str(self.sb.folder), ""))
@@ -158,4 +168,5 @@ class Reporting(Scenario):
         self.baton.get(f"graceful-master-takeover-auto/{self.sb.master.address.replace(':', '/')}", timeout=process.HANG_LIMIT)
         text = self.report("-recovery", "1")
         self.assertIn(f"## Recovery 1: switchover on {self.sb.master.address}", text)
+        self.assertRegex(text, r"Writes stopped: \d.*\n *Writes resumed: \d")
         self.assertNotIn("DeadMaster", text)

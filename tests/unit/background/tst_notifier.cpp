@@ -61,6 +61,7 @@ class TstNotifier : public QObject
             detection.key = recovery.oldMaster;
             detection.code = recovery.code;
             detection.at = recovery.start;
+            detection.actionable = true;
             RecoveryTable table(backend.db());
             (void)table.registerDetection(detection, 1h);
             return table.registerRecovery(recovery, {}).valueOr({}).recovery;

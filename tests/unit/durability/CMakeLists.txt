@@ -12,4 +12,5 @@ baton_add_test(unit/durability OPTIMISED
     tst_upkeep.cpp
     tst_eligibility.cpp
     tst_managedplans.cpp
+    tst_enforcedsemisync.cpp
   LINK baton_model)

@@ -56,6 +56,14 @@ private Q_SLOTS:
         }
     }
 
+    void aReadOnlyMasterStaysLostWhateverItsAlias()
+    {
+        ServerBuilder master = lost("m");
+        suggest(master, "m");
+        master.server().instance.readOnly = true;
+        QVERIFY(foundAgain(fleetOf({made(master)}), {}, at(0s), kNow).isEmpty());
+    }
+
     void endsWhatIsWellAgain_data()
     {
         QTest::addColumn<QList<ServerPtr>>("servers");

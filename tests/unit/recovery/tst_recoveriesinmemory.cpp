@@ -231,6 +231,10 @@ private Q_SLOTS:
         Duty duty;
         QVERIFY(!duty.recoverer.standsReplaced(key("a")));
         VERIFY_OK(recordPast(duty));
+        QVERIFY(
+            !duty.recoverer.standsReplaced(key("a"))); // without a plan it is orchestrator's, and a is the master again
+        VERIFY_OK(
+            duty.plans.savePlan(duty.recoveries.list({})->first().uid, Plan(), duty.clock.wall(), PlanState::Done));
         QVERIFY(duty.recoverer.standsReplaced(key("a")));
         QVERIFY(!duty.recoverer.standsReplaced(key("b")));
         StepRecord attached;
