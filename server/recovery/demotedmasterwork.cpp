@@ -168,6 +168,8 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
     // Its successor is asked anew: transactions that it has got from there by now are not its own.
     if (const ServerPtr successor = recovery ? asNow(recovery->successor) : nullptr)
         others.append(successor);
+    else if (const ServerPtr later = baton::successorOf(*fleet, key))
+        others.append(later);
     // It may have rejoined long ago, and replicate from a later master.
     if (const ClusterPtr cluster = clusterOf(key); server && cluster && hasHandedOver(*cluster, *server)) {
         if (const ServerPtr master = asNow(cluster->master()->key()))

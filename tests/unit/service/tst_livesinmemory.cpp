@@ -99,6 +99,20 @@ private Q_SLOTS:
         live(quint32(seed), 1, given.size(), given);
     }
 
+    /// Its successor is dead too, and this leader has never probed that one.
+    void anOldMasterIsComparedWithThePresentOne()
+    {
+        s_policy = DurabilityPolicy::Lossless;
+        const QStringList acts =
+            u"member b; switch e & doubt 28; baton; partition a+e; partition a+d; hang a & depose 12; switch d & doubt 13; "
+            "disable; disable; take-address c; baton; schedule d; boot-older b; last e; renumber d; go-on a & baton 128; "
+            "review; rejoin a & depose 6; hang e; rename; kill b & doubt 20; boot b & depose 10; force d; go-on e; roll "
+            "failing & baton 63; errant c & doubt 5; force b; rejoin a; disk; downtime b; force d; review; kill d; tear c &"
+            " depose 2; rename; rejoin e & baton 15; copy e; review; boot-older d; offline e; last e & depose 4; boot-older"
+            " c"_s.split(u"; "_s);
+        live(62, 3, acts.size(), acts);
+    }
+
     /// The other node takes over, and must not start a second hook.
     void aRebuildHookStartsOnlyWithARecord()
     {
