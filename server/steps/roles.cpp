@@ -74,7 +74,7 @@ StepOutcome enableSemiSyncIfAcknowledged(ServerJob &job, const Clock &clock)
         if (const Status looked = job.look(); !looked.ok())
             return failed(looked.error());
     }
-    return enableSemiSync(job, 0);
+    return changeSemiSync(job, QStringLiteral("master on"));
 }
 
 StepOutcome takeBackSemiSync(ServerJob &job, const QJsonObject &prior)

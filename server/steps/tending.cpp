@@ -239,8 +239,14 @@ StepOutcome changeSemiSync(ServerJob &job, const QString &what)
     const QString set = ofMaster ? ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, on)
                                  : ReplicationWords::setSemiSyncReplica(semiSync.sourceWords, on);
     const ReplicationWords words = wordsFor(job.instance);
-    return ended(
-        runAll(job, receives ? QStringList{set, words.stopReceiver(), words.startReceiver()} : QStringList{set}), text);
+    const Status done =
+        runAll(job, receives ? QStringList{set, words.stopReceiver(), words.startReceiver()} : QStringList{set});
+    // MariaDB 10.5 asks for no acknowledgement of a commit that is under way at this moment, and waits for one.
+    const Instance &server = job.instance;
+    const bool mayHang = server.version.isMariaDb() && !server.version.isAtLeast(10, 11);
+    if (done.ok() && ofMaster && on && mayHang && !server.readOnly && !server.isReplica() && semiSync.clients > 0)
+        (void)releaseCommits(job);
+    return ended(done, text);
 }
 
 StepOutcome releaseCommits(ServerJob &job)

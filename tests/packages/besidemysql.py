@@ -37,7 +37,7 @@ class BesideMySql(unittest.TestCase):
         run(["cp", "-a", str(self.folder / "bare"), str(self.root.folder)])
 
     def shell(self, script):
-        return self.root.run("sh", "-ec", f"exec 2>&1; {script}")
+        return self.root.run("sh", "-ec", f"exec 2>&1; {script}", HOME="/root")
 
     def look_alike(self, name, relations, files=(), version="8.4"):
         top = self.root.path(f"/tmp/{name}")

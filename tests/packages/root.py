@@ -92,7 +92,7 @@ class Service(Baton):
 
     @property
     def _mark(self) -> str:
-        return "/usr/lib/baton/baton.bin"
+        return "/baton"
 
 
 def run(argv: list[str]) -> str:

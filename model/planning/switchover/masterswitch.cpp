@@ -313,8 +313,10 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
     // may take longer than all the rest.
     writeStop(stages, h);
     // With semi-sync the successor's applier waits for acknowledgements, too. So semi-sync is only switched on here if enough replicas
-    // follow already.
-    if (keeps && early >= wanted)
+    // follow already. MariaDB 10.5 asks for no acknowledgement of a commit that is under way at that moment, and waits for one.
+    const ServerVersion &version = h.successor->instance.version;
+    const bool isEarly = early >= wanted && (!version.isMariaDb() || version.isAtLeast(10, 11));
+    if (keeps && isEarly)
         enableSemiSync();
     stages.stage(QStringLiteral("Catch up"));
     Step &align = stages.step(StepKind::Align, successor, QStringLiteral("It applies everything that its master has."),
@@ -330,7 +332,7 @@ Status writeHandover(ChangeWriter &writer, const Handover &h)
     stages.stage(QStringLiteral("Pre-failover hooks"));
     stages.hooks(QStringLiteral("PreFailoverProcesses"), QStringLiteral("Hooks may refuse the switchover."),
                  OnFailure::Abort);
-    if (keeps && early < wanted) {
+    if (keeps && !isEarly) {
         stages.stage(QStringLiteral("Keep semi-sync"));
         enableSemiSync();
     }

@@ -60,3 +60,16 @@ class Enforcing(Scenario):
         self.assertFalse(acknowledges(n3) or servers.waits_for_replicas(n2))
         self.command("start-replica", "-i", n1.address)
         self.assert_semi_sync(n2, n1)
+
+
+class UnderLoad(Scenario):
+    nodes, semi_sync, flavors = 2, True, ("mariadb105",)
+
+    def test_a_commit_that_is_under_way_does_not_hang_when_semi_sync_is_enabled(self):
+        master = self.sb.master
+        with servers.LocalClient(master, 10**6, pause=0):
+            for _ in range(30):
+                for switch in ("disable", "enable"):
+                    self.baton.api(f"{switch}-semi-sync-master/{master.host}/{master.port}")
+                before = master.binlog_position()
+                self.wait(lambda before=before: master.binlog_position() != before, 20, "the commit hangs")

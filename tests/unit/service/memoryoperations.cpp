@@ -102,7 +102,8 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
         const ServerPtr known = fleet->find(marked);
         if ((!known || hasOwnDowntime(known->marks)) && !marking().endDowntime(kOperator, marked).ok() && known)
             m_marked = marked.host; // the leader was deposed, and the operator tries again
-        (void)marking().endMaintenance(kOperator, marked);
+        if (!marking().endMaintenance(kOperator, marked).ok() && known && known->marks.inMaintenance)
+            m_marked = marked.host;
     }
     for (const Job &job : jobsIn(JobState::Paused))
         (void)m_service->real.jobBook.control(job.id, JobControl::Abort, kOperator);
