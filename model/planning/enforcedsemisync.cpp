@@ -94,7 +94,42 @@ void writeEnforcedReplicas(PlanWriter &writer, const QList<ServerPtr> &replicas,
     }
 }
 
-/// Before the final hooks, and so after the point of no return: no client waits for these steps.
+QList<ServerPtr> byPriority(QList<ServerPtr> replicas)
+{
+    std::ranges::stable_sort(replicas, {}, [](const ServerPtr &one) {
+        return std::pair(-one->instance.semiSync.priority, one->marks.promotionRule);
+    });
+    return replicas;
+}
+
+/// Before a move takes an acknowledging replica from a master that needs it, one that stays begins to acknowledge.
+QList<Stage> replacementStages(const Plan &plan, const PlannedRoles &roles, const FleetSnapshot &fleet)
+{
+    QMap<InstanceKey, ServerPtr> masters;
+    for (const Move &move : plan.moves) {
+        const ServerPtr from = fleet.find(move.from);
+        if (from && move.from != plan.oldMaster && from->observation.valid() && from->instance.semiSync.masterEnabled)
+            masters.insert(move.from, from);
+    }
+    Plan added;
+    PlanWriter writer(added);
+    writer.stage(QStringLiteral("Acknowledge"));
+    for (const ServerPtr &master : std::as_const(masters)) {
+        qsizetype missing = std::max(1, master->instance.semiSync.waitForReplicaCount)
+            - acknowledgingAfter(roles, fleet, master->key()).size();
+        for (const ServerPtr &one : byPriority(fleet.replicasOf(master->key()))) {
+            if (missing > 0 && isEnforcedOn(fleet, one) && one->observation.valid() && one->instance.replicaRunning()
+                && !one->instance.semiSync.replicaEnabled && !roles.sources.contains(one->key())) {
+                writeEnforced(writer, StepKind::ChangeSemiSync, one->key(), u"replica on"_s);
+                --missing;
+            }
+        }
+    }
+    writer.dropEmptyStages();
+    return added.stages;
+}
+
+/// Before the final hooks, and so after the point of no return: no client waits for these steps. Numbers all steps anew.
 void insertBeforeLastHooks(Plan &plan, const QList<Stage> &stages)
 {
     const auto isHook = [](const Step &step) { return step.kind == StepKind::RunHooks; };
@@ -124,9 +159,6 @@ void enforceSemiSync(Plan &plan, const FleetSnapshot &fleet, const Policy &polic
         if (isEnforcedOn(fleet, fleet.find(key)))
             replicas << fleet.find(key);
     }
-    std::ranges::stable_sort(replicas, {}, [](const ServerPtr &one) {
-        return std::pair(-one->instance.semiSync.priority, one->marks.promotionRule);
-    });
     Plan added;
     PlanWriter writer(added);
     writer.stage(QStringLiteral("Let replicas apply without waiting"));
@@ -135,13 +167,13 @@ void enforceSemiSync(Plan &plan, const FleetSnapshot &fleet, const Policy &polic
             writeEnforced(writer, StepKind::ChangeSemiSync, replica->key(), u"master off"_s);
     }
     writer.stage(QStringLiteral("Acknowledge"));
-    writeEnforcedReplicas(writer, replicas, roles, fleet, policy);
+    writeEnforcedReplicas(writer, byPriority(replicas), roles, fleet, policy);
     writer.stage(QStringLiteral("Enable semi-sync"));
     if (const ServerPtr master = fleet.find(roles.writer); isEnforcedOn(fleet, master) && !roles.enablesSemiSync)
         writeEnforced(writer, StepKind::EnableSemiSync, roles.writer, kIfAcknowledged);
     writer.dropEmptyStages();
-    if (!added.stages.isEmpty())
-        insertBeforeLastHooks(plan, added.stages);
+    plan.stages = replacementStages(plan, roles, fleet) + plan.stages;
+    insertBeforeLastHooks(plan, added.stages);
 }
 
 void enforceSemiSync(Plan &plan, const Cluster &cluster, const Policy &policy)

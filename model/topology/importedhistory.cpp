@@ -55,14 +55,27 @@ bool isMasterAgain(const FleetSnapshot &fleet, const ServerPtr &old, const Recov
         return true;
     if (!wasSeenWritableSince(old, recovery.end))
         return false;
-    if (!isLostInRecovery(old->marks))
-        return true;
-    const auto wasNotLost = [&recovery](const ServerPtr &replica) {
+    const bool hasReplica = std::ranges::any_of(fleet.replicasOf(old->key()), [&recovery](const ServerPtr &replica) {
         return !isLostInRecovery(replica->marks) && !recovery.lostReplicas.contains(replica->key());
+    });
+    const auto responds = [](const ServerPtr &server) { return server->observation.valid(); };
+    if (!isLostInRecovery(old->marks))
+        return hasReplica || !next || std::ranges::none_of(fleet.clusterOf(next->key())->servers, responds);
+    return hasReplica && !wasSeenWritableSince(next, {})
+        && std::ranges::none_of(fleet.clusterOf(old->key())->otherMasters, &OtherMaster::isWritable);
+}
+
+/// orchestrator marks a master as lost even if its recovery fails. A person may have promoted a replica then.
+bool keptAllReplicas(const FleetSnapshot &fleet, const InstanceKey &master, const QList<Recovery> &latestFirst)
+{
+    const auto failed = std::ranges::find(latestFirst, master, &Recovery::oldMaster);
+    const auto isStillReplica = [&](const InstanceKey &key) {
+        const ServerPtr replica = fleet.find(key);
+        return replica && replica->observation.valid() && replica->instance.readOnly
+            && mastersAbove(fleet, key).contains(master);
     };
-    return !wasSeenWritableSince(next, {})
-        && std::ranges::none_of(fleet.clusterOf(old->key())->otherMasters, &OtherMaster::isWritable)
-        && std::ranges::any_of(fleet.replicasOf(old->key()), wasNotLost);
+    return failed != latestFirst.end() && !failed->successful && !failed->replicas.isEmpty()
+        && std::ranges::all_of(failed->replicas, isStillReplica);
 }
 
 /// Whether Baton had managed it as a master before orchestrator ran, and has records that belong to its successor now.
@@ -83,7 +96,8 @@ ImportedHistory importedHistory(const FleetSnapshot &fleet, const QList<Recovery
         const ServerPtr old = fleet.find(key);
         if (old && isUnverified(old->marks))
             continue;
-        if (old && isMasterAgain(fleet, old, recovery)) {
+        const bool wasNotReplaced = !recovery.successor.isValid() && keptAllReplicas(fleet, key, recoveries);
+        if (old && (wasNotReplaced || isMasterAgain(fleet, old, recovery))) {
             if (isLostInRecovery(old->marks))
                 history.mastersAgain << key;
             continue;
@@ -91,6 +105,9 @@ ImportedHistory importedHistory(const FleetSnapshot &fleet, const QList<Recovery
         const bool hasRejoined = old && old->instance.isReplica() && !isLostInRecovery(old->marks);
         if (recovery.successor.isValid() && (!hasRejoined || hasClusterRecords(fleet, *old)))
             history.formerMasters[presentMasterAfter(fleet, recovery)] << key.toString();
+        if (old && !hasRejoined && !isLostInRecovery(old->marks) && !old->observation.valid()
+            && old->observation.lastSeenWall != Wall{} && old->observation.lastSeenWall < recovery.end)
+            history.stillDown << key;
     }
     return history;
 }

@@ -11,6 +11,7 @@ namespace baton {
 struct ImportedHistory {
     QMap<InstanceKey, QStringList> formerMasters; ///< by the present master; the latest first
     QList<InstanceKey> mastersAgain;              ///< still marked as lost, although they are masters
+    QList<InstanceKey> stillDown;                 ///< replaced, not seen since, and no longer marked as lost
 };
 
 /// `recoveries`: all recoveries of masters, the latest first. `servers`: the old masters to decide on; their recovery may have failed or

@@ -105,9 +105,10 @@ set(CPACK_DEBIAN_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_SERVER_PACKAGE_NAME baton)
 set(CPACK_DEBIAN_SERVER_PACKAGE_SECTION database)
 set(CPACK_DEBIAN_SERVER_PACKAGE_DEPENDS adduser)
-set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS "ca-certificates, logrotate")
+set(CPACK_DEBIAN_SERVER_PACKAGE_RECOMMENDS ca-certificates)
 # apt would remove a MySQL server to install a recommended mariadb-client. A suggestion only keeps it from `apt autoremove`.
-set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "baton-console, mariadb-client | mysql-server-core")
+# logrotate's recommendations lead to mail programs, some of which need the MariaDB connector.
+set(CPACK_DEBIAN_SERVER_PACKAGE_SUGGESTS "baton-console, logrotate, mariadb-client | mysql-server-core")
 set(CPACK_COMPONENT_SERVER_DESCRIPTION "keeps MySQL and MariaDB replication topologies alive
 Baton discovers replication topologies, notices that a master has died,
 promotes the right replica and points the others at it. It takes over

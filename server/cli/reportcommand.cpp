@@ -180,9 +180,8 @@ Result<QString> recoveryText(Database &database, const Recovery &recovery)
                                                  recovery.oldMaster.toString())
         + block(summaryText(recovery, steps, log)) + part(u"Evidence"_s, evidence.join(u'\n'))
         + part(u"Plan"_s, plan ? describePlan(*plan, {}).trimmed().section(u'\n', 0, -2) : QString())
-        + part(u"Replicas"_s, replicasText(recovery, plan))
-        + part(u"orchestrator's log"_s, plan ? QString() : logText(log)) + part(u"Timings"_s, timings.join(u'\n'))
-        + part(u"Loss"_s, lossText(recovery, plan));
+        + part(u"Replicas"_s, replicasText(recovery, plan)) + part(u"Log"_s, plan ? QString() : logText(log))
+        + part(u"Timings"_s, timings.join(u'\n')) + part(u"Loss"_s, lossText(recovery, plan));
 }
 
 /// Replaces the names that Baton knows, and every IP address, by host1, host2 and so on.

@@ -46,6 +46,17 @@ Status checkAfterRestore(const Server &master, const FailoverTerms &terms)
                  terms.unseenReplica.isValid() ? terms.unseenReplica.toString() : QStringLiteral("another server")));
 }
 
+/// A person may have replaced the master before Baton knew the cluster. Then only the alias connects the two.
+Status checkHasItsAlias(const Cluster &cluster, const Server &master)
+{
+    if (cluster.aliasHolder.isEmpty() || durabilityOf(master))
+        return Done{};
+    return cannotPlan(
+        QStringLiteral(
+            "%2 has the cluster alias of %1, and may have replaced it. If %1 is still the master: set-writeable -i %1")
+            .arg(master.key().toString(), cluster.aliasHolder));
+}
+
 /// Whether a read-only master may be made writeable. Never a replaced one, and never beside another server that takes writes, since there
 /// would be two masters then.
 Status mayTakeWrites(const Cluster &cluster, const Server &master, const FailoverTerms &terms)
@@ -233,6 +244,7 @@ Result<Plan> planNonWriteableMaster(const Cluster &cluster, const InstanceKey &m
 {
     BATON_TRY(server, masterToRepair(cluster, master));
     BATON_CHECK(mayTakeWrites(cluster, *server, terms));
+    BATON_CHECK(checkHasItsAlias(cluster, *server));
     Plan plan = planBegun(cluster, kNonWriteableKind);
     plan.oldMaster = plan.successor = master;
     plan.successorAlias = server->instance.alias;

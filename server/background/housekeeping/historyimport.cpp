@@ -92,8 +92,11 @@ Result<bool> importOrchestratorHistory(Database &database, DecisionLog &log, con
     }
     for (const InstanceKey &key : history.mastersAgain) {
         BATON_CHECK(statusOf(log.submit(decision::endDowntime(nodeHost, now, key, kLostInRecovery.toString()))));
-        logInfo(u"%1 is a master again, so its downtime %2 is ended."_s.arg(key.toString(), kLostInRecovery));
+        logInfo(u"%1 is a master, so its downtime %2 is ended."_s.arg(key.toString(), kLostInRecovery));
     }
+    const Downtime lost{u"orchestrator"_s, kLostInRecovery.toString(), now, now + Policy().lostDowntime};
+    for (const InstanceKey &key : history.stillDown)
+        BATON_CHECK(statusOf(log.submit(decision::beginDowntime(nodeHost, now, key, lost))));
     if (!pending.records.isEmpty())
         BATON_CHECK(statusOf(log.submit(decision::putKeyValues(nodeHost, now, pending.records))));
     return !pending.records.isEmpty() || !history.mastersAgain.isEmpty();

@@ -84,6 +84,15 @@ class CutOver(Scenario):
         self.returns_and_stays_read_only()
         self.rejoins("-d", self.sb.node("n2").address)
 
+    def test_one_that_returns_writable_is_fenced_without_its_downtime(self):
+        self.fail_over_as_orchestrator(self.recovery())
+        self.sb.master.argv.pop()
+        self.baton.start()
+        self.wait(lambda: self.baton.instance("n1")["IsDowntimed"], LIMIT, "it is not marked as lost")
+        self.sb.fault("n1", "start")
+        self.wait(lambda: not servers.writeable(self.sb.master), LIMIT, "it is not fenced")
+        self.command("rejoin", "-i", self.sb.master.address)
+
     def test_no_rebuild_starts_by_itself(self):
         self.ends_otherwise = "n1 has a transaction of its own"
         servers.stop_receivers(self.sb.nodes[1:])

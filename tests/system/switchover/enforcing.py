@@ -62,6 +62,20 @@ class Enforcing(Scenario):
         self.assert_semi_sync(n2, n1)
 
 
+class Exactly(Scenario):
+    nodes, semi_sync = 3, True
+    settings = {"DetectSemiSyncEnforcedQuery": "SELECT 1", "EnforceExactSemiSyncReplicas": True}
+
+    def test_another_replica_acknowledges_before_the_only_one_is_moved_away(self):
+        self.baton.wait_recovered("n1")
+        staying, moved = sorted(self.sb.nodes[1:], key=acknowledges)
+        self.assertFalse(acknowledges(staying))
+        self.baton.api("disable-global-recoveries")
+        self.command("relocate", "-i", moved.address, "-d", staying.address)
+        self.sb.master.sql("CREATE DATABASE acknowledged")
+        self.baton.api("enable-global-recoveries")
+
+
 class UnderLoad(Scenario):
     nodes, semi_sync, flavors = 2, True, ("mariadb105",)
 

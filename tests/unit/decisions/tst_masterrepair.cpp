@@ -80,6 +80,17 @@ class TstMasterRepair : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aMasterWhoseAliasAnotherClusterHasStaysReadOnly()
+    {
+        FleetBuilder fleet;
+        fleet.master(QStringLiteral("m")).server().instance.readOnly = true;
+        fleet.replica(QStringLiteral("a"));
+        Cluster cluster = fleet.cluster();
+        cluster.aliasHolder = QStringLiteral("x:3306");
+        const Result<Plan> plan = planNonWriteableMaster(cluster, keyOf(QStringLiteral("m")), {}, PlanPhase::Whole, {});
+        QVERIFY(!plan.ok() && plan.error().message.startsWith(u"x:3306 has the cluster alias"));
+    }
+
     void aReadOnlyMasterTakesWritesAgain()
     {
         const Result<Plan> plan = opened([](FleetBuilder &) {}, PlanPhase::Whole);

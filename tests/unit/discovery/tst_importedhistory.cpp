@@ -51,15 +51,18 @@ class TstImportedHistory : public QObject
         const ImportedHistory history =
             importedHistory(*fleetFrom(QString::fromLatin1(servers)), latestFirst, {keyOf(u"a"_s)});
         if (!history.formerMasters.isEmpty())
-            return u"replaced by "_s + history.formerMasters.firstKey().host;
+            return u"replaced by "_s + history.formerMasters.firstKey().host
+                + (history.stillDown.isEmpty() ? u""_s : u", lost"_s);
         return history.mastersAgain.isEmpty() ? u"unchanged"_s : u"master"_s;
     }
 
 private Q_SLOTS:
     void aReplacedMasterHasItsSuccessor()
     {
-        for (const char *servers : {"aDL b", "aD b", "aR x<a b", "aL c<a b", "aL x<a bD", "a<bL b", "b", "aDL"})
+        for (const char *servers :
+             {"aDL b", "a b", "a bR", "a bD c<b", "aR x<a b", "aL c<a b", "aL x<a bD", "a<bL b", "b", "aDL"})
             QVERIFY2(verdict("ab", servers) == u"replaced by b", servers);
+        QCOMPARE(verdict("ab", "aD b"), u"replaced by b, lost");
     }
 
     void laterChangesAreFollowed()
@@ -76,9 +79,17 @@ private Q_SLOTS:
     {
         QCOMPARE(verdict("ab ba", "aR bDL"), u"unchanged");
         QCOMPARE(verdict("ab", "aR b<a"), u"unchanged");
-        QCOMPARE(verdict("ab", "a b"), u"unchanged");
+        QCOMPARE(verdict("ab", "a c<a b"), u"unchanged");
+        QCOMPARE(verdict("ab", "a bD"), u"unchanged");
         QCOMPARE(verdict("ab", "aL b<a"), u"master");
         QCOMPARE(verdict("ab", "aL bD c<a"), u"master");
+    }
+
+    void aFailedRecoveryReplacesNobodyUnlessAReplicaHasLeft()
+    {
+        QCOMPARE(verdict("a", "aDL c<a x<c"), u"master");
+        QCOMPARE(verdict("a", "aDL c<a x"), u"unchanged");
+        QCOMPARE(verdict("a", "aDL c<a x<aD"), u"unchanged");
     }
 
     void withoutASuccessorOnlyAWorkingMasterLosesItsDowntime()
