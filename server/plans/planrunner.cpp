@@ -7,6 +7,7 @@
 #include "server/core/log.h"
 #include "server/steps/matching.h"
 #include "server/steps/sqlthreadwatch.h"
+#include "server/steps/writegate.h"
 
 #include <condition_variable>
 #include <mutex>
@@ -436,6 +437,16 @@ InstanceKey PlanRunner::replacedBy(const Step &step) const
     return promotes && plan.successor != plan.oldMaster ? plan.oldMaster : InstanceKey{};
 }
 
+/// Under a durability policy, a failover needs a replica to have left the old master. It need not be able to replicate from the new one.
+static bool hasLeftOldMaster(ServerJobs &jobs, const Plan &plan, const Step &failed)
+{
+    if (plan.masterChange.isEmpty() || plan.isSwitch() || failed.kind != StepKind::PointTo
+        || failed.other != plan.successor)
+        return false;
+    const Result<Instance> now = askPeer(jobs, {failed.target});
+    return now.ok() && now->replication.master == plan.successor && askPeer(jobs, {plan.successor}).ok();
+}
+
 /// Takes in the results of a stage; false when a step that matters failed.
 bool PlanRunner::absorb(const QList<Ended> &ended)
 {
@@ -463,7 +474,7 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
             m_result.errors.append(QStringLiteral("the transaction was skipped, then %1").arg(one.record.outcome));
         if (one.status.ok() || step.onFailure == OnFailure::Continue)
             continue;
-        if (step.onFailure == OnFailure::LoseTarget) {
+        if (step.onFailure == OnFailure::LoseTarget || hasLeftOldMaster(m_jobs, m_result.plan, step)) {
             m_result.lost.append(step.target);
             if (m_result.pastNoReturn)
                 m_unprepared.append(step.target);

@@ -170,6 +170,18 @@ StepOutcome takeBackSemiSyncPart(ServerJob &job, const Undoing &undoing)
     return isMaster ? StepOutcome{Done{}, QStringLiteral("semi-sync is as before")} : resumeThreads(job, undoing.prior);
 }
 
+/// The source may be dead, so an IO thread that tries to connect is enough.
+StepOutcome takeBackDetaching(ServerJob &job, const Undoing &undoing)
+{
+    const Replication &link = job.instance.replication;
+    if (!link.master.isDetached())
+        return resumeThreads(job, undoing.prior);
+    const StepOutcome reattached = reattachMasterHost(job, undoing.clock, {undoing.clock.now() + 1s});
+    if (reattached.status.ok() || !job.look().ok() || link.master.isDetached() || link.ioThread == ThreadState::Stopped)
+        return reattached;
+    return {Done{}, QStringLiteral("below %1 again").arg(link.master.toString())};
+}
+
 StepOutcome takeBackThreads(ServerJob &job, const Undoing &undoing)
 {
     return restartThreads(job, undoing.prior);
@@ -319,10 +331,7 @@ constexpr std::array kServerSteps{
                     return endSourceList(job, quick ? *quick : detachMasterHost(job, t.step.other, *t.watch));
                 });
             },
-            [](ServerJob &job, const Undoing &u) {
-                return job.instance.replication.master.isDetached() ? reattachMasterHost(job, u.clock, u.deadline)
-                                                                    : resumeThreads(job, u.prior);
-            }},
+            takeBackDetaching},
     StepRow{StepKind::ReattachMasterHost,
             [](ServerJob &job, const Task &t) { return reattachMasterHost(job, t.clock, t.deadline); },
             [](ServerJob &job, const Undoing &u) {

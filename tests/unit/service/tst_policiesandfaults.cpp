@@ -74,6 +74,32 @@ private Q_SLOTS:
         QCOMPARE(site.service->becomes(u"a* b<a c<a"_s), u"a* b<a c<a"_s);
     }
 
+    void aReplicaThatTheNewMasterRejectsIsLostAndStopsNoFailover()
+    {
+        Site site;
+        site.set(u"c"_s, &MemoryServer::isCutOff, true);
+        QCOMPARE(site.servers.write(u"a"_s), 1);
+        site.servers.kill(u"a"_s);
+        site.set(u"c"_s, &MemoryServer::isCutOff, false);
+        site.await([&site] { return site.record(u"b"_s).has_value(); });
+        site.servers.with(u"b"_s, [](MemoryServer &b) { b.purged = b.executed; });
+        QVERIFY(site.service->until([&site] { return site.service->recorded().value(0).end != Wall(); }));
+        QVERIFY(site.service->recorded().first().successful);
+        QCOMPARE(site.service->recorded().first().lostReplicas, (QList<InstanceKey>{{u"c"_s, 3306}}));
+        QVERIFY(site.service->until([&site] { return !site.servers.state(u"b"_s).awaitsReplicas(); }));
+    }
+
+    void aRollbackNeedsNoConnectionToTheDeadMaster()
+    {
+        Site site;
+        site.servers.refuse(u"SET GLOBAL read_only = OFF"_s, 1);
+        site.servers.kill(u"a"_s);
+        QVERIFY(site.service->until([&site] { return site.service->recorded().value(0).end != Wall(); }));
+        const Recovery first = site.service->recorded().first();
+        QVERIFY2(!first.successful && first.errors.filter(u"could not roll back").isEmpty(),
+                 qPrintable(first.errors.join(u';')));
+    }
+
     void aSwitchoverGoesOnIfItsNewMasterMayHaveAcceptedWrites()
     {
         Site site;
