@@ -121,6 +121,13 @@ void MemoryLife::helpAfter(Duration time)
         recoverByHand();
     if (time >= 40s && look().writers.isEmpty() && isRefusedWith(u"may have been promoted since"))
         (void)change(u"set-writeable"_s, m_lastMaster);
+    const QString notRolledBack =
+        u"select count(*) > 0 from topology_recovery where all_errors like '%roll back detach-master-host of %1:%'"_s;
+    for (const QString &host : time >= 40s && !look().writers.isEmpty() ? m_world.hosts : QStringList()) {
+        if (m_world.servers.state(host).link.source.isDetached()
+            && m_service->store.value(notRolledBack.arg(host)) == u"1")
+            (void)change(u"reattach-replica-master-host"_s, host);
+    }
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
         return;
     if (time >= 20s) {
