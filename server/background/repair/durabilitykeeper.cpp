@@ -135,7 +135,7 @@ void DurabilityKeeper::tick(const Admit &admit)
             if (!record && (!isConfigured || server->depth > 0))
                 continue;
             const InstanceKey key = server->key();
-            watchReplicasOfReplaced(*cluster, *server, admit);
+            watchReplicasOfReplaced(*cluster, *server);
             releaseLockedReplicas(*cluster, *server);
             const bool isMaster = server->isCoMaster || !server->instance.replication.master.isValid();
             if (hasLeftoverRecord(*server)
@@ -153,14 +153,13 @@ void DurabilityKeeper::tick(const Admit &admit)
 }
 
 /// A replica that returns connects to its old master. If that one is only cut off from Baton, its commits complete again.
-void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Server &master, const Admit &admit)
+void DurabilityKeeper::watchReplicasOfReplaced(const Cluster &cluster, const Server &master)
 {
     for (const ServerPtr &replica : acknowledgersOfReplaced(cluster, master)) {
         const InstanceKey key = replica->key();
         const ThreadState ioThread = replica->instance.replication.ioThread;
-        // One that is not connected is about to be moved to the new master, unless something forbids that.
-        const bool isMovedSoon = ioThread == ThreadState::Other && admit(AutoAction::Rejoin, key);
-        if (!replica->observation.valid() || isMovedSoon) {
+        // Also one that is not connected yet: its move to the new master may fail.
+        if (!replica->observation.valid()) {
             m_parts.watch.probeSoon({key});
         } else if (ioThread != ThreadState::Stopped) {
             m_attempts.begin(key, [this, key, source = master.key()]() -> Attempts::End {

@@ -55,7 +55,7 @@ private:
     Status changeReplica(Round &round, const DurabilityStep &step);
     Status restore(Round &round, const Cluster &cluster);
     Status tidyRecord(const InstanceKey &key);
-    void watchReplicasOfReplaced(const Cluster &cluster, const Server &master, const Admit &admit);
+    void watchReplicasOfReplaced(const Cluster &cluster, const Server &master);
     void releaseLockedReplicas(const Cluster &cluster, const Server &master);
     Status onIdleReplica(const InstanceKey &replica, const InstanceKey &master,
                          const std::function<Status(ServerJob &)> &work);

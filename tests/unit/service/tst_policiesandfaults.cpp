@@ -166,6 +166,24 @@ private Q_SLOTS:
         QCOMPARE(site.becomes(u"b"_s, u"protected c"_s), u"protected c"_s);
     }
 
+    void aReplicaWhoseMoveFailsCannotConnectToAReplacedMaster()
+    {
+        Site site;
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.acknowledge(); });
+        site.servers.kill(u"c"_s);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
+        site.set(u"a"_s, &MemoryServer::isFar, true);
+        QCOMPARE(site.service->becomes(u"a* b*"_s), u"a* b*"_s);
+        VirtualTime::pass(10s);
+        site.set(u"b"_s, &MemoryServer::hangs, true);
+        site.servers.start(u"c"_s);
+        VirtualTime::pass(3s);
+        QCOMPARE(site.servers.state(u"c"_s).link.receiver, MemoryServer::Thread::Stopped);
+        site.set(u"b"_s, &MemoryServer::hangs, false);
+        VirtualTime::pass(1min);
+        QCOMPARE(site.becomes(u"b"_s, u"protected c"_s), u"protected c"_s);
+    }
+
     void aReplicaThatMissedTheFailoverFollowsTheNewMaster()
     {
         Site site;
