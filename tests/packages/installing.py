@@ -86,7 +86,7 @@ class Installing(unittest.TestCase):
         """As `systemctl reload baton` has it."""
         self.service.settings |= ADDED
         self.service.write_config()
-        process.send(self.service.pid, "/baton", signal.SIGHUP)
+        process.send(self.service.pid, "http", signal.SIGHUP)
         self.service.wait_for(lambda: re.search("INFO .*MySQLTopologyUser", self.service.log_text()), 10,
                               "it does not read its configuration")
 

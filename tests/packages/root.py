@@ -92,7 +92,7 @@ class Service(Baton):
 
     @property
     def _mark(self) -> str:
-        return "/baton"
+        return "http"  # the launcher replaces the other arguments
 
 
 def run(argv: list[str]) -> str:
