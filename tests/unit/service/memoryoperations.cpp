@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // MemoryLife's steps for the switches, jobs, backups, names and the backend, and the operator who helps when nothing else will.
+#include "model/planning/completehistory.h"
 #include "server/store/backup.h"
 #include "tests/unit/service/memorylife.h"
 
@@ -121,6 +122,12 @@ void MemoryLife::helpAfter(Duration time)
         recoverByHand();
     if (time >= 40s && look().writers.isEmpty() && isRefusedWith(u"may have been promoted since"))
         (void)change(u"set-writeable"_s, m_lastMaster);
+    // A master that was copied anew lacks its former errant transactions. If a replica has them, Baton leaves its fence to a person.
+    if (hasPolicy() && m_policy.fenceOnIsolation && time >= 40s && look().writers.isEmpty()) {
+        const ClusterPtr cluster = m_service->watch.fleet()->clusterOf({m_lastMaster, 3306});
+        if (cluster && !checkHasSentTransactions(*cluster, *cluster->master()).ok())
+            (void)change(u"set-writeable"_s, m_lastMaster);
+    }
     const QString notRolledBack =
         u"select count(*) > 0 from topology_recovery where all_errors like '%roll back detach-master-host of %1:%'"_s;
     for (const QString &host : time >= 40s && !look().writers.isEmpty() ? m_world.hosts : QStringList()) {
