@@ -15,15 +15,16 @@ namespace {
 Recovery lastReplacementOf(const InstanceKey &server, const QList<Recovery> &latestFirst)
 {
     Recovery last;
-    for (auto one = latestFirst.crbegin(); one != latestFirst.crend(); ++one) {
-        if (!one->successful || !one->successor.isValid())
+    for (qsizetype index = latestFirst.size() - 1; index >= 0; --index) {
+        const Recovery &one = latestFirst.at(index);
+        if (!one.successful || !one.successor.isValid())
             continue;
-        if (one->successor == server)
+        if (one.successor == server)
             last = {};
-        else if (one->oldMaster == server)
-            last = *one;
-        else if (one->oldMaster == last.successor)
-            last.successor = one->successor;
+        else if (one.oldMaster == server)
+            last = one;
+        else if (one.oldMaster == last.successor)
+            last.successor = one.successor;
     }
     return last;
 }

@@ -5,6 +5,7 @@
 #include "model/topology/importedhistory.h"
 #include "server/core/log.h"
 #include "server/discovery/fleetstate.h"
+#include "server/discovery/probes/observing.h"
 #include "server/store/decisions/decisions.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/recoveries/recoveryquestions.h"
