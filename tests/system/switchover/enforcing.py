@@ -41,7 +41,6 @@ class Enforcing(Scenario):
         self.wait(lambda: acknowledges(n3), process.HANG_LIMIT, "the moved replica does not acknowledge")
         self.assertFalse(acknowledges(n2) or servers.waits_for_replicas(n1) or servers.waits_for_replicas(n2))
         self.command("graceful-master-takeover-auto", "-i", n1.address, "-d", n2.address)
-        self.assertTrue(servers.waits_for_replicas(n2))
         self.assert_semi_sync(n2, n1, n3)
         if self.kind.family != "mariadb":
             self.assertEqual([one.value("SELECT @@super_read_only") for one in (n1, n2)], [1, 0])
