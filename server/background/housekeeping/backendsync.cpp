@@ -46,6 +46,20 @@ void addSuggestedAliases(QHash<QString, QString> &aliases, const FleetSnapshot &
     }
 }
 
+void addNodes(NodeFacts &facts, const LeaderState &nodes)
+{
+    if (nodes.leader) {
+        facts.activeHostname = nodes.leader->host;
+        facts.activeToken = nodes.leader->token;
+        facts.activeFirstSeen = nodes.leader->firstSeen;
+        facts.activeLastSeen = nodes.leader->lastSeen;
+    }
+    for (const Node &node : nodes.available) {
+        if (node.mode == u"HttpMode")
+            facts.available.append({node.host, node.token, node.version, node.backend, node.firstSeen, node.lastSeen});
+    }
+}
+
 } // namespace
 
 BackendSync::BackendSync(BackendSyncParts parts)
@@ -169,13 +183,14 @@ Status BackendSync::run()
 Status BackendSync::importHistory()
 {
     BATON_TRY(hasStored, m_parts.importHistory());
+    const bool mayHaveBeenInterrupted = !m_node.get()->why.isEmpty();
+    if (hasStored || mayHaveBeenInterrupted) {
+        BATON_CHECK(readDecisions());
+        const auto shown = std::make_shared<Gateway>();
+        m_parts.watch.settle([shown] { shown->unlock(); });
+        shown->waitFor(2s);
+    }
     m_hasImported = true;
-    if (!hasStored)
-        return Done{};
-    BATON_CHECK(readDecisions());
-    const auto shown = std::make_shared<Gateway>();
-    m_parts.watch.settle([shown] { shown->unlock(); });
-    shown->waitFor(2s);
     return Done{};
 }
 
@@ -322,8 +337,10 @@ Status BackendSync::followLost(bool leads)
 void BackendSync::conclude(const Status &status)
 {
     const LeaderState nodes = m_parts.leadership.state();
+    // Fencing needs no backend, and before the import a real master may still be marked as lost.
+    const bool mayLead = m_hasImported || rules()->policy.noop;
     Standing standing;
-    standing.isLeader = nodes.leadsUntil != kNever;
+    standing.isLeader = mayLead && nodes.leadsUntil != kNever;
     standing.leaderUntil = nodes.leadsUntil;
     standing.backendAvailable = status.ok() && m_parts.store.state().available;
     standing.globallyDisabled = m_globallyDisabled;
@@ -339,7 +356,7 @@ void BackendSync::conclude(const Status &status)
         facts.why = nodes.unfit;
     facts.hostname = m_parts.self.host;
     facts.token = m_parts.self.token;
-    facts.isLeader = nodes.leads(m_parts.clock.now());
+    facts.isLeader = mayLead && nodes.leads(m_parts.clock.now());
     facts.version = m_parts.self.version;
     facts.backend = m_parts.self.backend;
     facts.globallyDisabled = m_globallyDisabled;
@@ -347,16 +364,7 @@ void BackendSync::conclude(const Status &status)
     facts.isRaft = nodes.isRaft;
     facts.noQuorum = nodes.noQuorum;
     facts.nodesHeard = nodes.nodesHeard;
-    if (nodes.leader) {
-        facts.activeHostname = nodes.leader->host;
-        facts.activeToken = nodes.leader->token;
-        facts.activeFirstSeen = nodes.leader->firstSeen;
-        facts.activeLastSeen = nodes.leader->lastSeen;
-    }
-    for (const Node &node : nodes.available) {
-        if (node.mode == u"HttpMode")
-            facts.available.append({node.host, node.token, node.version, node.backend, node.firstSeen, node.lastSeen});
-    }
+    addNodes(facts, nodes);
     tell(facts);
     if (const FleetPtr fleet = m_parts.watch.fleet(); m_viewInterval.isDue(fleet->servers.size(), m_parts.clock.now()))
         m_view = serverViewOf(*fleet, m_parts.refusingServers());

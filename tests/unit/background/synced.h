@@ -34,6 +34,7 @@ struct Synced {
     std::function<void()> duringJobs; ///< happens at the end of a tick
     std::atomic<int> ticksWithoutBackend = 0;
     int resumed = 0;
+    Result<bool> imported = false;
     const bool discovers;
     BackendSync backendSync{{clock,
                              leadership,
@@ -59,7 +60,9 @@ struct Synced {
                                  jobs << leads;
                                  if (duringJobs)
                                      duringJobs();
-                             }}};
+                             },
+                             [] { return QSet<InstanceKey>(); },
+                             [this] { return imported; }}};
 
     /// `flushes`: how often what was seen is written; a test that does not wait for that never sees it.
     explicit Synced(bool asksServers = true, Duration flushes = 1h)

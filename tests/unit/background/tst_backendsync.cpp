@@ -38,6 +38,17 @@ private Q_SLOTS:
         QCOMPARE(node.room.changed(), u"recover m of main"_s);
     }
 
+    void aNodeDoesNotLeadUntilItHasImportedOrchestratorsHistory()
+    {
+        Synced node;
+        node.imported = Error{ErrorCode::Storage, u"disk full"_s};
+        node.tick();
+        QCOMPARE(node.told(), QStringList{u"away follows"_s});
+        node.imported = false;
+        node.tick();
+        QCOMPARE(node.told(), QStringList{u"healthy leads"_s});
+    }
+
     void whoLosesTheLeaseStopsAndSaysSoOnce()
     {
         Synced node;
