@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/repair/rejoiner.h"
 
+#include "model/planning/changes/rejoining.h"
+
 namespace baton {
 
 namespace {
@@ -14,6 +16,13 @@ bool isBack(const Server &server)
 {
     return isLostInRecovery(server.marks) && server.observation.contact == Contact::Answered && server.instance.readOnly
         && !server.instance.isReplica();
+}
+
+/// Attempts would fail then, and their pauses would delay the rejoin after the next failover.
+bool isSuccessorDown(const FleetSnapshot &fleet, const Server &server)
+{
+    const ServerPtr successor = successorOf(fleet, server.key());
+    return successor && !successor->observation.valid();
 }
 
 } // namespace
@@ -32,10 +41,10 @@ void Rejoiner::tick(const Admit &admit)
         return;
     const FleetPtr fleet = m_fleet();
     for (const ServerPtr &server : fleet->servers) {
-        if (isBack(*server) && admit(AutoAction::Rejoin, server->key()))
-            m_attempts.begin(server->key(), [this, admit, key = server->key()] { return rejoin(key, admit); });
-        else if (server->instance.isReplica())
+        if (server->instance.isReplica() || (isBack(*server) && isSuccessorDown(*fleet, *server)))
             m_attempts.isWell(server->key());
+        else if (isBack(*server) && admit(AutoAction::Rejoin, server->key()))
+            m_attempts.begin(server->key(), [this, admit, key = server->key()] { return rejoin(key, admit); });
     }
 }
 

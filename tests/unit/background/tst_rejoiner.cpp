@@ -83,6 +83,27 @@ private Q_SLOTS:
         QTRY_VERIFY(askedMuchLater(*rejoiner) >= 2);
     }
 
+    void thePauseEndsWhenTheSuccessorFails()
+    {
+        know({});
+        const FleetPtr before = m_fleet;
+        const auto rejoiner = make();
+        QTRY_COMPARE(asked(*rejoiner), 1);
+        FleetBuilder next;
+        next.master(u"new"_s).with([](Server &server) { server.observation.contact = Contact::Never; });
+        Cluster cluster = next.cluster();
+        cluster.formerNames = {keyOf(u"old"_s).toString()};
+        const auto down = std::make_shared<FleetSnapshot>(snapshotOf(cluster));
+        down->servers.insert(keyOf(u"old"_s), before->find(keyOf(u"old"_s)));
+        const auto askedAfterFailure = [&] {
+            m_fleet = down;
+            asked(*rejoiner);
+            m_fleet = before;
+            return asked(*rejoiner);
+        };
+        QTRY_VERIFY(askedAfterFailure() >= 2);
+    }
+
     /// A server that followed and returns again is attached at once; there is a pause only after failures.
     void whoFollowsAndReturnsAgainWaitsForNothing()
     {
