@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/steps/serversteps.h"
 
+#include "model/analysis/receivererror.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/serverchanges.h"
 #include "model/planning/plan/planwords.h"
@@ -170,14 +171,15 @@ StepOutcome takeBackSemiSyncPart(ServerJob &job, const Undoing &undoing)
     return isMaster ? StepOutcome{Done{}, QStringLiteral("semi-sync is as before")} : resumeThreads(job, undoing.prior);
 }
 
-/// The source may be dead, so an IO thread that tries to connect is enough.
+/// The source may be dead, so an IO thread that tries to connect is enough, unless the source refuses it.
 StepOutcome takeBackDetaching(ServerJob &job, const Undoing &undoing)
 {
     const Replication &link = job.instance.replication;
     if (!link.master.isDetached())
         return resumeThreads(job, undoing.prior);
     const StepOutcome reattached = reattachMasterHost(job, undoing.clock, {undoing.clock.now() + 1s});
-    if (reattached.status.ok() || !job.look().ok() || link.master.isDetached() || link.ioThread == ThreadState::Stopped)
+    if (reattached.status.ok() || !job.look().ok() || link.master.isDetached() || link.ioThread == ThreadState::Stopped
+        || isWordOfMaster(link.lastIoErrno))
         return reattached;
     return {Done{}, QStringLiteral("below %1 again").arg(link.master.toString())};
 }

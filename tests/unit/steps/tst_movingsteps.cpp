@@ -268,6 +268,20 @@ private Q_SLOTS:
         QCOMPARE(b.link.relayLog.size(), 3);
     }
 
+    void aRollbackOfADetachFailsIfTheSourceRefusesTheLogin()
+    {
+        constexpr int kWhileConnecting = 30, kAccessDenied = 1045;
+        ServerStage stage;
+        QVERIFY(stage.run(StepKind::DetachMasterHost, u"b"_s).status.ok());
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.isCutOff = true; });
+        stage.fleet.interrupt(kWhileConnecting, [](MemoryServer &b) {
+            b.link.receiverError = kAccessDenied;
+            return std::nullopt;
+        });
+        const StepOutcome undone = stage.undo();
+        QVERIFY2(!undone.status.ok() && undone.text.contains(u"1045"), qPrintable(undone.text));
+    }
+
     void aDetachedReplicaWithoutGtidFollowsAgain()
     {
         ServerStage stage;
