@@ -131,9 +131,10 @@ struct Series {
     Flavor flavor;
     int major, minor;
 };
-constexpr std::array kTried{Series{Flavor::MySQL, 9, 7},    Series{Flavor::MySQL, 8, 4}, Series{Flavor::MySQL, 8, 0},
-                            Series{Flavor::MySQL, 5, 7},    Series{Flavor::MySQL, 5, 6}, Series{Flavor::MariaDB, 11, 8},
-                            Series{Flavor::MariaDB, 10, 11}};
+constexpr std::array kTried{Series{Flavor::MySQL, 9, 7},     Series{Flavor::MySQL, 8, 4},
+                            Series{Flavor::MySQL, 8, 0},     Series{Flavor::MySQL, 5, 7},
+                            Series{Flavor::MySQL, 5, 6},     Series{Flavor::MariaDB, 11, 8},
+                            Series{Flavor::MariaDB, 10, 11}, Series{Flavor::MariaDB, 10, 5}};
 
 } // namespace
 
