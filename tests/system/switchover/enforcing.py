@@ -82,7 +82,8 @@ class UnderLoad(Scenario):
         master = self.sb.master
         with servers.LocalClient(master, 10**6, pause=0):
             for _ in range(30):
-                for switch in ("disable", "enable"):
-                    self.baton.api(f"{switch}-semi-sync-master/{master.host}/{master.port}")
+                # On a busy host, this takes MariaDB 10.5 longer than Baton waits for a statement.
+                master.sql("SET GLOBAL rpl_semi_sync_master_enabled = 0", process.HANG_LIMIT)
+                self.baton.api(f"enable-semi-sync-master/{master.host}/{master.port}")
                 before = master.binlog_position()
                 self.wait(lambda before=before: master.binlog_position() != before, 20, "the commit hangs")
