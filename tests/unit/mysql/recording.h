@@ -13,7 +13,7 @@
 namespace baton::test {
 
 /// The answers of a server to the questions of a probe, one file each: a JSON object from the section to its rows, under
-/// `means` what they say, as checked by a person, and under `from` where they come from: a real server in the sandbox
+/// `means` what Baton must read from them, and under `from` where they come from: a real server in the sandbox
 /// (`./dev sandbox sql NAME NODE QUESTION --json`), read as they came, or a manual.
 struct Recording {
     QString from;
