@@ -3,6 +3,7 @@
 #include "server/core/process.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <climits>
 #include <dirent.h>
 #include <memory>
@@ -42,8 +43,8 @@ int filesLeft()
     // Not with std::filesystem: UBSan opens files to check pointers, and reports good ones as broken when no descriptor is left.
     constexpr auto kClose = [](DIR *directory) { ::closedir(directory); };
     const std::unique_ptr<DIR, decltype(kClose)> open(::opendir("/proc/self/fd"));
-    if (!open)
-        return 0;
+    if (!open) // without /proc, as in a chroot, nothing is known of a shortage
+        return errno == EMFILE || errno == ENFILE ? 0 : fileLimit();
     int entries = -2; // `.` and `..`
     while (::readdir(open.get()))
         ++entries;

@@ -11,6 +11,7 @@ import signal
 import tempfile
 import unittest
 
+from harness import wire
 from sandbox import Sandbox, SandboxError, process
 from sandbox.grants import ACCOUNT, PASSWORD
 from system.setup.newuser import prepare_servers
@@ -77,6 +78,8 @@ class Installing(unittest.TestCase):
     def starts_as_shipped(self) -> None:
         self.service.start()
         self.assertEqual(self.service.settings["ListenAddress"], "127.0.0.1:3000")
+        with wire.connect("127.0.0.1", 3000, 3, self.sb.network.namespace("ctl")) as idle, self.assertRaises(TimeoutError):
+            idle.recv(1)  # the root has no /proc, which must not pass for a shortage of files
         self.assertFalse(self.service.get("clusters"))
         self.assertTrue(self.root.exists("/etc/systemd/system/multi-user.target.wants/baton.service"), "it is not enabled")
         self.assertEqual(self.root.run("stat", "-c", "%U %a", "/var/lib/baton", DATA).split()[0::2], ["baton", "baton"])
