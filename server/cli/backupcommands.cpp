@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/backupcommands.h"
 
+#include "server/cli/storedfleet.h"
 #include "server/config/settings.h"
 #include "server/ha/raftfolder.h"
 #include "server/store/backup.h"
@@ -23,9 +24,7 @@ Status backUpTo(const QString &path, const Settings &settings, Wall now, QTextSt
 {
     if (QFileInfo::exists(path))
         return Error{ErrorCode::Conflict, u"it exists; remove it, or name another file"_s};
-    BATON_TRY(database,
-              settings.usesSqlite() ? Database::openToRead(settings.sqlite3DataFile)
-                                    : Database::connect(backendAddress(settings), false));
+    BATON_TRY(database, openBackendToRead(settings));
     // Only its owner can read it, and it gets its name when it is complete.
     QTemporaryFile file(QFileInfo(path).absoluteFilePath() + u".XXXXXX"_s);
     if (!file.open())

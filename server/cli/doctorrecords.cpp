@@ -4,7 +4,6 @@
 
 #include "model/topology/fleetquestions.h"
 #include "server/config/settings.h"
-#include "server/store/sql/backendaddress.h"
 #include "server/store/sql/database.h"
 
 #include <QSysInfo>
@@ -16,12 +15,6 @@ DoctorRecords::DoctorRecords(const Settings &settings, Wall now) : m_settings(se
     // The rule `durability` says when it has found no record.
     if (!settings.durability.isEmpty())
         (void)load(now);
-}
-
-static Result<std::unique_ptr<Database>> openBackendToRead(const Settings &settings)
-{
-    return settings.usesSqlite() ? Database::openToRead(settings.sqlite3DataFile)
-                                 : Database::connect(backendAddress(settings), false);
 }
 
 QStringList DoctorRecords::storedServers(const Settings &settings)

@@ -265,9 +265,7 @@ Result<QString> jobsText(Database &database, const Cluster &cluster)
 
 Result<QString> report(const Arguments &arguments, const Settings &settings, const CliPorts &ports)
 {
-    BATON_TRY(database,
-              settings.usesSqlite() ? Database::openToRead(settings.sqlite3DataFile)
-                                    : Database::connect(backendAddress(settings), false));
+    BATON_TRY(database, openBackendToRead(settings));
     BATON_TRY(stored, loadFleet(*database, ports.clock.wall()));
     ClusterPtr cluster = stored.fleet->findCluster(arguments.alias.isEmpty() ? arguments.instance : arguments.alias);
     RecoveryFilter one;

@@ -3,9 +3,11 @@
 #include "server/cli/storedfleet.h"
 
 #include "model/topology/fedmasters.h"
+#include "server/config/settings.h"
 #include "server/discovery/fleetstate.h"
 #include "server/discovery/probes/observing.h"
 #include "server/store/decisions/decisions.h"
+#include "server/store/sql/backendaddress.h"
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/nametable.h"
 #include "server/store/tables/nodetable.h"
@@ -38,6 +40,12 @@ StoredFleet assembleFleet(QList<Server> servers, const StandingDecisions &decisi
         state.put(std::move(server));
     }
     return {state.commit().fleet, kInstant, wallNow};
+}
+
+Result<std::unique_ptr<Database>> openBackendToRead(const Settings &settings)
+{
+    return settings.usesSqlite() ? Database::openToRead(settings.sqlite3DataFile)
+                                 : Database::connect(backendAddress(settings), false);
 }
 
 Result<StoredFleet> loadFleet(Database &database, Wall wallNow)

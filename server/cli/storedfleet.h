@@ -9,6 +9,7 @@
 namespace baton {
 
 class Database;
+struct Settings;
 struct StandingDecisions;
 
 /// The fleet as the store has it, at one instant: for a node that does not probe.
@@ -21,6 +22,9 @@ struct StoredFleet {
 /// Places the servers in their trees; marks, aliases and domains are given with them.
 StoredFleet assembleFleet(QList<Server> servers, const StandingDecisions &decisions, Wall wallNow,
                           QHash<InstanceKey, InstanceKey> addresses = {});
+
+/// Opens a backend that exists, and leaves its schema as it is.
+Result<std::unique_ptr<Database>> openBackendToRead(const Settings &settings);
 
 /// Reads servers and decisions from the store.
 Result<StoredFleet> loadFleet(Database &database, Wall wallNow);
