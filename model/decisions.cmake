@@ -80,5 +80,6 @@ set(BATON_MODEL_DECISIONS
   planning/failover/strayreplicas.cpp
   gtid/transactions.cpp
   doctor/policyrules.cpp
+  doctor/proxyrules.cpp
   planning/failover/stepurgency.cpp
 )

@@ -6,15 +6,18 @@
 
 namespace baton {
 
-/// What a proxy says about the traffic of one master.
+/// What a proxy or store says about the traffic of one master.
 struct ProxyFacts {
-    QString name;                  ///< `ProxySQL at proxy1:6032`
-    QString error{};               ///< why it could not be asked
-    QStringList lasting{};         ///< clients that have kept their connection to the master for more than a second
-    bool endsLasting = false;      ///< it cannot move such a session, so Baton ends it between transactions
-    bool followsReadOnly = false;  ///< ProxySQL's monitor makes a writer of each writable server
-    bool keepsAfterInsert = false; ///< mysql-auto_increment_delay_multiplex is above 0
-    bool neverMultiplexes = false; ///< mysql-multiplexing is off
+    QString name;                   ///< `ProxySQL at proxy1:6032`
+    QString error{};                ///< why it could not be asked, or does not lead to the master
+    QStringList lasting{};          ///< clients that have kept their connection to the master for more than a second
+    bool endsLasting = false;       ///< it cannot move such a session, so Baton ends it between transactions
+    bool followsReadOnly = false;   ///< ProxySQL's monitor makes a writer of each writable server
+    bool keepsAfterInsert = false;  ///< mysql-auto_increment_delay_multiplex is above 0
+    bool neverMultiplexes = false;  ///< mysql-multiplexing is off
+    bool repeatsStatements = false; ///< mysql-query_retries_on_failure is above 0
+    bool forgetsAddress = false;    ///< HAProxy has not loaded baton.lua
+    bool hidesOldWorkers = false;   ///< Baton has a stats socket of HAProxy, not its master socket
 };
 
 } // namespace baton

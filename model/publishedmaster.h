@@ -25,7 +25,9 @@ struct PublishedMaster {
     QSet<InstanceKey> memberNames{}; ///< those of all servers of its cluster, and of the masters that it has replaced
     QHash<InstanceKey, QSet<InstanceKey>> readerNames{}; ///< those of each reader
     QSet<InstanceKey> replicaNames{};                    ///< those of the servers that are read-only and replicate
-    bool isMasterReadOnly = false;
+    QSet<InstanceKey>
+        replacedNames{}; ///< those of the masters that failovers have replaced, until they are such replicas
+    bool isMasterUnavailable = false; ///< it is read-only, or does not respond
     friend bool operator==(const PublishedMaster &, const PublishedMaster &) = default;
 };
 /// By name.

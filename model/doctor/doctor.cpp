@@ -107,6 +107,10 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"event-scheduler", To::Candidates, Part::Variables, eventScheduler, u"a candidate's event scheduler is off"},
     {u"memory-tables", To::All, Part::Variables, memoryTables, u"a restart empties MEMORY tables"},
     {u"native-password", To::Writers, Part::Variables, nativePassword, u"accounts on MySQL 8.0 use mysql_native_password"},
+    {kRouteRule, To::All, Part::Variables, nullptr, u"a proxy or store is down, refuses Baton, or leads to another server"},
+    {u"proxy-restart", To::Writers, Part::Variables, proxyRestart, u"HAProxy forgets the master when it is reloaded"},
+    {u"proxy-socket", To::Writers, Part::Variables, proxySocket, u"Baton cannot end the sessions from before a reload of HAProxy"},
+    {u"proxy-retries", To::Writers, Part::Variables, proxyRetries, u"ProxySQL can run a write twice"},
     {u"proxy-drain", To::AsyncWriters, Part::Variables, proxyDrain, u"sessions in a proxy will not drain in a switchover"},
     {u"held-traffic", To::AsyncWriters, Part::Variables, heldTraffic, u"a proxy does not hold traffic during a switchover"},
     {u"failover-brake", To::Writers, Part::Variables, failoverBrake, u"20 or more clusters have no failover brake"},
@@ -252,6 +256,10 @@ void examine(const Overview &all, const std::vector<Subject> &subjects, const QS
     const bool isDetached = subjects.size() == 1 && detached(subjects.front());
     const bool hasInnoDbBinlog = !silenced.contains(kEngineRule)
         && std::ranges::any_of(subjects, [](const Subject &s) { return s.instance.hasInnoDbBinlog; });
+    for (const ProxyFacts &proxy : all.proxies) { // also while the master is down
+        if (!proxy.error.isEmpty() && !isDetached && !silenced.contains(kRouteRule))
+            addResult(checks, kRouteRule, all.master.key, wrongRoute(proxy));
+    }
     for (const DoctorRule &rule : kDoctorRules) {
         if (silenced.contains(rule.name) || (isDetached && rule.name != kDetachedRule))
             continue;

@@ -16,6 +16,9 @@ namespace baton {
 struct Readiness;
 using ServerConfigs = QHash<InstanceKey, ServerConfig>;
 
+/// The rule that names the proxies and stores which may not lead to the master.
+inline constexpr QStringView kRouteRule = u"route";
+
 /// For advice about the whole fleet, which is given once.
 struct FleetSize {
     qsizetype clusters = 0; ///< those with replicas

@@ -3,7 +3,6 @@
 #include "model/doctor/subject.h"
 #include "model/gtid/missingtransactions.h"
 #include "model/planning/completehistory.h"
-#include "model/planning/switchover/heldtraffic.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/identity.h"
 #include "model/topology/stalledreplicas.h"
@@ -300,32 +299,6 @@ Verdict missingTransactions(const Subject &s)
         QStringLiteral(
             "Its binlog lacks transactions with its own server_id that the master has, so it may lack their rows."),
         QStringLiteral("Rebuild it, unless it was loaded from a dump after it had been the master.")};
-}
-
-Verdict heldTraffic(const Subject &s)
-{
-    const Cluster &cluster = s.all.cluster;
-    const QStringList missing = missingForHold(cluster.alias.isEmpty() ? cluster.name : cluster.alias, s.all.policy);
-    if (!s.isMaster || missing.isEmpty())
-        return {};
-    return Advice{QStringLiteral("A proxy does not hold traffic, so its clients get errors during a switchover."),
-                  QStringLiteral("Prepare the proxy as switchover.md says, and set %1.").arg(missing.join(u", ")),
-                  CheckSeverity::Info};
-}
-
-Verdict proxyDrain(const Subject &s)
-{
-    QStringList warnings;
-    bool isSetting = false;
-    for (const ProxyFacts &proxy : s.isMaster ? s.all.proxies : QList<ProxyFacts>()) {
-        warnings << drainWarnings(proxy);
-        isSetting = isSetting || !proxy.error.isEmpty() || proxy.neverMultiplexes;
-    }
-    if (warnings.isEmpty())
-        return {};
-    return Advice{QStringLiteral("Clients can get errors during a switchover: %1.").arg(warnings.join(u"; ")),
-                  QStringLiteral("See \"Holding traffic\" in switchover.md."),
-                  isSetting ? CheckSeverity::Warning : CheckSeverity::Info};
 }
 
 Verdict failoverBrake(const Subject &s)

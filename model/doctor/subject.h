@@ -154,9 +154,15 @@ Remedy gtidMode(const Subject &s);
 Verdict commitOrder(const Subject &s);
 Verdict errant(const Subject &s);
 Verdict missingTransactions(const Subject &s);
+Verdict failoverBrake(const Subject &s);
+
+// proxyrules.cpp
+Advice wrongRoute(const ProxyFacts &proxy);
+Verdict proxyRestart(const Subject &s);
+Verdict proxySocket(const Subject &s);
+Verdict proxyRetries(const Subject &s);
 Verdict heldTraffic(const Subject &s);
 Verdict proxyDrain(const Subject &s);
-Verdict failoverBrake(const Subject &s);
 
 // candidaterules.cpp
 Verdict version(const Subject &s);

@@ -43,6 +43,7 @@ baton_add_library(baton_cli
     selection.cpp
     storedfleet.cpp
     doctorrecords.cpp
+    proxycommand.cpp
   ALONE owncommands.cpp
   LINK baton_model baton_core baton_config baton_store baton_mysql baton_discovery baton_ha baton_usecases Qt6::Network)
 execute_process(COMMAND git -c safe.directory=* -C ${PROJECT_SOURCE_DIR} rev-parse HEAD

@@ -104,8 +104,8 @@ Result<bool> store(Arguments &into, const FlagSpec &spec, const FlagWord &flag, 
 Result<Arguments> parseArguments(const QStringList &words)
 {
     // After these words there may be more flags; other words read what follows by themselves.
-    static const QStringList followedByFlags{u"http"_s, u"serve"_s,  u"cli"_s,     u"doctor"_s,
-                                             u"init"_s, u"backup"_s, u"restore"_s, u"report"_s};
+    static const QStringList followedByFlags{u"http"_s,   u"serve"_s,   u"cli"_s,    u"doctor"_s, u"init"_s,
+                                             u"backup"_s, u"restore"_s, u"report"_s, u"proxy"_s};
     Arguments arguments;
     qsizetype at = 0;
     for (; at < words.size(); ++at) {

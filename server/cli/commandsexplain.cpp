@@ -27,11 +27,13 @@ class StoredView final : public FleetView
 {
 public:
     StoredView(const StoredFleet &stored, const Policy &policy, const NodeFacts &leader,
-               QHash<InstanceKey, FindingView> noted, QHash<QString, Protection> protection)
+               QHash<InstanceKey, FindingView> noted, QHash<QString, Protection> protection,
+               NotedChecks::ByCluster checks)
         : m_stored(stored)
         , m_policy(policy)
         , m_noted(std::move(noted))
         , m_protection(std::move(protection))
+        , m_checks(std::move(checks))
     {
         m_context.isLeader = leader.isLeader;
         m_context.globallyDisabled = leader.globallyDisabled;
@@ -53,7 +55,7 @@ public:
         }
         return cluster ? inNotedWords(views, *cluster, m_noted, m_policy) : views;
     }
-    /// Only the protection, which is all that an explanation reads.
+    /// Only the protection and the checks, which are all that an explanation reads.
     QList<Readiness> readiness() const override
     {
         QList<Readiness> all;
@@ -61,6 +63,7 @@ public:
             Readiness &one = all.emplaceBack();
             one.clusterName = cluster;
             one.protection = protection;
+            one.checks = m_checks.value(cluster);
         }
         return all;
     }
@@ -70,6 +73,7 @@ private:
     const Policy &m_policy;
     const QHash<InstanceKey, FindingView> m_noted;
     const QHash<QString, Protection> m_protection;
+    const NotedChecks::ByCluster m_checks;
     GateContext m_context;
 };
 
@@ -196,7 +200,9 @@ Status explain(const CommandContext &context)
     const Policy &policy = context.settings.policy;
     BATON_TRY(noted, activeNodesWords(context));
     BATON_TRY(protection, loadProtection(context.database, context.stored, policy));
-    const StoredView view(context.stored, policy, node, noted, protection);
+    BATON_TRY(checks, NotedChecks(context.database).all());
+    const StoredView view(context.stored, policy, node, noted, protection,
+                          node.isLeader ? checks : NotedChecks::ByCluster());
     const Clusters clusters(view, policy);
     const Analysing analysing(view, clusters);
     BATON_TRY(told, explanationOf(context, analysing, node));

@@ -10,6 +10,7 @@
 #include "server/config/settings.h"
 #include "server/core/log.h"
 #include "server/core/randomtoken.h"
+#include "server/publishing/destinations.h"
 
 namespace baton {
 
@@ -321,6 +322,26 @@ Status setHeuristicDomainInstance(const CommandContext &context)
     return Done{};
 }
 
+/// The backend may be out of date, for example if the service has died in a switchover.
+ClusterPtr withProbedMaster(const CommandContext &context, const ClusterPtr &stored)
+{
+    Cluster cluster = *stored;
+    for (ServerPtr &server : cluster.servers) {
+        if (server != stored->master())
+            continue;
+        Server master = *server;
+        if (const Result<Server> now = probed(context, master.key()); now.ok() && now->observation.valid()) {
+            master.instance.readOnly =
+                now->instance.readOnly || (now->instance.isReplica() && !master.instance.isReplica());
+            master.observation.contact = now->observation.contact;
+        } else {
+            master.observation.contact = Contact::Never;
+        }
+        server = std::make_shared<const Server>(std::move(master));
+    }
+    return std::make_shared<const Cluster>(std::move(cluster));
+}
+
 Status submitMastersToKvStores(const CommandContext &context)
 {
     QList<ClusterPtr> clusters;
@@ -330,6 +351,10 @@ Status submitMastersToKvStores(const CommandContext &context)
     else
         clusters = context.fleet().clusters.values();
     std::sort(clusters.begin(), clusters.end(), [](const auto &a, const auto &b) { return a->name < b->name; });
+    if (!destinationsOf(context.settings).isEmpty()) {
+        for (ClusterPtr &cluster : clusters)
+            cluster = withProbedMaster(context, cluster);
+    }
     BATON_TRY(entries, CliMarks(context)->submitMasters(context.originator, clusters));
     for (const KeyValue &entry : entries)
         context.out << printable(entry.key) << u':' << entry.value << u'\n';

@@ -14,7 +14,6 @@
 #include "server/mysql/remedies.h"
 #include "server/mysql/servererror.h"
 #include "server/publishing/destinations.h"
-#include "server/publishing/servernameindex.h"
 #include "server/steps/binlogprogram.h"
 #include "server/steps/servertrial.h"
 
@@ -66,15 +65,22 @@ ClusterPtr withAlias(const ClusterPtr &cluster, const Settings &settings, const 
     return std::make_shared<const Cluster>(std::move(named));
 }
 
-QList<ProxyFacts> askProxies(const ClusterPtr &cluster, const Settings &settings)
+/// `unreachable`: by name, the errors of those that are not asked again for other clusters.
+QList<ProxyFacts> askProxies(const PublishedMaster &entry, const Settings &settings, QHash<QString, Error> &unreachable)
 {
     QList<ProxyFacts> proxies;
-    const ServerPtr master = cluster->master();
-    for (const DestinationSpec &spec : master ? destinationsOf(settings) : QList<DestinationSpec>()) {
-        if (!spec.needsProxyEntries())
+    for (const DestinationSpec &spec : destinationsOf(settings)) {
+        if (!spec.serves(entry.name))
             continue;
-        if (const auto facts = factsOf(spec, withNames({cluster->alias, master->key()}, cluster)))
-            proxies << *facts;
+        const Status route = unreachable.contains(spec.name)
+            ? unreachable.value(spec.name)
+            : spec.open()->checkRoute(settings.kvClusterMasterPrefix, entry);
+        if (!route.ok() && isAway(route.error()))
+            unreachable.insert(spec.name, route.error());
+        proxies
+            << (unreachable.contains(spec.name) ? std::nullopt : factsOf(spec, entry)).value_or(ProxyFacts{spec.name});
+        if (!route.ok())
+            proxies.last().error = route.error().message;
     }
     return proxies;
 }
@@ -108,6 +114,7 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
         checkup.silenced + (isBatonsLogin ? QStringList() : QStringList{u"old-master-account"_s});
     const DoctorRecords records(settings, ports.clock.wall());
     bool reachedAny = false;
+    QHash<QString, Error> unreachable;
     for (const ClusterPtr &found : survey.clusters) {
         const ClusterPtr cluster = records.withDataCenters(*withAlias(found, settings, ports));
         const Examination examination{*cluster,
@@ -116,7 +123,8 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
                                       skipped,
                                       fleet,
                                       problemsWithoutMarks(*cluster, policy, survey.rehearsal),
-                                      askProxies(cluster, settings),
+                                      cluster->master() ? askProxies(records.entryOf(cluster), settings, unreachable)
+                                                        : QList<ProxyFacts>(),
                                       records.protectionOf(*cluster),
                                       records.batonSites(*cluster)};
         checkup.clusters.append({cluster, checkCluster(examination)});

@@ -4,6 +4,8 @@
 
 #include "model/topology/fleetquestions.h"
 #include "server/config/settings.h"
+#include "server/publishing/destinations.h"
+#include "server/publishing/servernameindex.h"
 #include "server/store/sql/database.h"
 
 #include <QSysInfo>
@@ -13,7 +15,7 @@ namespace baton {
 DoctorRecords::DoctorRecords(const Settings &settings, Wall now) : m_settings(settings)
 {
     // The rule `durability` says when it has found no record.
-    if (!settings.durability.isEmpty())
+    if (!settings.durability.isEmpty() || !destinationsOf(settings).isEmpty())
         (void)load(now);
 }
 
@@ -81,6 +83,18 @@ std::optional<Protection> DoctorRecords::protectionOf(const Cluster &cluster) co
     const ServerPtr master = cluster.master() ? storedAs(*cluster.master()) : nullptr;
     const Protection stored = master ? m_protection.value(master->clusterName) : Protection();
     return stored.policy == DurabilityPolicy::Unmanaged ? std::nullopt : std::optional(stored);
+}
+
+PublishedMaster DoctorRecords::entryOf(const ClusterPtr &cluster) const
+{
+    const ServerPtr master = cluster->master();
+    PublishedMaster entry = withNames({cluster->alias, master->key()}, cluster);
+    if (const ServerPtr stored = storedAs(*master)) {
+        const ClusterPtr known = m_fleet->clusterOf(stored->key());
+        entry.name = known->alias.isEmpty() ? known->name : known->alias;
+        entry.master = stored->key();
+    }
+    return entry;
 }
 
 BatonSites DoctorRecords::batonSites(const Cluster &cluster) const

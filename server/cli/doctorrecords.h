@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/doctor/doctor.h"
+#include "model/publishedmaster.h"
 #include "server/cli/storedfleet.h"
 
 namespace baton {
@@ -23,6 +24,8 @@ public:
     ClusterPtr withDataCenters(Cluster cluster) const;
     /// Nothing unless the backend shows a policy in effect.
     std::optional<Protection> protectionOf(const Cluster &cluster) const;
+    /// What proxies and stores should say of a cluster that has a master, by the names that the service uses.
+    PublishedMaster entryOf(const ClusterPtr &cluster) const;
     BatonSites batonSites(const Cluster &cluster) const;
 
 private:

@@ -9,6 +9,7 @@
 #include "server/cli/hookscommand.h"
 #include "server/cli/jsonoutput.h"
 #include "server/cli/owncommands.h"
+#include "server/cli/proxycommand.h"
 #include "server/cli/reportcommand.h"
 #include "server/cli/runcommand.h"
 #include "server/config/reading/slowreading.h"
@@ -131,6 +132,11 @@ int dispatch(const Arguments &arguments, const Settings &settings, const Streams
         return fatal(u"compare comes first, and reads no configuration: baton compare URL --api SHADOW"_s);
     if (word == u"report")
         return runReport(arguments, settings, streams, ports);
+    if (word == u"proxy") {
+        const Result<QString> text = proxyConfiguration(arguments, settings, ports.clock.wall());
+        streams.out << text.valueOr({});
+        return text ? kExitDone : fatal(text.error().message);
+    }
     if (word == u"hooks")
         return runHooks(arguments, settings, streams);
     if (arguments.command.isEmpty()) {

@@ -27,6 +27,7 @@ QString promptText()
            "  baton --api URL -c COMMAND ...      ask the service, as for rolling-restart; -h lists its commands\n"
            "  baton help [COMMAND]                list the commands, or explain one\n"
            "  baton doctor [-i HOST:PORT]         check what a failover would lose\n"
+           "  baton proxy KIND CLUSTER            print the configuration for haproxy or proxysql\n"
            "  baton report -alias CLUSTER         describe a cluster for a bug report or a post-mortem\n"
            "  baton compare URL --api SHADOW      compare a shadow with the running orchestrator\n"
            "  baton backup FILE                   copy Baton's data\n"
@@ -97,6 +98,9 @@ static QString ownTopic(const QString &topic)
                "  -recovery ID               one recovery, by its ID or UID\n"
                "  -anonymize                 replace host names and IP addresses\n"
                "  Example: baton report -alias shop > shop-report.txt\n"_s;
+    if (topic == u"proxy")
+        return u"  Prints a cluster's sections for HAProxy or statements for ProxySQL, with Baton's keys. It changes nothing.\n"
+               "  baton proxy haproxy|proxysql CLUSTER [-config FILE]\n"_s;
     if (topic == u"backup")
         return u"  Writes a consistent copy of Baton's data to a new file, also while the service runs.\n"
                "  baton backup FILE [-config FILE]\n"_s;
@@ -164,8 +168,8 @@ static QString flagsOf(const CommandSpec &spec)
 
 QStringList ownWords()
 {
-    return {u"http"_s,   u"serve"_s, u"grants"_s, u"config"_s,  u"hooks"_s,   u"version"_s,
-            u"doctor"_s, u"init"_s,  u"backup"_s, u"restore"_s, u"compare"_s, u"report"_s};
+    return {u"http"_s, u"serve"_s,  u"grants"_s,  u"config"_s,  u"hooks"_s,  u"version"_s, u"doctor"_s,
+            u"init"_s, u"backup"_s, u"restore"_s, u"compare"_s, u"report"_s, u"proxy"_s};
 }
 
 bool hasHelp(const QString &topic)

@@ -19,6 +19,14 @@ inline bool isAway(const Error &error)
     return error.code == ErrorCode::Unreachable || error.code == ErrorCode::Timeout;
 }
 
+/// The error of Destination::checkRoute().
+inline Error leadsElsewhere(const QString &found, const PublishedMaster &entry)
+{
+    return {ErrorCode::Conflict,
+            QStringLiteral("it leads to %1 instead of %2")
+                .arg(found.isEmpty() ? QStringLiteral("no server") : found, entry.master.toString())};
+}
+
 struct DestinationSpec;
 
 /// A client's session that uses a proxy's connection to the master.
@@ -37,6 +45,8 @@ public:
     /// Makes the destination say this, unless it does already, and reads it back. `prefix`: KVClusterMasterPrefix.
     /// Errors hold no secret.
     virtual Status deliver(const QString &prefix, const PublishedMaster &entry) = 0;
+    /// Fails unless it leads to the entry's master, or does not serve the entry. Changes nothing.
+    virtual Status checkRoute(const QString & /*prefix*/, const PublishedMaster & /*entry*/) { return Done{}; }
     /// Further destinations that only this one knows of: Consul's data centres.
     virtual Result<QList<DestinationSpec>> branches();
     /// Of a proxy that holds traffic. Without details, it leaves out what is expensive to find out.
@@ -58,6 +68,7 @@ struct DestinationSpec {
     std::optional<QStringList> readerNames{};         ///< the entries whose readers it takes; nothing: all
 
     bool usesNames = false; ///< it needs PublishedMaster::replicaNames, although it neither withdraws nor holds
+    std::function<bool(const QString &name)> serves = [](const QString &) { return true; };
     bool needsProxyEntries() const { return withdraws || holds || usesNames; }
 };
 

@@ -110,6 +110,8 @@ std::optional<ProxyFacts> factsOf(const DestinationSpec &spec, const PublishedMa
         return std::nullopt;
     ProxyFacts facts = **settings;
     facts.name = spec.name;
+    if (!spec.holds)
+        return facts;
     const Result<QList<ProxySession>> sessions = proxy->sessions(entry, true);
     if (!sessions.ok())
         facts.error = sessions.error().message;

@@ -74,7 +74,8 @@ bool DestinationSync::mayReadFrom(const QString &name, const InstanceKey &server
 void DestinationSync::noteAnswer(const PublishedMaster &entry, const Status &done)
 {
     const std::lock_guard lock(m_mutex);
-    m_away.reset();
+    if (m_spec.serves(entry.name)) // otherwise it may not have been asked
+        m_away.reset();
     m_refusals.remove(entry.name);
     m_answered.insert(entry.name, entry);
     if (!done.ok() && isAway(done.error())) {
@@ -143,7 +144,7 @@ Status DestinationSync::deliverDue(Destination &destination, const std::shared_p
             m_attempts.clear(); // it may come back empty
             return done;
         }
-        const QString trouble = done.ok() ? QString() : done.error().within(entry.name).message;
+        const QString trouble = done.ok() ? QString() : done.error().message;
         m_attempts.insert(entry.name,
                           {wanted->prefix, entry, Steady::now() + (done.ok() ? m_spec.recheck : m_retry), trouble});
     }
@@ -191,8 +192,12 @@ void DestinationSync::report(const WantedMasters &wanted, const Status &reached)
     for (const PublishedMaster &entry : wanted.entries) {
         const QString trouble = m_attempts.value(entry.name).trouble;
         state.pending += !wasTried(wanted, entry) || !trouble.isEmpty();
-        if (state.trouble.isEmpty())
-            state.trouble = trouble;
+        if (state.trouble.isEmpty() && !trouble.isEmpty())
+            state.trouble = QStringLiteral("%1: %2").arg(entry.name, trouble);
+        const QString last = wasTried(wanted, entry) ? trouble : m_state.get()->troubleByName.value(entry.name);
+        if (const QString why = reached.ok() ? last : reached.error().message;
+            !why.isEmpty() && m_spec.serves(entry.name))
+            state.troubleByName.insert(entry.name, why);
     }
     if (state.trouble.isEmpty() && state.pending > 0) // the round was broken off
         state.trouble = before;

@@ -34,7 +34,8 @@ public:
             return address.port == entry.master.port && addresses.contains(QHostAddress(address.host));
         };
         BATON_TRY(workers, m_socket.workers());
-        BATON_TRY(before, addressIn(workers.current, server));
+        BATON_TRY(found, serverIn(workers.current, server));
+        const InstanceKey &before = found.address;
         const bool isHeld = m_options.holdsTraffic && before.port == kHoldingPort;
         // The master may have been replaced: only a hold on it is ended.
         if ((entry.isWithdrawn || entry.onlyRestores) && !(isHeld && addresses.contains(QHostAddress(before.host))))
@@ -53,18 +54,27 @@ public:
                     "old process; give Baton its master socket instead."_s.arg(m_options.socket, server));
         }
         m_delivered.insert(entry.name, entry);
-        Status all = Done{};
-        for (const QString &worker : std::as_const(workers.old)) {
-            const Result<InstanceKey> address = addressIn(worker, server);
-            if (address.ok() ? isMaster(*address)
-                             : !isAway(address.error())) // it may have ended, or never had this server
-                continue;
-            // Not Unreachable, which would hold up the other clusters.
-            if (const Status ended = address.ok() ? m_socket.endSessions(worker, server) : address.error(); !ended.ok())
-                all = Error{ErrorCode::Conflict,
-                            u"an old process may have sessions with an old master: "_s + ended.error().message};
-        }
-        return all;
+        BATON_CHECK(endOldSessions(workers.old, server, isMaster));
+        if (entry.isHeld || isHeld) // a switchover is waiting
+            return Done{};
+        BATON_CHECK(m_socket.save(workers.current, server));
+        return checkEnabled(found, server);
+    }
+
+    Status checkRoute(const QString & /*prefix*/, const PublishedMaster &entry) override
+    {
+        const QString server = m_options.writerServers.value(entry.name);
+        if (server.isEmpty())
+            return Done{};
+        BATON_TRY(addresses, addressesOf(entry));
+        BATON_TRY(workers, m_socket.workers());
+        BATON_TRY(found, serverIn(workers.current, server));
+        BATON_TRY(level, ask(workers.current + u"show cli level"_s));
+        if (level == u"user" || level == u"operator")
+            return Error{ErrorCode::Refused, u"the socket needs \"level admin\""_s};
+        if (found.address.port != entry.master.port || !addresses.contains(QHostAddress(found.address.host)))
+            return leadsElsewhere(found.address.toString(), entry);
+        return checkEnabled(found, server);
     }
 
     Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool /*withDetails*/) override
@@ -81,11 +91,43 @@ public:
 
     Result<std::optional<ProxyFacts>> settings(const PublishedMaster &entry) override
     {
-        const bool holds = m_options.holdsTraffic && m_options.writerServers.contains(entry.name);
-        return holds ? std::optional(ProxyFacts()) : std::nullopt;
+        if (!m_options.writerServers.contains(entry.name))
+            return std::optional<ProxyFacts>();
+        BATON_TRY(workers, m_socket.workers());
+        BATON_TRY(saves, m_socket.save(workers.current, {}));
+        ProxyFacts facts;
+        facts.forgetsAddress = !saves;
+        facts.hidesOldWorkers = workers.current.isEmpty();
+        return std::optional(facts);
     }
 
 private:
+    static Status checkEnabled(const HaProxyServer &found, const QString &server)
+    {
+        if (!found.isDrained() && !found.isInMaintenance())
+            return Done{};
+        return Error{ErrorCode::Conflict,
+                     u"%1 is disabled; enable it in HAProxy with \"set server %1 state ready\""_s.arg(server)};
+    }
+
+    /// Those that processes from before a reload have with another server.
+    Status endOldSessions(const QStringList &workers, const QString &server,
+                          const std::function<bool(const InstanceKey &)> &isMaster) const
+    {
+        Status all = Done{};
+        for (const QString &worker : workers) {
+            const Result<InstanceKey> address = addressIn(worker, server);
+            if (address.ok() ? isMaster(*address)
+                             : !isAway(address.error())) // it may have ended, or never had this server
+                continue;
+            // Not Unreachable, which would hold up the other clusters.
+            if (const Status ended = address.ok() ? m_socket.endSessions(worker, server) : address.error(); !ended.ok())
+                all = Error{ErrorCode::Conflict,
+                            u"an old process may have sessions with an old master: "_s + ended.error().message};
+        }
+        return all;
+    }
+
     /// Without those that are held.
     Result<QList<HaProxySession>> connectedSessions(const QString &worker, const QString &server) const
     {
@@ -120,15 +162,16 @@ private:
     {
         QString line =
             u"%1set server %2 addr %3 port %4"_s.arg(worker, server, wanted.host, QString::number(wanted.port));
-        if (endsSessions) // in one line, so that the sessions with the old master end even if this process does
+        // In one line, so that HAProxy does all of it even if this process ends.
+        if (endsSessions)
             line += u"; %1shutdown sessions server %2"_s.arg(worker, server);
-        BATON_TRY(said, ask(line));
+        BATON_TRY(said, ask(line + u"; %1baton-save %2"_s.arg(worker, server)));
         BATON_TRY(after, addressIn(worker, server));
         if (after == wanted)
             return Done{};
-        return Error{
-            ErrorCode::Refused,
-            u"%1 keeps %2: %3; the socket needs \"level admin\""_s.arg(server, after.toString(), said.simplified())};
+        return Error{ErrorCode::Refused,
+                     u"%1 keeps %2: %3; the socket needs \"level admin\""_s.arg(server, after.toString(),
+                                                                                said.section(u'\n', 0, 0))};
     }
 
     struct Lookup {
@@ -169,12 +212,18 @@ private:
 
     Result<InstanceKey> addressIn(const QString &worker, const QString &server) const
     {
+        BATON_TRY(found, serverIn(worker, server));
+        return found.address;
+    }
+
+    Result<HaProxyServer> serverIn(const QString &worker, const QString &server) const
+    {
         const Result<QList<HaProxyServer>> servers = m_socket.servers(worker, server.section(u'/', 0, 0));
         if (!servers.ok() && servers.error().code != ErrorCode::NotFound)
             return servers.error();
         for (const HaProxyServer &one : servers.valueOr({})) {
             if (one.name == server.section(u'/', 1))
-                return one.address;
+                return one;
         }
         return Error{ErrorCode::NotFound,
                      u"it shows no server %1 (HAProxyWriterServers)%2"_s.arg(
@@ -195,8 +244,9 @@ DestinationSpec haProxyDestination(const HaProxyOptions &options)
     DestinationSpec spec{u"HAProxy at "_s + options.socket, 1s,
                          [options] { return std::make_unique<HaProxy>(options); }};
     spec.readerNames = QStringList();
+    spec.serves = [servers = options.writerServers](const QString &name) { return servers.contains(name); };
     if (options.holdsTraffic)
-        spec.holds = [servers = options.writerServers](const QString &name) { return servers.contains(name); };
+        spec.holds = spec.serves;
     return spec;
 }
 

@@ -13,9 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SRV_ADMF_FDRAIN, and the bits of the kinds of maintenance. SRV_ADMF_HMAINT (0x40) only says that the FQDN was set.
-constexpr int kDrainBit = 0x08, kMaintenanceBits = 0x23;
-
 class HaProxyReaders final : public Destination
 {
 public:
@@ -38,13 +35,11 @@ public:
             return listed.error().within(u"backend %1 (HAProxyReaderBackends)"_s.arg(backend));
         QList<HaProxyServer> readers, others;
         for (const HaProxyServer &server : *listed) {
-            if ((server.adminState & kMaintenanceBits) == 0) // otherwise it is the operator's
+            if (!server.isInMaintenance()) // otherwise it is the operator's
                 (addresses.contains(server.address) ? readers : others) << server;
         }
         if (readers.isEmpty())
-            return Error{ErrorCode::NotFound,
-                         u"backend %1 has none of the readers (%2), and is left as it is; list all servers there"_s.arg(
-                             backend, readersText(entry.readers))};
+            others.removeIf([&entry](const HaProxyServer &one) { return !entry.replacedNames.contains(one.address); });
         // Readers first, so that the backend is never empty.
         for (const HaProxyServer &server : std::as_const(readers))
             BATON_CHECK(setDrained(workers.current, backend, server, false));
@@ -52,9 +47,15 @@ public:
             BATON_CHECK(setDrained(workers.current, backend, server, true));
             const bool isHealthy =
                 entry.masterNames.contains(server.address) || entry.replicaNames.contains(server.address);
-            BATON_CHECK(
-                endSessionsWhenDue(workers, backend + u'/' + server.name, sessionGrace(isHealthy, m_drainTime)));
+            const Duration grace =
+                entry.replacedNames.contains(server.address) ? 0s : sessionGrace(isHealthy, m_drainTime);
+            BATON_CHECK(endSessionsWhenDue(workers, backend + u'/' + server.name, grace));
         }
+        BATON_CHECK(m_socket.save(workers.current, backend));
+        if (readers.isEmpty())
+            return Error{ErrorCode::NotFound,
+                         u"backend %1 has none of the readers (%2), and is left as it is; list all servers there"_s.arg(
+                             backend, readersText(entry.readers))};
         return Done{};
     }
 
@@ -75,7 +76,7 @@ private:
     Status setDrained(const QString &worker, const QString &backend, const HaProxyServer &server, bool drained)
     {
         const QString name = backend + u'/' + server.name;
-        if (((server.adminState & kDrainBit) != 0) != drained) {
+        if (server.isDrained() != drained) {
             m_drained.remove(name);
             return run(u"%1set server %2 state %3"_s.arg(worker, name, drained ? u"drain"_s : u"ready"_s));
         }
@@ -122,6 +123,7 @@ DestinationSpec haProxyReadersDestination(const QString &socket, const QMap<QStr
                          [=] { return std::make_unique<HaProxyReaders>(socket, backends, drainTime); }};
     spec.usesNames = true;
     spec.readerNames = backends.keys();
+    spec.serves = [backends](const QString &name) { return backends.contains(name); };
     return spec;
 }
 

@@ -92,4 +92,13 @@ Status HaProxySocket::shutDown(const QString &worker, const QStringList &session
     return Done{};
 }
 
+Result<bool> HaProxySocket::save(const QString &worker, const QString &name) const
+{
+    BATON_TRY(said, ask(worker + u"baton-save "_s + name));
+    if (said.startsWith(u"not saved"))
+        return Error{ErrorCode::Refused,
+                     u"its state is %1; create that directory for HAProxy's user"_s.arg(said.section(u'\n', 0, 0))};
+    return said.startsWith(u"saved");
+}
+
 } // namespace baton

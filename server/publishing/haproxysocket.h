@@ -13,6 +13,10 @@ struct HaProxyServer {
     QString name;
     InstanceKey address;
     int adminState = 0; ///< HAProxy's SRV_ADMF_* bits
+
+    bool isDrained() const { return (adminState & 0x08) != 0; }
+    /// SRV_ADMF_HMAINT (0x40) only says that the FQDN was set.
+    bool isInMaintenance() const { return (adminState & 0x23) != 0; }
 };
 
 /// HAProxy's runtime API. Every function blocks, on a connection of its own.
@@ -34,6 +38,9 @@ public:
     /// Ends the sessions of `backend/server` one by one, because an old worker refuses every command on a server with "Proxy is disabled".
     Status endSessions(const QString &worker, const QString &server) const;
     Status shutDown(const QString &worker, const QStringList &sessionIds) const;
+    /// Lets baton.lua save the address of `backend/server`, or which servers of `backend` are drained. Without a name, it only checks that
+    /// it could. False if the script is not loaded.
+    Result<bool> save(const QString &worker, const QString &name) const;
 
 private:
     QString m_address;

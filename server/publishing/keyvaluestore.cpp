@@ -45,4 +45,16 @@ Status KeyValueStore::deliver(const QString &prefix, const PublishedMaster &entr
     }
 }
 
+Status KeyValueStore::checkRoute(const QString &prefix, const PublishedMaster &entry)
+{
+    BATON_CHECK(checkHasOwnKeys(entry.name));
+    const QString key = prefix + entry.name;
+    BATON_TRY(found, read({key}));
+    const QString master = found.value(key).text;
+    if (master == entry.master.toString()
+        || entry.masterNames.contains(InstanceKey::parse(master.toLower()).valueOr({})))
+        return Done{};
+    return leadsElsewhere(master, entry);
+}
+
 } // namespace baton

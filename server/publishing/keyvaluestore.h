@@ -12,6 +12,7 @@ class KeyValueStore : public Destination
 public:
     /// Writes the entry's keys and its generation, unless the store has a higher one: with another master that is a Conflict.
     Status deliver(const QString &prefix, const PublishedMaster &entry) final;
+    Status checkRoute(const QString &prefix, const PublishedMaster &entry) final;
 
     struct Value {
         QString text;

@@ -79,12 +79,30 @@ public:
         if (!isServed)
             return explainNotServed(entry, isRecheck);
         m_isOwnerSettled = true;
-        m_ending = pinnedReaders(entry);
-        if (!isUpToDate(entry)) {
-            BATON_CHECK(write(entry));
-            BATON_CHECK(read());
+        BATON_CHECK(checkHostgroups(entry));
+        if (monitoredReaders(entry) && (m_variables.isEmpty() || (isRecheck && m_variablesHold.hasExpired())))
+            BATON_CHECK(readVariables());
+        BATON_CHECK(update(entry));
+        if (!entry.isWithdrawn && !entry.isHeld && !entry.onlyRestores) {
+            BATON_CHECK(checkDisk(entry));
+            BATON_CHECK(update(entry)); // a reader that the first update has drained may have no sessions
         }
         return verify(entry);
+    }
+
+    Status checkRoute(const QString & /*prefix*/, const PublishedMaster &entry) override
+    {
+        if (m_options.writerHostgroup == 0 && !m_options.writerHostgroups.contains(entry.name))
+            return Done{};
+        BATON_CHECK(read());
+        if (!serves(entry))
+            return explainNotServed(entry, false);
+        BATON_CHECK(checkHostgroups(entry));
+        const IsServer isMaster = masterOf(entry);
+        const QList<InstanceKey> writers = onlineIn(hostgroupOf(entry));
+        if (!writers.isEmpty() && std::ranges::all_of(writers, isMaster))
+            return Done{};
+        return leadsElsewhere(readersText(writers), entry);
     }
 
     Result<QList<ProxySession>> sessions(const PublishedMaster &entry, bool withDetails) override
@@ -105,24 +123,96 @@ public:
         BATON_CHECK(read());
         if (!serves(entry))
             return std::optional<ProxyFacts>();
-        BATON_TRY(variables,
-                  m_ask(u"SELECT variable_name, variable_value FROM runtime_global_variables WHERE variable_name IN "
-                        "('mysql-auto_increment_delay_multiplex', 'mysql-multiplexing')"_s));
+        BATON_CHECK(readVariables());
         ProxyFacts facts;
         facts.followsReadOnly = monitoredReaders(entry).has_value();
-        for (const proxysql::Row &row : std::as_const(variables)) {
-            const bool isOff = row[u"variable_value"_s] == u"0" || row[u"variable_value"_s] == u"false";
-            if (row[u"variable_name"_s] == u"mysql-multiplexing")
-                facts.neverMultiplexes = isOff;
-            else
-                facts.keepsAfterInsert = !isOff;
-        }
+        facts.neverMultiplexes = !m_variables.value(u"mysql-multiplexing"_s, true);
+        facts.keepsAfterInsert = m_variables.value(u"mysql-auto_increment_delay_multiplex"_s);
+        facts.repeatsStatements = m_variables.value(u"mysql-query_retries_on_failure"_s);
         return std::optional(facts);
     }
 
 private:
     using Table = proxysql::Table;
     using Steady = std::chrono::steady_clock;
+    using IsServer = std::function<bool(const InstanceKey &)>;
+
+    Status readVariables()
+    {
+        BATON_TRY(rows,
+                  m_ask(u"SELECT variable_name, variable_value FROM runtime_global_variables WHERE variable_name IN "
+                        "('mysql-auto_increment_delay_multiplex', 'mysql-multiplexing', "
+                        "'mysql-query_retries_on_failure', 'mysql-monitor_writer_is_also_reader')"_s));
+        for (const proxysql::Row &row : std::as_const(rows))
+            m_variables.insert(row[u"variable_name"_s],
+                               row[u"variable_value"_s] != u"0" && row[u"variable_value"_s] != u"false");
+        m_variablesHold = QDeadlineTimer(3s);
+        return Done{};
+    }
+
+    QList<InstanceKey> onlineIn(int hostgroup) const
+    {
+        QList<InstanceKey> servers;
+        for (const proxysql::Row &row : m_loaded) {
+            if (proxysql::hostgroupOf(row) == hostgroup && proxysql::getsTraffic(row))
+                servers << proxysql::serverOf(row);
+        }
+        return servers;
+    }
+
+    /// Baton deletes all other rows of a writer hostgroup, so it must not take a reader hostgroup for one.
+    Status checkHostgroups(const PublishedMaster &entry)
+    {
+        const int writers = hostgroupOf(entry), readers = m_options.readerHostgroups.value(entry.name, -1);
+        const QString key =
+            m_options.writerHostgroup == 0 ? u"ProxySQLWriterHostgroups"_s : u"ProxySQLWriterHostgroup"_s;
+        const QString mistaken =
+            u"hostgroup %1 is for %2 in mysql_replication_hostgroups, so nothing is changed; correct %3"_s;
+        for (const proxysql::Row &row : std::as_const(m_monitored)) {
+            if (row[u"reader_hostgroup"_s].toInt() == writers)
+                return Error{ErrorCode::Conflict, mistaken.arg(writers).arg(u"readers"_s, key)};
+            if (row[u"writer_hostgroup"_s].toInt() == readers)
+                return Error{ErrorCode::Conflict,
+                             mistaken.arg(readers).arg(u"writers"_s, u"ProxySQLReaderHostgroups"_s)};
+        }
+        if (monitoredReaders(entry) || m_savedGenerations.contains(entry.name))
+            return Done{};
+        const auto isMember = [&](const InstanceKey &server) { return isAmong(server, entry.memberNames); };
+        const auto looksLikeWriter = [&](const proxysql::Row &row) {
+            const int hostgroup = proxysql::hostgroupOf(row);
+            return hostgroup != readers && isMember(proxysql::serverOf(row)) && onlineIn(hostgroup).size() == 1;
+        };
+        const auto isReplica = [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); };
+        const QList<InstanceKey> online = onlineIn(writers);
+        if (online.size() < 2
+            || (std::ranges::count_if(online, isReplica) < 2 && std::ranges::none_of(m_loaded, looksLikeWriter)))
+            return Done{};
+        return Error{
+            ErrorCode::Conflict,
+            u"hostgroup %1 has several servers, as one for readers does, so nothing is changed; correct %2, or leave only the master there"_s
+                .arg(writers)
+                .arg(key)};
+    }
+
+    /// Another leader may have died between loading and saving, and a restart would then bring the old master back.
+    Status checkDisk(const PublishedMaster &entry)
+    {
+        if (m_savedGenerations.value(entry.name, -1) == entry.generation)
+            return Done{};
+        BATON_TRY(saved, m_ask(u"SELECT * FROM disk.mysql_servers"_s));
+        m_unsaved = m_unsaved || changed(saved, entry) != saved;
+        m_savedGenerations.insert(entry.name, entry.generation);
+        return Done{};
+    }
+
+    Status update(const PublishedMaster &entry)
+    {
+        m_ending = readersToEnd(entry);
+        if (isUpToDate(entry))
+            return Done{};
+        BATON_CHECK(write(entry));
+        return read();
+    }
 
     /// The reader hostgroup that mysql_replication_hostgroups pairs with the entry's writers.
     std::optional<int> monitoredReaders(const PublishedMaster &entry) const
@@ -134,10 +224,11 @@ private:
         return std::nullopt;
     }
 
-    /// The rows of former readers that still have sessions after their grace: ProxySQL moves no pinned session.
-    Table pinnedReaders(const PublishedMaster &entry)
+    /// The rows of former readers that still have sessions after their grace: ProxySQL moves no pinned session. Also the master's
+    /// row once it has drained: the monitor takes the writer row of a master that stalls, and would never ask an OFFLINE_SOFT one again.
+    Table readersToEnd(const PublishedMaster &entry)
     {
-        Table pinned;
+        Table ending;
         const int hostgroup = m_options.readerHostgroups.value(entry.name, -1);
         auto &since = m_drained[entry.name];
         const auto before = std::exchange(since, {});
@@ -147,16 +238,21 @@ private:
                 continue;
             since.insert(server, before.value(server, Steady::now()));
             const bool isHealthy = isAmong(server, entry.masterNames) || isAmong(server, entry.replicaNames);
-            if (Steady::now() - since.value(server) < sessionGrace(isHealthy, m_options.drainTime))
-                continue;
-            const QString used =
-                u"SELECT srv_host, srv_port FROM stats_mysql_connection_pool WHERE ConnUsed > 0 AND hostgroup = %1"_s;
-            for (const proxysql::Row &pool : m_ask(used.arg(hostgroup)).valueOr({})) {
-                if (InstanceKey{pool[u"srv_host"_s], pool[u"srv_port"_s].toInt()} == server)
-                    pinned << row;
-            }
+            const bool isDue = Steady::now() - since.value(server) >= sessionGrace(isHealthy, m_options.drainTime);
+            const bool isMaster = monitoredReaders(entry) == hostgroup && !entry.isWithdrawn && masterOf(entry)(server);
+            if (isMaster ? isDue || !hasSessions(hostgroup, server) : isDue && hasSessions(hostgroup, server))
+                ending << row;
         }
-        return pinned;
+        return ending;
+    }
+
+    bool hasSessions(int hostgroup, const InstanceKey &server) const
+    {
+        const QString used =
+            u"SELECT srv_host, srv_port FROM stats_mysql_connection_pool WHERE ConnUsed > 0 AND hostgroup = %1"_s;
+        return std::ranges::any_of(m_ask(used.arg(hostgroup)).valueOr({}), [&server](const proxysql::Row &pool) {
+            return InstanceKey{pool[u"srv_host"_s], pool[u"srv_port"_s].toInt()} == server;
+        });
     }
 
     /// Those that have a connection, oldest first. Reading this table slows ProxySQL down.
@@ -202,6 +298,8 @@ private:
     {
         if (names.contains({server.host.toLower(), server.port}))
             return true;
+        if (names.isEmpty())
+            return false;
         // By family, because only one of the two may be known. A name with several servers behind it means none of them.
         QSet<InstanceKey> ipv4, ipv6;
         for (const QString &address : m_lookups.addressesOf(server.host, 1s).value_or(QStringList()))
@@ -213,7 +311,10 @@ private:
     QSet<bool> membership(const PublishedMaster &entry)
     {
         QSet<bool> found;
-        for (const proxysql::Row &row : proxysql::activeRows(m_loaded, m_options.writerHostgroup))
+        const Table loaded = proxysql::activeRows(m_loaded, m_options.writerHostgroup);
+        // The monitor deletes the row of a hung master at runtime.
+        const bool isDeleted = loaded.isEmpty() && monitoredReaders(entry);
+        for (const proxysql::Row &row : isDeleted ? proxysql::activeRows(m_memory, m_options.writerHostgroup) : loaded)
             found << isAmong(proxysql::serverOf(row), entry.memberNames);
         return found;
     }
@@ -237,10 +338,28 @@ private:
         return Done{};
     }
 
-    Table changed(const Table &table, const PublishedMaster &entry)
+    Table changed(Table table, const PublishedMaster &entry)
     {
-        if (entry.readers.isEmpty() || entry.onlyRestores || !m_options.readerHostgroups.contains(entry.name))
-            return withWriter(table, entry);
+        const IsServer isMaster = masterOf(entry);
+        table = proxysql::withRejoined(table, hostgroupOf(entry), [&](const InstanceKey &server) {
+            return isMaster(server) ? !entry.isWithdrawn && !entry.onlyRestores : isAmong(server, entry.replicaNames);
+        });
+        return proxysql::withoutReplaced(
+            withReaders(withWriter(table, entry), entry), hostgroupOf(entry),
+            [&](const InstanceKey &server) { return isAmong(server, entry.replacedNames) && !isMaster(server); });
+    }
+
+    Table withReaders(Table table, const PublishedMaster &entry)
+    {
+        if (entry.onlyRestores || entry.isWithdrawn)
+            return table;
+        if (entry.readers.isEmpty() || !m_options.readerHostgroups.contains(entry.name)) {
+            // The monitor applies this variable only to a writer that it has added itself.
+            const std::optional<int> monitored = monitoredReaders(entry);
+            if (monitored && !entry.isHeld && !m_variables.value(u"mysql-monitor_writer_is_also_reader"_s, true))
+                proxysql::leaveReaders(table, {entry.master, masterOf(entry), hostgroupOf(entry), *monitored});
+            return table;
+        }
         QList<proxysql::Reader> readers;
         for (const InstanceKey &key : entry.readers) {
             const auto isReader = [this, key, names = entry.readerNames.value(key)](const InstanceKey &server) {
@@ -248,31 +367,34 @@ private:
             };
             readers << proxysql::Reader{key, isReader};
         }
-        Table result =
-            proxysql::withOnlyReaders(withWriter(table, entry), m_options.readerHostgroups.value(entry.name), readers);
+        Table result = proxysql::withOnlyReaders(table, m_options.readerHostgroups.value(entry.name), readers);
         for (const proxysql::Row &row : std::as_const(m_ending))
             result = proxysql::withoutSessions(result, row);
         return result;
     }
 
-    Table withWriter(Table table, const PublishedMaster &entry)
+    IsServer masterOf(const PublishedMaster &entry)
     {
         QSet<InstanceKey> names = entry.masterNames;
         const Duration patience = entry.ipv4.isEmpty() && entry.ipv6.isEmpty() ? 1s : 0s;
         for (const QString &address : m_lookups.addressesOf(entry.master.host, patience).value_or(QStringList()))
             names.insert({address, entry.master.port});
-        const auto isMaster = [&](const InstanceKey &server) {
-            return server == entry.master || isAmong(server, names);
+        return [this, master = entry.master, names](const InstanceKey &server) {
+            return server == master || isAmong(server, names);
         };
+    }
+
+    Table withWriter(Table table, const PublishedMaster &entry)
+    {
         const std::optional<int> monitored = monitoredReaders(entry);
         // The monitor decides whether the master is a reader too.
-        const proxysql::Writer writer{entry.master, isMaster, hostgroupOf(entry),
+        const proxysql::Writer writer{entry.master, masterOf(entry), hostgroupOf(entry),
                                       monitored ? 0 : m_options.readerHostgroup};
         // During a hold, another server in the writer hostgroup may be the new master, which the monitor has found first.
         if (monitored && !holds(entry))
-            table =
-                proxysql::besideMonitor(table, writer, *monitored, entry.isWithdrawn,
-                                        [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); });
+            table = proxysql::besideMonitor(
+                table, writer, *monitored, entry.isWithdrawn,
+                [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); }, m_memory);
         if (entry.isWithdrawn)
             return proxysql::withdrawn(table, writer, m_options.withdrawal);
         if (holds(entry))
@@ -287,12 +409,18 @@ private:
         return !serves(entry) || (!m_unsaved && isLoaded(entry) && changed(m_memory, entry) == m_memory);
     }
 
-    /// The monitor takes a read-only master out of the writer hostgroup, and puts it back when it is writable.
+    /// The monitor moves a read-only or silent master to the readers, and back when it is writable. Only the rows of other servers count then.
     bool isLoaded(const PublishedMaster &entry)
     {
-        const bool isLeftToMonitor =
-            entry.isMasterReadOnly && !entry.isHeld && !entry.isWithdrawn && monitoredReaders(entry);
-        return isLeftToMonitor || changed(m_loaded, entry) == m_loaded;
+        Table wanted = changed(m_loaded, entry), loaded = m_loaded;
+        const std::optional<int> monitored = monitoredReaders(entry);
+        const IsServer isMaster = masterOf(entry);
+        if (entry.isMasterUnavailable && !entry.isHeld && !entry.isWithdrawn && monitored
+            && std::ranges::any_of(onlineIn(*monitored), isMaster)) {
+            for (Table *table : {&wanted, &loaded})
+                table->removeIf([&isMaster](const proxysql::Row &row) { return isMaster(proxysql::serverOf(row)); });
+        }
+        return wanted == loaded;
     }
 
     /// ProxySQL loads only whole tables. So memory is made equal to runtime but for this change, and gets the edits that others have not
@@ -336,6 +464,11 @@ private:
         const QString group = QString::number(hostgroupOf(entry));
         if (isLoaded(entry))
             return Done{};
+        if (monitoredReaders(entry))
+            return Error{
+                ErrorCode::Conflict,
+                u"its monitor does not keep %2 as the only writer of hostgroup %1; see monitor.mysql_server_read_only_log there"_s
+                    .arg(group, entry.master.toString())};
         return Error{ErrorCode::Conflict,
                      u"hostgroup %1 does not keep the change for %2; find the other program that writes it"_s.arg(
                          group, entry.master.toString())};
@@ -346,12 +479,15 @@ private:
     HostLookups m_lookups;
     PublishedMasters m_entries; ///< as last delivered
     Table m_loaded, m_memory, m_monitored;
-    Table m_ending; ///< see pinnedReaders()
+    Table m_ending; ///< see readersToEnd()
     QHash<QString, QHash<InstanceKey, Steady::time_point>>
         m_drained; ///< by entry: since when its former readers are offline
     QDeadlineTimer m_readingHolds;
-    QStringList m_memoryEdits;     ///< statements that are due after a load
-    bool m_unsaved = false;        ///< after its restart it might run with the old master again
+    QHash<QString, bool> m_variables; ///< whether each is on
+    QDeadlineTimer m_variablesHold;
+    QHash<QString, qint64> m_savedGenerations; ///< by entry: see checkDisk()
+    QStringList m_memoryEdits;                 ///< statements that are due after a load
+    bool m_unsaved = false;                    ///< after its restart it might run with the old master again
     bool m_isOwnerSettled = false; ///< the cluster of ProxySQLWriterHostgroup was found, or reported as missing
 };
 
@@ -383,6 +519,11 @@ DestinationSpec proxySqlDestination(ProxySqlOptions options)
     };
     DestinationSpec spec{u"ProxySQL at "_s + options.admin.toString(), 4s, open, true};
     spec.readerNames = options.readerHostgroups.keys();
+    spec.serves = [served, options](const QString &name) {
+        const std::lock_guard lock(served->mutex);
+        return options.writerHostgroup == 0 ? options.writerHostgroups.contains(name)
+                                            : served->byName.value(name, true);
+    };
     if (options.holdsTraffic)
         spec.holds = [served, hostgroups = options.writerHostgroups](const QString &name) {
             const std::lock_guard lock(served->mutex);

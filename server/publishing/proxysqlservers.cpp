@@ -19,11 +19,6 @@ bool isRemoved(const Row &row)
     return row.value(kStatus).toUpper() == kOfflineHard;
 }
 
-bool getsTraffic(const Row &row)
-{
-    return !row.value(kStatus).startsWith(u"OFFLINE", Qt::CaseInsensitive) && row.value(kWeight) != u"0";
-}
-
 /// For SQLite, where a backslash is an ordinary character.
 QString literal(const Row &row, const QString &column)
 {
@@ -45,7 +40,7 @@ QMap<QString, Row> byPrimaryKey(const Table &table)
 
 QRegularExpressionMatch withdrawalNote(const Row &row)
 {
-    static const QRegularExpression note(uR"(\[Baton failover: was (\w+), weight (\d+)\]$)"_s);
+    static const QRegularExpression note(uR"(\[Baton failover: was (\w+), weight (\d+)(?:, writers (\d+))?\]$)"_s);
     return note.match(row.value(kComment));
 }
 
@@ -84,13 +79,10 @@ Row newWriterRow(const Table &table, const Writer &writer, const Table &fallback
     return row;
 }
 
-void leaveReaders(Table &table, const Writer &writer)
+/// `more` is the last part of the note.
+void noteStatus(Row &row, const QString &more = {})
 {
-    Table rest = table;
-    rest.removeIf(
-        [&](const Row &row) { return hostgroupOf(row) == writer.readerHostgroup && writer.isMaster(serverOf(row)); });
-    if (!firstRow(activeRows(rest, writer.readerHostgroup), getsTraffic).isEmpty()) // the last reader stays
-        table = rest;
+    row[kComment] += u"[Baton failover: was %1, weight %2%3]"_s.arg(row.value(kStatus), row.value(kWeight), more);
 }
 
 } // namespace
@@ -103,6 +95,20 @@ int hostgroupOf(const Row &row)
 InstanceKey serverOf(const Row &row)
 {
     return {row.value(kHostname), row.value(kPort).toInt()};
+}
+
+bool getsTraffic(const Row &row)
+{
+    return !row.value(kStatus).startsWith(u"OFFLINE", Qt::CaseInsensitive) && row.value(kWeight) != u"0";
+}
+
+void leaveReaders(Table &table, const Writer &writer)
+{
+    Table rest = table;
+    rest.removeIf(
+        [&](const Row &row) { return hostgroupOf(row) == writer.readerHostgroup && writer.isMaster(serverOf(row)); });
+    if (!firstRow(activeRows(rest, writer.readerHostgroup), getsTraffic).isEmpty()) // the last reader stays
+        table = rest;
 }
 
 Table activeRows(const Table &table, int hostgroup)
@@ -159,7 +165,7 @@ Table withdrawn(Table table, const Writer &writer, const QString &action)
     for (Row &row : table) {
         if (action == u"none" || !isWriterRow(row, writer) || isRemoved(row) || withdrawalNote(row).hasMatch())
             continue;
-        row[kComment] += u"[Baton failover: was %1, weight %2]"_s.arg(row.value(kStatus), row.value(kWeight));
+        noteStatus(row);
         if (action == u"weight_zero")
             row[kWeight] = u"0"_s;
         else
@@ -202,27 +208,50 @@ Table withOnlyWriter(const Table &table, const Writer &writer, const Table &fall
 }
 
 Table besideMonitor(Table table, const Writer &writer, int readerHostgroup, bool isWithdrawn,
-                    const std::function<bool(const InstanceKey &)> &isReplica)
+                    const std::function<bool(const InstanceKey &)> &isReplica, const Table &memory)
 {
     for (Row &row : table) {
         const InstanceKey server = serverOf(row);
         if (hostgroupOf(row) == readerHostgroup && (writer.isMaster(server) ? !isWithdrawn : isReplica(server)))
             restore(row);
     }
-    for (Row row : Table(table)) {
+    const Table own = table;
+    for (Row row : own + memory) {
         const InstanceKey server = serverOf(row);
         if (hostgroupOf(row) != writer.hostgroup || isRemoved(row) || writer.isMaster(server) != isWithdrawn)
             continue;
         const Writer asReader{server, [server](const InstanceKey &one) { return one == server; }, readerHostgroup};
         // After a hold, the old master is read-only. After a withdrawal, its reader row is offline already.
-        const bool mayBeWritable = writer.isMaster(server) || (!withdrawalNote(row).hasMatch() && !isReplica(server));
-        if (firstRow(table, [&](const Row &one) { return isWriterRow(one, asReader); }).isEmpty()) {
+        const bool mayBeWritable = !withdrawalNote(row).hasMatch() && !isReplica(server);
+        if (own.contains(row)
+            && firstRow(table, [&](const Row &one) { return isWriterRow(one, asReader); }).isEmpty()) {
             restore(row);
             row[kHostgroup] = QString::number(readerHostgroup);
             table << row;
         }
         if (mayBeWritable)
             table = withdrawn(table, asReader, u"offline_soft"_s);
+    }
+    return isWithdrawn ? withdrawn(table, {writer.master, writer.isMaster, readerHostgroup}, u"offline_soft"_s) : table;
+}
+
+Table withoutReplaced(Table table, int writerHostgroup, const std::function<bool(const InstanceKey &)> &isReplaced)
+{
+    for (Row &row : table) {
+        if (isRemoved(row) || !isReplaced(serverOf(row)))
+            continue;
+        restore(row);
+        noteStatus(row, u", writers %1"_s.arg(writerHostgroup));
+        row[kStatus] = kOfflineHard;
+    }
+    return table;
+}
+
+Table withRejoined(Table table, int writerHostgroup, const std::function<bool(const InstanceKey &)> &isBack)
+{
+    for (Row &row : table) {
+        if (withdrawalNote(row).captured(3) == QString::number(writerHostgroup) && isBack(serverOf(row)))
+            restore(row);
     }
     return table;
 }

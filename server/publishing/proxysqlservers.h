@@ -17,6 +17,8 @@ using Table = QList<Row>;
 
 int hostgroupOf(const Row &row);
 InstanceKey serverOf(const Row &row);
+/// Whether it is neither offline nor without weight.
+bool getsTraffic(const Row &row);
 /// The rows of a hostgroup that get traffic or that Baton has withdrawn; all of its rows if there is no such row.
 Table activeRows(const Table &table, int hostgroup);
 
@@ -42,9 +44,18 @@ Table withOnlyWriter(const Table &table, const Writer &writer, const Table &fall
 
 /// For a writer hostgroup in mysql_replication_hostgroups, whose monitor makes a writer of each writable server that is online in
 /// `readerHostgroup`. To be applied before the writer is changed: the other servers of the writer hostgroup get a reader row, as from the
-/// monitor, and those that may be writable are kept offline there until `isReplica`. So is the master while `isWithdrawn`.
+/// monitor, and those that may be writable are kept offline there until `isReplica`. So is the master while `isWithdrawn`. `memory` has the
+/// writer rows that the monitor has deleted at runtime.
 Table besideMonitor(Table table, const Writer &writer, int readerHostgroup, bool isWithdrawn,
-                    const std::function<bool(const InstanceKey &)> &isReplica);
+                    const std::function<bool(const InstanceKey &)> &isReplica, const Table &memory);
+/// Deletes the master's row in `writer.readerHostgroup`, unless it is the last reader.
+void leaveReaders(Table &table, const Writer &writer);
+
+/// Makes all rows of replaced masters OFFLINE_HARD, which ends their sessions. Their comments note the former status, and the writer
+/// hostgroup of their cluster.
+Table withoutReplaced(Table table, int writerHostgroup, const std::function<bool(const InstanceKey &)> &isReplaced);
+/// Undoes that for the servers that are back in the same cluster.
+Table withRejoined(Table table, int writerHostgroup, const std::function<bool(const InstanceKey &)> &isBack);
 
 /// Makes that row OFFLINE_HARD, which ends its sessions.
 Table withoutSessions(Table table, const Row &row);

@@ -41,16 +41,20 @@ void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) 
     QList<ServerPtr> members = cluster->servers;
     for (const QString &name : cluster->formerNames) {
         // A former master may serve another cluster by now.
-        if (const ClusterPtr former = fleet.clusters.value(name); former && former->successorCluster == cluster->name)
+        const ClusterPtr former = fleet.clusters.value(name);
+        const ServerPtr old = former && former != cluster ? former->master() : nullptr;
+        if (old && (former->successorCluster == cluster->name || isLostInRecovery(old->marks)))
             members << former->servers;
     }
     for (const ServerPtr &server : std::as_const(members)) {
         const Instance &instance = server->instance;
         entry.memberNames += namesOf(server->key());
         if (server->key() == entry.master)
-            entry.isMasterReadOnly = instance.readOnly;
+            entry.isMasterUnavailable = instance.readOnly || !server->observation.valid();
         else if (server->observation.valid() && instance.readOnly && instance.isReplicating())
             entry.replicaNames += namesOf(server->key());
+        else if (isLostInRecovery(server->marks) && cluster->formerNames.contains(server->key().toString()))
+            entry.replacedNames += namesOf(server->key());
     }
 }
 

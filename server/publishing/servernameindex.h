@@ -21,7 +21,7 @@ public:
     QSet<InstanceKey> namesOf(const InstanceKey &server) const;
     /// Before its first probe, a server may have more names than are known.
     bool wasProbed(const InstanceKey &server) const { return m_probed.contains(serverOf(server)); }
-    /// Sets `masterNames`, `memberNames` and `readerNames`.
+    /// Sets the names of the entry's servers, and `isMasterUnavailable`.
     void addTo(PublishedMaster &entry, const FleetSnapshot &fleet) const;
 
 private:

@@ -83,8 +83,8 @@ StepOutcome PlannedSwitch::releaseTraffic(const InstanceKey &master)
 
 QString PlannedSwitch::endHold()
 {
-    if (m_hold && !m_hold->remark().isEmpty())
-        m_remarks << m_hold->remark();
+    if (m_hold)
+        m_remarks << m_hold->remarks();
     m_hold.reset();
     return m_heldTooLong
         ? QStringLiteral(

@@ -51,13 +51,25 @@ StepOutcome TrafficHold::hold(const Step &step)
     });
     const QMap<QString, QString> failures = m_control.awaitProxies(m_master);
     for (const auto &[name, why] : failures.asKeyValueRange())
-        m_note(u"%1 does not hold traffic, so its clients may get errors: %2"_s.arg(name, why));
+        m_note(m_remarks.emplaceBack(u"%1 does not hold traffic, so its clients may get errors: %2"_s.arg(name, why)));
+    if (const auto refused = refusal(step))
+        return *refused;
     m_proxies.removeIf([&failures](const HoldingProxy &proxy) { return failures.contains(proxy.name); });
     if (!m_proxies.isEmpty())
         return drain(step);
     m_began.reset(); // no time limit applies
     m_released.close();
     return {Done{}, u"no proxy holds traffic"_s};
+}
+
+/// Fails the step if a proxy has failed, and clients are to see no error.
+std::optional<StepOutcome> TrafficHold::refusal(const Step &step)
+{
+    if (m_remarks.isEmpty() || step.text == kKillsSessions)
+        return std::nullopt;
+    const QString text =
+        std::exchange(m_remarks, {}).join(u"; ") + u". Fix that proxy, or set HoldTrafficTimeoutAction to kill"_s;
+    return StepOutcome{Error{ErrorCode::Conflict, text}, text};
 }
 
 StepOutcome TrafficHold::drain(const Step &step)
@@ -84,14 +96,14 @@ StepOutcome TrafficHold::drain(const Step &step)
         : u"traffic is held; pooled connections ended between transactions: %1"_s.arg(m_killed.size());
     const QList<ProxySession> left = clock.now() - began >= step.budget ? openSessions(true) : QList<ProxySession>();
     if (left.isEmpty())
-        return {Done{}, done};
+        return refusal(step).value_or(StepOutcome{Done{}, done});
     const QString stillOpen = u"still open after %1: %2"_s.arg(toHumanText(step.budget), namesOf(left));
     if (step.text != kKillsSessions) {
         const QString text = stillOpen + u". End these sessions, or set HoldTrafficTimeoutAction to kill"_s;
         return {Error{ErrorCode::Conflict, text}, text};
     }
     kill(left, SessionsToKill::All); // the proxies end those that the master does not show, when they get the new one
-    m_remark = u"Sessions were killed that were "_s + stillOpen;
+    m_remarks << u"Sessions were killed that were "_s + stillOpen;
     return {Done{}, u"%1; killed, because %2"_s.arg(done, stillOpen)};
 }
 
@@ -103,8 +115,8 @@ QList<ProxySession> TrafficHold::openSessions(bool withDetails)
         if (sessions.ok())
             open << *sessions;
         else
-            m_note(u"Not waiting for the sessions of %1: %2"_s.arg(m_proxies.takeAt(index).name,
-                                                                   sessions.error().message));
+            m_note(m_remarks.emplaceBack(u"Not waiting for the sessions of %1: %2"_s.arg(m_proxies.takeAt(index).name,
+                                                                                         sessions.error().message)));
     }
     open.removeIf([this](const ProxySession &one) { return m_killed.contains(one.origin); });
     return open;

@@ -21,17 +21,19 @@ public:
     ~TrafficHold();
     Q_DISABLE_COPY_MOVE(TrafficHold)
 
-    /// Holds new traffic, and waits for the open sessions as a HoldTraffic step says. A proxy that fails is noted and left out.
+    /// Holds new traffic, and waits for the open sessions as a HoldTraffic step says. A proxy that fails is left out, unless
+    /// the step prefers a rollback to clients' errors.
     StepOutcome hold(const Step &step);
     /// `master` is the old one after a rollback.
     StepOutcome release(const InstanceKey &master);
     /// Until the switchover has to be rolled back; nothing while no traffic is held.
     std::optional<Duration> timeLeft() const;
-    /// Names the sessions that did not drain; empty if all did.
-    const QString &remark() const { return m_remark; }
+    /// Name the proxies that failed, and the sessions that did not drain.
+    const QStringList &remarks() const { return m_remarks; }
 
 private:
     StepOutcome drain(const Step &step);
+    std::optional<StepOutcome> refusal(const Step &step);
     QList<ProxySession> openSessions(bool withDetails);
     void kill(const QList<ProxySession> &sessions, SessionsToKill which);
 
@@ -42,7 +44,7 @@ private:
     QList<HoldingProxy> m_proxies; ///< those that hold
     QList<InstanceKey> m_killed;   ///< a proxy lists a killed session until its client notices
     std::optional<Mono> m_began;
-    QString m_remark;
+    QStringList m_remarks;
     Mailbox<Done> m_released;
     std::thread m_watchdog; ///< releases the traffic if the plan hangs, for example on the backend
 };

@@ -338,6 +338,11 @@ Result<QList<KeyValue>> Marking::submitMasters(const QString &by, const QList<Cl
         rows << own;
         shown << own.first(own.size() - 1);
     }
+    if (rows.isEmpty() && !policy.destinations.isEmpty())
+        return Error{
+            ErrorCode::Conflict,
+            QStringLiteral(
+                "nothing is published, because no writable master was found; `explain` shows the state of a cluster")};
     if (rows.isEmpty())
         return shown;
     BATON_CHECK(decide(decision::putKeyValues(by, m_clock.wall(), rows),

@@ -8,7 +8,7 @@ import threading
 import time
 
 import pymysql
-from sandbox import now, process
+from sandbox import TooLate, now, process
 
 from .finder import connect
 from .proxysql import ProxySql
@@ -60,7 +60,7 @@ class Clients:
                         execute(statement)
                     self.rows.append(row)
                     self.times.append(now())
-            except (pymysql.MySQLError, OSError) as error:
+            except (pymysql.MySQLError, OSError, TooLate) as error:
                 self.errors.append(str(error))
                 sessions.clear()
         for session in sessions:

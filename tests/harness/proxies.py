@@ -7,6 +7,7 @@ Each has `settings()` for Baton, and `master(alias)`: the one server that it sen
 
 import contextlib
 import csv
+import os
 import pathlib
 import re
 import shlex
@@ -121,11 +122,33 @@ class HaProxyOfManual(HaProxy):
     def settings(self) -> dict:
         return {"HAProxyRuntimeSockets": [str(self.folder / "m")], "HAProxyWriterServers": {"shop": "shop/master"}}
 
-    def sample(self, page: str = "routing-applications.md") -> str:
-        return re.search(r"```haproxy\n(.*?)```", (self._MANUAL / page).read_text(encoding="utf-8"), re.DOTALL)[1]
+    def sections(self) -> list[str]:
+        """What `baton proxy haproxy` prints there: for the script, the writer, the readers and Baton."""
+        page = (self._MANUAL / "routing-applications.md").read_text(encoding="utf-8")
+        return re.search(r"baton proxy haproxy shop\n(.*?)```", page, re.DOTALL)[1].split("\n\n")
+
+    def sample(self) -> str:
+        return "\n".join(self.sections()[:2]) + "\n"
+
+    def script_settings(self) -> str:
+        """For root, with Debian's chroot and an unprivileged user."""
+        self.folder.chmod(0o755)
+        (self.folder / "baton").mkdir(exist_ok=True)
+        (self.folder / "baton").chmod(0o777)
+        confined = f" chroot {self.folder}\n uid 65534\n gid 65534\n" if os.getuid() == 0 else ""
+        return f"global\n setenv BATON_STATE_DIRECTORY {self.folder}/baton\n{confined}"
+
+    def kill9(self) -> None:
+        """With its workers, as in a crash of the host."""
+        if process.state(self.pid, self._mark) != "dead":
+            workers = pathlib.Path(f"/proc/{self.pid}/task/{self.pid}/children").read_text(encoding="utf-8").split()
+            for worker in workers:
+                process.send(int(worker), self._mark, signal.SIGKILL, 30)
+        super().kill9()
 
     def command_line(self) -> list[str]:
         sample = self.sample().replace("bind :3306", f"bind {self.address}").replace("master 127.0.0.1:1", f"master {LOOPBACK}:{self.admin_port}")
+        sample = self.script_settings() + sample.replace("/etc/haproxy/", f"{self._MANUAL.parent}/samples/haproxy/")
         config, program = self.folder / "haproxy.cfg", self.folder / "haproxy"
         config.write_text(f"global\n maxconn 200\n nbthread 1\n stats socket {self.socket} level admin\n{self._DEFAULTS}{sample}", encoding="utf-8")
         # A reload executes argv[0], which has to go through the package's loader again.
@@ -148,13 +171,18 @@ class HaProxyOfManual(HaProxy):
 
 
 class HaProxyHolding(HaProxyOfManual):
-    """With the lines that the manual gives for holding traffic."""
+    """Baton holds its traffic in a switchover."""
 
     def settings(self) -> dict:
         return super().settings() | {"HAProxyHoldTraffic": True}
 
-    def sample(self, page: str = "switchover.md") -> str:
-        return HaProxyOfManual.sample(self).replace("  timeout connect 2s\n", "") + HaProxyOfManual.sample(self, page)
+
+class HaProxyWithoutScript(HaProxyOfManual):
+    """With the section that the manual of 0.9.0 gave."""
+
+    def sample(self) -> str:
+        return ("listen shop\n bind :3306\n mode tcp\n option tcplog\n option tcpka\n timeout connect 2s\n timeout client 9h\n"
+                " timeout server 9h\n timeout client-fin 30s\n server master 127.0.0.1:1\n")
 
 
 class HaProxyReading(HaProxyHolding):
@@ -169,8 +197,8 @@ class HaProxyReading(HaProxyHolding):
         agent = {"HAProxyAgentAddress": f"{LOOPBACK}:{self._agent_port}"} if self.checks else {}
         return super().settings() | agent | {"PublishReaders": True, "HAProxyReaderBackends": {"shop": "shop_readers"}}
 
-    def sample(self, page: str = "readers.md") -> str:
-        head = HaProxyOfManual.sample(self, page).split("  server ")[0].replace("bind :3307", f"bind {self.read_address}")
+    def sample(self) -> str:
+        head = self.sections()[2].split("  server ")[0].replace("bind :3307", f"bind {self.read_address}")
         lines = [f"  server db{number} {address}" for number, address in enumerate(self._servers)]
         if self.checks:
             # `set server … fqdn` needs a resolver. This one never responds, so the addresses stay.
@@ -180,8 +208,19 @@ class HaProxyReading(HaProxyHolding):
             lines += ["backend asking", "  mode tcp", f"  default-server agent-check agent-addr {LOOPBACK} agent-port {self._agent_port}"]
             lines += [f'  server db{number} {address} agent-inter 100ms agent-send "shop {address} reader\\n"'
                       for number, address in enumerate(self._servers)]
-        return super().sample() + head + "\n".join(lines) + "\n"
+        return "global\n  setenv BATON_AGENT_BACKENDS asking\n" + super().sample() + head + "\n".join(lines) + "\n"
 
     def readers(self, backend: str = "shop_readers") -> set[str]:
         rows = csv.DictReader(self.tell(f"show stat {backend} 4 -1").splitlines())
         return {row["addr"] for row in rows if not row["status"].startswith(("DOWN", "MAINT", "DRAIN"))}
+
+
+class HaProxyPrinted(HaProxyReading):
+    """With an output of `baton proxy haproxy`."""
+
+    def __init__(self, parent: pathlib.Path, printed: str) -> None:
+        super().__init__(parent, [])
+        self._printed = printed
+
+    def sample(self) -> str:
+        return self._printed.replace("bind :3307", f"bind {self.read_address}")

@@ -14,7 +14,7 @@ from .finder import connect
 from .program import LOOPBACK, Program, Unanswered
 
 SECONDS = 10  # for one answer
-LOAD = "LOAD MYSQL SERVERS TO RUNTIME"
+LOAD, SAVE = "LOAD MYSQL SERVERS TO RUNTIME", "SAVE MYSQL SERVERS TO DISK"
 WRITERS, READERS = 10, 20  # hostgroups
 
 
@@ -44,11 +44,12 @@ class ProxySql:
                 "ProxySQLWriterHostgroups": {self.alias: str(WRITERS)}}
 
     def load(self, rows: list[tuple[int, str, int]]) -> None:
-        self.sql(f"INSERT INTO mysql_servers (hostgroup_id, hostname, port) VALUES {', '.join(map(str, rows))}; {LOAD}")
+        self.sql(f"INSERT INTO mysql_servers (hostgroup_id, hostname, port) VALUES {', '.join(map(str, rows))}; {LOAD}; {SAVE}")
 
     def start_monitor(self) -> None:
         """Lets ProxySQL move servers between the two hostgroups by their read_only."""
         self.sql(f"INSERT INTO mysql_replication_hostgroups (writer_hostgroup, reader_hostgroup) VALUES ({WRITERS}, {READERS}); {LOAD}")
+        self.sql(SAVE)
 
     def set_variable(self, name: str, value: str) -> None:
         self.sql(f"UPDATE global_variables SET variable_value = '{value}' WHERE variable_name = '{name}'; LOAD MYSQL VARIABLES TO RUNTIME")
@@ -82,8 +83,9 @@ class RealProxySql(Program, ProxySql):
 
     name = "ProxySQL"
 
-    def __init__(self, parent: pathlib.Path, alias: str) -> None:
+    def __init__(self, parent: pathlib.Path, alias: str, host: str) -> None:
         super().__init__(parent)
+        self._host, self.address = host, f"{host}:{self.port}"
         self.alias, self._clients = alias, f"{LOOPBACK}:{free_port()}"
 
     def command_line(self) -> list[str]:
@@ -101,7 +103,7 @@ mysql_users=({{username="{WRITER}" password="{WRITER_PASSWORD}" default_hostgrou
 
     def sql(self, text: str) -> list[dict]:
         try:
-            with pymysql.connect(host=LOOPBACK, port=self.port, user=self.USER, password=self.PASSWORD, autocommit=None,
+            with pymysql.connect(host=self._host, port=self.port, user=self.USER, password=self.PASSWORD, autocommit=None,
                                  connect_timeout=SECONDS, read_timeout=SECONDS) as connection:
                 cursor = connection.cursor(pymysql.cursors.DictCursor)
                 for statement in text.split("; "):

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A stand-in for ProxySQL 2: its tables on a MariaDB server, its monitor of read_only, and the way it lends connections to sessions."""
 
+import collections
 import contextlib
 import select
 import socket
@@ -27,6 +28,8 @@ _COLUMNS = """hostgroup_id INT NOT NULL DEFAULT 0, hostname VARCHAR(255) NOT NUL
 _COPIES = {LOAD.encode(): "runtime_mysql_servers", b"SAVE MYSQL SERVERS TO DISK": "disk_mysql_servers"}
 _DELAY = "mysql-auto_increment_delay_multiplex"
 _DELAY_SECONDS = 10
+_ALSO_READER = "mysql-monitor_writer_is_also_reader"
+_TIMEOUTS_FOR_READ_ONLY, _TIMEOUTS_FOR_SHUNNING = 3, 27  # of 1.2 s each
 # A connection is in use while it has a row in `sessions`. The lock lets no client take one during a load.
 _TABLES = ["""CREATE TABLE sessions (id INT AUTO_INCREMENT PRIMARY KEY, hostgroup INT, srv_host TEXT, srv_port INT, spoke DATETIME(3),
            l_srv_port INT, until DATETIME(3))""",
@@ -37,19 +40,23 @@ _TABLES = ["""CREATE TABLE sessions (id INT AUTO_INCREMENT PRIMARY KEY, hostgrou
            srv_host, IF(l_srv_port, '{LOOPBACK}', '') AS l_srv_host, l_srv_port,
            TIMESTAMPDIFF(MICROSECOND, spoke, NOW(3)) DIV 1000 AS time_ms FROM in_use""",
            "CREATE TABLE global_variables (variable_name TEXT, variable_value TEXT)",
-           f"INSERT INTO global_variables VALUES ('{_DELAY}', '5'), ('mysql-multiplexing', 'true')",
+           f"INSERT INTO global_variables VALUES ('{_DELAY}', '5'), ('mysql-multiplexing', 'true'), ('{_ALSO_READER}', 'true'), "
+           "('mysql-query_retries_on_failure', '1')",
+           "CREATE DATABASE disk", "CREATE VIEW disk.mysql_servers AS SELECT * FROM main.disk_mysql_servers",
+           f"GRANT SELECT ON disk.* TO {ProxySql.USER}",
            "CREATE VIEW runtime_global_variables AS SELECT * FROM global_variables",
            "CREATE TABLE mysql_replication_hostgroups (writer_hostgroup INT, reader_hostgroup INT)",
            "CREATE VIEW runtime_mysql_replication_hostgroups AS SELECT * FROM mysql_replication_hostgroups"]
-_DROP_CONNECTIONS = """DELETE FROM sessions WHERE (hostgroup, srv_host, srv_port) NOT IN
-    (SELECT hostgroup_id, hostname, port FROM runtime_mysql_servers WHERE status <> 'OFFLINE_HARD')"""
+_DROP_CONNECTIONS = """DELETE FROM runtime_mysql_servers WHERE status = 'OFFLINE_HARD';
+    DELETE FROM sessions WHERE (hostgroup, srv_host, srv_port) NOT IN
+    (SELECT hostgroup_id, hostname, port FROM runtime_mysql_servers WHERE status <> 'SHUNNED')"""
 _TAKE = f"""DO GET_LOCK('runtime', 60); INSERT INTO sessions SELECT NULL, hostgroup_id, hostname, port, NOW(3), 0, NULL
     FROM runtime_mysql_servers WHERE hostgroup_id = {{}} AND status = 'ONLINE' ORDER BY RAND() LIMIT 1; DO RELEASE_LOCK('runtime');
     SELECT *, (SELECT variable_value FROM global_variables WHERE variable_name = '{_DELAY}') AS delay
     FROM sessions WHERE id = LAST_INSERT_ID()"""
 _COPY_ROW = """INSERT IGNORE INTO runtime_mysql_servers SELECT {to}, hostname, port, gtid_port, IF(status = 'SHUNNED', 'ONLINE', status),
     weight, compression, max_connections, max_replication_lag, use_ssl, max_latency_ms, comment FROM runtime_mysql_servers
-    WHERE hostgroup_id = {source} AND status <> 'OFFLINE_HARD' AND {server}"""
+    WHERE hostgroup_id = {source} AND {server}"""
 _QUERY, _PREPARE = b"\x03", b"\x16"
 
 
@@ -97,7 +104,8 @@ class _Session:
         try:
             connection = self._connection()
             with connection.cursor() as cursor:
-                cursor.execute(statement)
+                with self._proxy.running(self._taken["id"], connection._sock):
+                    cursor.execute(statement)
                 self._keep_or_return(statement, connection, bool(cursor.lastrowid))
                 return cursor.fetchall()
         except (pymysql.MySQLError, OSError):
@@ -122,7 +130,8 @@ class _Session:
         if address in self._pool and select.select([self._pool[address]._sock], [], [], 0)[0] and not self._taken["l_srv_port"]:
             del self._pool[address]  # an idle connection that the server has ended
         if address not in self._pool:
-            self._pool[address] = connect(address, 3 * SECONDS)
+            self._pool[address] = connect(address, SECONDS)
+            self._pool[address]._read_timeout = process.HANG_LIMIT
         return self._pool[address]
 
     def _keep_or_return(self, statement: str, connection: pymysql.Connection, has_made_id: bool) -> None:
@@ -147,9 +156,9 @@ class _Session:
 class ProxySqlStandIn(ProxySql):
     """It is started, killed and hung as a Program is."""
 
-    SAVED = "disk_mysql_servers"
-
-    def __init__(self, sandbox_name: str, baton: str, alias: str, options: tuple[str, ...] = ()) -> None:
+    def __init__(self, sandbox_name: str, baton: str, alias: str, options: tuple[str, ...] = (), host: str = LOOPBACK) -> None:
+        self._running: dict[int, socket.socket] = {}
+        self._timeouts: collections.Counter = collections.Counter()
         self.alias, self._closed = alias, threading.Event()
         self._sandbox = Sandbox.up(sandbox_name, nodes=1, baton=baton, replace=True, options=("--init-connect=USE main", *options))
         self._node = self._sandbox.master
@@ -157,13 +166,29 @@ class ProxySqlStandIn(ProxySql):
         self.tables_address = self._node.address  # without LOAD and SAVE, but with TLS if `options` set it up
         try:
             self._node.sql(self._schema())
-            self._front = socketserver.ThreadingTCPServer((LOOPBACK, 0), _Rewriter)
+            self._front = socketserver.ThreadingTCPServer((host, 0), _Rewriter)
         except BaseException:
             self._sandbox.down()
             raise
         self._front.daemon_threads, self._front.behind = True, self._node.port
-        self.address = f"{LOOPBACK}:{self._front.server_address[1]}"
+        self.address = f"{host}:{self._front.server_address[1]}"
         threading.Thread(target=self._front.serve_forever, args=(0.1,), daemon=True).start()
+        threading.Thread(target=self._end_dropped_queries, daemon=True).start()
+
+    @contextlib.contextmanager
+    def running(self, session: int, connection: socket.socket):
+        self._running[session] = connection
+        try:
+            yield
+        finally:
+            del self._running[session]
+
+    def _end_dropped_queries(self) -> None:
+        while not self._closed.wait(0.2):
+            for session, connection in list(self._running.items()):
+                with contextlib.suppress(*AWAY):
+                    if not self.sql(f"SELECT id FROM sessions WHERE id = {session}") and session in self._running:
+                        connection.shutdown(socket.SHUT_RDWR)
 
     def _schema(self) -> str:
         statements = ["CREATE DATABASE main", "USE main", f"CREATE TABLE mysql_servers ({_COLUMNS})",
@@ -176,7 +201,9 @@ class ProxySqlStandIn(ProxySql):
         return "; ".join(statements + _TABLES)
 
     def sql(self, text: str) -> list[dict]:
-        text = text.replace(LOAD, "CALL fill_runtime_mysql_servers()").removesuffix("; LOAD MYSQL VARIABLES TO RUNTIME")
+        for statement, table in _COPIES.items():
+            text = text.replace(statement.decode(), f"CALL fill_{table}()")
+        text = text.replace("; LOAD MYSQL VARIABLES TO RUNTIME", "").replace("; SAVE MYSQL VARIABLES TO DISK", "")
         try:
             return self._node.sql(f"USE main; {text}", SECONDS)
         except pymysql.err.OperationalError as error:
@@ -198,20 +225,37 @@ class ProxySqlStandIn(ProxySql):
                     with contextlib.suppress(pymysql.MySQLError):
                         self._follow_read_only(row["hostname"], row["port"])
 
+    def _is_read_only(self, address: str) -> bool:
+        try:
+            with connect(address, 1) as connection, connection.cursor() as cursor:
+                cursor.execute(f"SELECT {IS_READ_ONLY}")
+                self._timeouts[address] = 0
+                return bool(cursor.fetchone()[0])
+        except pymysql.MySQLError as error:
+            self._timeouts[address] += "timed out" in str(error)
+            if self._timeouts[address] < _TIMEOUTS_FOR_READ_ONLY:
+                raise
+            return True
+
     def _follow_read_only(self, host: str, port: int) -> None:
-        with connect(f"{host}:{port}", 1) as connection, connection.cursor() as cursor:
-            cursor.execute(f"SELECT {IS_READ_ONLY}")
-            is_read_only, = cursor.fetchone()
+        is_read_only = self._is_read_only(f"{host}:{port}")
         server = f"hostname = '{host}' AND port = {port}"
-        statements = [_COPY_ROW.format(source=READERS, to=WRITERS, server=server)]
+        before, after = ("ONLINE", "SHUNNED") if self._timeouts[f"{host}:{port}"] >= _TIMEOUTS_FOR_SHUNNING else ("SHUNNED", "ONLINE")
+        ping = f"UPDATE runtime_mysql_servers SET status = '{after}' WHERE status = '{before}' AND {server}"
+        statements = [_COPY_ROW.format(source=READERS, to=WRITERS, server=server), "SET @added = ROW_COUNT()",
+                      f"DELETE FROM runtime_mysql_servers WHERE @added AND hostgroup_id = {READERS} AND {server} "
+                      f"AND ('{_ALSO_READER}', 'false') IN (SELECT * FROM global_variables)"]
         if is_read_only:
             statements = [_COPY_ROW.format(source=WRITERS, to=READERS, server=server),
-                          f"DELETE FROM runtime_mysql_servers WHERE hostgroup_id = {WRITERS} AND {server}", _DROP_CONNECTIONS]
-        self.sql(f"DO GET_LOCK('runtime', 60); {'; '.join(statements)}; DO RELEASE_LOCK('runtime')")
+                          f"DELETE FROM runtime_mysql_servers WHERE hostgroup_id = {WRITERS} AND {server}"]
+        self.sql(f"DO GET_LOCK('runtime', 60); {ping}; {'; '.join(statements)}; {_DROP_CONNECTIONS}; DO RELEASE_LOCK('runtime')")
 
     def spawn(self) -> None:
         if not self._node.alive:
             self._node.spawn()
+            self._node.await_ready()
+            self.sql("DELETE FROM sessions; START TRANSACTION; DELETE FROM mysql_servers; "
+                     f"INSERT INTO mysql_servers SELECT * FROM {self.SAVED}; {LOAD}")
 
     def await_ready(self) -> None:
         self._node.await_ready()
@@ -232,6 +276,8 @@ class ProxySqlStandIn(ProxySql):
         self._front.server_close()
 
 
-def any_proxysql(sandbox: Sandbox, baton: str, alias: str) -> ProxySql:
-    """The real one, which is not started yet, if the PATH has it."""
-    return RealProxySql(sandbox.folder, alias) if real_program() else ProxySqlStandIn(f"{sandbox.name}-proxysql", baton, alias)
+def any_proxysql(sandbox: Sandbox, baton: str, alias: str, host: str = LOOPBACK) -> ProxySql:
+    """The real one, which is not started yet, if the PATH has it. Its admin interface listens on `host`."""
+    if real_program():
+        return RealProxySql(sandbox.folder, alias, host)
+    return ProxySqlStandIn(f"{sandbox.name}-proxysql", baton, alias, host=host)

@@ -1,12 +1,12 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""TCP connections out of another network namespace, without leaving one's own for longer than a system call."""
+"""TCP connections out of another network namespace."""
 
+import contextlib
 import ctypes
 import os
 import socket
 from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
 
 _libc = ctypes.CDLL(None, use_errno=True)
 CLONE_NEWNET = 0x40000000
@@ -16,6 +16,17 @@ def _enter(descriptor: int) -> None:
     if _libc.setns(descriptor, CLONE_NEWNET):
         number = ctypes.get_errno()
         raise OSError(number, f"cannot enter the network namespace: {os.strerror(number)}")
+
+
+@contextlib.contextmanager
+def entered(namespace: str):
+    """Moves this thread into the namespace. Threads and processes that it starts meanwhile stay there."""
+    with open("/proc/thread-self/ns/net", "rb") as home, open(f"/run/netns/{namespace}", "rb") as other:
+        _enter(other.fileno())
+        try:
+            yield
+        finally:
+            _enter(home.fileno())
 
 
 def connect(host: str, port: int, timeout: float | None, namespace: str | None = None) -> socket.socket:
@@ -28,16 +39,8 @@ def listen(host: str, port: int, namespace: str | None = None) -> socket.socket:
 
 
 def _made_in(namespace: str | None, make: Callable[[], socket.socket]) -> socket.socket:
-    """A socket stays in the namespace it was made in. The namespace is that of a thread, and ends with it."""
+    """A socket stays in the namespace it was made in."""
     if namespace is None:
         return make()
-
-    def inside() -> socket.socket:
-        descriptor = os.open(f"/run/netns/{namespace}", os.O_RDONLY)
-        try:
-            _enter(descriptor)
-        finally:
-            os.close(descriptor)
+    with entered(namespace):
         return make()
-    with ThreadPoolExecutor(1) as thread:
-        return thread.submit(inside).result()

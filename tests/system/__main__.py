@@ -41,7 +41,8 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
         "blocking", "resetting", "values", "cutover", "enforcing")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability")
-PUBLISHING, PUBLISHING_SLOWLY = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging"), ("findingslowly",)
+PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults")
+PUBLISHING_SLOWLY = ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
 # Those in which the kind of server matters, for lanes that do not run all of LANE.

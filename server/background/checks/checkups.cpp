@@ -66,7 +66,8 @@ void Checkups::forgetWhatIsGone(const FleetSnapshot &fleet)
     m_readings.removeIf([&fleet](const auto &one) { return !fleet.servers.contains(one.key()); });
 }
 
-QList<Check> Checkups::of(const Cluster &cluster, const QList<ServerProblem> &problems)
+QList<Check> Checkups::of(const Cluster &cluster, const QList<ServerProblem> &problems,
+                          const QList<ProxyFacts> &proxies)
 {
     const ServerPtr master = cluster.master();
     if (!m_probes || !master)
@@ -80,7 +81,7 @@ QList<Check> Checkups::of(const Cluster &cluster, const QList<ServerProblem> &pr
             configs.insert(server->key(), reading->config);
     }
     const Policy policy = withBinlogPrograms(*m_policy.get());
-    QList<Check> checks = checkCluster({cluster, configs, policy, *m_silenced.get(), m_fleetSize, problems});
+    QList<Check> checks = checkCluster({cluster, configs, policy, *m_silenced.get(), m_fleetSize, problems, proxies});
     // Just after a master has failed, its failover needs the backend.
     if (master->observation.valid() || master->observation.failingSince < m_clock.now() - 5s)
         note(cluster.name, checks);

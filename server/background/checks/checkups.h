@@ -22,7 +22,8 @@ public:
     /// Every second. `probes`: this node queries the servers; otherwise it shows the results that the leader has stored.
     void tick(const FleetSnapshot &fleet, bool probes);
     /// The results by the settings read so far. Starts the reads that are due, and stores results that have changed.
-    QList<Check> of(const Cluster &cluster, const QList<ServerProblem> &problems = {});
+    QList<Check> of(const Cluster &cluster, const QList<ServerProblem> &problems = {},
+                    const QList<ProxyFacts> &proxies = {});
     /// Waits for reads in progress; those that have not begun are left out.
     void stop();
 

@@ -122,8 +122,12 @@ void MasterPublisher::followPromotion(const event::RecoveryStep &step)
         const std::lock_guard lock(m_mutex);
         for (const QString &name : m_entries.keys()) {
             // By the step's own time: a process that was suspended since must not outrank later failovers.
-            if (m_entries[name].value.master == step.replaces)
-                change(name, step.step.step.target, step.step.started);
+            if (m_entries[name].value.master != step.replaces)
+                continue;
+            const bool isFailover = m_entries[name].withdrawnUntil.has_value();
+            change(name, step.step.step.target, step.step.started);
+            if (isFailover && step.replaces != step.step.step.target)
+                m_entries[name].failed = step.replaces;
         }
         if (const QString name = nameToAdd(step); !name.isEmpty())
             change(name, step.step.step.target, step.step.started);
@@ -193,6 +197,7 @@ void MasterPublisher::tick(bool leads)
             for (Entry &entry : m_entries) {
                 entry.isConfirmed = entry.isRestored = entry.isHeld = false;
                 entry.withdrawnUntil.reset();
+                entry.failed = {};
             }
         }
         deliver();
@@ -275,6 +280,10 @@ void MasterPublisher::followFleet(const FleetSnapshot &fleet, Wall decided)
             lacksNames = true;
         if (entry.predecessor.isValid() && isPublished(entry.predecessor)) // it is another cluster's by now
             entry.predecessor = {};
+        const ServerPtr failed = fleet.find(entry.failed);
+        if (!failed || isPublished(entry.failed)
+            || (failed->observation.valid() && failed->instance.readOnly && failed->instance.isReplicating()))
+            entry.failed = {};
         entry.isConfirmed = master && (entry.isConfirmed || writes);
         if (writes && entry.withdrawnUntil && master->observation.lastComplete >= *entry.withdrawnUntil)
             entry.withdrawnUntil.reset();
@@ -342,6 +351,8 @@ PublishedMaster MasterPublisher::withReaders(const Entry &entry) const
 {
     PublishedMaster value = entry.value;
     value.readers = m_readers.value(value.name);
+    if (value.readers.removeOne(entry.failed) && value.readers.isEmpty())
+        value.readers << value.master;
     return value;
 }
 
@@ -352,6 +363,8 @@ PublishedMaster MasterPublisher::forProxies(const Entry &entry, const FleetSnaps
     value.isWithdrawn = entry.withdrawnUntil.has_value();
     value.onlyRestores = !value.isWithdrawn && !entry.isConfirmed;
     m_names.addTo(value, fleet);
+    if (entry.failed.isValid())
+        value.replacedNames += m_names.namesOf(entry.failed) - value.replicaNames;
     if (entry.predecessor.isValid())
         value.memberNames += m_names.namesOf(entry.predecessor);
     return value;
@@ -427,6 +440,25 @@ PublishingState MasterPublisher::publishing() const
     for (const auto &destination : m_destinations)
         state.destinations << destination->states();
     return state;
+}
+
+QList<ProxyFacts> MasterPublisher::wrongRoutes(const Cluster &cluster) const
+{
+    QList<ProxyFacts> wrong;
+    if (!m_parts.leads())
+        return wrong;
+    const QString name = cluster.alias.isEmpty() ? cluster.name : cluster.alias;
+    const std::lock_guard lock(m_mutex);
+    for (const auto &destination : m_destinations) {
+        for (const DestinationState &state : destination->states()) {
+            if (state.troubleByName.contains(name))
+                wrong << ProxyFacts{state.name, state.troubleByName.value(name)};
+            else if (m_doubts.contains(name) && destination->spec().serves(name))
+                wrong << ProxyFacts{state.name,
+                                    QStringLiteral("it is left as it is, because %1").arg(m_doubts.value(name))};
+        }
+    }
+    return wrong;
 }
 
 /// Invalid for an unknown name; nothing while it is being resolved.

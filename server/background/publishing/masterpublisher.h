@@ -56,6 +56,8 @@ public:
     QMap<QString, QString> awaitProxies(const InstanceKey &master) const override;
 
     PublishingState publishing() const override;
+    /// The proxies and stores that may not lead to the cluster's master, with the reasons. Only the leader knows them.
+    QList<ProxyFacts> wrongRoutes(const Cluster &cluster) const;
     /// For HAProxy's agent check: whether the name leads to that server. Nothing for a name without an entry, and while this node may have
     /// missed a change or cannot tell yet which server is meant.
     std::optional<bool> isMaster(const QString &name, const InstanceKey &server);
@@ -76,6 +78,7 @@ private:
             false; ///< a failover was rolled back: proxies get the master back, even if it is not confirmed
         InstanceKey predecessor{}; ///< the master before, which proxies may still have
         bool isHeld = false;
+        InstanceKey failed{}; ///< the predecessor in a failover, until the fleet shows what has become of it
     };
     struct ProxiedEntry {
         std::shared_ptr<DestinationSync> destination;

@@ -9,7 +9,7 @@
 namespace baton {
 
 /// A proxy that has just begun to hang delays a switchover by this much.
-constexpr Duration kProxyWait = 500ms;
+constexpr Duration kProxyWait = 1s;
 
 QList<MasterPublisher::ProxiedEntry> MasterPublisher::holdableEntries(const InstanceKey &master) const
 {

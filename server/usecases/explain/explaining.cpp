@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explain/explaining.h"
 
+#include "model/doctor/doctor.h"
 #include "model/topology/fedmasters.h"
 #include "server/recovery/findingviews.h"
 #include "server/usecases/admitting.h"
@@ -159,7 +160,7 @@ QString detachedServers(const Explanation &told, const FleetSnapshot &fleet)
 QString troubleOfCluster(const Explanation &told, const FleetSnapshot &fleet)
 {
     const Protection protection = told.protection.value_or(Protection());
-    QStringList sentences{stoppedReplicas(told), detachedServers(told, fleet)};
+    QStringList sentences{told.wrongRoutes.value(0), stoppedReplicas(told), detachedServers(told, fleet)};
     if (protection.isWanted() && protection.state != ProtectionState::Protected)
         sentences.prepend(QStringLiteral("The cluster is %1: %2.").arg(stateText(protection), protection.why));
     if (protection.commitsWait)
@@ -170,11 +171,17 @@ QString troubleOfCluster(const Explanation &told, const FleetSnapshot &fleet)
     return sentences.join(u' ');
 }
 
-std::optional<Protection> protectionIn(const FleetView &fleet, const QString &cluster)
+void addReadiness(Explanation &told, const FleetView &fleet)
 {
     const QList<Readiness> all = fleet.readiness();
-    const auto found = std::ranges::find(all, cluster, &Readiness::clusterName);
-    return found == all.cend() ? std::nullopt : std::optional(found->protection);
+    const auto found = std::ranges::find(all, told.cluster->name, &Readiness::clusterName);
+    if (found == all.cend())
+        return;
+    told.protection = found->protection;
+    for (const Check &check : found->checks) {
+        if (check.rule == kRouteRule)
+            told.wrongRoutes << check.consequence;
+    }
 }
 
 QString summaryOf(const Explanation &told, const FleetSnapshot &fleet)
@@ -206,7 +213,7 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
     BATON_TRY(cluster, m_clusters.byMember(key));
     Explanation told{false, cluster->find(key), cluster, ofInstance(key), {}, {}};
     if (told.server == cluster->master())
-        told.protection = protectionIn(m_fleet, cluster->name);
+        addReadiness(told, m_fleet);
     addPreconditions(told, *m_fleet.fleet(), node, policy);
     told.summary = summaryOf(told, *m_fleet.fleet());
     return told;
@@ -216,7 +223,7 @@ Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &nod
 {
     BATON_TRY(cluster, m_clusters.byHint(hint));
     Explanation told{true, cluster->master(), cluster, withAdditionalViews(m_fleet.findings(cluster->name)), {}, {}};
-    told.protection = protectionIn(m_fleet, cluster->name);
+    addReadiness(told, m_fleet);
     if (const FindingView *first = foremost(told.findings)) {
         if (const ServerPtr subject = cluster->find(first->finding.key()))
             told.server = subject;

@@ -30,6 +30,7 @@ struct Explanation {
     QString summary;                        ///< one sentence
     Blockers blockers{};                    ///< those that are present for the server
     std::optional<Protection> protection{}; ///< of the cluster; only for that as a whole, and for its master
+    QStringList wrongRoutes{}; ///< likewise: a sentence for each proxy or store that may not lead to the master
 };
 
 /// What the record says of a server or a cluster; each list is limited, and has the newest first.

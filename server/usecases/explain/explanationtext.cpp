@@ -185,6 +185,10 @@ QString explanationText(const Explanation &told, const StandingHistory &history,
                 admissionLines(told.blockers));
     }
     addPart(lines, u"Durability"_s, told.protection ? protectionLines(*told.protection) : QStringList());
+    QStringList routes;
+    for (const QString &sentence : told.wrongRoutes)
+        routes << u"  "_s + printable(sentence);
+    addPart(lines, u"Proxies and stores"_s, routes);
     addPart(lines, u"Recoveries"_s, recoveries);
     addPart(lines, u"What was found"_s, analyses);
     addPart(lines, u"What was decided and done"_s, decisions);

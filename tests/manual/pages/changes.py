@@ -147,6 +147,7 @@ class RoutingApplicationsPage(BehindHaProxy):
         self.add_program("mysql", 'exec mariadb --no-defaults "$@"')
         self.command("register-candidate", "-i", self.sb.node("n2").address)
         self.show("readiness", until="; protected (lossless)", has="db2:3306 would take over")
+        self.show("proxy haproxy", has="lua-load")
         self.show("v2/masters", until='"pending":0', has='"db1"')
         self.show("mysql", has="@@server_id: 1")
         self.sb.fault("n1", "stop")

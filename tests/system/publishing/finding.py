@@ -3,8 +3,10 @@
 """Applications find their master through Consul, ZooKeeper, etcd, ProxySQL and HAProxy, all at once, whatever happens to it or to them."""
 
 import contextlib
+import json
 import re
 import select
+import subprocess
 
 from harness import ApiError, ways
 from harness.finder import Finder, connect
@@ -100,6 +102,14 @@ class Published(Switcher, Failover):
     def masters(self) -> dict:
         return self.baton.get("v2/masters")
 
+    def doctor_checks(self) -> list[dict]:
+        argv = [self.baton.binary, "doctor", "-json", "-config", str(self.baton.config), "-i", self.sb.master.address]
+        done = subprocess.run(argv, capture_output=True, text=True, timeout=LIMIT, check=False)
+        return json.loads(done.stdout)["clusters"][0]["checks"]
+
+    def doctor(self) -> dict[str, dict]:
+        return {check["rule"]: check for check in self.doctor_checks()}
+
     def troubles(self) -> dict[str, str]:
         return {one["name"]: one["trouble"] for one in self.masters()["destinations"] if one["trouble"]}
 
@@ -139,6 +149,10 @@ class Published(Switcher, Failover):
         def agreed() -> int | None:
             told = found["Baton"] = next((one for one in self.masters()["masters"] if one["name"] == ALIAS), None)
             if not told or told["master"] != {"host": master.host, "port": master.port}:
+                return None
+            if not among and not self.store("SELECT 1 FROM kv_store WHERE store_key LIKE '%/ipv4' AND store_value = ?", master.host):
+                return None  # the master's address comes with another generation
+            if told not in self.masters()["masters"]:
                 return None
             for store in among:
                 found[store.name] = entry_in(store)

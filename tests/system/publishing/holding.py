@@ -133,9 +133,12 @@ class HoldingAsTheManualSays(Held):
     def test_a_command_releases_the_traffic_of_a_dead_baton(self):
         self.begin_published(PreFailoverProcesses=["sleep 20"])
         self.switch_until_held()
+        self.wait(lambda: self.store("SELECT 1 FROM database_instance WHERE port = ? AND read_only", self.sb.master.port), LIMIT,
+                  "the backend does not show the master as read-only")
         self.baton.kill9()
-        self.sb.master.sql("SET GLOBAL read_only = 0")
         self.waits_for_store = False
+        self.assertIn("nothing is published", self.said(1, "submit-masters-to-kv-stores", "-alias", ALIAS).stderr)
+        self.sb.master.sql("SET GLOBAL read_only = 0")
         self.assertNotIn("ERROR", self.said(0, "submit-masters-to-kv-stores", "-alias", ALIAS).stderr)
         for proxy in (self.haproxy, self.proxysql):
             self.assertEqual(published(proxy), self.sb.master.address)

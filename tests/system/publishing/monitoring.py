@@ -2,9 +2,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """ProxySQL as it is usually set up: its monitor moves servers by their read_only, and tables have AUTO_INCREMENT columns."""
 
-import json
-import subprocess
-
 from harness.clients import Clients
 from harness.proxysql import READERS, WRITERS
 from harness.proxysqlstandin import any_proxysql
@@ -32,11 +29,6 @@ class Monitored(WithJobs, Published):
         self.proxy.start_monitor()
         super().begin_published(**overrides)
         self.wait(lambda: "hold-traffic" in str(self.move(AUTO, "n1", "n2", "?plan=1")), LIMIT, "the plan does not hold traffic")
-
-    def doctor(self) -> dict[str, dict]:
-        argv = [self.baton.binary, "doctor", "-json", "-config", str(self.baton.config), "-i", self.sb.master.address]
-        done = subprocess.run(argv, capture_output=True, text=True, timeout=LIMIT, check=False)
-        return {check["rule"]: check for check in json.loads(done.stdout)["clusters"][0]["checks"]}
 
     def test_switchovers_and_a_rolling_restart_fail_no_statement(self):
         restarter = self.enterContext(Restarter(self.sb))
@@ -76,6 +68,7 @@ class Monitored(WithJobs, Published):
     def test_sessions_that_insert_ids_are_named_before_and_after_they_are_killed(self):
         self.sb.master.sql("CREATE TABLE test_baton.numbered (id BIGINT AUTO_INCREMENT PRIMARY KEY, at BIGINT)")
         self.begin_published()
+        self.assertIn("mysql-query_retries_on_failure", self.doctor()["proxy-retries"]["remedy"])
         self.assertIn(DELAY, self.doctor()["proxy-drain"]["consequence"])
         order = (AUTO, "-alias", ALIAS, "-d", self.address("n2"))
         self.assertIn(DELAY, self.client(0, *order, "-dry-run"))

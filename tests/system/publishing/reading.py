@@ -59,8 +59,10 @@ class Reading(Published):
         self.wait(lambda: is_ended(pooled), LIMIT, "a pooled connection goes on reading from a stopped replica")
         self.wait(lambda: has_failed(pinned), LIMIT, "a pinned session goes on reading from a stopped replica")
 
-        self.baton.restart()
+        self.baton.stop()
         self.haproxy.reload()
+        self.assertEqual([self.haproxy.readers(), self.haproxy.readers("asking")], [{self.address("n1")}] * 2)
+        self.baton.start()
         self.await_readers("n1")
         self.sb.node("n3").sql(f"START {self.kind.replica_word} SQL_THREAD")
         self.command("untag", "-i", self.address("n2"), "-tag", "baton-drained")

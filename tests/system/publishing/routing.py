@@ -6,7 +6,7 @@ import pathlib
 
 from harness import ApiError
 from harness.finder import connect
-from harness.proxies import HaProxyAsking, HaProxyOfManual, HaProxyTold
+from harness.proxies import HaProxyAsking, HaProxyTold, HaProxyWithoutScript
 from harness.proxysqlstandin import ProxySqlStandIn, any_proxysql
 from harness.stores import Consul, Etcd
 from harness.ways import ALIAS
@@ -28,11 +28,12 @@ class RoutingReloaded(Published):
     semi_sync = False
 
     def make_ways(self) -> list:
-        self.proxy = HaProxyOfManual(self.sb.folder)
+        self.proxy = HaProxyWithoutScript(self.sb.folder)
         return [self.proxy]
 
     def test_pooled_sessions_outlive_reloads_and_end_with_a_failover(self):
         self.begin_published()
+        self.assertIn("baton.lua", self.doctor()["proxy-restart"]["remedy"])
         sessions = []
         for count in (60, 1):
             for _ in range(count):

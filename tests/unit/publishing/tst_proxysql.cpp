@@ -36,6 +36,8 @@ class TstProxySql : public QObject
                 run(u"CREATE TABLE %1mysql_replication_hostgroups (writer_hostgroup INT, reader_hostgroup INT)"_s.arg(
                     layer));
             }
+            run(u"CREATE TABLE runtime_global_variables (variable_name, variable_value)"_s);
+            run(u"CREATE TABLE stats_mysql_connection_pool (hostgroup INT, srv_host, srv_port INT, ConnUsed INT)"_s);
             run(u"INSERT INTO mysql_servers (hostgroup_id, hostname) VALUES "_s + rows);
             run(u"UPDATE mysql_servers SET "_s + setup);
             copyTo(u"runtime_"_s);
@@ -53,6 +55,13 @@ class TstProxySql : public QObject
             }
             return table;
         }
+        void startMonitor() { run(u"INSERT INTO runtime_mysql_replication_hostgroups VALUES (10, 20)"_s); }
+        /// What the monitor does to a writer that does not respond.
+        void demoteWriter()
+        {
+            run(u"UPDATE OR IGNORE runtime_mysql_servers SET hostgroup_id = 20 WHERE hostgroup_id = 10"_s);
+            run(u"DELETE FROM runtime_mysql_servers WHERE hostgroup_id = 10"_s);
+        }
         proxysql::Table copyTo(const QString &layer)
         {
             run(u"DELETE FROM %1mysql_servers"_s.arg(layer));
@@ -68,7 +77,7 @@ class TstProxySql : public QObject
                 if (statement == u"SAVE MYSQL SERVERS TO DISK")
                     return copyTo(u"disk_"_s);
                 if (statement != u"LOAD MYSQL SERVERS TO RUNTIME")
-                    return run(statement);
+                    return run(QString(statement).replace(u"disk."_s, u"disk_"_s));
                 ++loads;
                 return copyTo(u"runtime_"_s);
             };
@@ -104,6 +113,93 @@ class TstProxySql : public QObject
     }
 
 private Q_SLOTS:
+    void aReplacedMasterIsOfflineInEveryHostgroupUntilItReplicates()
+    {
+        const QString columns = u"hostgroup_id || hostname || status || comment"_s;
+        for (int variant = 0; variant < 16; ++variant) {
+            Proxy proxy(u"(10, 'a'), (20, 'b'), (30, 'a')"_s + ((variant & 1) != 0 ? u", (20, 'a')"_s : QString()));
+            proxy.startMonitor();
+            if ((variant & 2) != 0)
+                proxy.options = {{}, {}, {}, {}, 10, 20};
+            if ((variant & 4) != 0)
+                proxy.demoteWriter();
+            if ((variant & 8) != 0)
+                QCOMPARE(proxy.deliver(shop(u"a"_s, true), u"hostgroup_id || hostname || status"_s),
+                         u"20aOFFLINE_SOFT 20bONLINE 30aONLINE"_s);
+            PublishedMaster entry = shop(u"b"_s);
+            entry.replacedNames = {{u"a"_s, 3306}};
+            QCOMPARE(proxy.deliver(entry), u"10b 20b"_s);
+            QCOMPARE(proxy.rows(u"disk_"_s, u"DISTINCT hostname || status"_s), u"aOFFLINE_HARD bONLINE"_s);
+            QCOMPARE(proxy.deliver(shop(u"b"_s)), u"10b 20b"_s); // as after `forget`
+            std::swap(entry.replacedNames, entry.replicaNames);
+            QCOMPARE(proxy.deliver(entry, columns), u"10bONLINE 20aONLINE 20bONLINE 30aONLINE"_s);
+        }
+    }
+
+    void aReplacedMasterThatJoinsAnotherClusterStaysOffline()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (30, 'x')"_s);
+        proxy.options.writerHostgroups.insert(u"blog"_s, 30);
+        PublishedMaster entry = shop(u"b"_s), blog{u"blog"_s, {u"x"_s, 3306}};
+        entry.replacedNames = blog.replicaNames = {{u"a"_s, 3306}};
+        QCOMPARE(proxy.deliver(entry), u"10b 30x"_s);
+        QCOMPARE(proxy.deliver(blog), u"10b 30x"_s);
+    }
+
+    void theMonitorGoesOnAskingAMasterThatIsNoReader()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s);
+        proxy.startMonitor();
+        proxy.options.readerHostgroups = {{u"shop"_s, 20}};
+        PublishedMaster entry = shop(u"a"_s);
+        entry.readers = {{u"b"_s, 3306}};
+        const QString columns = u"hostgroup_id || hostname || status"_s;
+        proxy.run(u"INSERT INTO stats_mysql_connection_pool VALUES (20, 'a', 3306, 1)"_s);
+        QCOMPARE(proxy.deliver(entry, columns), u"10aONLINE 20aOFFLINE_SOFT 20bONLINE"_s);
+        proxy.run(u"DELETE FROM stats_mysql_connection_pool"_s);
+        QCOMPARE(proxy.deliver(entry), u"10a 20b"_s);
+        proxy.demoteWriter();
+        entry.isMasterUnavailable = true;
+        QCOMPARE(proxy.deliver(entry, columns), u"20aONLINE 20bONLINE"_s);
+    }
+
+    void aNewMasterLeavesTheReadersIfProxySqlIsSetSo()
+    {
+        Proxy proxy(u"(10, 'a'), (20, 'b'), (20, 'c')"_s);
+        proxy.startMonitor();
+        proxy.run(u"INSERT INTO runtime_global_variables VALUES ('mysql-monitor_writer_is_also_reader', 'false')"_s);
+        QCOMPARE(proxy.deliver(shop(u"b"_s)), u"10b 20a 20c"_s);
+    }
+
+    void aReaderHostgroupIsNotTakenForTheWriters()
+    {
+        for (const bool isMonitored : {true, false}) {
+            Proxy proxy(u"(10, 'a'), (20, 'b'), (20, 'c')"_s);
+            if (isMonitored)
+                proxy.startMonitor();
+            proxy.options.writerHostgroups = {{u"shop"_s, 20}};
+            QVERIFY(proxy.deliver(shop(u"a"_s)).contains(u"correct ProxySQLWriterHostgroups"));
+            QCOMPARE(proxy.rows({}), u"10a 20b 20c"_s);
+            QCOMPARE(proxy.loads, 0);
+        }
+    }
+
+    void theNextLeaderSavesWhatWasOnlyLoaded()
+    {
+        Proxy proxy(u"(10, 'b')"_s);
+        proxy.run(u"INSERT INTO disk_mysql_servers (hostgroup_id, hostname) VALUES (10, 'a')"_s);
+        QCOMPARE(proxy.deliver(shop(u"b"_s)), u"10b"_s);
+        QCOMPARE(proxy.rows(u"disk_"_s), u"10b"_s);
+    }
+
+    void aCheckNamesAWrongWriterAndChangesNothing()
+    {
+        Proxy proxy(u"(10, 'a')"_s);
+        QVERIFY(proxy.open()->checkRoute({}, shop(u"a"_s)).ok());
+        QCOMPARE(proxy.open()->checkRoute({}, shop(u"b"_s)).error().message, u"it leads to a:3306 instead of b:3306"_s);
+        QCOMPARE(proxy.rows({}), u"10a"_s);
+    }
+
     void aHoldIsNotSavedAndAnyNodeEndsIt()
     {
         PublishedMaster held = shop(u"a"_s);
@@ -185,7 +281,7 @@ private Q_SLOTS:
     void theMonitorCannotMakeAWriterOfAnOldMaster()
     {
         Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s);
-        proxy.run(u"INSERT INTO runtime_mysql_replication_hostgroups VALUES (10, 20)"_s);
+        proxy.startMonitor();
         const QString columns = u"hostgroup_id || hostname || status"_s;
         QCOMPARE(proxy.deliver(shop(u"a"_s), columns), u"10aONLINE 20aONLINE 20bONLINE"_s);
         QCOMPARE(proxy.loads, 0);
@@ -199,10 +295,10 @@ private Q_SLOTS:
     void aReadOnlyMasterIsLeftToTheMonitor()
     {
         Proxy proxy(u"(10, 'a'), (20, 'a'), (20, 'b')"_s);
-        proxy.run(u"INSERT INTO runtime_mysql_replication_hostgroups VALUES (10, 20)"_s);
+        proxy.startMonitor();
         proxy.run(u"DELETE FROM runtime_mysql_servers WHERE hostgroup_id = 10"_s);
         PublishedMaster entry = shop(u"a"_s);
-        entry.isMasterReadOnly = true;
+        entry.isMasterUnavailable = true;
         QCOMPARE(proxy.deliver(entry), u"20a 20b"_s);
         QCOMPARE(proxy.loads, 0);
     }

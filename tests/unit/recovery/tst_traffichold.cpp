@@ -100,7 +100,8 @@ private Q_SLOTS:
     {
         Proxy proxy;
         proxy.failures.insert(u"haproxy"_s, u"no response"_s);
-        QCOMPARE(proxy.hold().text, u"no proxy holds traffic"_s);
+        QCOMPARE(proxy.hold(kKillsSessions.toString()).text, u"no proxy holds traffic"_s);
+        QCOMPARE(proxy.traffic->remarks(), proxy.notes);
         QCOMPARE(proxy.notes.join(u'\n'),
                  u"haproxy does not hold traffic, so its clients may get errors: no response"_s);
         QVERIFY(!proxy.traffic->timeLeft());
@@ -108,11 +109,24 @@ private Q_SLOTS:
         QVERIFY(!released.status.ok() && released.text.endsWith(u"keeps trying to release it at haproxy: no response"));
     }
 
+    void aProxyThatFailsCausesARollbackIfNoSessionMayBeKilled()
+    {
+        for (const bool holds : {true, false}) {
+            Proxy proxy;
+            proxy.listsSessions = false;
+            if (!holds)
+                proxy.failures.insert(u"haproxy"_s, u"no response"_s);
+            const StepOutcome outcome = proxy.hold();
+            QVERIFY(!outcome.status.ok() && outcome.text.contains(u"no response. Fix that proxy"));
+        }
+    }
+
     void aProxyThatListsNoSessionsIsNotWaitedFor()
     {
         Proxy proxy;
         proxy.listsSessions = false;
-        QVERIFY(proxy.hold().status.ok());
+        QVERIFY(proxy.hold(kKillsSessions.toString()).status.ok());
+        QCOMPARE(proxy.traffic->remarks(), proxy.notes);
         QCOMPARE(proxy.notes.join(u'\n'), u"Not waiting for the sessions of haproxy: no response"_s);
         QCOMPARE(trafficWarnings(proxy, proxy.master).join(u'\n'),
                  u"traffic may not be held at haproxy: no response"_s);

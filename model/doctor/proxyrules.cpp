@@ -1,0 +1,92 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/doctor/subject.h"
+#include "model/planning/switchover/heldtraffic.h"
+
+namespace baton::doctor {
+
+using namespace Qt::StringLiterals;
+
+/// Empty unless the subject is the master.
+static QString proxiesWith(const Subject &s, bool ProxyFacts::*fact)
+{
+    QStringList names;
+    for (const ProxyFacts &proxy : s.all.proxies) {
+        if (s.isMaster && proxy.*fact)
+            names << proxy.name;
+    }
+    return names.join(u", ");
+}
+
+Advice wrongRoute(const ProxyFacts &proxy)
+{
+    return {
+        QStringLiteral("Applications may not find the master through %1, and failovers may not be published there: %2.")
+            .arg(proxy.name, proxy.error),
+        QStringLiteral("Fix that cause, and check that the Baton service runs. It then updates %1 by itself.")
+            .arg(proxy.name)};
+}
+
+Verdict proxyRestart(const Subject &s)
+{
+    const QString proxies = proxiesWith(s, &ProxyFacts::forgetsAddress);
+    if (proxies.isEmpty())
+        return {};
+    return Advice{
+        QStringLiteral("If %1 is reloaded or restarted while Baton is down, it forgets the master, and writes stop.")
+            .arg(proxies),
+        QStringLiteral("Load baton.lua in HAProxy, as this command shows: %1").arg(u"baton proxy haproxy CLUSTER"_s)};
+}
+
+Verdict proxySocket(const Subject &s)
+{
+    const QString proxies = proxiesWith(s, &ProxyFacts::hidesOldWorkers);
+    if (proxies.isEmpty())
+        return {};
+    return Advice{
+        QStringLiteral("After a reload of %1, a failover cannot end the sessions of its old process.").arg(proxies),
+        QStringLiteral("Give Baton the master socket of HAProxy instead of a stats socket.")};
+}
+
+Verdict proxyRetries(const Subject &s)
+{
+    const QString proxies = proxiesWith(s, &ProxyFacts::repeatsStatements);
+    if (proxies.isEmpty())
+        return {};
+    return Advice{
+        QStringLiteral(
+            "%1 repeats an autocommit statement whose connection it loses, so a failover can write a row twice.")
+            .arg(proxies),
+        QStringLiteral("Set mysql-query_retries_on_failure=0 in ProxySQL, unless all writes are safe to repeat."),
+        CheckSeverity::Info};
+}
+
+Verdict heldTraffic(const Subject &s)
+{
+    const Cluster &cluster = s.all.cluster;
+    const QStringList missing = missingForHold(cluster.alias.isEmpty() ? cluster.name : cluster.alias, s.all.policy);
+    if (!s.isMaster || missing.isEmpty())
+        return {};
+    return Advice{QStringLiteral("A proxy does not hold traffic, so its clients get errors during a switchover."),
+                  QStringLiteral("Prepare the proxy as switchover.md says, and set %1.").arg(missing.join(u", ")),
+                  CheckSeverity::Info};
+}
+
+Verdict proxyDrain(const Subject &s)
+{
+    QStringList warnings;
+    bool isSetting = false;
+    for (const ProxyFacts &proxy : s.isMaster ? s.all.proxies : QList<ProxyFacts>()) {
+        if (!proxy.error.isEmpty())
+            continue;
+        warnings << drainWarnings(proxy);
+        isSetting = isSetting || proxy.neverMultiplexes;
+    }
+    if (warnings.isEmpty())
+        return {};
+    return Advice{QStringLiteral("Clients can get errors during a switchover: %1.").arg(warnings.join(u"; ")),
+                  QStringLiteral("See \"Holding traffic\" in switchover.md."),
+                  isSetting ? CheckSeverity::Warning : CheckSeverity::Info};
+}
+
+} // namespace baton::doctor
