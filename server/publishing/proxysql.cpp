@@ -197,7 +197,7 @@ private:
     /// Another leader may have died between loading and saving, and a restart would then bring the old master back.
     Status checkDisk(const PublishedMaster &entry)
     {
-        if (m_savedGenerations.value(entry.name, -1) == entry.generation)
+        if (entry.isMasterUnavailable || m_savedGenerations.value(entry.name, -1) == entry.generation)
             return Done{};
         BATON_TRY(saved, m_ask(u"SELECT * FROM disk.mysql_servers"_s));
         m_unsaved = m_unsaved || changed(saved, entry) != saved;

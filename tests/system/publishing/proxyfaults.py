@@ -125,6 +125,8 @@ class BehindProxies(Published):
         self.set_up_proxies(**({} if is_lossless else {"ProxySQLReaderHostgroups": None}))
         everyone, reading = self.start_clients(), None if is_lossless else self.read_from_master()
         master = self.fail_over(fault)
+        self.assertEqual(self.proxysql.sql(f"SELECT * FROM runtime_mysql_servers WHERE hostname = '{self.sb.master.host}' "
+                                           "AND status <> 'OFFLINE_HARD'"), [])
         if reading:
             self.assertIsNotNone(reading.exception(LIMIT), "a read goes on at the old master")
         if not is_lossless:
