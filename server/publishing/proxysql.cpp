@@ -160,6 +160,25 @@ private:
         return servers;
     }
 
+    /// Whether the writer hostgroup has several servers while another one has only a master, or is the only one with replicas.
+    bool looksLikeReaders(const PublishedMaster &entry)
+    {
+        const QList<InstanceKey> online = onlineIn(hostgroupOf(entry));
+        if (online.size() < 2)
+            return false;
+        const auto isReplica = [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); };
+        bool hasReplicasElsewhere = false;
+        for (const proxysql::Row &row : std::as_const(m_loaded)) {
+            const InstanceKey server = proxysql::serverOf(row);
+            if (proxysql::hostgroupOf(row) == hostgroupOf(entry) || !isAmong(server, entry.memberNames))
+                continue;
+            if (!isReplica(server) && onlineIn(proxysql::hostgroupOf(row)) == QList{server})
+                return true;
+            hasReplicasElsewhere = hasReplicasElsewhere || isReplica(server);
+        }
+        return !hasReplicasElsewhere && std::ranges::count_if(online, isReplica) > 1;
+    }
+
     /// Baton deletes all other rows of a writer hostgroup, so it must not take a reader hostgroup for one.
     Status checkHostgroups(const PublishedMaster &entry)
     {
@@ -175,17 +194,7 @@ private:
                 return Error{ErrorCode::Conflict,
                              mistaken.arg(readers).arg(u"writers"_s, u"ProxySQLReaderHostgroups"_s)};
         }
-        if (monitoredReaders(entry) || m_savedGenerations.contains(entry.name))
-            return Done{};
-        const auto isMember = [&](const InstanceKey &server) { return isAmong(server, entry.memberNames); };
-        const auto looksLikeWriter = [&](const proxysql::Row &row) {
-            const int hostgroup = proxysql::hostgroupOf(row);
-            return hostgroup != readers && isMember(proxysql::serverOf(row)) && onlineIn(hostgroup).size() == 1;
-        };
-        const auto isReplica = [&](const InstanceKey &server) { return isAmong(server, entry.replicaNames); };
-        const QList<InstanceKey> online = onlineIn(writers);
-        if (online.size() < 2
-            || (std::ranges::count_if(online, isReplica) < 2 && std::ranges::none_of(m_loaded, looksLikeWriter)))
+        if (monitoredReaders(entry) || m_savedGenerations.contains(entry.name) || !looksLikeReaders(entry))
             return Done{};
         return Error{
             ErrorCode::Conflict,
