@@ -4,6 +4,7 @@ set(BATON_MODEL_API
   api/changecommands.cpp
   api/changerows.cpp
   api/commandrows.cpp
+  api/wordrows.cpp
   api/commandspec.cpp
   api/operations.cpp
   api/operations_cluster.cpp

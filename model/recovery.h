@@ -71,6 +71,7 @@ struct RecoveryOrder {
     InstanceKey successor; ///< invalid for the best one
     bool withHooks = true;
     QString confirmed{}; ///< the hash of the plan that the person has seen: no other one is carried out; empty for any
+    bool acceptsLoss = true; ///< otherwise it needs the same proof as an automatic failover
 };
 
 enum class StepState { Planned, Started, Done, Failed, Undone, Skipped };

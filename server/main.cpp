@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/api/commandspec.h"
 #include "server/agents/agentservice.h"
 #include "server/cli/frontdoor.h"
 #include "server/client/client.h"
@@ -12,7 +13,6 @@
 #include "server/wiring/options.h"
 
 #include <QCoreApplication>
-#include <QFile>
 #include <QProcessEnvironment>
 #include <QTextStream>
 #include <cerrno>
@@ -48,10 +48,10 @@ int main(int argc, char **argv)
     const QStringList words = QCoreApplication::arguments();
     const bool wantsHelp = words.contains(u"-h") || words.contains(u"-help") || words.contains(u"--help");
     const bool compares = words.value(1) == u"compare";
-    if (compares ? !wantsHelp : baton::asksForClient(words.value(0), words.mid(1))) {
-        QFile profile(baton::kClientProfile.toString());
-        const QString text = profile.open(QIODevice::ReadOnly) ? QString::fromUtf8(profile.readAll()) : QString();
-        const QProcessEnvironment environment = baton::withProfile(QProcessEnvironment::systemEnvironment(), text);
+    if (compares
+            ? !wantsHelp
+            : !baton::findVerb(baton::firstWord(words.mid(1))) && baton::asksForClient(words.value(0), words.mid(1))) {
+        const QProcessEnvironment environment = baton::clientEnvironment();
         return finished(compares ? baton::runCompare(words.mid(2), environment, out, err)
                                  : baton::runClient(words.mid(1), environment, out, err),
                         out, err);

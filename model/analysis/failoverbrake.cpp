@@ -24,13 +24,19 @@ Wall failedAt(const Server &master)
     return trouble ? seen.lastSeenWall - (seen.lastAnswered - trouble.since) : seen.lastSeenWall;
 }
 
+bool isDrilled(const Server &server, Wall failed)
+{
+    return failed < Wall(std::chrono::seconds(server.marks.tags.value(kDrillTag.toString()).toUInt()));
+}
+
 MasterFailures masterFailures(const FleetSnapshot &fleet, const QList<Recovery> &failovers)
 {
     MasterFailures failures;
     for (const Recovery &failover : failovers) {
         const ServerPtr old = fleet.find(failover.oldMaster);
         const Wall seen = old ? old->observation.lastSeenWall : Wall{};
-        if (!failover.wasPlanned())
+        if (!failover.wasPlanned() && failover.acknowledgedComment != kDrillTag
+            && !(old && isDrilled(*old, failover.start)))
             failures.insert(failover.oldMaster, seen == Wall{} ? failover.start : std::min(seen, failover.start));
     }
     for (const ClusterPtr &cluster : fleet.clusters) {
@@ -38,7 +44,7 @@ MasterFailures masterFailures(const FleetSnapshot &fleet, const QList<Recovery> 
         if (!master || cluster->servers.size() < 2 || master->marks.downtime || master->marks.inMaintenance)
             continue;
         const Contact contact = master->observation.contact;
-        if (master->everSeen
+        if (master->everSeen && !isDrilled(*master, failedAt(*master))
             && (contact == Contact::Unreachable || contact == Contact::Hanging
                 || writeTroubleOf(*master).hindrance == WriteHindrance::Storage))
             failures.insert(master->key(), failedAt(*master));

@@ -41,4 +41,10 @@ MasterFailures masterFailures(const FleetSnapshot &fleet, const QList<Recovery> 
 QList<InstanceKey> failedTogether(const InstanceKey &master, const MasterFailures &failures, Duration window,
                                   Wall lastReleased);
 
+/// The tag of a master that a drill is about to fail, and the comment with which it acknowledges the failover. The tag's value is a time
+/// in seconds since 1970, after which it means nothing, in case the drill was killed.
+inline constexpr QStringView kDrillTag = u"baton-drill";
+/// Whether the server's failure at that time belongs to a drill, so that the brake does not count it.
+bool isDrilled(const Server &server, Wall failed);
+
 } // namespace baton

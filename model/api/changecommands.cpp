@@ -73,7 +73,7 @@ const std::vector<ChangeCommand> &changeCommands()
          "Promotes -d or the best replica. Refused while the master is reachable or has a connected replica.",
          {OperationId::Recover, Answer::Promoted, {"/api/recover/:host/:port", "/api/recover/:host/:port/:candidateHost/:candidatePort"},
           "Fail over a dead master, even if transactions are lost; returns the new master", Twice::IsTwice,
-          {{"skipProcesses", "true: no hooks run"}}}},
+          {{"skipProcesses", "true: no hooks run"}, {"accept-loss", "0: refuse what an automatic failover would refuse for fear of loss"}}}},
         {"recover-lite", "", kRecovery, kOne, Destination::Optional, Scope::Neighbours,
          "Like recover, without hooks", "",
          {OperationId::RecoverLite, Answer::Promoted, {"/api/recover-lite/:host/:port", "/api/recover-lite/:host/:port/:candidateHost/:candidatePort"},

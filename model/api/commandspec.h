@@ -92,6 +92,20 @@ struct CommandSpec {
         bool showsPlan = false;     ///< takes `-dry-run` and `-confirm`
     };
 
+    /// The command as a word of the program itself: `baton doctor`, `baton switchover`. A command of `-c` may have the same name.
+    struct Word {
+        enum class Kind {
+            None,
+            ReadsRest, ///< it reads the words after it by itself
+            TakesFlags,
+            Verb, ///< it takes only `flags`, and its help is made of them
+        };
+        Kind kind = Kind::None;
+        const char *operands = ""; ///< as the usage shows them
+        const char *flags = "";    ///< of a verb, without dashes; see verbFlags()
+        const char *command = "";  ///< of a verb: the command of `-c` whose request it sends
+    };
+
     const char *name = "";
     const char *synonyms = ""; ///< separated by spaces
     Effect effect = Effect::Reads;
@@ -101,6 +115,7 @@ struct CommandSpec {
     Remote remote = {};
     std::vector<Operation> endpoints = {}; ///< an empty name or summary is the command's
     const char *section = "";              ///< of help; commandSpecs() sets it
+    Word word = {};
 
     bool isLocal() const { return local.runs != Runs::Never; }
     bool isRemote() const { return remote.print != Print::NotOffered; }
@@ -112,6 +127,12 @@ struct CommandSpec {
 const std::vector<CommandSpec> &commandSpecs();
 /// A command of `baton -c`, by name or synonym; null if there is none.
 const CommandSpec *findCommand(const QString &name);
+/// A word of the program, by name or synonym; null if there is none.
+const CommandSpec *findWord(const QString &name);
+/// Such a word if it is a verb, else null.
+const CommandSpec *findVerb(const QString &name);
+/// The verb's own flags, and those of all verbs of its kind.
+QStringList verbFlags(const CommandSpec &verb);
 /// The names and synonyms of all commands of `baton -c`.
 QStringList commandNames();
 /// For a word that operators try and that is no command, such as `switchover`: which commands do that. Otherwise empty.

@@ -23,6 +23,7 @@ struct CommandSection {
 // commandSpecs() joins these.
 std::vector<CommandSection> commandRows();
 std::vector<CommandSpec> changeRows();
+std::vector<CommandSpec> wordRows();
 
 // The endpoints that belong to no command, one function and one file (operations_AREA.cpp) per area. operations() joins them
 // with those of the commands.

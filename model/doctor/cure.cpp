@@ -22,9 +22,15 @@ StageWords wordsOf(CureStage stage)
     using enum CureStage;
     switch (stage) {
     case ByHand: return {u"by-hand"_s, u"On %1:"_s};
-    case GtidConsistency:
-        return {u"sql"_s,
-                u"Run this on %1. Statements that are unsafe with GTID then fail; the value WARN only logs them:"_s};
+    case AwaitViolations:
+        return {u"await-warnings"_s,
+                u"Watch %1 under the usual load. Go on only if no statement violates GTID consistency."_s};
+    case GtidConsistency: return {u"sql"_s, u"Run this on %1. Statements that are unsafe with GTID then fail:"_s};
+    case Persist: return {u"sql"_s, u"Run this on %1. It takes effect at the next start, and overrides my.cnf:"_s};
+    case Switchover:
+        return {u"switchover"_s,
+                u"Let a replica take over from %1. Applications must be able to follow, as through a proxy:"_s};
+    case RestartOldMaster: return {u"restart"_s, u"Restart %1, which is now a replica."_s};
     case AwaitAnonymous:
         return {
             u"await-replicas"_s,

@@ -13,6 +13,8 @@ class JsonWriter;
 /// The order in which the parts of a cure are safe.
 enum class CureStage {
     ByHand,
+    GtidWarn,
+    AwaitViolations,
     GtidConsistency,
     GtidOffPermissive,
     GtidOnPermissive,
@@ -20,17 +22,20 @@ enum class CureStage {
     GtidOn,
     Replication,
     Plugins,
+    Persist,
+    Variables, ///< before my.cnf, so that a server has accepted each value that it will start with
     MyCnf,
     OwnMyCnf, ///< where one server must differ
     Unpersist,
-    Variables, ///< left out on a server that is restarted
     RestartReplicas,
-    RestartMaster,
+    RestartMaster, ///< only if no replica can take over
     Reconnect,
     AwaitAcknowledgements,
     SemiSync,
     Writable,
     Baton,
+    Switchover,
+    RestartOldMaster,
 };
 
 /// All remedies of a cluster at once.

@@ -280,6 +280,14 @@ void examine(const Overview &all, const std::vector<Subject> &subjects, const QS
     }
 }
 
+/// Semi-sync is then left to Baton, because commits could hang if it were enabled before the service runs.
+bool advisesPolicy(const std::vector<Subject> &subjects, const QStringList &silenced)
+{
+    return !silenced.contains(kDurabilityRule) && std::ranges::any_of(subjects, [](const Subject &s) {
+        return !durability(s).value_or(Advice()).remedy.keys.isEmpty();
+    });
+}
+
 } // namespace
 } // namespace doctor
 
@@ -319,8 +327,9 @@ Cure cureOf(const Examination &examination)
     if (!master)
         return {};
     QList<Check> unchecked;
-    const doctor::Overview all = doctor::overviewOf(examination, *master);
+    doctor::Overview all = doctor::overviewOf(examination, *master);
     const std::vector<doctor::Subject> subjects = doctor::subjectsOf(all, examination.configs, unchecked);
+    all.isManaged = all.isManaged || doctor::advisesPolicy(subjects, examination.silenced);
     QHash<InstanceKey, doctor::Remedy> remedies;
     const auto collect = [&](const doctor::DoctorRule &rule, const doctor::Subject &s, const doctor::Advice &advice) {
         const bool isOptional = advice.severity == CheckSeverity::Info && rule.name != doctor::kDurabilityRule;

@@ -220,11 +220,16 @@ Remedy gtidMode(const Subject &s)
     if (!s.instance.version.isAtLeast(5, 7, 6))
         return remedy += QStringLiteral("Stop all writes, and restart all servers together with the lines below.");
     const QStringList modes{u"OFF"_s, u"OFF_PERMISSIVE"_s, u"ON_PERMISSIVE"_s, u"ON"_s};
+    // Each step is persisted, so that a server which restarts meanwhile has values that fit each other and the other servers.
+    const QString set = s.canPersist() ? u"SET PERSIST "_s : u"SET GLOBAL "_s;
     const QList<std::pair<CureStage, QString>> all{
-        {CureStage::GtidConsistency, u"SET GLOBAL enforce_gtid_consistency=ON;"_s},
-        {CureStage::GtidOffPermissive, u"SET GLOBAL gtid_mode=OFF_PERMISSIVE;"_s},
-        {CureStage::GtidOnPermissive, u"SET GLOBAL gtid_mode=ON_PERMISSIVE;"_s},
-        {CureStage::GtidOn, u"SET GLOBAL gtid_mode=ON;"_s}};
+        {CureStage::GtidConsistency, set + u"enforce_gtid_consistency=ON;"_s},
+        {CureStage::GtidOffPermissive, set + u"gtid_mode=OFF_PERMISSIVE;"_s},
+        {CureStage::GtidOnPermissive, set + u"gtid_mode=ON_PERMISSIVE;"_s},
+        {CureStage::GtidOn, set + u"gtid_mode=ON;"_s}};
+    if (s.isMaster && s.instance.gtidMode != u"ON" && s.config.value(u"enforce_gtid_consistency"_s) != u"ON")
+        remedy.statements = {{CureStage::GtidWarn, u"SET GLOBAL enforce_gtid_consistency=WARN;"_s},
+                             {CureStage::AwaitViolations, {}}};
     if (s.instance.gtidMode != u"ON")
         remedy.statements << all.first() << all.mid(std::max<qsizetype>(0, modes.indexOf(s.instance.gtidMode)) + 1)
                           << std::pair(CureStage::AwaitAnonymous, QString());

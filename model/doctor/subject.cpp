@@ -25,6 +25,16 @@ static QString spelling(const ServerConfig &config, const QString &name)
     return config.variables.value(name, {name, {}}).name;
 }
 
+bool isPersistedOnly(const QString &option)
+{
+    return option == u"read_only" || option == u"relay_log_recovery";
+}
+
+bool needsMyCnf(const QString &option)
+{
+    return option.startsWith(u"rpl_semi_sync") || option.endsWith(u"_updates") || option == u"event_scheduler";
+}
+
 QString Subject::setting(const QString &name) const
 {
     return spelling(config, name) + u'=' + config.value(name);
@@ -48,13 +58,16 @@ Remedy &Remedy::operator+=(const Remedy &other)
 Remedy Subject::set(const Assignments &assignments, const QString &before, const QString &after) const
 {
     Remedy remedy;
-    QStringList statements, lines;
+    QStringList statements, ofCure, lines;
     for (const auto &[name, value] : assignments) {
         const QString option = (name == u"time_zone" ? u"default_"_s : QString()) + spelling(config, name);
         statements << u"SET GLOBAL %1=%2"_s.arg(spelling(config, name), literal(value));
         lines << option + u'=' + literal(value);
         remedy.options.insert(option, literal(value));
-        if (config.variables.value(name).isPersisted)
+        const bool persists = canPersist() && !needsMyCnf(option) && !isPersistedOnly(option);
+        ofCure << (persists ? QString(statements.last()).replace(0, u"SET GLOBAL"_s.size(), u"SET PERSIST"_s)
+                            : statements.last());
+        if (config.variables.value(name).isPersisted && needsMyCnf(option))
             remedy.statements.append({CureStage::Unpersist, u"RESET PERSIST %1;"_s.arg(spelling(config, name))});
     }
     const auto joined = [&](QStringList middle) {
@@ -62,8 +75,7 @@ Remedy Subject::set(const Assignments &assignments, const QString &before, const
         (middle << after).removeAll(QString());
         return middle.join(u"; ") + u';';
     };
-    remedy.statements.append({CureStage::Variables, joined(statements)});
-    // MySQL applies a persisted variable of a plugin only after the IO thread has started.
+    remedy.statements.append({CureStage::Variables, joined(ofCure)});
     const bool isOfPlugin =
         std::ranges::any_of(assignments, [](const auto &one) { return one.first.endsWith(u"_enabled"); });
     remedy.text = canPersist() && !isOfPlugin ? joined(statements.replaceInStrings(u"SET GLOBAL "_s, u"SET PERSIST "_s))
@@ -78,7 +90,7 @@ Remedy Subject::setAtStart(const QString &name, const QString &value) const
     const QString assignment = spelling(config, name) + u'=' + literal(value);
     Remedy remedy = set(name, value);
     remedy.statements.removeLast();
-    remedy.needsRestart = true;
+    remedy.needsRestart = !canPersist() || !isPersistedOnly(name);
     remedy.text = canPersist() && !name.endsWith(u"_enabled")
         ? u"SET PERSIST_ONLY %1; -- takes effect at the next restart"_s.arg(assignment)
         : (remedy.statements.isEmpty() ? QString() : remedy.statements.first().second + u" -- "_s) + u"my.cnf: "_s

@@ -73,6 +73,12 @@ struct Subject {
     bool failsOver() const { return !all.policy.recoverMasterFilters.isEmpty(); }
 };
 
+/// Whether an option is only for a server's start, and SET PERSIST_ONLY can set it.
+bool isPersistedOnly(const QString &option);
+/// Whether an option has to be in my.cnf even where the server has SET PERSIST. MySQL applies a persisted variable of a plugin only after
+/// the IO thread has started.
+bool needsMyCnf(const QString &option);
+
 /// `baton WORDS -i SERVER`, for a shell.
 QString command(const QString &words, const InstanceKey &key);
 

@@ -46,6 +46,12 @@ table() {
   rows last-grants "$grants" '/FLAVOUR one of /{s/^[^[]*\[//; s/ [A-Z]+\] \[/\n/g; s/ [A-Z]+\].*//; p}'
   init=$(baton help init)
   for place in after-init last-init; do rows "$place" "$init" 's/^  (-[a-z-]+)( [^ ]+)?  +/\1 /p'; done
+  for verb in $(printf '%s\n' "$usage" | awk '$1 == "baton" && $2 ~ /^[a-z]+$/ { print $2 }'); do
+    help=$(baton help "$verb")
+    case $help in *'  --json  '*) ;; *) continue ;; esac
+    echo "verb $verb"
+    rows "verb-$verb" "$help" 's/^  (--[a-z-]+)( TEXT)?  +/\1 /p'
+  done
   rows valued "$flags" 's/^  (-[a-z-]+) text .*/\1/p'
   rows baton-command "$commands" 's/^\t([a-z0-9-]+) */\1 /p'
   rows client-command "$client" '/^Commands:/,$ s/^  ([a-z0-9-]+) */\1 /p'

@@ -44,8 +44,17 @@ baton_add_library(baton_cli
     storedfleet.cpp
     doctorrecords.cpp
     proxycommand.cpp
+    verbs/changes.cpp
+    verbs/drill.cpp
+    verbs/drillclient.cpp
+    verbs/explain.cpp
+    verbs/prepare.cpp
+    verbs/remedyrunner.cpp
+    verbs/service.cpp
+    verbs/status.cpp
+    verbs/verb.cpp
   ALONE owncommands.cpp
-  LINK baton_model baton_core baton_config baton_store baton_mysql baton_discovery baton_ha baton_usecases Qt6::Network)
+  LINK baton_model baton_core baton_config baton_store baton_mysql baton_discovery baton_ha baton_usecases baton_client Qt6::Network)
 execute_process(COMMAND git -c safe.directory=* -C ${PROJECT_SOURCE_DIR} rev-parse HEAD
   OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 set_source_files_properties(owncommands.cpp PROPERTIES

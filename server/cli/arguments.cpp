@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/arguments.h"
 
+#include "model/api/commandspec.h"
 #include "model/text/nearestword.h"
 
 #include <QRegularExpression>
@@ -99,18 +100,78 @@ Result<bool> store(Arguments &into, const FlagSpec &spec, const FlagWord &flag, 
     return !flag.hasValue;
 }
 
+const FlagSpec *flagNamed(const QList<FlagSpec> &specs, const QString &name)
+{
+    const auto spec =
+        std::ranges::find_if(specs, [&name](const FlagSpec &one) { return name == QLatin1StringView(one.name); });
+    return spec == specs.end() ? nullptr : &*spec;
+}
+
+/// The client's short flags for the login work with verbs too.
+QString longName(const QString &name)
+{
+    return name == u"b" ? u"auth"_s : name == u"e" ? u"headers-auth"_s : name;
+}
+
+Result<Arguments> parseVerb(const CommandSpec &verb, const QStringList &words)
+{
+    Arguments arguments;
+    for (qsizetype at = 0; at < words.size(); ++at) {
+        if (!isFlag(words[at])) {
+            arguments.positional << words[at];
+            continue;
+        }
+        BATON_TRY(flag, takeApart(words[at]));
+        if (flag.name == u"h" || flag.name == u"help") {
+            arguments.help = true;
+            continue;
+        }
+        if (!verbFlags(verb).contains(longName(flag.name)))
+            return Error{ErrorCode::InvalidArgument,
+                         u"%1 has no flag --%2%3"_s.arg(QString::fromLatin1(verb.name), flag.name,
+                                                        didYouMean(flag.name, verbFlags(verb)))};
+        const QString *next = at + 1 < words.size() ? &words[at + 1] : nullptr;
+        BATON_TRY(tookNext, store(arguments, *flagNamed(verbFlagSpecs(), longName(flag.name)), flag, next));
+        // With an unset shell variable, Baton would choose a server, or take --dry-run for the value.
+        if (tookNext ? next->isEmpty() || next->startsWith(u"--") : flag.hasValue && flag.value.isEmpty())
+            return Error{ErrorCode::InvalidArgument, u"flag needs a value: --%1"_s.arg(flag.name)};
+        at += tookNext ? 1 : 0;
+    }
+    return arguments;
+}
+
+bool isFollowedByFlags(const QString &word)
+{
+    const CommandSpec *spec = findWord(word);
+    return spec ? spec->word.kind == CommandSpec::Word::Kind::TakesFlags : word == u"cli";
+}
+
 } // namespace
+
+QString firstWord(const QStringList &words)
+{
+    for (qsizetype at = 0; at < words.size(); ++at) {
+        if (!isFlag(words[at]))
+            return words[at];
+        const Result<FlagWord> flag = takeApart(words[at]);
+        if (!flag)
+            return {};
+        const FlagSpec *spec = flagNamed(flagSpecs(), flag->name);
+        spec = spec ? spec : flagNamed(verbFlagSpecs(), longName(flag->name));
+        if (!flag->hasValue && (!spec || std::holds_alternative<QString Arguments::*>(spec->member)))
+            ++at;
+    }
+    return {};
+}
 
 Result<Arguments> parseArguments(const QStringList &words)
 {
-    // After these words there may be more flags; other words read what follows by themselves.
-    static const QStringList followedByFlags{u"http"_s,   u"serve"_s,   u"cli"_s,    u"doctor"_s, u"init"_s,
-                                             u"backup"_s, u"restore"_s, u"report"_s, u"proxy"_s};
+    if (const CommandSpec *verb = findVerb(firstWord(words)))
+        return parseVerb(*verb, words);
     Arguments arguments;
     qsizetype at = 0;
     for (; at < words.size(); ++at) {
-        const bool readsOwnFlags =
-            !arguments.positional.isEmpty() && !followedByFlags.contains(arguments.positional.first());
+        const bool readsOwnFlags = !arguments.positional.isEmpty() && !isFollowedByFlags(arguments.positional.first());
         if (!isFlag(words[at]) || (readsOwnFlags && !isOutputFlag(words[at]))) {
             arguments.positional << words[at];
             continue;
@@ -120,14 +181,12 @@ Result<Arguments> parseArguments(const QStringList &words)
             break;
         }
         BATON_TRY(flag, takeApart(words[at]));
-        const QList<FlagSpec> &specs = flagSpecs();
-        const auto spec = std::find_if(specs.begin(), specs.end(),
-                                       [&](const FlagSpec &s) { return flag.name == QLatin1StringView(s.name); });
-        if (spec == specs.end() && (flag.name == u"h" || flag.name == u"help")) {
+        const FlagSpec *spec = flagNamed(flagSpecs(), flag.name);
+        if (!spec && (flag.name == u"h" || flag.name == u"help")) {
             arguments.help = true;
             return arguments;
         }
-        if (spec == specs.end())
+        if (!spec)
             return noSuchFlag(flag.name);
         BATON_TRY(tookNext, store(arguments, *spec, flag, at + 1 < words.size() ? &words[at + 1] : nullptr));
         at += tookNext ? 1 : 0;

@@ -61,6 +61,11 @@ struct Arguments {
     bool skipContinuousRegistration = false;
     bool enableDatabaseUpdate = false;
     bool ignoreRaftSetup = false;
+    // Only verbs have these.
+    QString api, auth, authHeader, except, expectedVersion, at, proxy, address;
+    QString observe = QStringLiteral("60s"), timeout = QStringLiteral("120s"), database = QStringLiteral("baton_drill");
+    bool acceptsLoss = false, watch = false, evidence = false, switchesBack = false, allowsWriters = false;
+
     bool hasConfigAsCommand = false; ///< `config` was given by -c
     bool help = false;               ///< -h or -help was met
     QStringList given;               ///< names of the flags with a text, empty ones too
@@ -78,6 +83,8 @@ struct FlagSpec {
 
 /// Every flag, in the order of the flag list.
 const QList<FlagSpec> &flagSpecs();
+/// The flags of all verbs.
+const QList<FlagSpec> &verbFlagSpecs();
 /// The flag list as `-h` prints it.
 QString flagsText();
 
@@ -85,6 +92,9 @@ QString flagsText();
 /// a boolean is set by its name and needs `=` to be false. InvalidArgument says what is wrong (exit code 2). `words`
 /// does not hold the program's name. `-output` is read after positional words, too.
 Result<Arguments> parseArguments(const QStringList &words);
+
+/// The first word that is neither a flag nor a flag's value; empty if there is none.
+QString firstWord(const QStringList &words);
 
 /// `-i` holds several instances, separated by commas or white space.
 QStringList splitInstances(const QString &text);

@@ -165,7 +165,9 @@ QString checkupText(const Checkup &checkup)
         summary << QString::number(counts.value(kind)) + u' ' + kind;
     lines.prepend(checkup.status().toUpper() + u": "_s + summary.join(u", "));
     if (std::ranges::any_of(checkup.cures, [](const Cure &cure) { return cure.steps.size() > 1; }))
-        lines << QString() << u"`baton doctor remedies`, with the same flags, prints all remedies in their order."_s;
+        lines
+            << QString()
+            << u"`baton doctor remedies`, with the same flags, prints all remedies in their order. `baton prepare` carries them out."_s;
     if (!checkup.silenced.isEmpty())
         lines << QString() << u"Silenced: "_s + checkup.silenced.join(u", ");
     return lines.join(u'\n');
@@ -344,6 +346,19 @@ int printCheckup(const Settings &settings, const QList<InstanceKey> &seeds, cons
     const Checkup checkup = checkUp(settings, seeds, ports, true);
     streams.out << checkupText(checkup) << u'\n';
     return checkup.exitCode;
+}
+
+QList<ExaminedCluster> examineClusters(const Settings &settings, QList<InstanceKey> seeds, const CliPorts &ports)
+{
+    for (const QString &name : seeds.isEmpty() ? defaultSeeds({}, settings) : QStringList()) {
+        if (const Result<InstanceKey> key = InstanceKey::parse(name, int(settings.defaultInstancePort)))
+            seeds << *key;
+    }
+    const Checkup checkup = checkUp(settings, seeds, ports, false);
+    QList<ExaminedCluster> all;
+    for (const auto &[cluster, checks] : checkup.clusters)
+        all.append({cluster, checks, checkup.cures.value(cluster->name)});
+    return all;
 }
 
 } // namespace baton

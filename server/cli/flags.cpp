@@ -75,4 +75,41 @@ QString flagsText()
     return text;
 }
 
+const QList<FlagSpec> &verbFlagSpecs()
+{
+    using A = Arguments;
+    static const QList<FlagSpec> specs{
+        {"to", &A::destination, "the new master, or the server to replicate from; by default Baton chooses"},
+        {"from", &A::destination, "the server to copy; by default Baton chooses"},
+        {"accept-loss", &A::acceptsLoss, "go on although rows may be lost, or a second master is possible"},
+        {"watch", &A::watch, "show each change, until Ctrl+C"},
+        {"evidence", &A::evidence, "add the evidence, all preconditions and the history"},
+        {"switch-back", &A::switchesBack, "end with a switchover to the original master"},
+        {"except", &A::except, "servers to leave out, comma-separated, or master"},
+        {"expect-version", &A::expectedVersion, "pause if a restarted server runs another version: 8.4 or 8.4.2"},
+        {"at", &A::at, "start later: 2027-01-31T02:00, or +2h"},
+        {"reason", &A::reason, "why; others see it in baton status"},
+        {"duration", &A::duration, "how long: 30m, 2h, 1d"},
+        {"admin-user", &A::adminUser, "an administrator of all servers (root)"},
+        {"admin-password-file", &A::adminPasswordFile,
+         "file with that password, which is not stored; a terminal asks instead"},
+        {"proxy", &A::proxy, "haproxy: also write the keys that baton proxy prints"},
+        {"observe", &A::observe, "how long to watch for statements that GTID forbids (60s)"},
+        {"address", &A::address, "host:port at which applications reach the master"},
+        {"user", &A::user, "an ordinary account, with which the drill writes"},
+        {"password-file", &A::passwordFile, "file with its password; a terminal asks instead"},
+        {"database", &A::database, "where that account may create the table baton_drill (baton_drill)"},
+        {"allow-writers", &A::allowsWriters, "go on although other clients write"},
+        {"timeout", &A::timeout, "how long to wait for each result (120s)"},
+        {"yes", &A::yes, "do not ask"},
+        {"dry-run", &A::dryRun, "show the whole plan, and change nothing"},
+        {"json", &A::json, "print the result as JSON, and all other text to standard error"},
+        {"config", &A::config, "Baton's configuration file"},
+        {"api", &A::api, "the service's URL; by default from --config, ORCHESTRATOR_API or the usual file"},
+        {"auth", &A::auth, "USER:PASSWORD for the service; also -b"},
+        {"headers-auth", &A::authHeader, "a header that authenticates, Name:value; also -e"},
+    };
+    return specs;
+}
+
 } // namespace baton

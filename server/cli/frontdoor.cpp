@@ -3,14 +3,10 @@
 #include "server/cli/frontdoor.h"
 
 #include "model/text/nearestword.h"
-#include "server/cli/backupcommands.h"
 #include "server/cli/doctorcommand.h"
 #include "server/cli/help.h"
-#include "server/cli/hookscommand.h"
 #include "server/cli/jsonoutput.h"
 #include "server/cli/owncommands.h"
-#include "server/cli/proxycommand.h"
-#include "server/cli/reportcommand.h"
 #include "server/cli/runcommand.h"
 #include "server/config/reading/slowreading.h"
 #include "server/config/settings.h"
@@ -89,7 +85,7 @@ Status checkOutput(const Arguments &arguments)
 {
     const QString word = arguments.positional.value(0);
     const bool isCommand = word.isEmpty() || word == u"cli";
-    const bool hasJson = arguments.version || word == u"version" || word == u"doctor"
+    const bool hasJson = arguments.version || (findWord(word) && findWord(word)->effect == CommandSpec::Effect::Reads)
         || arguments.positional == QStringList{u"hooks"_s}
         || (word == u"config" && arguments.positional.value(1).section(u'=', 0, 0).endsWith(u"check"))
         || (isCommand && !arguments.command.isEmpty() && arguments.command != u"help");
@@ -108,8 +104,6 @@ Status checkWords(const Arguments &arguments)
     const QStringList known = ownWords() << u"cli"_s << u"help"_s;
     if (first.isEmpty() || known.contains(first))
         return checkOutput(arguments);
-    if (const QString hint = commandHint(first); !hint.isEmpty())
-        return Error{ErrorCode::InvalidArgument, hint};
     if (findCommand(first))
         return Error{ErrorCode::InvalidArgument, u"Commands follow -c: baton -c %1"_s.arg(first)};
     if (!arguments.command.isEmpty())
@@ -120,25 +114,8 @@ Status checkWords(const Arguments &arguments)
 /// `cli` and `http` are words that upstream knows; the command may also be given without any.
 int dispatch(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)
 {
-    const QString word = arguments.positional.value(0);
-    if (word == u"http" || word == u"serve") {
-        if (!ports.serve)
-            return fatal(u"this program was built without the service"_s);
-        return ports.serve(settings, arguments);
-    }
-    if (word == u"backup" || word == u"restore")
-        return runBackupCommand(arguments, settings, streams, ports.clock);
-    if (word == u"compare")
-        return fatal(u"compare comes first, and reads no configuration: baton compare URL --api SHADOW"_s);
-    if (word == u"report")
-        return runReport(arguments, settings, streams, ports);
-    if (word == u"proxy") {
-        const Result<QString> text = proxyConfiguration(arguments, settings, ports.clock.wall());
-        streams.out << text.valueOr({});
-        return text ? kExitDone : fatal(text.error().message);
-    }
-    if (word == u"hooks")
-        return runHooks(arguments, settings, streams);
+    if (const std::optional<int> done = runOwnCommand(arguments, &settings, streams, ports))
+        return *done;
     if (arguments.command.isEmpty()) {
         streams.out << promptText();
         return kExitDone;
@@ -154,7 +131,9 @@ int runBaton(const QStringList &words, const Streams &streams, const CliPorts &p
 {
     const Result<Arguments> parsed = parseArguments(words);
     if (!parsed) {
-        streams.err << parsed.error().message << u"\nbaton -h lists the flags\n"_s;
+        streams.err << parsed.error().message
+                    << u"\nbaton %1-h lists the flags\n"_s.arg(findVerb(firstWord(words)) ? firstWord(words) + u' '
+                                                                                          : QString());
         // Monitoring would take kExitUsage from the doctor for "critical".
         return words.contains(u"doctor") && !words.contains(u"-c") ? kExitUnknown : kExitUsage;
     }
@@ -179,7 +158,7 @@ int runBaton(const QStringList &words, const Streams &streams, const CliPorts &p
     if (const Status checked = checkArguments(arguments); !checked)
         return fatal(checked.error().message);
     setLevel(arguments, false);
-    if (const std::optional<int> done = runOwnCommand(arguments, streams, ports))
+    if (const std::optional<int> done = runOwnCommand(arguments, nullptr, streams, ports))
         return *done;
     if (arguments.positional.value(0) == u"help") // also for users who may not read the configuration
         return runHelp(arguments.command.isEmpty() ? arguments.positional.value(1) : arguments.command, streams);

@@ -18,24 +18,29 @@ QString usageText()
     return u"Usage of baton:\n"_s + flagsText();
 }
 
+static QString usageLine(const CommandSpec &spec)
+{
+    return u"  baton %1  %2\n"_s
+        .arg(QString::fromLatin1(spec.name) + u' ' + QString::fromLatin1(spec.word.operands), -28)
+        .arg(QString::fromLatin1(spec.summary));
+}
+
+static QString usageLines()
+{
+    QString text;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (spec.word.kind != CommandSpec::Word::Kind::None)
+            text += usageLine(spec);
+    }
+    return text;
+}
+
 QString promptText()
 {
-    return u"Usage:\n"
-           "  baton init                          set up Baton for a cluster\n"
-           "  baton [-config FILE] http           run the service\n"
-           "  baton [-config FILE] -c COMMAND ... run one command on the backend\n"
-           "  baton --api URL -c COMMAND ...      ask the service, as for rolling-restart; -h lists its commands\n"
-           "  baton help [COMMAND]                list the commands, or explain one\n"
-           "  baton doctor [-i HOST:PORT]         check what a failover would lose\n"
-           "  baton proxy KIND CLUSTER            print the configuration for haproxy or proxysql\n"
-           "  baton report -alias CLUSTER         describe a cluster for a bug report or a post-mortem\n"
-           "  baton compare URL --api SHADOW      compare a shadow with the running orchestrator\n"
-           "  baton backup FILE                   copy Baton's data\n"
-           "  baton restore FILE                  load such a copy into an empty backend\n"
-           "  baton grants FLAVOUR                the privileges Baton's own account needs\n"
-           "  baton config --print-sample | --explain [KEY] | --check [FILE...]\n"
-           "  baton [-config FILE] hooks [--try LIST]\n"
-           "  baton version\n"_s;
+    return u"Usage:\n"_s + usageLines()
+        + u"  baton help [COMMAND]                list the commands, or explain one\n"
+          "  baton [-config FILE] -c COMMAND ... run one command on the backend\n"
+          "  baton --api URL -c COMMAND ...      ask the service; -h lists its commands\n"_s;
 }
 
 QString commandListing()
@@ -52,83 +57,27 @@ QString commandListing()
     return text;
 }
 
-/// The program's own words, which are not commands of `-c`.
-static QString ownTopic(const QString &topic)
+QString wordHelp(const CommandSpec &spec)
 {
-    if (topic == u"http" || topic == u"serve")
-        return u"  Runs the service: discovery, analysis, recovery, the HTTP API. Flags come before the word:\n"
-               "  baton -config /etc/baton.conf.json http\n"_s;
-    if (topic == u"init")
-        return u"  Creates Baton's accounts on a cluster's master, adds the cluster to the configuration, and runs doctor.\n"
-               "  On a terminal it asks. Exit code 0: set up, whatever doctor finds; 1: not set up; 2: wrong flags.\n"
-               "  -i SERVER                  any server of the cluster: host[:port], or the path of a socket\n"
-               "  -admin-user NAME           not needed if Baton's account exists\n"
-               "  -admin-password-file FILE  the administrator's password, which is not stored\n"
-               "  -user NAME                 Baton's account (baton)\n"
-               "  -host PATTERN              where that account may connect from (%)\n"
-               "  -password-file FILE        its password (a random one)\n"
-               "  -alias NAME                the cluster's name (main)\n"
-               "  -auto-failover yes|no      automatic failover (as configured, at first no)\n"
-               "  -durability POLICY         lossless, strict or unmanaged (as configured; a terminal suggests lossless)\n"
-               "  -config FILE               the file to create or extend (the service's)\n"
-               "  -yes                       make the changes without asking\n"
-               "  Example: baton init -i db1:3306 -admin-user admin -alias shop\n"_s;
-    if (topic == u"grants")
-        return u"  Prints the SQL that creates Baton's own account with its privileges, each with its reason.\n"
-               "  baton grants FLAVOUR [-user NAME] [-host HOSTS], FLAVOUR one of %1\n"_s.arg(
-                   grantFlavors().join(u", "_s));
-    if (topic == u"doctor")
-        return u"  Checks what a cluster would lose in a failover, and prints the remedies. Read-only; needs no service or backend.\n"
-               "  baton doctor [-i HOST:PORT] [-config FILE] [-user NAME] [-password-file FILE] [-silence RULE,...] [-output json]\n"
-               "  Exit code 0 ok, 1 warning, 2 critical, 3 unknown. `baton doctor rules` lists the rules.\n"
-               "  `baton doctor remedies`, with the same flags, prints one my.cnf fragment, the SQL and the restarts in their order.\n"_s;
-    if (topic == u"version")
-        return u"  Prints the version and the commit.\n"_s;
-    if (topic == u"compare")
-        return u"  Lists where Baton sees the fleet differently from a running orchestrator. It only reads from orchestrator.\n"
-               "  Exit code 0: no differences, or only intended ones; 1: differences; 2: an error.\n"
-               "  --api URL         Baton's address\n"
-               "  -copy             first copy downtimes, promotion rules and tags to Baton, which must run with -noop\n"
-               "  -b USER:PASSWORD  the login for both; -e HEADER and ORCHESTRATOR_SSL_... work as with orchestrator-client\n"
-               "  -output json\n"
-               "  Example: baton compare http://localhost:3000 --api http://localhost:3001\n"_s;
-    if (topic == u"report")
-        return u"  Prints the topology, doctor's results, the recoveries and the settings as Markdown, without secrets.\n"
-               "  -alias CLUSTER, -i SERVER  a cluster with its latest 20 recoveries\n"
-               "  -recovery ID               one recovery, by its ID or UID\n"
-               "  -anonymize                 replace host names and IP addresses\n"
-               "  Example: baton report -alias shop > shop-report.txt\n"_s;
-    if (topic == u"proxy")
-        return u"  Prints a cluster's sections for HAProxy or statements for ProxySQL, with Baton's keys. It changes nothing.\n"
-               "  baton proxy haproxy|proxysql CLUSTER [-config FILE]\n"_s;
-    if (topic == u"backup")
-        return u"  Writes a consistent copy of Baton's data to a new file, also while the service runs.\n"
-               "  baton backup FILE [-config FILE]\n"_s;
-    if (topic == u"restore")
-        return u"  Loads such a copy into an empty backend of any kind. Stop the service first, and run this as its user.\n"
-               "  baton restore FILE [-config FILE]\n"_s;
-    if (topic == u"hooks")
-        return u"  Lists the configured hooks. With --try LIST it really runs the commands of that list, with sample values\n"
-               "  and BATON_TRIAL=1; root runs them as the user baton. Exit code 1 when one fails.\n"_s;
-    if (topic == u"config")
-        return u"  --print-sample: every key at its default; --explain [KEY]; --check [FILE...]: reads them as the service would.\n"_s;
-    return {};
+    const QString name = QString::fromLatin1(spec.name);
+    QString text = QString::fromLatin1(spec.details).replace(u"%1"_s, grantFlavors().join(u", "_s));
+    if (!findVerb(name))
+        return text;
+    text.prepend(usageLine(spec));
+    for (const QString &flag : verbFlags(spec)) {
+        const auto known = std::ranges::find_if(
+            verbFlagSpecs(), [&flag](const FlagSpec &one) { return flag == QLatin1StringView(one.name); });
+        const bool hasValue = std::holds_alternative<QString Arguments::*>(known->member);
+        text += u"  --%1  %2\n"_s.arg(flag + (hasValue ? u" TEXT"_s : QString()), -24)
+                    .arg(QString::fromLatin1(known->meaning));
+    }
+    return text;
 }
 
 static QString dailyCommands()
 {
-    return u"Commands for daily use:\n"
-           "  baton init                                          set up Baton for a cluster\n"
-           "  baton doctor                                        check what a failover would lose\n"
-           "  baton -c topology -alias shop                       show a cluster\n"
-           "  baton -c readiness -alias shop                      show which replica would be promoted\n"
-           "  baton -c explain -alias shop                        say why a dead master is not replaced\n"
-           "  baton -c graceful-master-takeover-auto -alias shop  make a switchover\n"
-           "  baton -c recover -i db1                             fail over from a dead master\n"
-           "  baton -c rejoin -i db1                              make an old master a replica\n"
-           "  baton -c begin-downtime -i db3 -reason upgrade      ignore a server's failures for a while\n"
-           "  baton -c rolling-restart -alias shop                restart all servers, one at a time\n\n"
-           "`baton help COMMAND` explains a command, and `baton help all` lists all. With raft, use orchestrator-client for -c.\n"_s;
+    return u"Commands for daily use:\n"_s + usageLines()
+        + u"\n`baton help COMMAND` explains a command, and `baton help all` lists all. With raft, use orchestrator-client for -c.\n"_s;
 }
 
 /// The command's flags with their meanings, and an example.
@@ -168,13 +117,17 @@ static QString flagsOf(const CommandSpec &spec)
 
 QStringList ownWords()
 {
-    return {u"http"_s, u"serve"_s,  u"grants"_s,  u"config"_s,  u"hooks"_s,  u"version"_s, u"doctor"_s,
-            u"init"_s, u"backup"_s, u"restore"_s, u"compare"_s, u"report"_s, u"proxy"_s};
+    QStringList words;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (spec.word.kind != CommandSpec::Word::Kind::None)
+            words << spec.names();
+    }
+    return words;
 }
 
 bool hasHelp(const QString &topic)
 {
-    return ownWords().contains(topic) || findCommand(topic) || !commandHint(topic).isEmpty();
+    return ownWords().contains(topic) || findCommand(topic);
 }
 
 int runHelp(const QString &topic, const Streams &streams)
@@ -189,11 +142,11 @@ int runHelp(const QString &topic, const Streams &streams)
         streams.out << (topic == u"--man" ? manualPage() : manualMarkdown());
         return kExitDone;
     }
-    const QString own = ownTopic(topic);
+    const QString own = findWord(topic) ? wordHelp(*findWord(topic)) : QString();
     streams.out << topic << u":\n"_s << own;
     const CommandSpec *spec = findCommand(topic);
-    if (const QString hint = commandHint(topic); !hint.isEmpty())
-        streams.out << u"  "_s << hint << u'\n';
+    if (spec && !own.isEmpty())
+        streams.out << u"-c "_s << topic << u":\n"_s;
     if (!hasHelp(topic))
         streams.err << u"There is no command '%1'%2 (`baton help all` lists all)\n"_s.arg(
             topic, didYouMean(topic, ownWords() + commandNames()));

@@ -4,6 +4,7 @@
 
 #include "model/api/commandspec.h"
 #include "server/cli/arguments.h"
+#include "server/cli/help.h"
 
 namespace baton {
 
@@ -70,6 +71,18 @@ QString plain(const char *text)
     return plain(QString::fromUtf8(text));
 }
 
+QString wordsForManualPage()
+{
+    QString text =
+        u".SH VERBS AND OTHER WORDS\nThe verbs ask the running service. A change shows its outcome, and asks.\n"
+        "Their exit codes: 0 done, 1 failed or refused, 2 wrong usage, 3 the service does not respond, 4 not confirmed.\n"_s;
+    for (const CommandSpec &spec : commandSpecs()) {
+        if (spec.word.kind != CommandSpec::Word::Kind::None)
+            text += u".SS baton %1\n.nf\n%2.fi\n"_s.arg(plain(spec.name), plain(wordHelp(spec)));
+    }
+    return text;
+}
+
 } // namespace
 
 QString manualMarkdown()
@@ -97,12 +110,13 @@ QString manualPage()
         ".\\\" SPDX-License-Identifier: GPL-3.0-or-later\n"
         ".\\\" Printed by `baton help --man`; a test keeps it so.\n"
         ".TH BATON 1\n.SH NAME\nbaton \\- watch MySQL and MariaDB replication, recover failed masters\n"
-        ".SH SYNOPSIS\n.B baton\n[\\-config FILE] http\n.br\n.B baton\n[\\-config FILE] \\-c COMMAND [FLAGS]\n.br\n"
+        ".SH SYNOPSIS\n.B baton\nVERB [CLUSTER] [FLAGS]\n.br\n.B baton\n[\\-config FILE] http\n.br\n.B baton\n[\\-config FILE] \\-c COMMAND [FLAGS]\n.br\n"
         ".B baton\n\\-\\-api URL \\-c COMMAND [FLAGS]\n.SH DESCRIPTION\n"_s;
     for (const QString &line : QString::fromUtf16(kIntroduction).remove(u'`').split(u'\n'))
         text += line.startsWith(u"- ") ? u".IP \\(bu 2\n"_s + plain(line.mid(2)) + u'\n'
             : line.isEmpty()           ? QString()
                                        : plain(line.trimmed()) + u'\n';
+    text += wordsForManualPage();
     QByteArrayView section;
     for (const CommandSpec &spec : commandSpecs()) {
         if (!spec.isLocal())

@@ -3,11 +3,18 @@
 #include "server/cli/owncommands.h"
 
 #include "model/json/jsontext.h"
+#include "server/cli/backupcommands.h"
 #include "server/cli/doctorcommand.h"
 #include "server/cli/help.h"
+#include "server/cli/hookscommand.h"
 #include "server/cli/init/initcommand.h"
+#include "server/cli/proxycommand.h"
+#include "server/cli/reportcommand.h"
+#include "server/cli/verbs/verb.h"
 #include "server/config/keys/settingstext.h"
 #include "server/config/reading/slowreading.h"
+#include "server/core/clock.h"
+#include "server/core/log.h"
 #include "server/core/randomtoken.h"
 #include "server/mysql/grants.h"
 
@@ -38,7 +45,7 @@ int show(const Result<QString> &text, const Streams &streams)
 }
 
 /// `grants FLAVOUR [-user NAME] [-host HOSTS]`.
-int runGrants(const Arguments &arguments, const Streams &streams)
+int runGrants(const Arguments &arguments, const Streams &streams, const CliPorts &)
 {
     const Result<Arguments> rest = parseArguments(arguments.positional.mid(2));
     if (!rest)
@@ -98,29 +105,96 @@ int runConfig(const Arguments &arguments, const Streams &streams, const CliPorts
                       streams);
 }
 
+int runVersion(const Arguments &arguments, const Streams &streams, const CliPorts &)
+{
+    const QString version = QStringLiteral(BATON_VERSION);
+    const QString commit = QStringLiteral(BATON_COMMIT);
+    if (arguments.wantsJson())
+        streams.out << jsonText({{u"version"_s, version}, {u"commit"_s, commit}}) << u'\n';
+    else
+        streams.out << version << u'\n' << commit << u'\n';
+    return kExitDone;
+}
+
+int fatal(const QString &text)
+{
+    logLine(LogLevel::Fatal, text);
+    return kExitFatal;
+}
+
+int runService(const Arguments &arguments, const Settings &settings, const Streams &, const CliPorts &ports)
+{
+    return ports.serve ? ports.serve(settings, arguments) : fatal(u"this program was built without the service"_s);
+}
+
+int runProxy(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)
+{
+    return show(proxyConfiguration(arguments, settings, ports.clock.wall()), streams);
+}
+
+int runBackup(const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &ports)
+{
+    return runBackupCommand(arguments, settings, streams, ports.clock);
+}
+
+/// main() runs it if it is the first word.
+int refuseCompare(const Arguments &, const Streams &, const CliPorts &)
+{
+    return fatal(u"compare comes first, and reads no configuration: baton compare URL --api SHADOW"_s);
+}
+
+using WithoutSettings = int (*)(const Arguments &, const Streams &, const CliPorts &);
+using WithSettings = int (*)(const Arguments &, const Settings &, const Streams &, const CliPorts &);
+using WordFunction = std::variant<WithoutSettings, WithSettings, verbs::Function>;
+
+WordFunction functionOf(const CommandSpec &spec)
+{
+    static const QHash<QByteArray, WordFunction> functions{
+        {"status", verbs::status},
+        {"explain", verbs::explain},
+        {"switchover", verbs::change},
+        {"failover", verbs::failover},
+        {"rejoin", verbs::change},
+        {"rebuild", verbs::change},
+        {"restart", verbs::restart},
+        {"pause", verbs::pause},
+        {"resume", verbs::resume},
+        {"prepare", verbs::prepare},
+        {"drill", verbs::drill},
+        {"init", init::run},
+        {"doctor", runDoctor},
+        {"proxy", runProxy},
+        {"http", runService},
+        {"report", runReport},
+        {"compare", refuseCompare},
+        {"backup", runBackup},
+        {"restore", runBackup},
+        {"grants", runGrants},
+        {"config", runConfig},
+        {"hooks",
+         +[](const Arguments &arguments, const Settings &settings, const Streams &streams, const CliPorts &) {
+             return runHooks(arguments, settings, streams);
+         }},
+        {"version", runVersion},
+    };
+    return functions.value(spec.name);
+}
+
 } // namespace
 
-std::optional<int> runOwnCommand(const Arguments &arguments, const Streams &streams, const CliPorts &ports)
+std::optional<int> runOwnCommand(const Arguments &arguments, const Settings *settings, const Streams &streams,
+                                 const CliPorts &ports)
 {
-    const QString word = arguments.positional.value(0);
-    if (arguments.version || word == u"version") {
-        const QString version = QStringLiteral(BATON_VERSION);
-        const QString commit = QStringLiteral(BATON_COMMIT);
-        if (arguments.wantsJson())
-            streams.out << jsonText({{u"version"_s, version}, {u"commit"_s, commit}}) << u'\n';
-        else
-            streams.out << version << u'\n' << commit << u'\n';
-        return kExitDone;
-    }
-    if (word == u"init")
-        return init::run(arguments, streams, ports);
-    if (word == u"grants")
-        return runGrants(arguments, streams);
-    if (word == u"doctor")
-        return runDoctor(arguments, streams, ports);
-    if (word == u"config")
-        return runConfig(arguments, streams, ports);
-    return std::nullopt;
+    const CommandSpec *spec = findWord(arguments.version ? u"version"_s : arguments.positional.value(0));
+    if (!spec)
+        return std::nullopt;
+    const WordFunction function = functionOf(*spec);
+    if (const auto *verb = std::get_if<verbs::Function>(&function))
+        return verbs::run(*verb, *spec, arguments, streams, ports);
+    if (const auto *run = std::get_if<WithoutSettings>(&function))
+        return (*run)(arguments, streams, ports);
+    return settings ? std::optional(std::get<WithSettings>(function)(arguments, *settings, streams, ports))
+                    : std::nullopt;
 }
 
 } // namespace baton

@@ -8,8 +8,8 @@
 
 namespace baton {
 
-/// The words that need no configuration and no backend: `version` (and -version), `init`, `grants`, `doctor`, `config`. Nothing when the
-/// arguments ask for something else. Unlike upstream's words, these may be followed by their flags.
-std::optional<int> runOwnCommand(const Arguments &arguments, const Streams &streams, const CliPorts &ports);
+/// Runs a word of the program (see wordRows()). Nothing if there is none, or if it needs the settings and `settings` is still null.
+std::optional<int> runOwnCommand(const Arguments &arguments, const Settings *settings, const Streams &streams,
+                                 const CliPorts &ports);
 
 } // namespace baton

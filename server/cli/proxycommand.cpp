@@ -91,9 +91,8 @@ QString serverRow(const QString &hostgroup, const InstanceKey &key)
 
 } // namespace
 
-QString haProxyConfiguration(const Cluster &cluster, const Settings &settings)
+QJsonObject haProxyKeys(const Cluster &cluster, const Settings &settings)
 {
-    constexpr int kFirstPort = 3306;
     const QString &alias = cluster.alias;
     const auto &writers = settings.haProxyWriterServers;
     QString name = haProxyName(alias);
@@ -102,16 +101,28 @@ QString haProxyConfiguration(const Cluster &cluster, const Settings &settings)
     const QString writer = writers.value(alias, name + u"/master"_s);
     const QString backend = writer.section(u'/', 0, 0);
     const QString readers = settings.haProxyReaderBackends.value(alias, backend + u"_readers"_s);
-    const qsizetype port = kFirstPort + 2 * (writers.contains(alias) ? writers.keys().indexOf(alias) : writers.size());
     QJsonObject keys{{u"HAProxyWriterServers"_s, withCluster(writers, alias, writer)},
                      {u"HAProxyReaderBackends"_s, withCluster(settings.haProxyReaderBackends, alias, readers)},
                      {u"HAProxyHoldTraffic"_s, true},
                      {u"PublishReaders"_s, true}};
     const QStringList sockets = settings.haProxyRuntimeSockets.isEmpty() ? QStringList{u"/run/haproxy-master.sock"_s}
                                                                          : settings.haProxyRuntimeSockets;
-    const QString socket = settings.haProxyClusterSockets.value(alias, sockets.first()).section(u',', 0, 0);
     if (!settings.haProxyClusterSockets.contains(alias))
         keys.insert(u"HAProxyRuntimeSockets", QJsonArray::fromStringList(sockets));
+    return keys;
+}
+
+QString haProxyConfiguration(const Cluster &cluster, const Settings &settings)
+{
+    constexpr int kFirstPort = 3306;
+    const QString &alias = cluster.alias;
+    const QJsonObject keys = haProxyKeys(cluster, settings);
+    const QString writer = keys[u"HAProxyWriterServers"][alias].toString(), backend = writer.section(u'/', 0, 0);
+    const QString readers = keys[u"HAProxyReaderBackends"][alias].toString();
+    const QString socket =
+        settings.haProxyClusterSockets.value(alias, keys[u"HAProxyRuntimeSockets"][0].toString()).section(u',', 0, 0);
+    const QStringList served = settings.haProxyWriterServers.keys();
+    const qsizetype port = kFirstPort + 2 * (served.contains(alias) ? served.indexOf(alias) : served.size());
     QString servers;
     for (const ServerPtr &server : cluster.servers) {
         // Without `none`, a name that does not resolve would keep HAProxy from starting.

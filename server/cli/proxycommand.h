@@ -5,10 +5,14 @@
 #include "model/topology/fleet.h"
 #include "server/cli/arguments.h"
 
+#include <QJsonObject>
+
 namespace baton {
 
 struct Settings;
 
+/// Baton's keys for HAProxy, with this cluster added.
+QJsonObject haProxyKeys(const Cluster &cluster, const Settings &settings);
 /// The sections for haproxy.cfg. Their comments have the other steps, and Baton's keys.
 QString haProxyConfiguration(const Cluster &cluster, const Settings &settings);
 /// The same for ProxySQL's admin interface.

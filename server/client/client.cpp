@@ -6,7 +6,7 @@
 #include "server/client/clientcommands.h"
 #include "server/client/clientprinters.h"
 #include "server/client/clienttls.h"
-#include "server/client/httpcaller.h"
+#include "server/client/servicecaller.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -15,7 +15,6 @@
 #include <QUrlQuery>
 #include <QUuid>
 #include <algorithm>
-#include <thread>
 
 namespace baton {
 
@@ -26,16 +25,6 @@ namespace {
 constexpr int kExitDone = 0;
 constexpr int kExitFailed = 1;
 constexpr int kExitShape = 5;
-
-/// An answer in JSON: any value, not only objects and lists.
-std::optional<QJsonValue> parsed(const QByteArray &body)
-{
-    QJsonParseError error;
-    const QJsonDocument document = QJsonDocument::fromJson('[' + body + ']', &error);
-    if (error.error != QJsonParseError::NoError || document.array().size() != 1)
-        return std::nullopt;
-    return document.array().first();
-}
 
 /// The Details of an APIResponse, or all of any other response.
 QJsonValue payloadOf(const QJsonValue &answer)
@@ -58,11 +47,6 @@ bool takesId(const QString &question)
     });
 }
 
-QString withQuery(const QString &path, const QString &parameter)
-{
-    return path + (path.contains(u'?') ? u'&' : u'?') + parameter;
-}
-
 QString noJsonText(const QString &command)
 {
     return u"%1 has no JSON output: leave out -output, which is for lists, reports and -dry-run"_s.arg(command);
@@ -74,10 +58,10 @@ public:
     Client(ClientArguments arguments, const QSslConfiguration &tls, const ClientPatience &patience, QTextStream &out,
            QTextStream &err)
         : m_arguments(std::move(arguments))
-        , m_patience(patience)
         , m_out(out)
         , m_err(err)
-        , m_http({m_arguments.authUser, m_arguments.authPassword, m_arguments.authHeader, tls})
+        , m_service(m_arguments, tls, patience,
+                    [&err](const QString &text) { err << u"orchestrator-client: "_s << text << u'\n'; })
     {
     }
 
@@ -101,7 +85,7 @@ public:
                                          : clientPath(QString::fromLatin1(command->remote.request), m_arguments);
         if (!path)
             return fail(path.error().message);
-        const Result<QString> endpoint = chooseEndpoint();
+        const Result<QString> endpoint = m_service.chooseEndpoint();
         if (!endpoint)
             return fail(endpoint.error().message);
         if (command->remote.print == CommandSpec::Print::Endpoint)
@@ -118,7 +102,7 @@ public:
         if (isChange && !QUrlQuery(QUrl(question)).hasQueryItem(u"id"_s))
             question = withQuery(question, u"id="_s + QUuid::createUuid().toString(QUuid::WithoutBraces));
         // orchestrator knows no plans and would carry it out; it takes changes by GET only.
-        const Result<QJsonValue> answer = ask(*endpoint, question, isPlanned ? "POST" : "GET", isChange);
+        const Result<QJsonValue> answer = m_service.ask(*endpoint, question, isPlanned ? "POST" : "GET", isChange);
         if (!answer)
             return fail(answer.error().message);
         if (m_arguments.dryRun && (*answer)[u"Code"].toString() == u"OK") {
@@ -157,32 +141,14 @@ private:
         return kExitDone;
     }
 
-    /// Prints the progress until the job no longer runs. Errors are retried for a while, since the leader may change. JSON is
-    /// one document, so there is no progress to wait for.
-    int followJob(const QString &endpoint, QJsonValue job)
+    /// JSON is one document, so there is no progress to wait for.
+    int followJob(const QString &endpoint, const QJsonValue &job)
     {
-        constexpr int kMostErrors = 30;
-        const QString id = QString::number(std::as_const(job)[u"id"].toInteger());
-        if (m_arguments.wantsJson() && std::as_const(job)[u"state"] == u"running"_s)
+        if (m_arguments.wantsJson() && job[u"state"] == u"running"_s)
             return kExitDone;
-        for (int errors = 0; std::as_const(job)[u"state"] == u"running"_s;) {
-            std::this_thread::sleep_for(1s);
-            const Result<QJsonValue> answer = ask(chooseEndpoint().valueOr(endpoint), u"v2/job/"_s + id, "GET", false);
-            if (!answer || !(*answer)[u"line"].isString()) {
-                if (++errors == kMostErrors)
-                    return fail(u"the progress cannot be read, but the job goes on; see: job -job %1"_s.arg(id));
-                continue;
-            }
-            errors = 0;
-            if (std::exchange(job, *answer).toObject()[u"line"] != (*answer)[u"line"])
-                print({(*answer)[u"line"].toString()});
-        }
-        const QString state = std::as_const(job)[u"state"].toString();
-        for (const QJsonValue &undone : std::as_const(job)[u"leftUndone"].toArray())
-            m_err << u"orchestrator-client: "_s << undone.toString() << u'\n';
-        if (state == u"paused")
-            return fail(u"job %1 is paused; go on with resume-job -job %1, or end it with abort-job"_s.arg(id));
-        return state == u"done" || state == u"scheduled" ? kExitDone : fail(u"job %1 was %2"_s.arg(id, state));
+        const Result<QJsonValue> ended =
+            m_service.followJob(endpoint, job, [this](const QString &line) { print({line}); });
+        return ended ? kExitDone : fail(ended.error().message);
     }
 
     int fail(const QString &text)
@@ -196,98 +162,6 @@ private:
         while (path.startsWith(u'/'))
             path.remove(0, 1);
         return path.startsWith(u"api/") ? path.mid(4) : path;
-    }
-
-    /// A single endpoint is used as it is; of several, the leader, or else one that reaches the leader.
-    Result<QString> chooseEndpoint()
-    {
-        if (m_arguments.endpoints.size() == 1)
-            return m_arguments.endpoints.first();
-        QStringList troubles;
-        for (const QString &question : {u"/leader-check"_s, u"/routed-leader-check"_s}) {
-            for (const QString &endpoint : m_arguments.endpoints) {
-                const QUrl url(endpoint + question);
-                const HttpAnswer answer = m_http.ask(url, "GET", m_patience.leaderCheck);
-                if (answer.status == 200)
-                    return endpoint;
-                if (answer.status == 401)
-                    return unauthorized(url);
-                troubles << u"%1: %2"_s.arg(withoutPassword(url),
-                                            answer.status ? QString::number(answer.status) : answer.trouble);
-            }
-        }
-        return Error{ErrorCode::Unreachable,
-                     u"none of the endpoints is or reaches the leader. %1"_s.arg(troubles.join(u"; "))};
-    }
-
-    static Error unauthorized(const QUrl &url)
-    {
-        return {ErrorCode::Forbidden,
-                u"%1 asks for credentials (401): give them with -b USER:PASSWORD, -e HEADER or "
-                "ORCHESTRATOR_AUTH_USER and ORCHESTRATOR_AUTH_PASSWORD"_s.arg(withoutPassword(url))};
-    }
-
-    /// An answer 4xx without JSON.
-    static Error refused(const QUrl &url, int status)
-    {
-        QString why;
-        if (status == 414 || status == 431)
-            why = u": what was typed is too long for it; shorten the longest text"_s;
-        else if (status == 404 || status == 405)
-            why = u"; it may not have this command"_s;
-        return {ErrorCode::NotFound,
-                u"%1: the service responds %2%3"_s.arg(withoutPassword(url), QString::number(status), why)};
-    }
-
-    /// The answer was lost, and the service does not recognise a repeated request, so the change may or may not have been made.
-    static Error unknownEnd(const QUrl &url)
-    {
-        return {
-            ErrorCode::Unreachable,
-            u"%1: the response was lost, and this service does not report what it has done; look at the topology before you "
-            "ask again"_s.arg(withoutPassword(url))};
-    }
-
-    /// Asks until there is an answer in JSON or the attempts are used up. A change whose answer was lost may have been made. It is
-    /// sent again as POST: Baton recognises it, and orchestrator, which would make it twice, does not accept POST.
-    Result<QJsonValue> ask(QString endpoint, const QString &question, QByteArray verb, bool isChange)
-    {
-        bool isLost = false;
-        for (qsizetype attempt = 0;; ++attempt) {
-            if (isLost)
-                verb = "POST";
-            if (attempt > 0) // another endpoint may be the leader by now
-                endpoint = chooseEndpoint().valueOr(endpoint);
-            const QUrl url(endpoint + u'/' + question, QUrl::StrictMode);
-            const auto repeats = isChange ? HttpCaller::Repeats::Never : HttpCaller::Repeats::Harmless;
-            HttpAnswer answer = m_http.ask(url, verb, m_patience.answer, repeats);
-            // A service that accepts writes only as POST says so, and has done nothing.
-            if (answer.status == 405 && verb == "GET") {
-                verb = "POST";
-                answer = m_http.ask(url, verb, m_patience.answer, repeats);
-            }
-            if (answer.status == 401)
-                return unauthorized(url);
-            if (!answer.warning.isEmpty())
-                m_err << u"orchestrator-client: "_s << answer.warning << u'\n';
-            if (const auto value = parsed(answer.body); answer.status != 0 && value)
-                return *value;
-            if (answer.status == 403) // a guard or proxy in front of the API says why
-                return Error{
-                    ErrorCode::Forbidden,
-                    u"%1: %2"_s.arg(withoutPassword(url), QString::fromUtf8(answer.body.left(500)).simplified())};
-            if (answer.status >= 400 && answer.status < 500)
-                return isLost ? unknownEnd(url) : refused(url, answer.status);
-            isLost = isLost || (isChange && !answer.unsent);
-            if (attempt >= m_patience.pauses.size() || answer.untrusted) {
-                return Error{
-                    ErrorCode::Unreachable,
-                    u"Cannot access orchestrator at %1: %2"_s.arg(
-                        withoutPassword(url),
-                        answer.status ? u"the response (%1) is not JSON"_s.arg(answer.status) : answer.trouble)};
-            }
-            std::this_thread::sleep_for(m_patience.pauses.at(attempt));
-        }
     }
 
     int showRaw(const QJsonValue &answer)
@@ -327,10 +201,9 @@ private:
     }
 
     ClientArguments m_arguments;
-    const ClientPatience &m_patience;
     QTextStream &m_out;
     QTextStream &m_err;
-    HttpCaller m_http;
+    ServiceCaller m_service;
 };
 
 } // namespace

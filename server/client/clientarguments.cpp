@@ -274,6 +274,13 @@ QProcessEnvironment withProfile(QProcessEnvironment environment, const QString &
     return environment;
 }
 
+QProcessEnvironment clientEnvironment()
+{
+    QFile profile(kClientProfile.toString());
+    const QString text = profile.open(QIODevice::ReadOnly) ? QString::fromUtf8(profile.readAll()) : QString();
+    return withProfile(QProcessEnvironment::systemEnvironment(), text);
+}
+
 bool asksForClient(const QString &calledAs, const QStringList &words)
 {
     if (QFileInfo(calledAs).fileName() == u"orchestrator-client")

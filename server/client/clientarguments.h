@@ -62,6 +62,8 @@ constexpr QStringView kClientProfile = u"/etc/profile.d/orchestrator-client.sh";
 /// `environment` with what a profile assigns to ORCHESTRATOR_… variables, line by line (`export NAME="value"`). Nothing is executed:
 /// a line of another kind, or with an expansion, is left out.
 QProcessEnvironment withProfile(QProcessEnvironment environment, const QString &profile);
+/// This process's environment with kClientProfile.
+QProcessEnvironment clientEnvironment();
 
 /// Whether the program is to be the client: called as `orchestrator-client`, told an endpoint by -api, or asked for a job.
 bool asksForClient(const QString &calledAs, const QStringList &words);

@@ -311,6 +311,9 @@ struct Settings {
     QMap<QString, QString> proxySqlReaderHostgroups;
     QMap<QString, QString> haProxyReaderBackends;
     QStringList restartServerProcesses;
+    QStringList drillClusters;
+    QStringList drillFailProcesses;
+    QStringList drillRestoreProcesses;
     qint64 rollingRestartDrainSeconds = 10;
     qint64 rollingRestartTimeoutSeconds = 900;
     QStringList webhookUrls;

@@ -196,7 +196,7 @@ void DestinationSync::report(const WantedMasters &wanted, const Status &reached)
             state.trouble = QStringLiteral("%1: %2").arg(entry.name, trouble);
         const QString last = wasTried(wanted, entry) ? trouble : m_state.get()->troubleByName.value(entry.name);
         if (const QString why = reached.ok() ? last : reached.error().message;
-            !why.isEmpty() && m_spec.serves(entry.name))
+            (wasTried(wanted, entry) || !why.isEmpty()) && m_spec.serves(entry.name))
             state.troubleByName.insert(entry.name, why);
     }
     if (state.trouble.isEmpty() && state.pending > 0) // the round was broken off

@@ -22,7 +22,7 @@ struct DestinationState {
     QString name;
     int pending = 0;                         ///< entries that it is not known to have
     QString trouble{};                       ///< why; empty while nothing has failed
-    QHash<QString, QString> troubleByName{}; ///< the same for each entry that it concerns
+    QHash<QString, QString> troubleByName{}; ///< the same for each entry that it serves, once that is known
 };
 
 /// Keeps one destination and its branches up to date, each on a thread of its own, so that one that is away holds up nothing else. Any

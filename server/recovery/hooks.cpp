@@ -182,7 +182,7 @@ HookFacts trialFacts(const QString &list)
     told.isOnlyChosen = list == u"PreGracefulTakeoverProcesses";
     if (list == kRebuildHooks)
         told.donor = successor;
-    if (list == kRestartHooks)
+    if (list == kRestartHooks || list.startsWith(u"Drill"))
         told.restarted = failed;
     if (list == kFetchHooks)
         told.failedLog = {QStringLiteral("binlog.000001"), 4};
@@ -209,6 +209,8 @@ HookSettings hookSettings(const Settings &settings)
         {kRebuildHooks.toString(), settings.rebuildOldMasterProcesses},
         {kFetchHooks.toString(), settings.fetchFromOldMasterProcesses},
         {kRestartHooks.toString(), settings.restartServerProcesses},
+        {QStringLiteral("DrillFailProcesses"), settings.drillFailProcesses},
+        {QStringLiteral("DrillRestoreProcesses"), settings.drillRestoreProcesses},
     };
     return hooks;
 }

@@ -249,7 +249,7 @@ Recoverer::Forecast Recoverer::forecast(const Planner &planner, const Finding &f
     Cluster tree = treeLedBy(finding.key(), *cluster);
     FailoverTerms terms;
     terms.successor = order ? order->successor : InstanceKey{};
-    terms.acceptsLoss = order.has_value();
+    terms.acceptsLoss = order && order->acceptsLoss;
     lookElsewhere(fleet, tree, finding.key(), terms);
     Result<Plan> plan =
         leanPlan(planner.plan(everybody, finding.key(), policy, PlanPhase::Whole, terms), hooksFor(order));

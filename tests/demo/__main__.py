@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""./dev demo: real servers, a dead master, a new master; or, with --switch, a master that hands over."""
+"""./dev demo: real servers, a dead master, a new master; or, with --drill, a drill."""
 
 import argparse
 import contextlib
@@ -12,7 +12,7 @@ from harness import ApiError, Baton, BatonError, RaftGroup
 from sandbox import Sandbox, SandboxError, now
 from sandbox.flavours import FLAVOURS, flavour
 
-from . import handover, keep
+from . import drill, keep
 from .group import GroupShow
 from .paper import Paper
 from .show import Show
@@ -27,7 +27,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--fault", choices=list(FAULTS), default="kill9",
                         help="kill9: the process dies; hang: it stops responding; isolate: the network drops its packets "
                              "(needs root)")
-    parser.add_argument("--switch", action="store_true", help="nothing fails: a replica is moved, and a switchover follows")
+    parser.add_argument("--drill", "--switch", action="store_true", help="baton drill behind HAProxy: two switchovers and a forced failover")
     parser.add_argument("--raft", action="store_true", help="three Batons joined by raft; their leader dies with the master")
     parser.add_argument("--nodes", type=int, default=4, metavar="N", help="how many servers (default: 4, at least 2)")
     parser.add_argument("--keep", action="store_true", help="leave everything running, and say how to look at it")
@@ -36,10 +36,10 @@ def arguments() -> argparse.Namespace:
     options = parser.parse_args()
     if options.nodes < 2:
         parser.error("a failover needs at least 2 servers")
-    if options.switch and options.nodes < 3:
-        parser.error("--switch needs at least 3 servers")
-    if options.raft and (options.switch or options.keep or options.fault == "isolate"):
-        parser.error("--raft goes with neither --switch, --keep nor --fault isolate")
+    if options.drill and (options.keep or options.fault != "kill9"):
+        parser.error("--drill goes with neither --keep nor --fault")
+    if options.raft and (options.drill or options.keep or options.fault == "isolate"):
+        parser.error("--raft goes with neither --drill, --keep nor --fault isolate")
     if not options.baton and not options.stop:
         parser.error("which Baton? --baton PROGRAM, or set BATON_BIN")
     return options
@@ -54,7 +54,7 @@ def play(options, paper: Paper) -> int:
 
     def progress(text: str) -> None:
         paper.say(f"{text} …", "dim")
-    paper.title(f"Baton: {'a switchover' if options.switch else FAULTS[options.fault]}", f"{options.nodes} servers, {options.flavor}")
+    paper.title(f"Baton: {'a drill' if options.drill else FAULTS[options.fault]}", f"{options.nodes} servers, {options.flavor}")
     paper.act("Real servers replicate")
     kind.fetch(progress)
     began = now()
@@ -65,10 +65,13 @@ def play(options, paper: Paper) -> int:
         if options.raft:
             with contextlib.closing(RaftGroup(sandbox, options.baton, {})) as group:
                 return perform(options, paper, GroupShow(paper, sandbox, group, options.fault), now() - began)[0]
-        baton = Baton(sandbox, options.baton, settings=handover.SETTINGS if options.switch else None)
-        act, show = (hand_over, handover.Handover) if options.switch else (perform, Show)
+        baton = Baton(sandbox, options.baton)
+        show = Show(paper, sandbox, baton, options.fault)
         try:
-            code, kept = act(options, paper, show(paper, sandbox, baton, options.fault), now() - began)
+            if options.drill:
+                show.servers(now() - began)
+                return drill.play(paper, baton)
+            code, kept = perform(options, paper, show, now() - began)
             return code
         finally:
             if not kept:
@@ -106,28 +109,6 @@ def perform(options, paper: Paper, show: Show, started: float) -> tuple[int, boo
         paper.say("Servers and Baton are being stopped, and their data removed. Run it again with --keep to look around, with "
                   "--fault hang or --fault isolate, or with --flavor mysql97 (mariadb118, mysql56). The figures of many such rounds: "
                   "./dev bench failover.")
-    return (0 if good else 1), options.keep
-
-
-def hand_over(options, paper: Paper, show: handover.Handover, started: float) -> tuple[int, bool]:
-    """The same where nothing fails."""
-    show.servers(started)
-    show.discovery()
-    show.load()
-    try:
-        show.move()
-        done = show.hand_over()
-        good = show.account(done)
-    finally:
-        show.writer.stop()
-        show.feed.close()
-    if options.keep:
-        keep.remember(show.sandbox, show.baton)
-        keep.how_to_look(paper, show.sandbox, show.baton, show.names.of(done["Details"]["SuccessorKey"]), done["Details"]["UID"])
-    else:
-        paper.act("What to do next")
-        paper.say("Servers and Baton are being stopped, and their data removed. With --keep they stay, and "
-                  "`baton -c undo` lets the old master take over again. The figures of many switches: ./dev bench takeover.")
     return (0 if good else 1), options.keep
 
 

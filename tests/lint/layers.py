@@ -8,7 +8,7 @@ from .sources import Problem, Source
 
 # Inside the server a room may include rooms of a lower rank, never its equals.
 RANKS = {"core": 0, "config": 1, "store": 2, "mysql": 2, "discovery": 3, "publishing": 3, "ha": 4, "steps": 5, "plans": 6,
-         "recovery": 7, "usecases": 8, "background": 9, "api": 9, "cli": 9, "client": 9, "agents": 10, "main": 11}
+         "recovery": 7, "usecases": 8, "background": 9, "api": 9, "cli": 9, "client": 8, "agents": 10, "main": 11}
 INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"')
 SYSTEM_INCLUDE = re.compile(r"^\s*#\s*include\s+<([^>]+)>")
 # model/ is values and decisions: no objects with identity, no input or output, no clock, no thread.

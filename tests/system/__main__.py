@@ -39,9 +39,10 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
-        "blocking", "resetting", "values", "cutover", "enforcing")
+        "blocking", "resetting", "values", "cutover", "enforcing", "verbs")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability")
-PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults")
+PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
+              "drilling")
 PUBLISHING_SLOWLY = ("findingslowly",)
 # Those with many rounds, or in which speed matters: on MariaDB they run with the service as it is, all others under a sanitizer.
 SWIFT = ("choosing", "crashing", "mistaking", "moving", "switching", "forcing")
@@ -59,7 +60,7 @@ SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
                           "allclear", "policies", "enforcing"),
            "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts", "adding"),
            "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses",
-                       "durability", "blocking", "resetting", "values", "cutover", "enforcing"),
+                       "durability", "blocking", "resetting", "values", "cutover", "enforcing", "verbs"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",

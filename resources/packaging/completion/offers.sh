@@ -32,6 +32,10 @@ _baton_offers() {
       first=$word
     fi
   done
+  if [[ -n $first && -z $flag ]] && _baton_rows verb | grep -qxF -e "$first"; then
+    _baton_rows "verb-$first"
+    return
+  fi
   case $side:$flag:$first:$second in
     *:-c:* | client:-command:*) _baton_rows "$side-command" ;;
     baton:-config:* | baton::config:-check | baton::backup: | baton::restore:) echo FILE ;;

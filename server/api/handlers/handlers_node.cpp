@@ -98,6 +98,12 @@ static HttpReply publishedMasters(const PublishingState &state)
             readers << QJsonObject{{u"host"_s, reader.host}, {u"port"_s, reader.port}};
         if (!readers.isEmpty())
             master.insert(u"readers", readers);
+        QJsonObject routes;
+        for (const DestinationState &one : state.destinations) {
+            if (one.troubleByName.contains(name))
+                routes.insert(one.name, one.troubleByName.value(name));
+        }
+        master.insert(u"routes", routes);
         masters << master;
     }
     for (const DestinationState &one : state.destinations)

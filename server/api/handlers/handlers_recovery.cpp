@@ -78,6 +78,7 @@ static void recover(const HandlerParts &parts, const ApiRequest &request, const 
     if (!failed)
         return responder.answer(errorReply(failed.error()));
     RecoveryOrder order{*failed, {}, withHooks && request.query(QStringLiteral("skipProcesses")) != u"true"};
+    order.acceptsLoss = request.query(QStringLiteral("accept-loss")) != u"0";
     if (request.has("candidateHost")) {
         const auto candidate = InstanceKey::parse(
             QStringLiteral("%1:%2").arg(request.value("candidateHost"), request.value("candidatePort")));

@@ -451,7 +451,7 @@ QList<ProxyFacts> MasterPublisher::wrongRoutes(const Cluster &cluster) const
     const std::lock_guard lock(m_mutex);
     for (const auto &destination : m_destinations) {
         for (const DestinationState &state : destination->states()) {
-            if (state.troubleByName.contains(name))
+            if (!state.troubleByName.value(name).isEmpty())
                 wrong << ProxyFacts{state.name, state.troubleByName.value(name)};
             else if (m_doubts.contains(name) && destination->spec().serves(name))
                 wrong << ProxyFacts{state.name,

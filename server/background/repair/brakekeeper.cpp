@@ -38,7 +38,8 @@ Result<GateVerdict> BrakeKeeper::check(const Finding &finding, const Policy &pol
     // The fleet is read before the recoveries: a master that is being replaced is then in one of the two.
     const FleetPtr fleet = m_parts.fleet();
     const ServerPtr master = fleet->find(finding.key());
-    if (brake.isEngaged() || !master || recoveryClassOf(finding.code) != RecoveryClass::Master)
+    if (brake.isEngaged() || !master || recoveryClassOf(finding.code) != RecoveryClass::Master
+        || isDrilled(*master, failedAt(*master)))
         return GateVerdict{};
     const Wall failed = failedAt(*master);
     BATON_TRY(failovers, RecoveryQuestions(m_parts.database).ofMastersSince(failed - policy.brakeWindow));

@@ -176,6 +176,23 @@ Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &c
     return ConfigChange{jsonText(config.root, {}) + u'\n', config.changes, QJsonDocument::fromJson(before).isNull()};
 }
 
+Result<ConfigChange> withKeys(const QByteArray &before, const QByteArray &keys)
+{
+    BATON_TRY(root, readJson(before));
+    BATON_TRY(wanted, readJson(keys));
+    ConfigEditor config{root, {}};
+    for (const auto &[key, value] : std::as_const(wanted.members)) {
+        if (key != u"Durability") {
+            config.set(key, value, u"Set by baton prepare."_s);
+            continue;
+        }
+        for (const auto &[filter, policy] : value.members)
+            setDurability(config, filter.section(u'=', 1),
+                          parseDurabilityPolicy(policy.text).value_or(DurabilityPolicy::Unmanaged));
+    }
+    return ConfigChange{jsonText(config.root, {}) + u'\n', config.changes, QJsonDocument::fromJson(before).isNull()};
+}
+
 Result<QString> credentialsText(const Credentials &login)
 {
     if (login.user.isEmpty() || login.password.isEmpty())

@@ -30,6 +30,9 @@ struct ConfigChange {
 /// Adds a cluster to a configuration file's content. Other keys, other clusters and their order stay.
 Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &cluster);
 
+/// Sets the members of a JSON object in a configuration file's content. Of Durability, it adds the filters to those that are there.
+Result<ConfigChange> withKeys(const QByteArray &before, const QByteArray &keys);
+
 /// A file that gives the service exactly this login. InvalidArgument if the format cannot hold it.
 Result<QString> credentialsText(const Credentials &login);
 

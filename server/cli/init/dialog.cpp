@@ -35,7 +35,7 @@ Result<QString> Dialog::readLine(const QString &prompt) const
             return QString::fromUtf8(line);
         line += next;
     }
-    return Error{ErrorCode::Conflict, u"Cancelled. Run baton init again to continue."_s};
+    return Error{ErrorCode::Conflict, u"Cancelled. Run the command again to continue."_s};
 }
 
 Result<QString> Dialog::ask(const QString &question, const QString &fallback) const

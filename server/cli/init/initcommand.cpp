@@ -281,11 +281,15 @@ Status conclude(const ClusterSetup &cluster, const ConfigFile &config, const Dia
     BATON_TRY(written, loadSettings({config.path}, QProcessEnvironment::systemEnvironment()));
     dialog.say(u"\nResult of baton doctor:"_s);
     constexpr int kCritical = 2;
-    const bool isCritical = kCritical == printCheckup(written, cluster.seeds, streams, ports);
+    const int result = printCheckup(written, cluster.seeds, streams, ports);
+    const bool isCritical = result == kCritical;
     const bool isSystemWide = QFileInfo(defaultConfigFiles().first()).canonicalFilePath() == config.path;
     const QString start = isSystemWide
         ? u"sudo systemctl restart baton"_s
         : u"baton -config '%1' http"_s.arg(QString(config.path).replace(u'\'', u"'\\''"_s));
+    if (result != kExitDone)
+        dialog.say(u"\nNext, prepare the servers: %1 prepare %2"_s.arg(
+            isSystemWide ? u"sudo baton"_s : start.section(u' ', 0, -2), cluster.alias));
     dialog.say(u"\nAutomatic failover of %1 is %2.\nStart the service with these settings: %3\nThen open %4"_s.arg(
         cluster.alias,
         !cluster.autoFailover ? u"off"_s

@@ -3,6 +3,7 @@
 #include "server/usecases/explain/explaining.h"
 
 #include "model/doctor/doctor.h"
+#include "model/planning/changes/changes.h"
 #include "model/topology/fedmasters.h"
 #include "server/recovery/findingviews.h"
 #include "server/usecases/admitting.h"
@@ -137,19 +138,34 @@ QString stoppedReplicas(const Explanation &told)
 }
 
 /// The server itself, or the former masters of the cluster, if they were replaced and replicate from nobody.
-QString detachedServers(const Explanation &told, const FleetSnapshot &fleet)
+void addOldMasters(Explanation &told, const FleetSnapshot &fleet, const Policy &policy)
 {
-    QStringList sentences;
     for (const QString &name :
          told.ofCluster ? told.cluster->formerNames : QStringList{told.server->key().toString()}) {
         const ServerPtr server = fleet.find(InstanceKey::parse(name).valueOr({}));
         if (!server || !isLostInRecovery(server->marks) || server->instance.isReplica())
             continue;
+        const Result<Plan> rejoin = planChange(fleet, {QStringLiteral("rejoin"), server->key()}, policy);
+        told.oldMasters.append({server, rejoin.ok() ? QString() : rejoin.error().message});
+        if (server != told.server)
+            continue;
+        for (GateState &gate : told.gates) // it must not be recovered
+            gate.remedy.clear();
+    }
+}
+
+QString detachedServers(const Explanation &told)
+{
+    QStringList sentences;
+    for (const auto &[server, whyNoRejoin] : told.oldMasters) {
+        const QString name = server->key().toString();
         if (!server->observation.valid())
             sentences
                 << QStringLiteral("The old master %1 does not respond, so it is not known to be read-only").arg(name);
         else if (!server->instance.readOnly)
             sentences << QStringLiteral("The old master %1 is still writable: explain -i %1").arg(name);
+        else if (!whyNoRejoin.isEmpty())
+            sentences << QStringLiteral("The old master %1 is detached, and cannot rejoin: %2").arg(name, whyNoRejoin);
         else
             sentences << QStringLiteral("The old master %1 is detached, and gets no writes: rejoin -i %1").arg(name);
     }
@@ -157,10 +173,10 @@ QString detachedServers(const Explanation &told, const FleetSnapshot &fleet)
 }
 
 /// What the analysis has no code for.
-QString troubleOfCluster(const Explanation &told, const FleetSnapshot &fleet)
+QString troubleOfCluster(const Explanation &told)
 {
     const Protection protection = told.protection.value_or(Protection());
-    QStringList sentences{told.wrongRoutes.value(0), stoppedReplicas(told), detachedServers(told, fleet)};
+    QStringList sentences{told.wrongRoutes.value(0), stoppedReplicas(told), detachedServers(told)};
     if (protection.isWanted() && protection.state != ProtectionState::Protected)
         sentences.prepend(QStringLiteral("The cluster is %1: %2.").arg(stateText(protection), protection.why));
     if (protection.commitsWait)
@@ -178,13 +194,14 @@ void addReadiness(Explanation &told, const FleetView &fleet)
     if (found == all.cend())
         return;
     told.protection = found->protection;
+    told.failoverBlockers = found->blockers;
     for (const Check &check : found->checks) {
         if (check.rule == kRouteRule)
             told.wrongRoutes << check.consequence;
     }
 }
 
-QString summaryOf(const Explanation &told, const FleetSnapshot &fleet)
+QString summaryOf(const Explanation &told)
 {
     const FindingView *first = foremost(told.findings);
     const QString about = told.ofCluster && first ? first->finding.key().toString() + QStringLiteral(": ") : QString();
@@ -200,7 +217,7 @@ QString summaryOf(const Explanation &told, const FleetSnapshot &fleet)
             : error.isEmpty()            ? QStringLiteral("%1 does not respond.").arg(key)
                                          : QStringLiteral("%1 does not respond: %2").arg(key, error);
     }
-    if (const QString trouble = troubleOfCluster(told, fleet); !trouble.isEmpty())
+    if (const QString trouble = troubleOfCluster(told); !trouble.isEmpty())
         return trouble;
     return told.ofCluster ? QStringLiteral("%1 in cluster %2.").arg(kNothingWrong, told.cluster->name)
                           : QStringLiteral("%1 with %2.").arg(kNothingWrong, told.server->key().toString());
@@ -215,7 +232,8 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
     if (told.server == cluster->master())
         addReadiness(told, m_fleet);
     addPreconditions(told, *m_fleet.fleet(), node, policy);
-    told.summary = summaryOf(told, *m_fleet.fleet());
+    addOldMasters(told, *m_fleet.fleet(), policy);
+    told.summary = summaryOf(told);
     return told;
 }
 
@@ -230,7 +248,8 @@ Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &nod
     }
     if (told.server)
         addPreconditions(told, *m_fleet.fleet(), node, policy);
-    told.summary = summaryOf(told, *m_fleet.fleet());
+    addOldMasters(told, *m_fleet.fleet(), policy);
+    told.summary = summaryOf(told);
     return told;
 }
 

@@ -31,6 +31,13 @@ struct Explanation {
     Blockers blockers{};                    ///< those that are present for the server
     std::optional<Protection> protection{}; ///< of the cluster; only for that as a whole, and for its master
     QStringList wrongRoutes{}; ///< likewise: a sentence for each proxy or store that may not lead to the master
+    QList<GateVerdict> failoverBlockers{}; ///< likewise: those of its Readiness
+    /// A replaced master that replicates from nobody.
+    struct OldMaster {
+        ServerPtr server;
+        QString whyNoRejoin; ///< empty if it can rejoin
+    };
+    QList<OldMaster> oldMasters{}; ///< the server itself, or those of the cluster
 };
 
 /// What the record says of a server or a cluster; each list is limited, and has the newest first.

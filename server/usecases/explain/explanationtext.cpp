@@ -5,6 +5,7 @@
 #include "model/text/printable.h"
 #include "model/topology/multisource.h"
 #include "server/usecases/explain/explaining.h"
+#include "server/usecases/explain/nextsteps.h"
 
 namespace baton {
 
@@ -139,6 +140,19 @@ QStringList admissionLines(Blockers present)
     return lines << u"  Not stopped: "_s + actions(present, false);
 }
 
+void addAdvice(QStringList &lines, const Explanation &told, const StandingHistory &history)
+{
+    QStringList routes, commands;
+    for (const QString &sentence : told.wrongRoutes)
+        routes << u"  "_s + printable(sentence);
+    for (const NextStep &step : nextSteps(told, history)) {
+        for (const QString &command : step.command.split(u'\n', Qt::SkipEmptyParts))
+            commands << u"  "_s + printable(command);
+    }
+    addPart(lines, u"Proxies and stores"_s, routes);
+    addPart(lines, u"Next commands, which lose no rows"_s, commands);
+}
+
 QString recordLine(Wall at, const InstanceKey &key, const QString &what)
 {
     return u"  %1  %2  %3"_s.arg(toSqlText(at), key.isValid() ? key.toString() : u"-"_s, oneLine(what));
@@ -185,10 +199,7 @@ QString explanationText(const Explanation &told, const StandingHistory &history,
                 admissionLines(told.blockers));
     }
     addPart(lines, u"Durability"_s, told.protection ? protectionLines(*told.protection) : QStringList());
-    QStringList routes;
-    for (const QString &sentence : told.wrongRoutes)
-        routes << u"  "_s + printable(sentence);
-    addPart(lines, u"Proxies and stores"_s, routes);
+    addAdvice(lines, told, history);
     addPart(lines, u"Recoveries"_s, recoveries);
     addPart(lines, u"What was found"_s, analyses);
     addPart(lines, u"What was decided and done"_s, decisions);

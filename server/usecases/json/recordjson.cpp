@@ -8,6 +8,7 @@
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
 #include "server/recovery/findingviews.h"
+#include "server/usecases/explain/nextsteps.h"
 #include "server/usecases/json/detailsjson.h"
 
 #include <QJsonDocument>
@@ -107,6 +108,22 @@ static void writeProtection(JsonWriter &out, const std::optional<Protection> &pr
         out.null();
 }
 
+static void writeNextSteps(JsonWriter &out, const QList<NextStep> &steps)
+{
+    out.name("nextSteps");
+    out.beginArray();
+    for (const NextStep &step : steps) {
+        out.beginObject();
+        out.text("problem", step.problem);
+        out.text("action", step.action);
+        out.text("command", step.command);
+        out.text("riskyCommand", step.riskyCommand);
+        out.text("price", step.price);
+        out.endObject();
+    }
+    out.endArray();
+}
+
 void writeExplanation(JsonWriter &out, const Explanation &told, const Result<StandingHistory> &history,
                       const ClusterInfo &info, const QByteArray &instance, const WireContext &context)
 {
@@ -131,6 +148,7 @@ void writeExplanation(JsonWriter &out, const Explanation &told, const Result<Sta
         out.null();
     }
     writeProtection(out, told.protection);
+    writeNextSteps(out, nextSteps(told, known));
     out.name("findings");
     writeFindings(out, told.findings, context);
     out.name("gates");

@@ -5,6 +5,7 @@
 import json
 import os
 import pathlib
+import re
 import subprocess
 
 import pymysql
@@ -41,7 +42,7 @@ class Advised(WithJobs, NewUser):
     hides_writable_start = False
 
     def setUp(self) -> None:
-        self.gtid = flavour(OPTIONS.flavor).family == "mariadb"
+        self.gtid = flavour(self.flavor or OPTIONS.flavor).family == "mariadb"
         super().setUp()
         programs = pathlib.Path(self.kind.server_argv()[0]).parent if self.kind.name == "mysql57" else "/usr/bin"
         self.with_path, plain = ["env", f"PATH={programs}:{os.environ['PATH']}"], self.baton.command_line
@@ -72,24 +73,27 @@ class Advised(WithJobs, NewUser):
         for node in self.sb.nodes:
             process.wait_until(lambda node=node: node is master or servers.follows(node, master), LIMIT, f"{node.name} does not replicate")
 
+    def prepare(self, *flags: str) -> dict:
+        return json.loads(self.run_baton("prepare", *self.administrator(), "--observe", "1s", "--json", *flags))
+
+    def administrator(self) -> list[str]:
+        password = self.baton.folder / "admin.txt"
+        password.write_text(ADMIN_PASSWORD + "\n", encoding="utf-8")
+        return ["--admin-user", "admin", "--admin-password-file", str(password)]
+
     def carry_out(self, step: dict) -> None:
-        nodes, master = [self.sb.node(name) for name in step["servers"]], self.sb.master
-        if step["action"] == "configuration":
-            self.configure("\n".join(step["lines"]))
-        elif step["action"] == "await-semi-sync":
-            process.wait_until(lambda: topology.semi_sync_clients(master, self.kind) == 2, LIMIT, step["text"])
-        elif step["action"] == "await-replicas":
-            for node in self.sb.nodes[1:]:
-                self.sb.caught_up(node.name, master.name)
-        else:
-            self.assertIn(step["action"], ("sql", "my.cnf", "restart"), step)
-            for node in nodes:
-                self.carry_out_on(node, step["action"], step["lines"])
+        """A step that `baton prepare` leaves to a person."""
+        self.assertIn(step["action"], ("my.cnf", "restart", "switchover"), step)
+        if step["action"] == "switchover":
+            self.wait(lambda: json.loads(self.run_baton(*step["lines"][0].split()[2:], "--yes", "--json"))["exitCode"] == 0, LIMIT,
+                      "there is no switchover")
+            return
+        for node in map(self.sb.node, step["servers"]):
+            self.assertFalse(step["action"] == "restart" and servers.writeable(node), "a writing master is restarted")
+            self.carry_out_on(node, step["action"], step["lines"])
 
     def carry_out_on(self, node, action: str, lines: list[str]) -> None:
-        if action == "sql":
-            node.sql("\n".join(lines))
-        elif action == "my.cnf":
+        if action == "my.cnf":
             with my_cnf(node).open("a", encoding="utf-8") as file:
                 file.write("\n".join(lines) + "\n")
         else:
@@ -122,18 +126,24 @@ class Advised(WithJobs, NewUser):
                   LIMIT, "the cluster is not protected, or doctor warns")
         return master
 
+    def initialize(self) -> None:
+        self.await_replication(self.sb.master)
+        printed = self.run_baton("init", "-i", self.sb.master.address, *self.administrator(), "-alias", "shop", "-auto-failover", "yes", "-yes")
+        self.assertRegex(printed, "(?s)\\)\n  CRITICAL no-candidate.* prepare shop\n.*DO NOT RELY ON IT")
+
     def set_up_as_told(self) -> None:
-        password = self.baton.folder / "admin.txt"
-        password.write_text(ADMIN_PASSWORD + "\n", encoding="utf-8")
-        self.await_replication(self.sb.master)
-        printed = self.run_baton("init", "-i", self.sb.master.address, "-admin-user", "admin", "-admin-password-file", str(password),
-                                 "-alias", "shop", "-auto-failover", "yes", "-yes")
-        self.assertRegex(printed, "(?s)\\)\n  CRITICAL no-candidate.*DO NOT RELY ON IT")
-        cluster, = json.loads(self.run_baton("doctor", "remedies", "-json"))["clusters"]
-        for step in cluster["steps"]:
+        self.initialize()
+        with self.sb.writer(rate=20, timeout=LIMIT) as writer:
+            result = self.prepare("--yes")
+            if self.kind.name == "mysql57":  # it does not count violations
+                self.sb.master.sql(re.search("run there: (.*)", result["error"])[1])
+                result = self.prepare("--yes")
+        self.assertEqual((result["exitCode"], writer.errors()), (5 if self.gtid or self.kind.name == "mysql57" else 0, []), result)
+        self.baton.start()
+        for step in result["left"]:
             self.carry_out(step)
-        self.await_replication(self.sb.master)
-        self.assertEqual(self.above_info(), [])
+        self.wait(lambda: self.only_master() and not self.above_info(), LIMIT, "doctor still warns")
+        self.assertEqual(self.prepare(), {"exitCode": 0, "keys": [], "grants": [], "steps": [], "left": []})
         self.assertEqual(len({my_cnf(node).read_text(encoding="utf-8") for node in self.sb.nodes}), 1)
 
     def rebuild_hook(self) -> pathlib.Path | None:
@@ -169,7 +179,7 @@ class AllClear(Advised):
         self.set_up_as_told()
         if hook := self.rebuild_hook():
             self.configure(f'"RebuildOldMasterProcesses": ["{hook} {{failedPort}} {{donorPort}}"], ')
-        self.baton.start()
+        self.baton.restart()
         with self.sb.writer(rate=50) as writer:
             master = self.assert_well(writer)
             for node in reversed(self.sb.nodes):
@@ -209,15 +219,49 @@ class AllClearAfterFormerAdvice(Advised):
         for node in self.sb.nodes[1:]:
             node.sql("START SLAVE")
         self.set_up_as_told()
-        self.baton.start()
         self.wait(lambda: json.loads(self.run_baton("-c", "readiness", "-output", "json")), LIMIT, "the backend lacks the cluster")
         self.wait(lambda: self.protection()["state"] == "protected", LIMIT, "the cluster is not protected")
         self.wait(lambda: "No problem found" in self.run_baton("doctor"), LIMIT, "doctor does not find the record")
         self.assertIn("; protected (lossless)", self.run_baton("-c", "readiness"))
 
-        servers.stop_receivers(self.sb.nodes[1:])
+        servers.stop_receivers([node for node in self.sb.nodes if not servers.writeable(node)])
         self.wait(lambda: self.protection()["state"] == "alone", LIMIT, "the master is not alone")
         self.assertIn("The cluster is alone (lossless)", self.run_baton("-c", "explain", "-alias", "shop"))
         self.assertIn(("durability", "critical"), [(check["rule"], check["severity"]) for check in self.above_info()])
         self.baton.stop()
         process.wait_until(lambda: self.protection()["reason"] == "no-leader", LIMIT, "the service's last result is still shown")
+
+
+class PreparingInTrouble(Advised):
+    flavors = ("mysql80", "mysql84", "mysql97")
+
+    def restart_replica(self) -> None:
+        self.carry_out_on(self.sb.node("n3"), "restart", [])
+
+    def test_it_stops_for_violations_and_bad_values_and_goes_on_after_being_killed(self):
+        master = self.sb.master
+        for node in self.sb.nodes:
+            node.sql("SET PERSIST enforce_gtid_consistency = WARN")
+        master.sql("CREATE TABLE test_baton.copied ENGINE=MyISAM AS SELECT 1 AS one")
+        self.initialize()
+        configuration = self.baton.config.read_bytes()
+        self.assertEqual((self.prepare()["exitCode"], self.baton.config.read_bytes()), (4, configuration))
+        error = self.prepare("--yes")["error"]
+        self.assertEqual(master.value("SELECT @@enforce_gtid_consistency"), "WARN")
+        master.sql(re.search("run there: (TRUNCATE.*)", error)[1])
+        argv = [self.baton.binary, "prepare", *self.administrator(), "--observe", "1s", "--yes", "--config", str(self.baton.config)]
+        for last in ("gtid_mode=OFF_PERMISSIVE", "gtid_mode=ON;", "PERSIST_ONLY"):
+            with subprocess.Popen(argv, stdout=subprocess.PIPE, text=True) as running:
+                self.assertTrue(any(line.startswith(self.sb.node("n3").address) and last in line for line in running.stdout), last)
+                running.kill()
+            self.restart_replica()
+            master.sql("REPLACE INTO test_baton.acknowledged VALUES (1, UNIX_TIMESTAMP())")
+
+        master.sql("SET sql_log_bin = 0; INSERT INTO mysql.time_zone VALUES (1, 'N'); INSERT INTO mysql.time_zone_name VALUES ('Own', 1); "
+                   "INSERT INTO mysql.time_zone_transition_type VALUES (1, 0, 900, 0, 'OWN'); SET GLOBAL time_zone = 'Own'")
+        self.assertIn("time zone", self.prepare("--yes")["error"])
+        self.restart_replica()
+        master.sql("SET GLOBAL time_zone = SYSTEM")
+        self.assertEqual(self.prepare("--yes", "--proxy", "haproxy")["exitCode"], 0)
+        self.assertEqual(json.loads(self.baton.config.read_bytes())["HAProxyWriterServers"], {"shop": "shop/master"})
+        self.assertEqual({check["rule"] for check in self.above_info()}, {"durability", "route"})  # no service or proxy runs

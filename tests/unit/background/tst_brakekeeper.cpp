@@ -102,6 +102,22 @@ private Q_SLOTS:
         QVERIFY2(!site.admits("d"), "only a person releases it");
     }
 
+    void aDrillDoesNotCountUntilItsTagHasExpired()
+    {
+        for (const auto left : {60s, -60s}) {
+            Site site;
+            QVERIFY(site.failOver("d", kDrillTag.toString()));
+            site.kill("ab");
+            site.put('c', [&](ServerBuilder &master) {
+                master.fails();
+                master.server().marks.tags.insert(kDrillTag.toString(),
+                                                  QString::number((site.clock.wall() + left).time_since_epoch() / 1s));
+            });
+            QCOMPARE(site.admits("a"), left > 0s);
+            QCOMPARE(site.admits("c"), left > 0s);
+        }
+    }
+
     void mastersWhoseStorageFailsCount()
     {
         Site site;

@@ -194,6 +194,16 @@ private Q_SLOTS:
         QTest::newRow("no instance at all") << u"-c which-instance -i a:b:c:"_s << 1 << none << none << u"a:b:c:"_s;
         QTest::newRow("discover fails") << u"-c discover -i a:1"_s << 1 << none << none << u"connection refused"_s;
         QTest::newRow("version") << u"-version"_s << 0 << u"0."_s << none << none;
+        QTest::newRow("a verb without its cluster")
+            << u"switchover --yes"_s << 2 << none << u"Usage: baton switchover CLUSTER"_s << none;
+        QTest::newRow("a verb with two operands")
+            << u"switchover shop db2"_s << 2 << none << u"Usage: baton switchover CLUSTER"_s << none;
+        QTest::newRow("a flag of another verb")
+            << u"switchover shop --accept-loss"_s << 2 << none << u"switchover has no flag --accept-loss"_s << none;
+        QTest::newRow("a flag as a value")
+            << u"pause shop --reason --dry-run"_s << 2 << none << u"flag needs a value: --reason"_s << none;
+        QTest::newRow("a flag of verbs with -c")
+            << u"-c rejoin --to db2"_s << 2 << none << u"there is no flag -to"_s << none;
         QTest::newRow("grants") << u"grants mariadb --user me"_s << 0 << u"-- What"_s << none << none;
         QTest::newRow("grants of what is not")
             << u"grants oracle"_s << 1 << none << u"no grants are known for 'oracle'"_s << none;

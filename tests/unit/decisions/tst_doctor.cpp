@@ -306,7 +306,7 @@ private Q_SLOTS:
         }
     }
 
-    void theCureRestartsTheMasterLastAndPutsItBackIntoService()
+    void theCureRestartsTheMasterOnlyAfterASwitchover()
     {
         Patient p;
         p.policy.recoverNonWriteableMaster = false;
@@ -320,17 +320,12 @@ private Q_SLOTS:
             lines[step.stage] += step.lines.join(u' ');
         }
         using enum CureStage;
-        QCOMPARE(hosts.keys(),
-                 (QList{MyCnf, Variables, RestartReplicas, RestartMaster, Reconnect, AwaitAcknowledgements, SemiSync,
-                        Writable, Baton}));
-        QCOMPARE(hosts.values().join(u' '), u"abm b a m ab m m m m"_s);
+        QCOMPARE(hosts.keys(), (QList{Variables, MyCnf, RestartReplicas, Baton, Switchover, RestartOldMaster}));
+        QCOMPARE(hosts.values().join(u' '), u"ab abm a m m m"_s);
         QVERIFY2(lines[MyCnf].contains(u"read_only=ON") && lines[MyCnf].contains(u"sync_binlog=1"),
                  qPrintable(lines[MyCnf]));
-        QCOMPARE(lines[Writable], u"SET GLOBAL read_only=OFF;"_s);
+        QCOMPARE(lines[Switchover], u"sudo baton switchover main"_s);
         QCOMPARE(lines[Baton], uR"("RecoverNonWriteableMaster": true, "RejoinOldMaster": true,)"_s);
-
-        p.is('m').readOnly = true;
-        QVERIFY(std::ranges::count(p.cure().steps, Writable, &Cure::Step::stage) == 0);
     }
 
     void aServerStartsAlthoughItDoesNotKnowAnOptionOfTheCure()

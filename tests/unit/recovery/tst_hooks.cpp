@@ -131,8 +131,10 @@ private Q_SLOTS:
         settings.rebuildOldMasterProcesses = {QStringLiteral("RebuildOldMasterProcesses")};
         settings.fetchFromOldMasterProcesses = {QStringLiteral("FetchFromOldMasterProcesses")};
         settings.restartServerProcesses = {QStringLiteral("RestartServerProcesses")};
+        settings.drillFailProcesses = {QStringLiteral("DrillFailProcesses")};
+        settings.drillRestoreProcesses = {QStringLiteral("DrillRestoreProcesses")};
         const HookSettings hooks = hookSettings(settings);
-        QCOMPARE(hooks.lists.size(), 12);
+        QCOMPARE(hooks.lists.size(), 14);
         for (auto list = hooks.lists.cbegin(); list != hooks.lists.cend(); ++list)
             QCOMPARE(list.value(), QStringList{list.key()});
     }

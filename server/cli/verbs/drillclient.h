@@ -1,0 +1,53 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/result.h"
+#include "model/time.h"
+#include "server/core/serverconnection.h"
+#include "server/mysql/session.h"
+
+#include <QSet>
+#include <mutex>
+#include <thread>
+
+namespace baton::verbs {
+
+/// The application of a drill. It writes rows through one address, and remembers those that were acknowledged.
+class DrillClient
+{
+public:
+    /// `tls` is used if the login fails without it.
+    DrillClient(ServerLogin login, ServerTls tls);
+
+    /// Fails unless the address leads to the server of that session. Writes nothing.
+    Status checkLeadsTo(Session &server) const;
+    /// Fails if the account could write on a read-only server.
+    Status checkIsOrdinary() const;
+    /// Creates or empties its table, and writes from then on.
+    Status start();
+
+    qint64 acknowledged() const;
+    QString lastError() const;
+    /// The longest time between two acknowledgements since the last call.
+    Duration takeOutage();
+    /// How many acknowledged rows the server behind the address lacks.
+    Result<qint64> countLost() const;
+
+private:
+    using Steady = std::chrono::steady_clock;
+    /// Connects, runs the statements, and returns the first column of their rows.
+    Result<QStringList> ask(ServerConnection &connection, const QStringList &statements) const;
+    void write(const std::stop_token &stop);
+
+    ServerLogin m_login;
+    ServerTls m_tls;
+    mutable std::mutex m_mutex; ///< guards the next four
+    QSet<qint64> m_rows;
+    QString m_error;
+    Steady::time_point m_lastAcknowledged;
+    Duration m_outage{};
+    std::jthread m_writer;
+};
+
+} // namespace baton::verbs

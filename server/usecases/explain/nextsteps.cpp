@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/usecases/explain/nextsteps.h"
+
+#include "model/text/quotedtext.h"
+#include "server/usecases/explain/replicationtrouble.h"
+
+#include <QRegularExpression>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString asSentence(QString text)
+{
+    if (!text.isEmpty() && !text.endsWith(u'.'))
+        text += u'.';
+    // Names of servers and commands keep their case.
+    static const QRegularExpression word(u"^[a-z]+ "_s);
+    return text.contains(word) ? text.replace(0, 1, text.front().toUpper()) : text;
+}
+
+QString clientCommand(const QString &command, const Server &server)
+{
+    return u"orchestrator-client -c %1 -i %2"_s.arg(command, shellWord(server.key().toString()));
+}
+
+QString clusterWord(const Explanation &told)
+{
+    return shellWord(told.cluster->alias.isEmpty() ? told.cluster->name : told.cluster->alias);
+}
+
+QString startAction(const Server &server)
+{
+    return server.observation.contact == Contact::Unreachable || server.observation.errorText.isEmpty()
+        ? u"Start %1, or restore the network to it."_s.arg(server.key().toString())
+        : u"Fix this: %1"_s.arg(asSentence(server.observation.errorText));
+}
+
+NextStep downtimeStep(const Explanation &told, NextStep step)
+{
+    QStringList commands;
+    for (const ServerPtr &server :
+         told.server->marks.downtime ? QList{told.server} : told.cluster->replicasOf(told.server->key()))
+        commands << clientCommand(u"end-downtime"_s, *server);
+    step.command = commands.join(u'\n');
+    return step;
+}
+
+NextStep refusalStep(const Explanation &told, NextStep step)
+{
+    static const QRegularExpression offer(u"[;,.] (To|or) accept [^:]*: recover -i \\S+"_s);
+    const bool mayAccept = step.problem.contains(offer);
+    step.problem = asSentence(step.problem.remove(offer));
+    if (told.server->observation.valid()) {
+        step.action = u"Fix that before the master fails; `baton doctor` has the details."_s;
+        return step;
+    }
+    step.action = startAction(*told.server);
+    if (mayAccept) {
+        step.riskyCommand = u"baton failover %1 --accept-loss"_s.arg(clusterWord(told));
+        step.price = u"It can lose acknowledged rows, and leaves two masters if %1 still runs."_s.arg(
+            told.server->key().toString());
+    }
+    return step;
+}
+
+NextStep flappingStep(const Explanation &told, const StandingHistory &history, const QString &lead, NextStep step)
+{
+    if (!history.blocking) {
+        step.action = u"Fix what stopped it. Baton tries again by itself."_s;
+        return step;
+    }
+    step.problem =
+        u"%1the cluster's recent failovers block another one for %2."_s.arg(lead, toHumanText(history.blocking->left));
+    step.action = u"Find out why its masters fail, then acknowledge those failovers."_s;
+    step.command = u"orchestrator-client -c ack-cluster-recoveries -alias %1 -reason checked"_s.arg(clusterWord(told));
+    return step;
+}
+
+NextStep blockerStep(const Explanation &told, const StandingHistory &history, const GateState &gate, bool hasFailed)
+{
+    const QString lead = hasFailed ? u"Baton does not act: "_s : u"Baton would not fail over: "_s;
+    const QString problem = asSentence(lead + gate.why), cluster = clusterWord(told);
+    const bool isDeadMaster = told.server == told.cluster->master() && !told.server->observation.valid();
+    switch (gate.gate) {
+    case Gate::Downtimed: return downtimeStep(told, {problem});
+    case Gate::InMaintenance: return {problem, {}, clientCommand(u"end-maintenance"_s, *told.server)};
+    case Gate::GloballyDisabled: return {problem, {}, u"orchestrator-client -c enable-global-recoveries"_s};
+    case Gate::Paused: return {problem, {}, u"baton resume "_s + cluster};
+    case Gate::Braked:
+        return {problem, u"Check that the network is not at fault."_s,
+                u"orchestrator-client -c release-failover-brake -alias "_s + cluster};
+    case Gate::FilteredOut:
+        return isDeadMaster ? NextStep{problem, {}, u"baton failover "_s + cluster}
+                            : NextStep{problem, asSentence(gate.remedy)};
+    case Gate::AntiFlapping: return flappingStep(told, history, lead, {problem});
+    case Gate::NoCandidate: return refusalStep(told, {problem});
+    case Gate::Confirming:
+    case Gate::RecoveryInProgress: return {asSentence(gate.why), u"Wait. Baton goes on by itself."_s};
+    case Gate::ShadowMode: return {problem, u"Restart Baton without --noop."_s};
+    default: break;
+    }
+    return {problem, gate.remedy.isEmpty() && isDeadMaster ? startAction(*told.server) : asSentence(gate.remedy)};
+}
+
+/// Only for a master, and for another server that needs a recovery.
+QList<NextStep> blockerSteps(const Explanation &told, const StandingHistory &history)
+{
+    const bool needsRecovery = std::ranges::any_of(told.findings, [&told](const FindingView &view) {
+        return view.finding.actionable && view.finding.key() == told.server->key();
+    });
+    if (!needsRecovery && (told.server != told.cluster->master() || told.server->instance.belongsToGroup()))
+        return {};
+    const bool hasFailed = needsRecovery || !told.server->observation.valid();
+    QList<GateState> gates = gatesWithRecord(told, history);
+    for (const GateVerdict &blocker : told.failoverBlockers) {
+        if (!hasFailed && blocker.gate == Gate::NoCandidate)
+            gates.append({blocker.gate, false, blocker.why, blocker.remedy});
+    }
+    QList<NextStep> steps;
+    for (const GateState &gate : std::as_const(gates)) {
+        if (!gate.open && gate.gate != Gate::NotActionable)
+            steps << blockerStep(told, history, gate, hasFailed);
+    }
+    if (steps.isEmpty() && !needsRecovery && hasFailed)
+        steps.append({u"%1 does not respond."_s.arg(told.server->key().toString()), startAction(*told.server)});
+    return steps;
+}
+
+NextStep oldMasterStep(const Explanation::OldMaster &old)
+{
+    const Server &server = *old.server;
+    const QString name = server.key().toString();
+    if (!server.observation.valid())
+        return {u"The old master %1 does not respond."_s.arg(name), startAction(server)};
+    if (!server.instance.readOnly)
+        return {u"The old master %1 is still writable."_s.arg(name), {}, clientCommand(u"set-read-only"_s, server)};
+    if (old.whyNoRejoin.isEmpty())
+        return {u"The old master %1 does not replicate yet."_s.arg(name), {}, u"baton rejoin "_s + shellWord(name)};
+    return {asSentence(u"The old master %1 cannot rejoin: %2"_s.arg(name, old.whyNoRejoin)),
+            u"Fix that, or copy from it the rows that you still need."_s,
+            {},
+            u"baton rebuild "_s + shellWord(name),
+            u"It deletes all data there, including what only that server has."_s};
+}
+
+QList<NextStep> replicaSteps(const Explanation &told)
+{
+    QList<NextStep> steps;
+    for (const ServerPtr &server : told.ofCluster ? told.cluster->servers : QList{told.server}) {
+        const Replication &link = server->instance.replication;
+        const ServerPtr source = told.cluster->find(link.master);
+        const QString name = server->key().toString(), trouble = replicationTrouble(*server);
+        if (!server->instance.isReplica() || (told.ofCluster && server->marks.downtime))
+            continue;
+        if (!server->observation.valid())
+            steps.append({u"The replica %1 does not respond."_s.arg(name), startAction(*server)});
+        else if (!trouble.isEmpty() && (!source || source->observation.valid()))
+            steps.append({trouble, u"Fix the cause, or make sure that nobody has stopped it on purpose."_s,
+                          clientCommand(u"start-replica"_s, *server)});
+    }
+    return steps;
+}
+
+} // namespace
+
+QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory &history)
+{
+    QList<NextStep> steps;
+    if (!explanation.server)
+        return {{explanation.summary}};
+    if (explanation.oldMasters.value(0).server == explanation.server)
+        return {oldMasterStep(explanation.oldMasters.first())};
+    for (const auto &view : explanation.findings) {
+        if (!view.finding.description.isEmpty())
+            steps.append({u"%1: %2"_s.arg(view.finding.key().toString(), view.finding.description),
+                          view.gate.gate == Gate::NotActionable ? asSentence(view.gate.remedy) : QString()});
+    }
+    steps << blockerSteps(explanation, history) << replicaSteps(explanation);
+    const Protection protection = explanation.protection.value_or(Protection());
+    if (protection.isWanted() && protection.state != ProtectionState::Protected
+        && explanation.server->observation.valid())
+        steps.append(
+            {u"The cluster is %1: %2."_s.arg(stateText(protection), protection.why), asSentence(protection.remedy)});
+    for (const QString &route : explanation.wrongRoutes)
+        steps.append({route, u"Fix that cause. Baton keeps trying."_s});
+    for (const Explanation::OldMaster &old : explanation.oldMasters)
+        steps << oldMasterStep(old);
+    if (!history.knownLoss.isEmpty())
+        steps.append({history.knownLoss});
+    return steps;
+}
+
+} // namespace baton

@@ -1,0 +1,169 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""The verbs against a running service, and the advice of `baton explain`, followed as it is printed."""
+
+import json
+import os
+import re
+import shlex
+import subprocess
+
+from harness.restarter import Restarter
+from harness.terminal import Terminal
+from sandbox import process
+from year import rebuilding
+
+from .. import servers
+from ..failover.policies import Managed
+from ..raft.electing import Grouped
+
+LIMIT = process.HANG_LIMIT
+
+
+class WithVerbs(Managed):
+    settings = Managed.settings | {"ClusterNameToAlias": {".": "shop"}, "RejoinOldMaster": False}
+
+    def argv(self, *words: str) -> list[str]:
+        return ["env", f"--chdir={self.baton.folder}", self.baton.binary, *words, "--config", str(self.baton.config)]
+
+    def verb(self, code: int | None, *words: str) -> str:
+        """All that it prints; with --json only the document."""
+        done = subprocess.run(self.argv(*words), stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=4 * LIMIT, check=False)
+        self.assertIn(code, (None, done.returncode), done.stdout + done.stderr)
+        return done.stdout + ("" if "--json" in words else done.stderr)
+
+    def await_output(self, pattern: str, *words: str) -> re.Match:
+        outputs = [""]
+
+        def matches() -> re.Match | None:
+            outputs[0] = self.verb(None, *words)
+            return re.search(pattern, outputs[0], re.MULTILINE)
+        try:
+            return process.wait_until(matches, LIMIT, f"{words} does not print {pattern}")
+        except Exception as error:
+            error.add_note(outputs[0])
+            raise
+
+    def follow_advice(self, problem: str, kind: str = "Run") -> None:
+        words = shlex.split(self.await_output(rf"{problem}.*\n(?:  Next: .*\n)?  {kind}: (.*)", "explain", "shop")[1])
+        subprocess.run([self.baton.binary, *words[1:], *(["--yes"] if words[0] == "baton" else [])], check=True, timeout=LIMIT,
+                       stdout=subprocess.DEVNULL)
+        self.wait(lambda: problem not in self.verb(None, "explain", "shop"), LIMIT, f"'{problem}' stays")
+
+    def await_ok(self) -> None:
+        self.await_output("^OK", "status", "shop")
+
+
+class Verbs(WithVerbs):
+    def test_a_switchover_needs_consent_and_status_follows_it(self):
+        n2 = self.sb.node("n2")
+        self.await_ok()
+        self.assertRegex(self.verb(0, "status"), rf"\nOK +shop +{self.sb.master.address} +3 +protected")
+        order = ("switchover", "shop", "--to", n2.address)
+        self.assertNotIn("set-read-only", self.verb(4, *order))
+        self.assertIn("set-read-only", self.verb(0, *order, "--dry-run", "--yes"))
+        self.assertIn("is up", self.verb(1, "failover", "shop", "--yes", "--accept-loss"))
+        self.assertIn("Give the whole name", self.verb(1, "switchover", "shop", "--to", n2.host, "--yes"))
+        with Terminal(["env", "-u", "NO_COLOR", "TERM=xterm", *self.argv("status", "shop", "--watch")]) as watching:
+            watching.expect("\033[32mOK")
+            for reply, code in (("", 4), ("yes", 0)):
+                self.assertIs(self.settled(), self.sb.master)
+                with Terminal(self.argv(*order)) as terminal:
+                    terminal.answer("Go on? (yes/no) [no]", reply)
+                    self.assertEqual(terminal.finish(), code, terminal.screen)
+            watching.expect(f"{n2.address}  master")
+        self.assertIs(self.settled(), n2)
+        self.await_ok()
+        self.assertEqual(json.loads(self.verb(0, "status", "shop", "--json"))["master"], n2.address)
+
+    def test_the_service_is_found_with_its_login_or_named_as_down(self):
+        self.baton.stop()
+        self.assertIn("baton -c graceful-master-takeover-auto -alias shop", self.verb(3, "switchover", "shop", "--yes"))
+        self.baton.start(AuthenticationMethod="basic", HTTPAuthUser="dba", HTTPAuthPassword="secret")
+        self.await_ok()
+        api = self.baton.settings["ListenAddress"]
+        self.assertIn("401", self.verb(1, "status", "--api", api))
+        shown = subprocess.run([self.baton.binary, "status", "-b", "dba:secret"], env=os.environ | {"ORCHESTRATOR_API": api},
+                               capture_output=True, text=True, check=False)
+        self.assertIn("shop", shown.stdout)
+        self.baton.restart(AuthenticationMethod="")
+
+    def test_restart_restarts_every_server(self):
+        with Restarter(self.sb) as restarter:
+            self.baton.restart(RestartServerProcesses=[restarter.hook])
+            self.await_ok()
+            self.verb(4, "restart", "shop")
+            self.assertEqual(json.loads(self.verb(0, "restart", "shop", "--switch-back", "--yes", "--json"))["result"]["state"], "done")
+        self.assertEqual((sorted(restarter.restarted), self.settled()), (["n1", "n2", "n3"], self.sb.master))
+
+
+class VerbsWithRaft(WithVerbs, Grouped):
+    def test_a_follower_passes_a_switchover_on(self):
+        self.await_ok()
+        leader, self.baton = self.baton, self.group.others(self.baton)[0]
+        self.verb(0, "switchover", "shop", "--to", self.sb.node("n3").address, "--yes")
+        self.baton = leader
+        self.assertEqual(self.settled().name, "n3")
+
+
+class FollowingAdvice(WithVerbs):
+    def test_each_blocker_goes_when_its_advice_is_followed(self):
+        self.await_ok()
+        master = self.sb.master.address.replace(":", "/")
+        self.verb(0, "pause", "shop", "--reason", "move", "--yes")
+        for request in (f"begin-downtime/{master}/me/forgotten/1h", f"begin-maintenance/{master}/me/work", "disable-global-recoveries"):
+            self.baton.api(request)
+        self.await_output("^NOT-READY", "status")
+        self.sb.fault("n1", "kill9")
+        self.await_output("^FAILED", "status")
+        for problem in ("in downtime", "in maintenance", "disabled", "has paused"):
+            self.assertEqual(self.baton.recoveries(), [])
+            self.follow_advice(problem)
+        self.await_output(f"old master .*\n  Next: Start {self.sb.master.address}", "explain", "shop")
+        self.sb.fault("n1", "start")
+        self.follow_advice("does not replicate yet")
+        self.sb.master.sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+        self.follow_advice("SQL thread")
+        self.await_ok()
+
+    def test_a_filter_and_the_anti_flapping_limit(self):
+        self.baton.restart(RecoverMasterClusterFilters=[], RecoveryPeriodBlockSeconds=3600)
+        self.await_set("n1", "n2", "n3")
+        self.sb.fault("n1", "kill9")
+        self.await_output("Promote", "failover", "shop", "--dry-run")
+        self.follow_advice("does not act: RecoverMasterClusterFilters")
+        second = self.settled()
+        self.baton.restart(RecoverMasterClusterFilters=["*"])
+        self.await_set(second.name, "n3" if second.name == "n2" else "n2")
+        second.fault("kill9")
+        self.follow_advice("does not act: the cluster's recent failovers")
+        self.assertTrue(self.baton.wait_recovered(second.name)["IsSuccessful"])
+
+    def test_a_failover_that_can_lose_rows_comes_second_and_needs_its_flag(self):
+        self.await_ok()
+        self.baton.suspend()
+        for name in ("n3", "n1"):
+            self.sb.fault(name, "kill9")
+        self.baton.resume()
+        self.await_output("Next: Start .*\n  Otherwise: baton failover shop --accept-loss.*\n.*lose acknowledged rows", "explain", "shop")
+        self.assertIn("--accept-loss", self.verb(4, "failover", "shop", "--yes"))
+        self.assertFalse(servers.writeable(self.sb.node("n2")))
+        self.follow_advice("allows no failover", "Otherwise")
+        self.assertEqual(self.settled().name, "n2")
+
+
+class RebuildingAsAdvised(WithVerbs):
+    flavors = ("mariadb",)
+
+    def test_an_old_master_that_cannot_rejoin(self):
+        self.baton.restart(RebuildOldMasterProcesses=[f"sleep 4; {rebuilding.tool(self.sb)} {{failedPort}} {{donorPort}}"])
+        self.await_ok()
+        old = self.sb.master
+        old.fault("kill9")
+        self.baton.wait_recovered("n1")
+        old.fault("start")
+        old.sql("INSERT INTO test_baton.acknowledged VALUES (-1, 0)")
+        self.await_output("cannot rejoin.*\n.*\n  Otherwise: baton rebuild", "explain", old.address)
+        self.assertNotRegex(self.verb(1, "explain", old.address, "--evidence"), "add the cluster|rejoin -i|baton rejoin")
+        self.assertRegex(self.verb(0, "rebuild", old.address, "--yes"), r"(?s)Transactions lost: 1.*After \d+ s: ")
+        self.await_ok()
