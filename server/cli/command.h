@@ -124,6 +124,9 @@ Result<ClusterPtr> chosenCluster(const CommandContext &context);
 /// The same; NotFound where there must be one.
 Result<ClusterPtr> neededCluster(const CommandContext &context);
 
+/// Gives proxies and stores the master that this command has promoted, since the service may be down.
+Status publishPromoted(const CommandContext &context, const InstanceKey &master);
+
 /// `-duration`; zero when it was not given.
 Result<Duration> givenDuration(const CommandContext &context);
 

@@ -159,6 +159,14 @@ Result<InstanceKey> serverMeant(const CommandContext &context)
     return Error{ErrorCode::NotFound, u"cluster %1 has no master"_s.arg(cluster->name)};
 }
 
+void publishOrSay(const CommandContext &context, const InstanceKey &promoted)
+{
+    if (const Status published = publishPromoted(context, promoted); !published)
+        logError(
+            u"Applications may not find the new master: %1. Start the service, or run submit-masters-to-kv-stores."_s
+                .arg(published.error().message));
+}
+
 /// What a command is given besides its servers.
 Result<QString> valueGiven(const CommandContext &context)
 {
@@ -216,6 +224,7 @@ Status change(const CommandContext &context)
     for (const QString &error : end.errors)
         logError(QStringLiteral("partly done: %1").arg(error));
     printResult(context, end, command);
+    publishOrSay(context, end.plan.successor);
     return Done{};
 }
 

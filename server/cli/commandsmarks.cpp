@@ -392,6 +392,20 @@ Status activeNodes(const CommandContext &context)
 
 } // namespace
 
+Status publishPromoted(const CommandContext &context, const InstanceKey &master)
+{
+    if (!master.isValid() || destinationsOf(context.settings).isEmpty())
+        return Done{};
+    BATON_TRY(stored, loadFleet(context.database, context.clock.wall()));
+    const ClusterPtr cluster = stored.fleet->clusterOf(master);
+    if (!cluster || cluster->master() != cluster->find(master)) // it has replaced an intermediate master
+        return Done{};
+    BATON_TRY(entries, CliMarks(context)->submitMasters(context.originator, {withProbedMaster(context, cluster)}));
+    if (entries.value(0).value != master.toString())
+        return Error{ErrorCode::Conflict, u"the published master is still "_s + entries.value(0).value};
+    return Done{};
+}
+
 QList<CommandFunction> markCommands()
 {
     return {

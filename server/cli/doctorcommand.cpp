@@ -66,9 +66,13 @@ ClusterPtr withAlias(const ClusterPtr &cluster, const Settings &settings, const 
 }
 
 /// `unreachable`: by name, the errors of those that are not asked again for other clusters.
-QList<ProxyFacts> askProxies(const PublishedMaster &entry, const Settings &settings, QHash<QString, Error> &unreachable)
+QList<ProxyFacts> askProxies(const ClusterPtr &cluster, const DoctorRecords &records, const Settings &settings,
+                             QHash<QString, Error> &unreachable)
 {
-    QList<ProxyFacts> proxies;
+    if (!cluster->master())
+        return {};
+    const PublishedMaster entry = records.entryOf(cluster);
+    QList<ProxyFacts> proxies = mistypedProxies(entry.name, settings, records.fleet());
     for (const DestinationSpec &spec : destinationsOf(settings)) {
         if (!spec.serves(entry.name))
             continue;
@@ -123,8 +127,7 @@ Checkup checkUp(Settings settings, const QList<InstanceKey> &seeds, const CliPor
                                       skipped,
                                       fleet,
                                       problemsWithoutMarks(*cluster, policy, survey.rehearsal),
-                                      cluster->master() ? askProxies(records.entryOf(cluster), settings, unreachable)
-                                                        : QList<ProxyFacts>(),
+                                      askProxies(cluster, records, settings, unreachable),
                                       records.protectionOf(*cluster),
                                       records.batonSites(*cluster)};
         checkup.clusters.append({cluster, checkCluster(examination)});

@@ -26,6 +26,7 @@ public:
     std::optional<Protection> protectionOf(const Cluster &cluster) const;
     /// What proxies and stores should say of a cluster that has a master, by the names that the service uses.
     PublishedMaster entryOf(const ClusterPtr &cluster) const;
+    const FleetSnapshot &fleet() const { return *m_fleet; }
     BatonSites batonSites(const Cluster &cluster) const;
 
 private:

@@ -124,6 +124,27 @@ std::optional<ProxyFacts> factsOf(const DestinationSpec &spec, const PublishedMa
     return facts;
 }
 
+QList<ProxyFacts> mistypedProxies(const QString &alias, const Settings &settings, const FleetSnapshot &fleet)
+{
+    QList<ProxyFacts> found;
+    if (!fleet.findCluster(alias) || settings.haProxyWriterServers.contains(alias)
+        || settings.proxySqlWriterHostgroups.contains(alias))
+        return found;
+    const auto check = [&](const QString &proxy, const QString &key, QMap<QString, QString> unknown) {
+        for (auto cluster = fleet.clusters.cbegin(); cluster != fleet.clusters.cend() && !unknown.isEmpty();
+             ++cluster) {
+            for (const QString &name : (*cluster)->formerNames + QStringList{(*cluster)->alias, (*cluster)->name})
+                unknown.remove(name);
+        }
+        if (!unknown.isEmpty())
+            found << ProxyFacts{proxy,
+                                u"%1 lacks %2, and names the unknown cluster %3"_s.arg(key, alias, unknown.firstKey())};
+    };
+    check(u"HAProxy"_s, u"HAProxyWriterServers"_s, settings.haProxyWriterServers);
+    check(u"ProxySQL"_s, u"ProxySQLWriterHostgroups"_s, settings.proxySqlWriterHostgroups);
+    return found;
+}
+
 QList<WebhookSpec> webhooksOf(const Settings &settings, const Clock &clock)
 {
     QList<WebhookSpec> specs;

@@ -15,6 +15,9 @@ QList<DestinationSpec> destinationsOf(const Settings &settings);
 /// Asks a proxy about an entry, on a connection of its own; nothing if it does not serve the entry. Changes nothing; blocks.
 std::optional<ProxyFacts> factsOf(const DestinationSpec &spec, const PublishedMaster &entry);
 
+/// For a cluster that no proxy serves, while a proxy is configured for an alias that no cluster has.
+QList<ProxyFacts> mistypedProxies(const QString &alias, const Settings &settings, const FleetSnapshot &fleet);
+
 /// The configured webhooks; none in shadow mode.
 QList<WebhookSpec> webhooksOf(const Settings &settings, const Clock &clock);
 

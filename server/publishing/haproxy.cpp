@@ -72,6 +72,8 @@ public:
         BATON_TRY(level, ask(workers.current + u"show cli level"_s));
         if (level == u"user" || level == u"operator")
             return Error{ErrorCode::Refused, u"the socket needs \"level admin\""_s};
+        if (found.address.port == kHoldingPort)
+            return Error{ErrorCode::Conflict, u"its traffic is held, or it has not got the master's address yet"_s};
         if (found.address.port != entry.master.port || !addresses.contains(QHostAddress(found.address.host)))
             return leadsElsewhere(found.address.toString(), entry);
         return checkEnabled(found, server);

@@ -26,40 +26,77 @@ public:
     Status deliver(const QString & /*prefix*/, const PublishedMaster &entry) override
     {
         const QString backend = m_backends.value(entry.name);
-        if (backend.isEmpty() || entry.readers.isEmpty() || entry.onlyRestores)
+        if (backend.isEmpty() || (entry.readers.isEmpty() && entry.replacedNames.isEmpty()) || entry.onlyRestores)
             return Done{};
         BATON_TRY(addresses, addressesOf(entry.readers));
         BATON_TRY(workers, m_socket.workers());
-        const Result<QList<HaProxyServer>> listed = m_socket.servers(workers.current, backend);
-        if (!listed.ok())
-            return listed.error().within(u"backend %1 (HAProxyReaderBackends)"_s.arg(backend));
-        QList<HaProxyServer> readers, others;
-        for (const HaProxyServer &server : *listed) {
-            if (!server.isInMaintenance()) // otherwise it is the operator's
-                (addresses.contains(server.address) ? readers : others) << server;
-        }
-        if (readers.isEmpty())
-            others.removeIf([&entry](const HaProxyServer &one) { return !entry.replacedNames.contains(one.address); });
+        BATON_TRY(enabled, enabledServers(workers.current, backend));
+        const bool hasReader =
+            std::ranges::any_of(enabled, [&](const auto &one) { return addresses.contains(one.address); });
+        QSet<InstanceKey> replaced;
+        for (const InstanceKey &name : entry.replacedNames)
+            replaced += addressesOf({name}).valueOr({}) - entry.masterNames - entry.replicaNames;
+        if (!hasReader)
+            addresses = remainingReaders(enabled, replaced, entry.master);
         // Readers first, so that the backend is never empty.
-        for (const HaProxyServer &server : std::as_const(readers))
-            BATON_CHECK(setDrained(workers.current, backend, server, false));
-        for (const HaProxyServer &server : std::as_const(others)) {
-            BATON_CHECK(setDrained(workers.current, backend, server, true));
+        for (const bool drains : {false, true}) {
+            for (const HaProxyServer &server : std::as_const(enabled)) {
+                if (addresses.contains(server.address) != drains)
+                    BATON_CHECK(setDrained(workers.current, backend, server, drains));
+            }
+        }
+        const Result<bool> saved = m_socket.save(workers.current, backend);
+        for (const HaProxyServer &server : std::as_const(enabled)) {
             const bool isHealthy =
                 entry.masterNames.contains(server.address) || entry.replicaNames.contains(server.address);
-            const Duration grace =
-                entry.replacedNames.contains(server.address) ? 0s : sessionGrace(isHealthy, m_drainTime);
-            BATON_CHECK(endSessionsWhenDue(workers, backend + u'/' + server.name, grace));
+            const Duration grace = replaced.contains(server.address) ? 0s : sessionGrace(isHealthy, m_drainTime);
+            if (!addresses.contains(server.address))
+                BATON_CHECK(endSessionsWhenDue(workers, backend + u'/' + server.name, grace));
         }
-        BATON_CHECK(m_socket.save(workers.current, backend));
-        if (readers.isEmpty())
-            return Error{ErrorCode::NotFound,
-                         u"backend %1 has none of the readers (%2), and is left as it is; list all servers there"_s.arg(
-                             backend, readersText(entry.readers))};
+        BATON_CHECK(saved);
+        if (hasReader || entry.readers.isEmpty())
+            return Done{};
+        return Error{ErrorCode::NotFound,
+                     u"backend %1 has none of the readers (%2); list all servers there, and enable them"_s.arg(
+                         backend, readersText(entry.readers))};
+    }
+
+    Status checkRoute(const QString & /*prefix*/, const PublishedMaster &entry) override
+    {
+        const QString backend = m_backends.value(entry.name);
+        const Result<HaProxySocket::Workers> workers = m_socket.workers();
+        if (!workers) // the writer's destination reports that
+            return Done{};
+        BATON_TRY(enabled, enabledServers(workers->current, backend));
+        if (std::ranges::all_of(enabled, &HaProxyServer::isDrained))
+            return Error{ErrorCode::NotFound, u"no server of backend %1 gets reads"_s.arg(backend)};
         return Done{};
     }
 
 private:
+    /// Those in maintenance are the operator's.
+    Result<QList<HaProxyServer>> enabledServers(const QString &worker, const QString &backend) const
+    {
+        const Result<QList<HaProxyServer>> listed = m_socket.servers(worker, backend);
+        if (!listed.ok())
+            return listed.error().within(u"backend %1 (HAProxyReaderBackends)"_s.arg(backend));
+        QList<HaProxyServer> servers = *listed;
+        servers.removeIf([](const HaProxyServer &server) { return server.isInMaintenance(); });
+        return servers;
+    }
+
+    /// Without a known reader, those that get reads keep them, except a replaced master. The last resort is the master.
+    QSet<InstanceKey> remainingReaders(const QList<HaProxyServer> &servers, const QSet<InstanceKey> &replaced,
+                                       const InstanceKey &master)
+    {
+        QSet<InstanceKey> left;
+        for (const HaProxyServer &server : servers) {
+            if (!server.isDrained() && !replaced.contains(server.address))
+                left << server.address;
+        }
+        return left.isEmpty() ? addressesOf({master}).valueOr({}) : left;
+    }
+
     Result<QSet<InstanceKey>> addressesOf(const QList<InstanceKey> &servers)
     {
         QSet<InstanceKey> found;
@@ -91,9 +128,11 @@ private:
         if (!m_drained[name] || Steady::now() - *m_drained[name] < grace)
             return Done{};
         BATON_CHECK(run(u"%1shutdown sessions server %2"_s.arg(workers.current, name)));
-        for (const QString &worker : workers.old)
-            BATON_CHECK(m_socket.endSessions(worker, name));
-        m_drained[name].reset();
+        // The writer's destination reports an old process that hangs.
+        if (std::ranges::count_if(workers.old,
+                                  [&](const QString &worker) { return !m_socket.endSessions(worker, name); })
+            == 0)
+            m_drained[name].reset();
         return Done{};
     }
 

@@ -8,6 +8,7 @@
 #include <QLocalSocket>
 #include <QNetworkProxy>
 #include <QTcpSocket>
+#include <mutex>
 
 namespace baton {
 
@@ -21,18 +22,54 @@ static Result<QString> exchangeLine(Socket &socket, const QString &line)
     return QString::fromUtf8(answer).trimmed();
 }
 
-Result<QString> HaProxySocket::ask(const QString &line) const
+static Result<QString> askAt(const QString &address, const QString &line)
 {
-    if (m_address.startsWith(u'/')) {
+    if (address.startsWith(u'/')) {
         QLocalSocket socket;
-        socket.connectToServer(m_address);
+        socket.connectToServer(address);
+        if (socket.state() == QLocalSocket::UnconnectedState)
+            return Error{ErrorCode::Unreachable,
+                         socket.error() == QLocalSocket::SocketAccessError ? u"this user may not open the socket"_s
+                                                                           : u"nothing listens at the socket"_s};
+        if (socket.state() == QLocalSocket::ConnectingState && !socket.waitForConnected(int(kDestinationTimeout / 1ms)))
+            return Error{ErrorCode::Unreachable,
+                         u"the socket accepts no more connections; a process of HAProxy may hang"_s};
         return exchangeLine(socket, line);
     }
-    BATON_TRY(place, InstanceKey::parse(m_address));
+    BATON_TRY(place, InstanceKey::parse(address));
     QTcpSocket socket;
     socket.setProxy(QNetworkProxy::NoProxy);
     socket.connectToHost(place.host, quint16(place.port));
     return exchangeLine(socket, line);
+}
+
+/// The master socket has ten connections, and a request to an old process that hangs keeps one for good. So such a process is asked
+/// again only after ever longer pauses.
+Result<QString> HaProxySocket::ask(const QString &line) const
+{
+    struct Hanging {
+        QDeadlineTimer until;
+        Duration pause = 1s;
+    };
+    static std::mutex mutex;
+    static QHash<QString, Hanging> hanging;
+    if (!line.startsWith(u"@!"))
+        return askAt(m_address, line);
+    const QString pid = line.section(u' ', 0, 0).mid(2), key = m_address + u' ' + pid;
+    const Error error{ErrorCode::Timeout, u"its old process %1 does not respond; kill it"_s.arg(pid)};
+    std::unique_lock lock(mutex);
+    if (!hanging.value(key).until.hasExpired())
+        return error;
+    lock.unlock();
+    Result<QString> response = askAt(m_address, line);
+    lock.lock();
+    if (response.ok() || response.error().code != ErrorCode::Timeout) {
+        hanging.remove(key);
+        return response;
+    }
+    constexpr int kGrowth = 15;
+    hanging[key].until = QDeadlineTimer(hanging[key].pause *= kGrowth);
+    return error;
 }
 
 Result<HaProxySocket::Workers> HaProxySocket::workers() const

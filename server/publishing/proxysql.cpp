@@ -353,9 +353,17 @@ private:
         table = proxysql::withRejoined(table, hostgroupOf(entry), [&](const InstanceKey &server) {
             return isMaster(server) ? !entry.isWithdrawn && !entry.onlyRestores : isAmong(server, entry.replicaNames);
         });
-        return proxysql::withoutReplaced(
-            withReaders(withWriter(table, entry), entry), hostgroupOf(entry),
-            [&](const InstanceKey &server) { return isAmong(server, entry.replacedNames) && !isMaster(server); });
+        table = withReaders(withWriter(table, entry), entry);
+        return proxysql::withoutReplaced(table, hostgroupOf(entry), [&](const proxysql::Row &row) {
+            const InstanceKey server = proxysql::serverOf(row);
+            if (!isAmong(server, entry.replacedNames) || isMaster(server) || isAmong(server, entry.replicaNames))
+                return false;
+            // A former master that is no member any more may serve another cluster, in hostgroups of its own.
+            return std::ranges::any_of(table, [&](const proxysql::Row &other) {
+                return proxysql::hostgroupOf(other) == proxysql::hostgroupOf(row)
+                    && isAmong(proxysql::serverOf(other), entry.memberNames);
+            });
+        });
     }
 
     Table withReaders(Table table, const PublishedMaster &entry)

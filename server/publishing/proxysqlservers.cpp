@@ -235,10 +235,10 @@ Table besideMonitor(Table table, const Writer &writer, int readerHostgroup, bool
     return isWithdrawn ? withdrawn(table, {writer.master, writer.isMaster, readerHostgroup}, u"offline_soft"_s) : table;
 }
 
-Table withoutReplaced(Table table, int writerHostgroup, const std::function<bool(const InstanceKey &)> &isReplaced)
+Table withoutReplaced(Table table, int writerHostgroup, const std::function<bool(const Row &)> &isReplaced)
 {
     for (Row &row : table) {
-        if (isRemoved(row) || !isReplaced(serverOf(row)))
+        if (isRemoved(row) || !isReplaced(row))
             continue;
         restore(row);
         noteStatus(row, u", writers %1"_s.arg(writerHostgroup));

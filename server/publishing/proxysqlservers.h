@@ -53,7 +53,7 @@ void leaveReaders(Table &table, const Writer &writer);
 
 /// Makes all rows of replaced masters OFFLINE_HARD, which ends their sessions. Their comments note the former status, and the writer
 /// hostgroup of their cluster.
-Table withoutReplaced(Table table, int writerHostgroup, const std::function<bool(const InstanceKey &)> &isReplaced);
+Table withoutReplaced(Table table, int writerHostgroup, const std::function<bool(const Row &)> &isReplaced);
 /// Undoes that for the servers that are back in the same cluster.
 Table withRejoined(Table table, int writerHostgroup, const std::function<bool(const InstanceKey &)> &isBack);
 

@@ -40,6 +40,9 @@ void ServerNameIndex::addTo(PublishedMaster &entry, const FleetSnapshot &fleet) 
         return;
     QList<ServerPtr> members = cluster->servers;
     for (const QString &name : cluster->formerNames) {
+        if (const InstanceKey key = InstanceKey::parse(name).valueOr({});
+            key.isValid() && !serverOf(key).isValid() && !fleet.find(key))
+            entry.replacedNames += namesOf(key); // it was forgotten, and is no member
         // A former master may serve another cluster by now.
         const ClusterPtr former = fleet.clusters.value(name);
         const ServerPtr old = former && former != cluster ? former->master() : nullptr;

@@ -153,8 +153,10 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
           settings.of(checkups, &Settings::policy), settings.of(checkups, &Settings::doctorSilencedRules))
     , readiness(database, clock,
                 {[this] { return watch.fleet(); }, [this] { return backendSync.node(); },
-                 [this](const Cluster &cluster, const auto &problems) {
-                     return checkups.of(cluster, problems, publisher.wrongRoutes(cluster));
+                 [this, atStart = settings.now()](const Cluster &cluster, const auto &problems) {
+                     return checkups.of(cluster, problems,
+                                        publisher.wrongRoutes(cluster)
+                                            + mistypedProxies(cluster.alias, atStart, *watch.fleet()));
                  }},
                 failoverTrials, settings.of(readiness, &Settings::policy), events, metrics)
     , customQueries(

@@ -80,6 +80,7 @@ end
 core.register_cli({ "baton-save" }, "baton-save [<backend>[/<server>]] : keep Baton's changes", function(applet, _, name)
   local save = (not name or name == "") and check_directory or name:find("/") and save_address or save_drained
   local problem = save(name)
+  if save == save_address then os.remove(path_of("starting")) end
   applet:send(problem and "not saved in " .. problem .. "\n" or "saved\n")
 end)
 
@@ -102,7 +103,11 @@ core.register_init(function()
 end)
 
 core.register_task(function()
-  if not IS_RELOAD then core.sleep(SECONDS_FOR_BATON) end
+  if not IS_RELOAD or read("starting") ~= "" then -- a reload does not shorten the wait
+    write("starting", "waits for Baton")
+    core.sleep(SECONDS_FOR_BATON)
+    os.remove(path_of("starting"))
+  end
   -- In a directory that cannot be written, an address may be out of date.
   if not check_directory() then restore_addresses() end
 end)

@@ -2,15 +2,21 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Baton names the proxies and stores that do not lead to the master."""
 
+import os
+import re
+import signal
+
 from harness import ways
-from harness.proxies import HaProxyHolding
+from harness.finder import connect
+from harness.proxies import HaProxyHolding, HaProxyReading
+from harness.proxysql import READERS
 from harness.proxysqlstandin import any_proxysql
 from harness.ways import ALIAS
 
 from ..stage import OPTIONS
 from ..switchover.restarting import WithJobs
 from ..switchover.switching import AUTO
-from .finding import LIMIT, Published
+from .finding import LIMIT, Published, published
 
 
 class WrongRoutes(WithJobs, Published):
@@ -64,3 +70,44 @@ class WrongRoutes(WithJobs, Published):
             self.assertIn(f"ProxySQL at {self.proxysql.address} does not hold traffic", self.client(code, *order))
             self.assertEqual(self.settled().name, master)
         self.proxysql.resume()
+
+
+class RoutesInTrouble(Published):
+    nodes, needs, timeouts = 3, ("haproxy",), "tuned"
+
+    def make_ways(self) -> list:
+        self.haproxy = HaProxyReading(self.sb.folder, [node.address for node in self.sb.nodes])
+        self.proxysql = any_proxysql(self.sb, OPTIONS.baton, ALIAS)
+        return [self.haproxy, self.proxysql]
+
+    def test_a_command_publishes_its_promotion_without_the_service(self):
+        self.proxysql.load([(READERS, node.host, node.port) for node in self.sb.nodes])
+        self.begin_published()
+        for name in ("n2", "n3"):
+            self.command("tag", "-i", self.address(name), "-tag", "baton-drained")
+        self.wait(lambda: self.haproxy.readers() == {self.address("n1")}, LIMIT, "the master is not the reader")
+        self.baton.stop()
+        self.sb.fault("n1", "kill9")
+        self.command("recover", "-i", self.address("n1"), "-d", self.address("n2"))
+        self.assertEqual({*map(published, self.ways), *self.haproxy.readers()}, {self.address("n2")})
+        self.assertNotIn(self.address("n1"), self.proxysql.rows(hostgroup=READERS))
+        self.command(AUTO, "-i", self.address("n2"), "-d", self.address("n3"))
+        self.assertEqual(set(map(published, self.ways)), {self.address("n3")})
+        self.baton.start()
+
+    def test_an_old_process_that_hangs_does_not_use_up_the_master_socket(self):
+        self.begin_published()
+        self.enterContext(connect(self.haproxy.address, LIMIT))
+        worker = int(re.search(r"\nPid: (\d+)", self.haproxy.tell("show info"))[1])
+        self.haproxy.reload()
+        os.kill(worker, signal.SIGSTOP)
+        self.trouble_with(self.haproxy, f"old process {worker}")
+        self.holds_for(35, lambda: str(worker) in str(self.troubles()), "Baton no longer reaches the proxy")
+        self.sb.fault("n1", "kill9")
+        self.await_published(self.successor_of(self.sb.master))
+
+    def test_a_mistyped_alias_is_named(self):
+        self.begin(HAProxyWriterServers={"shpo": "shop/master"}, HAProxyReaderBackends=None, ProxySQLWriterHostgroups={"shpo": "10"})
+        self.name_cluster()
+        self.wait(lambda: "unknown cluster shpo" in self.command("explain", "-alias", ALIAS), LIMIT, "explain does not name it")
+        self.assertIn("unknown cluster shpo", self.doctor()["route"]["consequence"])

@@ -136,6 +136,14 @@ private Q_SLOTS:
         }
     }
 
+    void aForgottenMasterLeavesOnlyTheHostgroupsOfItsCluster()
+    {
+        Proxy proxy(u"(10, 'x'), (20, 'x'), (20, 'b'), (30, 'x')"_s);
+        PublishedMaster entry = shop(u"b"_s);
+        entry.replacedNames = {{u"x"_s, 3306}};
+        QCOMPARE(proxy.deliver(entry), u"10b 20b 30x"_s);
+    }
+
     void aReplacedMasterThatJoinsAnotherClusterStaysOffline()
     {
         Proxy proxy(u"(10, 'a'), (20, 'a'), (30, 'x')"_s);
