@@ -47,6 +47,12 @@ QStringList BackendLease::nodesWithoutRecords(const QList<Node> &available)
     return hosts;
 }
 
+/// Whether `node` ran on the host of `self`, and has not been seen since `self` started. It stays listed for some seconds.
+static bool isEarlierProcess(const Node &node, const Node &self)
+{
+    return node.host == self.host && node.lastSeen <= self.firstSeen;
+}
+
 /// Exchanges reports with the other nodes, and passes the lease to one that is fitter. Nodes that never lead store no report.
 Status BackendLease::compareWith(const QList<Node> &available)
 {
@@ -57,8 +63,10 @@ Status BackendLease::compareWith(const QList<Node> &available)
         BATON_CHECK(m_nodes.storeReport(m_self.token, own));
     NodeReports others;
     QHash<QString, LeaseHolder> holders;
+    const auto self = std::ranges::find(available, m_self.token, &Node::token);
     for (const Node &node : available) {
-        if (node.token == m_self.token || !stored.contains(node.token))
+        if (node.token == m_self.token || !stored.contains(node.token)
+            || (self != available.cend() && isEarlierProcess(node, *self)))
             continue;
         const QString name = QStringLiteral("%1 (%2)").arg(node.host, node.token.left(8)); // nodes may share a host
         others.insert(name, nodeReportFrom(jsonFrom(stored[node.token])));

@@ -333,6 +333,27 @@ private Q_SLOTS:
         QCOMPARE(a.lease.state().nodesWithoutRecords, QStringList{u"c"_s});
     }
 
+    void aRestartedNodeIsNotComparedWithItsEarlierProcess()
+    {
+        TempStore store;
+        HandClock clock;
+        Member command(store, clock, u"command"_s), earlier(store, clock, u"a"_s);
+        earlier.lease.report({.settings = {{u"MaxLostTransactions"_s, u"old"_s}}});
+        QVERIFY(command.renewed() && !earlier.renewed());
+        Node node = Member::called(u"a"_s);
+        node.token = u"restarted"_s;
+        BackendLease restarted(store.db(), clock, node, {});
+        restarted.report({.settings = {{u"MaxLostTransactions"_s, u"new"_s}}});
+        const LogLines log;
+        VERIFY_OK(restarted.renew());
+        QCOMPARE(log.all(), QStringList());
+
+        clock.pass(1s);
+        QVERIFY(!earlier.renewed()); // so it is a second node on that host
+        VERIFY_OK(restarted.renew());
+        QCOMPARE(log.with(u"node a (a-token) differs in MaxLostTransactions"_s), 1);
+    }
+
     void shadowModeLeavesTheLeaseToOthers()
     {
         TempStore store;
