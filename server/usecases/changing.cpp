@@ -31,6 +31,14 @@ QString failureText(const QStringList &errors, bool undone)
     return why + (undone ? QStringLiteral(". Everything was rolled back") : QString());
 }
 
+/// Clients compute the hash themselves, and those of version 0.9.0 leave out the moves.
+bool hasHash(const Plan &plan, const QString &hash)
+{
+    Plan withoutMoves = plan;
+    withoutMoves.moves.clear();
+    return hash == plan.hash() || hash == withoutMoves.hash();
+}
+
 /// A plan is stored before any server is touched: when storing fails, nothing was done.
 Error nothingDone(const Error &error)
 {
@@ -335,7 +343,7 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
             return {Error{
                 ErrorCode::InvalidArgument,
                 QStringLiteral("\"%1\" is no plan's hash: take the whole one that the plan shows").arg(confirmed), 0}};
-        if (!confirmed.isEmpty() && plan->hash() != confirmed)
+        if (!confirmed.isEmpty() && !hasHash(*plan, confirmed))
             return {Error{ErrorCode::Conflict,
                           QStringLiteral("the topology has changed since the plan was made. Now it would be: %1")
                               .arg(plan->summary),

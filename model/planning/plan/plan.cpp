@@ -87,6 +87,9 @@ QString Plan::hash() const
                 words << QStringLiteral("channel") << *step.channel;
         }
     }
+    // No step names the master that a replica is taken from.
+    for (const Move &move : successor.isValid() ? QList<Move>() : moves)
+        put(move.from);
     // Sorted by key: the ranking changes with every transaction that one replica receives a moment before another.
     QList<ReplicaAccount> accounts = replicas;
     std::sort(accounts.begin(), accounts.end(),

@@ -209,6 +209,21 @@ private Q_SLOTS:
         QCOMPARE(town.servers.picture(), u"a* b<a c<a d<a"_s);
     }
 
+    void aConfirmedMoveIsRefusedIfTheReplicaWasMovedMeanwhile()
+    {
+        Town town;
+        town.add(u"d"_s, u"a"_s);
+        const ChangeOrder order{u"relocate"_s, {u"d"_s, 3306}, {u"b"_s, 3306}};
+        const Result<Plan> seen = town.changes.preview(order);
+        QVERIFY(seen.ok());
+        QCOMPARE(town.make(u"relocate"_s, u"d"_s, u"c"_s), QString());
+        ChangeEnd end = town.changes.carryOut(order, seen->hash(), {});
+        QVERIFY(end.outdated);
+        QCOMPARE(town.servers.picture(), u"a* b<a c<a d<c"_s);
+        end.plan.moves.clear(); // as an earlier client computes the hash
+        QVERIFY(town.changes.carryOut(order, end.plan.hash(), {}).status.ok());
+    }
+
     /// Its successor cannot apply what it has received: everything is as before.
     void aSwitchThatFailsChangesNothing()
     {
