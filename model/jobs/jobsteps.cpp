@@ -267,6 +267,12 @@ JobStep runCommand(Job job, const QString &command, const InstanceKey &server)
     return {job, JobEffect::Change, order};
 }
 
+/// Lag ends by itself, but errant transactions do not.
+Duration patienceWith(const Server &replica, const JobRules &rules)
+{
+    return replica.instance.gtidErrant.isEmpty() ? rules.timeout : std::min(rules.timeout, kDoubtPatience);
+}
+
 JobStep catchUp(const Job &job, const Server &server, const JobView &view)
 {
     const Instance &instance = server.instance;
@@ -284,7 +290,7 @@ JobStep catchUp(const Job &job, const Server &server, const JobView &view)
     if (!command.isEmpty())
         return runCommand(job, command, server.key());
     if (const Status healthy = checkReplicaIsHealthy(server, view.rules); !healthy.ok())
-        return waitFor(job, healthy.error().message, limit, view);
+        return waitFor(job, healthy.error().message, patienceWith(server, view.rules), view);
     if (instance.replication.read < job.progress.target)
         return waitFor(job, u"it has not received all binlogs yet"_s, limit, view);
     for (const ServerPtr &replica : view.fleet.replicasOf(server.key())) {
@@ -295,7 +301,7 @@ JobStep catchUp(const Job &job, const Server &server, const JobView &view)
             && !job.progress.commands.contains(reconnect.toString()))
             return runCommand(job, reconnect.command, reconnect.server);
         if (!healthy.ok())
-            return waitFor(job, healthy.error().message, limit, view);
+            return waitFor(job, healthy.error().message, patienceWith(*replica, view.rules), view);
     }
     return {withTaskDone(job, view.now)};
 }

@@ -204,6 +204,19 @@ private Q_SLOTS:
         QCOMPARE(toString(shop.job.state), toString(JobState::Done));
     }
 
+    void errantTransactionsAfterARestartPauseIt()
+    {
+        for (const QString &restarted : {u"c"_s, u"b"_s}) {
+            Simulation shop;
+            shop.start();
+            shop.run(200, u"restart "_s + restarted);
+            shop.server(u"c"_s).instance.gtidErrant = ServerBuilder::uuid(4) + u":1"_s;
+            shop.run(40);
+            QCOMPARE(toString(shop.job.state), toString(JobState::Paused));
+            QCOMPARE(shop.job.status, u"c:3306 has errant transactions"_s);
+        }
+    }
+
     void pauseAndAbortWaitUntilTheServerIsBack()
     {
         for (const JobControl control : {JobControl::Pause, JobControl::Abort}) {
