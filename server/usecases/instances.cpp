@@ -2,15 +2,34 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/instances.h"
 
+#include "model/gtid/divergence.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/topology/fleetquestions.h"
 #include "model/topology/serverstatus.h"
 
 namespace baton {
 
+/// Probes compare a server only with its source. An old master has none, so it is compared with the new master here.
+static ServerPtr withErrantOfOldMaster(const FleetSnapshot &fleet, const ServerPtr &server)
+{
+    const Instance &instance = server->instance;
+    const bool isIdle =
+        isLostInRecovery(server->marks) || (instance.readOnly && fleet.replicasOf(server->key()).isEmpty());
+    const ServerPtr master =
+        isIdle && !instance.replication.master.isValid() ? successorOf(fleet, server->key()) : nullptr;
+    const std::optional<Divergence> own = master ? divergenceFrom({master}, instance) : std::nullopt;
+    if (!own || own->gtids.isEmpty())
+        return server;
+    Server compared = *server;
+    compared.instance.gtidErrant = own->gtids;
+    return std::make_shared<const Server>(std::move(compared));
+}
+
 Result<ServerPtr> Instances::byKey(const InstanceKey &key) const
 {
-    if (ServerPtr server = m_fleet.fleet()->find(key))
-        return server;
+    const FleetPtr fleet = m_fleet.fleet();
+    if (const ServerPtr server = fleet->find(key))
+        return withErrantOfOldMaster(*fleet, server);
     return Error{ErrorCode::NotFound,
                  QStringLiteral("Cannot read instance: %1. It is not known; discover it first.").arg(key.toString())};
 }

@@ -168,6 +168,11 @@ class Diverged(Diverging):
         with self.assertRaises(ApiError) as error:
             self.move("rejoin", "n1")
         self.assertIn(f"has transactions that {successor.address} lacks, 1 in all: ", str(error.exception))
+        errant = self.baton.instance("n1")["GtidErrant"]
+        self.assertIn(f"1 in all: {errant}.", str(error.exception))
+        self.assertEqual(self.command("which-gtid-errant", "-i", self.address("n1")).strip(), errant)
+        if self.kind.family != "mariadb":
+            self.assertTrue(self.move("locate-gtid-errant", "n1")["Details"])
         self.assertIsNone(servers.source_of(self.sb.master))
         if self.kind.family == "mariadb":
             with self.assertRaises(ApiError) as unable:
