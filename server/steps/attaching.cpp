@@ -149,10 +149,34 @@ void beginLog(ServerJob &job, const Instance &master)
         (void)job.link.execute(statement);
 }
 
+/// `period` comes from another server. If it is too long for this one's slave_net_timeout, the result is half of that timeout.
+QString fittingHeartbeat(ServerJob &job, const QString &period)
+{
+    const QString name = variableWord(dialectFor(job.instance.version)) + QStringLiteral("_net_timeout");
+    const auto timeout =
+        double(job.link.ask(QStringLiteral("SELECT @@GLOBAL.%1 AS %1").arg(name)).sets.value(0).number(name));
+    return timeout > 0 && period.toDouble() >= timeout ? QString::number(timeout / 2) : period;
+}
+
+/// A clone has its donor's link, with the donor's heartbeat period.
+Status fitOwnHeartbeat(ServerJob &job)
+{
+    ReplicationWords words = changeWordsFor(job);
+    const QString channel = job.instance.replication.channel;
+    const QString period = fittingHeartbeat(job, job.heartbeatPeriods.value(channel));
+    if (period == job.heartbeatPeriods.value(channel))
+        return Done{};
+    job.heartbeatPeriods.insert(channel, period);
+    words.keepHeartbeat(period);
+    BATON_CHECK(whileStanding(job, [&] { return job.link.execute(words.changeSettings({})); }));
+    return job.look();
+}
+
 /// The statements are made once replication has stopped, so that they count everything
 /// applied until then. Otherwise those transactions would be applied twice.
-Status attachNow(ServerJob &job, const Entrance &to)
+Status attachNow(ServerJob &job, Entrance to)
 {
+    to.heartbeat = fittingHeartbeat(job, to.heartbeat);
     const Status done = whileStanding(job, [&]() -> Status {
         BATON_TRY(statements, attachmentOf(job.instance, to));
         if (job.instance.readOnly && to.acknowledges && !job.instance.semiSync.replicaEnabled)
@@ -252,10 +276,9 @@ Result<QStringList> attachmentOf(const Instance &server, const Entrance &to)
 StepOutcome attach(ServerJob &job, const Entrance &to, Threads starts, const Clock &clock, Deadline deadline)
 {
     // An earlier process may have attached it, and ended before it could record that.
-    if (job.instance.replication.master != to.master) {
-        if (const Status done = attachNow(job, to); !done.ok())
-            return failed(withoutSecret(done.error(), to.secret));
-    }
+    const Status linked = job.instance.replication.master == to.master ? fitOwnHeartbeat(job) : attachNow(job, to);
+    if (!linked.ok())
+        return failed(withoutSecret(linked.error(), to.secret));
     if (starts == Threads::None)
         return {Done{}, QStringLiteral("points to %1, and is not started").arg(to.master.toString())};
     const StepOutcome done = pointTo(job, {to.master}, clock, deadline);

@@ -32,6 +32,7 @@ class NewServer(Scenario):
         self.sb.fault("n3", "stop")
         shutil.rmtree(self.new.data)
         copy_tree(template.prepared(self.kind, lambda text: None) / "data", self.new.data)
+        self.new.argv = [*self.new.argv, f"--{self.kind.net_timeout_variable}=4"]  # the donor's heartbeats are too rare for it
         self.sb.fault("n3", "start")
         account = [self.kind.create_user(grants.ACCOUNT, grants.PASSWORD), *grants.statements(self.kind.granted, self.baton.binary)]
         self.new.sql("; ".join(["SET GLOBAL read_only = 0", *account, "CREATE DATABASE only_here", "SET GLOBAL read_only = 1"]))
@@ -51,6 +52,9 @@ class NewServer(Scenario):
         self.sb.caught_up("n3", "n1", process.HANG_LIMIT)
         self.assertEqual(servers.rows_of(self.new), servers.rows_of(self.sb.master))
         self.assertFalse(self.has_old_data())
+        period = (self.new.sql("SHOW STATUS LIKE 'Slave_heartbeat_period'")[0]["Value"] if self.kind.family == "mariadb" else
+                  self.new.value("SELECT HEARTBEAT_INTERVAL FROM performance_schema.replication_connection_configuration"))
+        self.assertEqual(float(period), 2)
         self.baton.wait_discovered("n1", self.nodes)
 
 

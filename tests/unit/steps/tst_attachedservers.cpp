@@ -164,6 +164,17 @@ private Q_SLOTS:
         QCOMPARE(stage.fleet.state(u"d"_s).link.source.host, u"a"_s);
     }
 
+    void theHeartbeatFitsTheServersOwnTimeout()
+    {
+        Attaching stage;
+        stage.fleet.with(u"b"_s, [](MemoryServer &b) { b.link.heartbeat = u"30.000"_s; });
+        stage.fleet.with(u"d"_s, [](MemoryServer &d) {
+            d.variables[d.isMariaDb() ? u"slave_net_timeout"_s : u"replica_net_timeout"_s] = u"5"_s;
+        });
+        QVERIFY(stage.runLast().status.ok());
+        QCOMPARE(stage.fleet.state(u"d"_s).link.heartbeat, u"2.5"_s);
+    }
+
     /// A MariaDB keeps it in a file.
     void withoutAnAccountOnlyAServerThatHasOneFollows()
     {
