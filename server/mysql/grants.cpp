@@ -143,7 +143,8 @@ static QString creation(const GrantList &list, const QString &user, const QStrin
     const bool isOld = QLatin1StringView(list.flavor) == "mysql56"_L1;
     const QString create = u"CREATE USER %1%2@%3 IDENTIFIED BY %4"_s.arg(
         isOld ? QString() : u"IF NOT EXISTS "_s, sqlQuoted(user), sqlQuoted(host), sqlQuoted(password));
-    return u"-- The account. One that exists keeps its password; else this one is new: set it as MySQLTopologyPassword.\n"_s
+    return u"-- The account. One that exists keeps its password; else this one is new: set it as MySQLTopologyPassword.\n"
+           "-- If Baton has a password already, as when you add a server, put that one here instead.\n"_s
         + (isOld
                ? u"SET @account = IF((SELECT COUNT(*) FROM mysql.user WHERE User = %1 AND Host = %2) > 0, 'DO 0', %3);\n"
                  "PREPARE account FROM @account;\nEXECUTE account;\nDEALLOCATE PREPARE account;\n"_s.arg(

@@ -4,6 +4,7 @@
 
 import concurrent.futures
 import pathlib
+import re
 import shlex
 import shutil
 import subprocess
@@ -34,8 +35,10 @@ class NewServer(Scenario):
         copy_tree(template.prepared(self.kind, lambda text: None) / "data", self.new.data)
         self.new.argv = [*self.new.argv, f"--{self.kind.net_timeout_variable}=4"]  # the donor's heartbeats are too rare for it
         self.sb.fault("n3", "start")
-        account = [self.kind.create_user(grants.ACCOUNT, grants.PASSWORD), *grants.statements(self.kind.granted, self.baton.binary)]
-        self.new.sql("; ".join(["SET GLOBAL read_only = 0", *account, "CREATE DATABASE only_here", "SET GLOBAL read_only = 1"]))
+        printed = subprocess.check_output([self.baton.binary, "grants", self.kind.granted], text=True, timeout=process.HANG_LIMIT)
+        account = re.sub(r"IDENTIFIED BY '.*'", f"IDENTIFIED BY '{grants.PASSWORD}'", printed)
+        self.new.sql(f"SET GLOBAL read_only = 0; SET sql_log_bin = 0;\n{account}"
+                     "SET sql_log_bin = 1; CREATE DATABASE only_here; SET GLOBAL read_only = 1")
         self.baton.start()
         self.baton.discover("n1")
         self.wait(lambda: len(self.baton.get("all-instances")) >= 2, process.HANG_LIMIT, "the donor is discovered")
