@@ -21,6 +21,10 @@ namespace {
 constexpr Duration kSavingQueryBudget = 30s;
 constexpr std::chrono::milliseconds kSaveLimit = 1h;
 constexpr QFile::Permissions kOwnerOnly = QFile::ReadOwner | QFile::WriteOwner;
+constexpr auto kReplayAdvice =
+    "\n# Read this file (the ### lines show the rows), or replay it on a copy: mysql --binary-mode --max-allowed-packet=1G < FILE\n"
+    "# Do not replay it on a master that has been written to since. Updates and deletes overwrite newer rows without an error,\n"
+    "# and the first duplicate key stops the replay half way. A large transaction also needs max_allowed_packet on the server.\n";
 
 /// What is to be saved, and where it is.
 struct Loss {
@@ -201,7 +205,7 @@ Result<SavedTransactions> saveTransactions(ServerJobs &jobs, const InstanceKey &
         u"# Transactions that %1 had and %2 lacked: %3\n"_s.arg(server.toString(), master.toString(), loss.own.gtids)
             .simplified()
             .toUtf8()
-        + "\n# To replay them on the master: mysql --binary-mode < FILE\n");
+        + kReplayAdvice);
     const BinlogRun run{loss.program, {loss.firstLog, u"--to-last-log"_s, u"--verbose"_s}, {}, directory, kSaveLimit,
                         mustStop};
     SavedTransactions saved{file.fileName(), 0, loss.purged};

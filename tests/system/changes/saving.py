@@ -82,8 +82,8 @@ class Saving(Returning):
     def replay(self, master):
         for file in sorted(self.saved.glob("*.sql")):
             with file.open("rb") as text:
-                subprocess.run(["env", f"PATH={self.path}", "mysql", "--no-defaults", "-u", "root", "-S", master.socket, "--binary-mode"],
-                               stdin=text, check=True, timeout=process.HANG_LIMIT)
+                subprocess.run(["env", f"PATH={self.path}", "mysql", "--no-defaults", "-u", "root", "-S", master.socket, "--binary-mode",
+                                "--max-allowed-packet=1G"], stdin=text, check=True, timeout=process.HANG_LIMIT)
 
     def assert_replay_restores(self, master, writer):
         lost = set(writer.lost(master.name))

@@ -79,6 +79,7 @@ private Q_SLOTS:
         const QByteArray text = file.readAll();
         QVERIFY2(text.contains("--to-last-log") && (text.contains(":3-5") || text.contains("--start-position=0-1-2")),
                  text.constData());
+        QVERIFY(text.contains("replay it on a copy") && text.contains("overwrite newer rows"));
         QVERIFY(!text.contains("sesame"));
     }
 
