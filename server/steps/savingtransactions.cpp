@@ -109,7 +109,10 @@ Result<Loss> findLoss(ServerJobs &jobs, const InstanceKey &key, const InstanceKe
     BATON_TRY(program, findBinlogProgram(binlogProgramFor(server)));
     if (!QFileInfo(directory).isDir()
         && (!QDir().mkpath(directory) || !QFile::setPermissions(directory, kOwnerOnly | QFile::ExeOwner)))
-        return cannotSave(u"cannot create %1 (SavedTransactionsDirectory)"_s.arg(directory));
+        return Error{ErrorCode::LocalFault, u"cannot create %1 (SavedTransactionsDirectory)"_s.arg(directory)};
+    if (QTemporaryFile trial(directory + u"/.trial-XXXXXX"_s); !trial.open() || trial.write("\n") < 0 || !trial.flush())
+        return Error{ErrorCode::LocalFault,
+                     u"cannot write in %1 (SavedTransactionsDirectory): %2"_s.arg(directory, trial.errorString())};
     loss.program = program;
     return loss;
 }

@@ -32,6 +32,23 @@ QStringList savingForecast(const ChangeParts &parts, ServerJobs &jobs, const Pla
         move.server.toString(), policy.savedTransactionsDirectory, parts.nodeHost)};
 }
 
+/// False if the check has found what the preview reports, too, and what the next attempt would meet again: no GTIDs, purged binlogs, or
+/// no program that can read them.
+static bool isSavable(const Result<bool> &checked)
+{
+    return checked.ok() || (checked.error().code != ErrorCode::Refused && checked.error().code != ErrorCode::NotFound);
+}
+
+static Error refusalToRebuild(const InstanceKey &server, const Error &why, bool isAutomatic)
+{
+    const QString remedy = isAutomatic ? u"RequireSavedTransactions is on; to rebuild it all the same"_s
+                                       : u"Fix that, or delete them unsaved"_s;
+    return {
+        ErrorCode::Conflict,
+        u"the transactions that only %1 has cannot be saved: %2. %3: orchestrator-client -c api -path 'rebuild/%4/%5?force=true'"_s
+            .arg(server.toString(), why.message, remedy, server.host, QString::number(server.port))};
+}
+
 Status ChangeDelegate::stillStands()
 {
     if (!savesTransactions(m_plan, m_policy))
@@ -39,20 +56,18 @@ Status ChangeDelegate::stillStands()
     const Move &move = m_plan.moves.last();
     const QString server = move.server.toString();
     const bool isRequired = m_policy.requireSavedTransactions && m_plan.order.orderer != Orderer::Person;
-    // A part of them is not saved then: each attempt would leave a file.
-    const Result<bool> checked = isRequired ? checkSaving(m_jobs, move.server, move.to, m_policy) : Result<bool>(true);
-    const Result<SavedTransactions> saved = checked.ok()
+    const Result<bool> checked = checkSaving(m_jobs, move.server, move.to, m_policy);
+    // If all are required, a part of them is not saved: each attempt would leave a file.
+    const Result<SavedTransactions> saved = checked.ok() || !isRequired
         ? saveTransactions(m_jobs, move.server, move.to, m_policy, [this] { return isEnding(); })
         : Result<SavedTransactions>(checked.error());
     if (isEnding())
         return Error{ErrorCode::Conflict, u"Baton is being stopped"_s};
     if (saved.ok() && saved->file.isEmpty())
         return Done{};
-    if (!saved.ok() && isRequired)
-        return Error{
-            ErrorCode::Conflict,
-            u"the transactions that only %1 has cannot be saved: %2. RequireSavedTransactions is on; to rebuild "
-            "it all the same: rebuild -i %1"_s.arg(server, saved.error().message)};
+    const bool isExpected = m_plan.order.orderer == Orderer::Person && !m_plan.order.force && isSavable(checked);
+    if (!saved.ok() && (isRequired || isExpected))
+        return refusalToRebuild(move.server, saved.error(), isRequired);
     if (!saved.ok())
         m_savingResult = u"The transactions that only %1 had were NOT saved: %2."_s.arg(server, saved.error().message);
     else if (saved->purged.isEmpty())

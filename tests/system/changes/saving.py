@@ -8,6 +8,7 @@ import stat
 import subprocess
 import time
 
+from harness import ApiError
 from sandbox import fetch_conda, process
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from sandbox.paths import cache_root
@@ -115,7 +116,12 @@ class Saving(Returning):
         self.assertIn(f"will first be saved in {self.saved}", str(self.move("rebuild", "n1", "", "?plan=1")))
         self.saved.rmdir()
         self.saved.touch()
-        self.assertIn("were NOT saved", self.move("rebuild", "n1")["Message"])
+        with self.assertRaisesRegex(ApiError, "cannot be saved: cannot create") as refusal:
+            self.move("rebuild", "n1")
+        self.assertLessEqual(set(writer.lost(successor.name)), servers.rows_of(old))
+        path = re.search(r"-c api -path \W*(rebuild/\S+=true)", str(refusal.exception))[1]
+        forced = [self.baton.binary, "--api", self.baton.settings["ListenAddress"], "-c", "api", "-path", path]
+        self.assertIn("were NOT saved", subprocess.check_output(self.sb.argv_in("ctl", forced), text=True, timeout=process.HANG_LIMIT))
         self.await_rejoined(old, successor)
 
     def test_a_replay_keeps_the_order_and_a_purged_part_is_named(self):
