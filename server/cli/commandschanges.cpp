@@ -8,13 +8,18 @@
 #include "server/config/settings.h"
 #include "server/core/log.h"
 #include "server/core/printedoutput.h"
+#include "server/core/systemuser.h"
 #include "server/steps/freshlook.h"
 #include "server/store/tables/instancetable.h"
 #include "server/usecases/changing.h"
 #include "server/usecases/json/recordjson.h"
 
+#include <QFileInfo>
+#include <QProcessEnvironment>
 #include <QSysInfo>
 #include <QUuid>
+#include <pwd.h>
+#include <unistd.h>
 
 namespace baton {
 
@@ -29,11 +34,38 @@ public:
     void publish(Event) override {}
 };
 
+/// The service could not write to the files that root or its hooks create. Its user is the one who owns the SQLite file, or else the
+/// runtime directory of the packaged service.
+Status leaveRoot(const Settings &settings)
+{
+    const QFileInfo owned(settings.usesSqlite() ? settings.sqlite3DataFile : u"/run/baton"_s);
+    const passwd *user =
+        ::geteuid() == 0 && owned.exists() && owned.ownerId() != 0 ? ::getpwuid(owned.ownerId()) : nullptr;
+    if (!user || (becomeUser(*user) && (::access(".", X_OK) == 0 || ::chdir("/") == 0)))
+        return Done{};
+    return Error{ErrorCode::Forbidden,
+                 u"cannot become the user %1; run this as the service's user"_s.arg(owned.owner())};
+}
+
+/// Becomes the service's user, and returns the policy as that user has it: a default directory may be in the user's home.
+Result<Policy> policyAsServiceUser(const Settings &settings)
+{
+    const auto dataDirectory = []() -> QString {
+        return QFileInfo(defaultSqliteFile(QProcessEnvironment::systemEnvironment())).path() + u'/';
+    };
+    static const QString ofCaller = dataDirectory(); // a command may run for several servers
+    BATON_CHECK(leaveRoot(settings));
+    Policy policy = settings.policy;
+    if (policy.savedTransactionsDirectory.startsWith(ofCaller))
+        policy.savedTransactionsDirectory.replace(0, ofCaller.size(), dataDirectory());
+    return policy;
+}
+
 /// Changes topologies from the command line, also while a service runs on the same backend.
 class CliChanges
 {
 public:
-    explicit CliChanges(const CommandContext &context)
+    CliChanges(const CommandContext &context, const Policy &policy)
         : m_context(context)
         , m_connect(context.connectForChange ? context.connectForChange : ServerJobs::connectLink)
         , m_plans(context.database, PlanOwner{QSysInfo::machineHostName(), m_token, false})
@@ -58,7 +90,7 @@ public:
                      {},
                      {},
                      m_connect},
-                    context.link(context.settings), context.settings.policy)
+                    context.link(context.settings), policy)
     {
     }
     TopologyChanges *operator->() { return &m_changes; }
@@ -181,10 +213,8 @@ Result<QString> valueGiven(const CommandContext &context)
     return QString::number(std::chrono::duration_cast<std::chrono::seconds>(delay).count());
 }
 
-Status change(const CommandContext &context)
+Result<ChangeOrder> orderGiven(const CommandContext &context)
 {
-    if (!context.link)
-        return Error{ErrorCode::Internal, u"this program was built without the means to change servers"_s};
     BATON_TRY(server, serverMeant(context));
     ChangeOrder order{context.command, server, {}, context.arguments.pattern, context.originator};
     BATON_TRY(value, valueGiven(context));
@@ -196,7 +226,16 @@ Status change(const CommandContext &context)
         BATON_TRY(key, exactKey(destination));
         order.destination = key;
     }
-    CliChanges changes(context);
+    return order;
+}
+
+Status change(const CommandContext &context)
+{
+    if (!context.link)
+        return Error{ErrorCode::Internal, u"this program was built without the means to change servers"_s};
+    BATON_TRY(order, orderGiven(context));
+    BATON_TRY(policy, policyAsServiceUser(context.settings));
+    CliChanges changes(context, policy);
     if (context.arguments.dryRun) {
         BATON_TRY(plan, changes->preview(order));
         if (context.json)
@@ -207,7 +246,7 @@ Status change(const CommandContext &context)
     const ChangeEnd end = changes->carryOut(order, context.arguments.confirm);
     const ChangeCommand &command = *changeCommand(context.command);
     const bool recovers = command.route.answer == ChangeRoute::Answer::Promoted;
-    if (recovers && context.fleet().find(server) && !end.status.ok()
+    if (recovers && context.fleet().find(order.server) && !end.status.ok()
         && end.status.error().code == ErrorCode::NotFound) {
         logError(end.status.error().message); // as upstream: nothing to recover from is no failure
         return Done{};

@@ -4,10 +4,10 @@
 
 #include "model/json/wire.h"
 #include "model/text/nearestword.h"
+#include "server/core/systemuser.h"
 #include "server/recovery/hooks.h"
 
 #include <QTextStream>
-#include <grp.h>
 #include <pwd.h>
 #include <unistd.h>
 
@@ -19,14 +19,7 @@ using namespace Qt::StringLiterals;
 static bool becomeServiceUser()
 {
     const passwd *user = ::geteuid() == 0 ? ::getpwnam("baton") : nullptr;
-    if (!user)
-        return true;
-    qputenv("HOME", user->pw_dir);
-    qputenv("USER", user->pw_name);
-    qputenv("LOGNAME", user->pw_name);
-    const gid_t group = user->pw_gid;
-    const uid_t id = user->pw_uid;
-    return ::initgroups("baton", group) == 0 && ::setgid(group) == 0 && ::setuid(id) == 0 && ::chdir("/") == 0;
+    return !user || (becomeUser(*user) && ::chdir("/") == 0);
 }
 
 static int tryHooks(const HookSettings &hooks, const QString &list, const Streams &streams)

@@ -4,6 +4,7 @@
 
 import os
 import re
+import shutil
 import stat
 import subprocess
 import time
@@ -18,7 +19,7 @@ from .. import servers
 from ..failover.killing import address_of
 from ..publishing.notifying import Notified
 from ..stage import only_when_named
-from .returning import Returning
+from .returning import Diverging, Returning
 
 MYSQL_HOOK = """#!/bin/bash
 set -euo pipefail
@@ -163,6 +164,25 @@ class Saving(Returning):
                 master = successor
         lost = self.assert_replay_restores(master, writer)
         print(f"{len(writer.acks())} acknowledged rows; {lost} were only in the {len(list(self.saved.iterdir()))} saved files")
+
+
+class ByRoot(Diverging):
+    flavors = ("mariadb",)
+
+    def test_files_and_hooks_belong_to_the_owner_of_the_backend(self):
+        if os.geteuid() != 0:
+            self.skipTest("it needs root")
+        self.ends_otherwise = "the hook copies nothing"
+        home = self.baton.store.parent
+        self.diverged()
+        self.start_again(RebuildOldMasterProcesses=[f"touch {home}/hooked; false"])
+        self.baton.wait_stored()
+        self.baton.stop()
+        for path in (self.sb.folder, home, *home.iterdir()):
+            shutil.chown(path, "nobody")
+        self.assertIn("are saved in", self.said(1, "rebuild", "-i", self.address("n1")).stderr)
+        [file] = (home / "saved-transactions").iterdir()
+        self.assertEqual({path.owner() for path in (file, file.parent, home / "hooked")}, {"nobody"})
 
 
 class Announced(Notified, Returning):
