@@ -388,6 +388,10 @@ Job afterEffect(Job job, JobEffect effect, const Status &result, bool hasBegun, 
     job.status = result.error().message;
     if (result.error().code == ErrorCode::Storage || effect == JobEffect::Change) // it is tried again
         return job;
+    // Forbidden: the server has refused RESTART, so it runs as before.
+    if (effect == JobEffect::Restart && result.error().code == ErrorCode::Forbidden
+        && job.plan.tasks.at(job.position()).versionAfter.isEmpty())
+        job.progress.phase = TaskPhase::Drained;
     if (!isSwitchover)
         return failed(job, job.status);
     job.progress.phase = TaskPhase::Checking;

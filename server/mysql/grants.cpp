@@ -77,6 +77,7 @@ static const QList<GrantRow> kMySql8{
     {"RELOAD", "*.*", "RESET REPLICA, RESET BINARY LOGS and FLUSH", RightUse::Failover},
     {"SELECT", "mysql.slave_master_info", "replication credentials, to point an old master at the new master"},
     {"SELECT", "performance_schema.*", "what each IO thread received last, and how far a copy has come"},
+    {"SHUTDOWN", "*.*", "your choice: RESTART, for a rolling restart without RestartServerProcesses", RightUse::Choice},
     {"BACKUP_ADMIN", "*.*", "only for rebuild: to be copied (8.0.17 and later)"},
     {"CLONE_ADMIN", "*.*", "only for rebuild: to become a copy"},
     {"INSERT", "mysql.plugin", "only for rebuild: to install the clone plugin where it is missing"},

@@ -61,4 +61,11 @@ QStringList rightsMissingForFailover(const QStringList &shown, const ServerVersi
     return missing;
 }
 
+bool lacksShutdown(const QStringList &shown)
+{
+    const QSet<QString> held = globalRights(shown);
+    return !held.isEmpty() && !held.contains(QStringLiteral("ALL PRIVILEGES"))
+        && !held.contains(QStringLiteral("SHUTDOWN"));
+}
+
 } // namespace baton

@@ -12,4 +12,7 @@ namespace baton {
 /// lines of its SHOW GRANTS, which name the rights of its active roles, too. Nothing where they tell of no rights at all.
 QStringList rightsMissingForFailover(const QStringList &shown, const ServerVersion &version, const QString &account);
 
+/// Whether those lines prove that the account may not run RESTART.
+bool lacksShutdown(const QStringList &shown);
+
 } // namespace baton

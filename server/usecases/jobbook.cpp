@@ -6,6 +6,9 @@
 #include "model/planning/plan/plan.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "server/core/log.h"
+#include "server/mysql/heldrights.h"
+#include "server/mysql/remedies.h"
+#include "server/mysql/session.h"
 #include "server/store/tables/keyvaluetable.h"
 
 #include <algorithm>
@@ -43,6 +46,19 @@ static Error busyWith(const QList<Job> &jobs, qint64 id, const QString &whileItR
         return cannotPlan(whileItRuns.arg(id));
     return cannotPlan(u"job %1 has ended, and has not yet put %2 back into service; try again in a moment"_s.arg(
         QString::number(id), other.drained.toString()));
+}
+
+static Status checkMayRunRestart(Session &session, const InstanceKey &server)
+{
+    const Answer answer = session.ask(u"SELECT CURRENT_USER() AS account; SHOW GRANTS"_s);
+    const ResultSet grants = answer.sets.value(1);
+    QStringList shown;
+    for (qsizetype row = 0; row < grants.size(); ++row)
+        shown << grants.at(row, 0).value_or(QString());
+    if (!lacksShutdown(shown))
+        return Done{};
+    return cannotPlan(u"Baton lacks the SHUTDOWN privilege to restart %1; set %2, or run on the master: %3"_s.arg(
+        server.toString(), kRestartHooks, grantStatement(u"SHUTDOWN ON *.*"_s, answer.sets.first().text(u"account"))));
 }
 
 JobBook::JobBook(Parts parts, const JobRules &rules)
@@ -108,6 +124,10 @@ Result<Job> JobBook::preview(const JobOrder &order) const
         return Error{ErrorCode::InvalidArgument,
                      u"%1 is not within the next year; it is %2 now"_s.arg(toIsoText(order.at), toIsoText(now))};
     BATON_TRY(plan, planJob(*m_parts.fleet(), order, *rules()));
+    for (const JobTask &one : std::as_const(plan.tasks)) {
+        if (!one.isSwitchover() && !rules()->hasRestartHooks && m_parts.connect)
+            BATON_CHECK(checkMayRunRestart(*m_parts.connect(one.server), one.server));
+    }
     const auto task = std::ranges::find_if(plan.tasks, &JobTask::isSwitchover);
     if (task != plan.tasks.end() && m_parts.previewChange) {
         const Plan switchover =

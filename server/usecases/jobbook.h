@@ -12,6 +12,8 @@
 
 namespace baton {
 
+class Session;
+
 /// The jobs in the backend. Only the leader writes them, so it keeps them in memory. Any thread; functions block unless they say otherwise.
 class JobBook
 {
@@ -28,6 +30,7 @@ public:
         std::function<FleetPtr()> fleet;
         std::function<bool()> leads;
         std::function<Result<Plan>(const ChangeOrder &)> previewChange{};
+        std::function<std::unique_ptr<Session>(const InstanceKey &)> connect{}; ///< for previews
     };
     JobBook(Parts parts, const JobRules &rules);
     void reconfigure(const JobRules &rules) { m_rules.set(std::make_shared<const JobRules>(rules)); }

@@ -284,7 +284,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
           })
     , jobBook({clock, database, decisionLog, audit, self.host, [this] { return watch.fleet(); },
                [this] { return leadership.state().leads(clock.now()); },
-               [this](const ChangeOrder &order) { return changes.preview(order); }},
+               [this](const ChangeOrder &order) { return changes.preview(order); },
+               [this](const InstanceKey &key) { return quickLink(key); }},
               settings.of(jobBook, jobRules))
     , jobRunner(jobParts(self.host))
     , notifier({clock, database, decisionLog, self.host, [this] { return watch.fleet(); },

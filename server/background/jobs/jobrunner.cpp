@@ -220,7 +220,7 @@ Status JobRunner::restart(const Job &job, const InstanceKey &server, QString &ho
         const Status done = session->execute(u"RESTART"_s);
         if (done.ok() || isConnectionError(done.error().native))
             return Done{};
-        return done.error().within(
+        return Error{ErrorCode::Forbidden, done.error().message, done.error().native}.within(
             u"RESTART needs the SHUTDOWN privilege and a supervisor such as systemd; or set %1"_s.arg(kRestartHooks));
     }
     HookFacts facts;

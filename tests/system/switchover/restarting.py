@@ -203,9 +203,13 @@ class RestartingByStatement(WithJobs, Switcher):
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.begin()
         with Restarter(self.sb, supervises=True) as supervisor:
-            self.assertIn("SHUTDOWN privilege", self.client(1, "rolling-restart", "-i", self.address("n1"), "-d", self.address("n3")))
-            self.sb.master.sql(f"GRANT SHUTDOWN ON *.* TO {self.baton.settings['MySQLTopologyUser']}")
-            self.client(0, "resume-job", "-job", "1")
+            order = ("rolling-restart", "-i", self.address("n1"), "-d", self.address("n3"))
+            self.assertIn("SHUTDOWN privilege", self.client(1, *order))
+            self.assertEqual(self.baton.get("downtimed"), [])
+            self.sb.master.sql(re.search("GRANT SHUTDOWN .*", self.client(1, *order, "-dry-run"))[0])
+            for name in ("n2", "n3"):
+                self.sb.caught_up(name, "n1")
+            self.client(0, *order)
         self.assertEqual(sorted(supervisor.restarted), ["n1", "n2", "n3"])
         self.assert_master("n3")
 

@@ -22,6 +22,7 @@ class TstJobs : public QObject
         QStringList effects;
         QString restartsAs; ///< the version after a restart; empty: unchanged
         bool hookWorks = true, isDrained = true;
+        ErrorCode failure = ErrorCode::Refused;
 
         Simulation()
         {
@@ -88,7 +89,7 @@ class TstJobs : public QObject
         Status restart(Server &target) const
         {
             if (!hookWorks)
-                return Error{ErrorCode::Refused, u"exit code 1"_s};
+                return Error{failure, u"exit code 1"_s};
             target.observation.lastSeenWall = now;
             target.instance.uptimeSeconds = 0;
             target.instance.readOnly = target.key().host != u"m";
@@ -215,6 +216,20 @@ private Q_SLOTS:
             QCOMPARE(toString(shop.job.state), toString(JobState::Paused));
             QCOMPARE(shop.job.status, u"c:3306 has errant transactions"_s);
         }
+    }
+
+    void aServerThatRefusesToRestartGoesBackIntoService()
+    {
+        Simulation shop;
+        shop.start();
+        shop.hookWorks = false;
+        shop.failure = ErrorCode::Forbidden;
+        shop.run(60);
+        QVERIFY(shop.job.state == JobState::Paused && !shop.server(u"c"_s).marks.downtime);
+        shop.hookWorks = true;
+        shop.control(JobControl::Resume);
+        shop.run(200);
+        QCOMPARE(toString(shop.job.state), toString(JobState::Done));
     }
 
     void pauseAndAbortWaitUntilTheServerIsBack()
