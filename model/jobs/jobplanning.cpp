@@ -129,13 +129,8 @@ Result<JobPlan> withRestarts(const FleetSnapshot &fleet, const Cluster &cluster,
         plan.lacksCandidate = plan.lacksCandidate || !keepsCandidate(fleet, plan.master, key, rules.policy);
         plan.tasks << JobTask{key};
     }
-    if (!switchover.isEmpty()) {
+    if (!switchover.isEmpty())
         plan.tasks << switchover << JobTask{plan.master};
-        // Once read_only was changed at run time, a server no longer tells what its my.cnf has.
-        plan.warnings
-            << u"%1 must have read_only=ON in my.cnf, or it accepts writes beside the new master after its restart"_s
-                   .arg(plan.master.toString());
-    }
     if (plan.tasks.isEmpty())
         return cannotPlan(u"no server is left to restart"_s);
     return plan;

@@ -9,6 +9,7 @@
 #include "server/mysql/heldrights.h"
 #include "server/mysql/remedies.h"
 #include "server/mysql/session.h"
+#include "server/steps/startupreadonly.h"
 #include "server/store/tables/keyvaluetable.h"
 
 #include <algorithm>
@@ -123,7 +124,8 @@ Result<Job> JobBook::preview(const JobOrder &order) const
     if (isScheduled && (order.at < now - 1min || order.at > now + std::chrono::days(366)))
         return Error{ErrorCode::InvalidArgument,
                      u"%1 is not within the next year; it is %2 now"_s.arg(toIsoText(order.at), toIsoText(now))};
-    BATON_TRY(plan, planJob(*m_parts.fleet(), order, *rules()));
+    const FleetPtr fleet = m_parts.fleet();
+    BATON_TRY(plan, planJob(*fleet, order, *rules()));
     for (const JobTask &one : std::as_const(plan.tasks)) {
         if (!one.isSwitchover() && !rules()->hasRestartHooks && m_parts.connect)
             BATON_CHECK(checkMayRunRestart(*m_parts.connect(one.server), one.server));
@@ -139,6 +141,13 @@ Result<Job> JobBook::preview(const JobOrder &order) const
             warning.prepend(order.switchesBack ? u"in the first switchover, "_s : QString());
         plan.warnings = warnings + plan.warnings;
     }
+    // Once read_only was changed at run time, a server no longer tells what its my.cnf has.
+    if (task != plan.tasks.end() && order.kind == JobKind::RollingRestart
+        && !(m_parts.connect
+             && startsReadOnly(*m_parts.connect(plan.master), fleet->find(plan.master)->instance.version)))
+        plan.warnings
+            << u"Baton cannot read the my.cnf of %1; without read_only=ON there, it accepts writes beside the new master after its restart"_s
+                   .arg(plan.master.toString());
     Job job{0, order, plan, isScheduled ? JobState::Scheduled : JobState::Running};
     job.created = job.progress.since = now;
     return job;

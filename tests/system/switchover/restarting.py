@@ -209,7 +209,9 @@ class RestartingByStatement(WithJobs, Switcher):
             self.sb.master.sql(re.search("GRANT SHUTDOWN .*", self.client(1, *order, "-dry-run"))[0])
             for name in ("n2", "n3"):
                 self.sb.caught_up(name, "n1")
-            self.client(0, *order)
+            self.assertIn("cannot read the my.cnf", self.client(0, *order, "-dry-run"))
+            self.sb.master.sql("SET PERSIST_ONLY read_only = ON")
+            self.assertNotIn("my.cnf", self.client(0, *order))
         self.assertEqual(sorted(supervisor.restarted), ["n1", "n2", "n3"])
         self.assert_master("n3")
 

@@ -111,8 +111,6 @@ private Q_SLOTS:
                  "graceful-master-takeover-auto a"_s);
         QCOMPARE(toString(shop.job.state), toString(JobState::Done));
         QVERIFY(!shop.job.isActive());
-        QVERIFY(shop.job.plan.warnings.size() == 1
-                && shop.job.plan.warnings.first().contains(u"read_only=ON in my.cnf"));
         QCOMPARE(jobFrom(toJson(shop.job)), shop.job);
     }
 
