@@ -4,6 +4,7 @@
 #include "model/gtid/divergence.h"
 #include "model/gtid/gtidset.h"
 #include "model/gtid/transactions.h"
+#include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/fleetquestions.h"
@@ -50,6 +51,14 @@ QString stopMixing(Session &link, const Instance &demoted, const std::optional<D
     const Status stopped = link.execute(wordsFor(demoted).stopReplication());
     return stopped.ok() ? QStringLiteral("; its replication is stopped")
                         : QStringLiteral("; its replication must be stopped: %1").arg(stopped.error().message);
+}
+
+/// A rebuild restarts the server, which is no return of an old master.
+bool isBeingRebuilt(PlanTable &plans, const InstanceKey &key)
+{
+    return std::ranges::any_of(plans.openPlans().valueOr({}), [&key](const Plan &plan) {
+        return plan.order.command == kRebuildCommand && plan.order.server == key;
+    });
 }
 
 } // namespace
@@ -180,6 +189,8 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
     ServerJob job(key, m_parts.connect(key, settings()->link));
     job.instance = ended.instance;
     const QString persisted = recovery ? persistReadOnly(job) : QString();
+    if (own && own->count == 0 && isBeingRebuilt(m_parts.plans, key))
+        return;
     const bool wasPair = recovery
         && (recovery->code == AnalysisCode::DeadCoMaster
             || recovery->code == AnalysisCode::DeadCoMasterAndSomeReplicas);
@@ -191,7 +202,6 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
     if (!recovery)
         return;
     // The record tells the operator which transactions were lost, so it waits for a backend that is down.
-    logRecovery(recovery->uid, message);
     const Decision line =
         decision::writeRecoveryStep(m_parts.nodeHost, {0, recovery->uid, m_parts.clock.wall(), message});
     const Deadline deadline{m_parts.clock.now() + 10min};

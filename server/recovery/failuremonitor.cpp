@@ -3,6 +3,8 @@
 #include "server/recovery/failuremonitor.h"
 
 #include "model/admission.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/planning/failover/planners.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
@@ -204,7 +206,7 @@ void FailureMonitor::act(const FindingView &view, const ClusterPtr &cluster, Kno
     if (view.gate.open() && finding.actionable) {
         // A receiver test in progress would start a receiver that the recovery has stopped. When it
         // ends, the cluster is analysed again at once.
-        if (isTestingReceiver(key))
+        if (isTestingReceiver(key) || isCausedByPlan(view, now))
             return;
         known.recorded.insert(key, finding.code);
         setBusy(scopeOf(finding), true);
@@ -221,13 +223,44 @@ void FailureMonitor::act(const FindingView &view, const ClusterPtr &cluster, Kno
     // The failure of a server in downtime is not recorded; that of one in maintenance is.
     const bool stands = now - known.since.value(key, now) >= kRecordAfter
         && silenceLeft(finding, *m_policy.get(), now) == Duration::zero();
-    if (!stands || known.recorded.contains(key) || finding.skippableDueToDowntime)
+    if (!stands || known.recorded.contains(key) || finding.skippableDueToDowntime || isCausedByPlan(view, now))
         return;
     known.recorded.insert(key, finding.code);
     if (isDetection(finding.code) && !finding.onlyTold)
         m_actions.recordDetection(view, cluster);
     else if (finding.code != AnalysisCode::NoProblem)
         logInfo(QStringLiteral("Found %1 on %2: %3").arg(toString(finding.code), key.toString(), finding.description));
+}
+
+void FailureMonitor::noteOpenPlan(const Plan &plan, Mono now)
+{
+    constexpr Duration kUntilProbed = 3s;
+    const std::lock_guard lock(m_mutex);
+    m_inPlanUntil.removeIf([now](const auto &one) { return one.value() < now; });
+    if (plan.order.command == kRebuildCommand)
+        m_inPlanUntil.insert(plan.order.server, now + kUntilProbed);
+    if (plan.successor.isValid() && plan.successor != plan.oldMaster) {
+        for (const InstanceKey &key : serversOf(plan) + QList{plan.oldMaster})
+            m_inPlanUntil.insert(key, now + kUntilProbed);
+    }
+}
+
+bool FailureMonitor::isCausedByPlan(const FindingView &view, Mono now) const
+{
+    using enum AnalysisCode;
+    static const QList kPassing{NoWriteableMasterStructureWarning,
+                                LockedSemiSyncMasterHypothesis,
+                                DeadMasterWithoutReplicas,
+                                UnreachableMaster,
+                                MasterSingleReplicaNotReplicating,
+                                AllMasterReplicasNotReplicating,
+                                FirstTierReplicaFailingToConnectToMaster,
+                                ReplicaOfReplacedMaster,
+                                SeparatedServer};
+    const std::lock_guard lock(m_mutex);
+    // While the old and the new master are apart, only one of them has the alias that the filters name.
+    return now < m_inPlanUntil.value(view.finding.key(), kNever)
+        && (kPassing.contains(view.finding.code) || view.gate.gate == Gate::FilteredOut);
 }
 
 bool FailureMonitor::isTestingReceiver(const InstanceKey &master) const

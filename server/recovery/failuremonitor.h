@@ -61,6 +61,10 @@ public:
     bool occupy(const QString &scope);
     /// An attempt was refused: `verdict` is shown with the finding, and no other attempt begins before `until`.
     void refuse(const QString &scope, const GateVerdict &verdict, Mono until);
+    /// Every second, for each plan that any process has open.
+    void noteOpenPlan(const Plan &plan, Mono now);
+    /// Whether this is a state that a running failover, switchover or rebuild passes through. It is shown, but not logged or recorded.
+    bool isCausedByPlan(const FindingView &view, Mono now) const;
     void receiverTested(const InstanceKey &replica);
     /// No action is requested any more.
     void stop();
@@ -110,6 +114,7 @@ private:
     QSet<QString> m_busy;                      ///< by recoveryScope()
     QHash<QString, Refusal> m_refused;         ///< likewise
     QHash<InstanceKey, InstanceKey> m_testing; ///< replicas whose receiver is being restarted, and their master
+    QHash<InstanceKey, Mono> m_inPlanUntil;
     bool m_stopped = false;
 };
 

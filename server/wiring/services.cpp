@@ -144,7 +144,9 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , changePublisher(store, events, discovers)
     , analyses(database, store, clock, settings.of(analyses, analysesKept))
     , retention(database, clock, settings.of(retention, retentionRules))
-    , reasons(database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); })
+    , reasons(
+          database, clock, !settings.now().policy.noop, [this] { return monitor.findings({}); },
+          [this](const FindingView &view) { return monitor.isCausedByPlan(view, clock.now()); })
     , failoverTrials(
           clock, [this](const InstanceKey &key) { return routineLink(key); }, settings.of(failoverTrials, hookSettings),
           [this](const InstanceKey &key, bool ServerPast::*fact, bool value) { watch.noteStart(key, fact, value); })

@@ -57,7 +57,8 @@ void ReasonKeeper::tell(const QList<FindingView> &views)
     for (const FindingView &view : views) {
         const InstanceKey key = view.finding.key();
         const QString reason = reasonOf(view);
-        const bool stands = m_seen.value(key) == reason && isWorthTelling(view);
+        const bool stands =
+            m_seen.value(key) == reason && isWorthTelling(view) && !(m_isExpected && m_isExpected(view));
         if (stands && m_told.value(key) != reason)
             logWarning(
                 QStringLiteral("%1 on %2: %3").arg(toString(view.finding.code), key.toString(), verdictText(view)));

@@ -14,12 +14,15 @@ class ReasonKeeper
 {
 public:
     using Findings = std::function<QList<FindingView>()>;
+    /// Whether a problem is left out of the log for now.
+    using IsExpected = std::function<bool(const FindingView &)>;
     /// `notes` is false in shadow mode: the backend's active node is another one.
-    ReasonKeeper(Database &database, const Clock &clock, bool notes, Findings findings)
+    ReasonKeeper(Database &database, const Clock &clock, bool notes, Findings findings, IsExpected isExpected = {})
         : m_noted(database)
         , m_clock(clock)
         , m_notes(notes)
         , m_findings(std::move(findings))
+        , m_isExpected(std::move(isExpected))
     {
     }
     /// Every second; only the active node's word counts.
@@ -37,6 +40,7 @@ private:
     const Clock &m_clock;
     const bool m_notes;
     const Findings m_findings;
+    const IsExpected m_isExpected;
     bool m_led = false;
     QHash<InstanceKey, QString> m_seen; ///< the reasons of the tick before
     QHash<InstanceKey, QString> m_told; ///< those in the log

@@ -176,6 +176,8 @@ Status BackendSync::run()
         BATON_CHECK(
             m_parts.recoveries.expireBlocks(rules()->policy.recoveryBlock.period, rules()->policy.detectionBlock, now));
     BATON_CHECK(followLost(leading));
+    for (const Plan &plan : m_parts.plans.openPlans().valueOr({}))
+        m_parts.monitor.noteOpenPlan(plan, m_parts.clock.now());
     return resumeLeft();
 }
 

@@ -3,7 +3,9 @@
 #include "server/background/repair/durabilitykeeper.h"
 
 #include "model/durability/eligibility.h"
+#include "model/planning/claims.h"
 #include "server/core/log.h"
+#include "server/mysql/servererror.h"
 #include "server/steps/semisyncsettings.h"
 #include "server/steps/stopping.h"
 #include "server/steps/tending.h"
@@ -246,6 +248,14 @@ Status DurabilityKeeper::tidyRecord(const InstanceKey &key)
     return noted ? store(stored, noted) : Status(Done{});
 }
 
+/// Whether a rolling restart explains the error.
+static bool isOfRestart(const Error &error, const QList<ServerPtr> &replicas)
+{
+    return isConnectionError(error.native) && std::ranges::any_of(replicas, [&error](const ServerPtr &one) {
+               return !claimHolder(*one, ClaimKind::Restart).isEmpty() && error.message.contains(one->key().toString());
+           });
+}
+
 Attempts::End DurabilityKeeper::keep(const InstanceKey &master, const Admit &admit)
 {
     const auto policy = m_policy.get();
@@ -256,6 +266,8 @@ Attempts::End DurabilityKeeper::keep(const InstanceKey &master, const Admit &adm
     const Mono began = m_parts.clock.now();
     while (!m_isStopping && m_parts.clock.now() - began < 2 * kAloneAfter && admit(AutoAction::Durability, master)) {
         const Result<DurabilityAction> action = runRound(round);
+        if (!action.ok() && isOfRestart(action.error(), m_parts.watch.fleet()->replicasOf(master)))
+            break;
         if (!action.ok())
             return {500ms,
                     u"Cannot keep the durability policy of %1: %2"_s.arg(master.toString(), action.error().message)};

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/loglines.h"
 #include "tests/support/memoryservice.h"
 #include "tests/support/testmain.h"
 
@@ -134,6 +135,25 @@ private Q_SLOTS:
         world.servers.kill(u"b"_s);
         const QString after = service.becomesQuiet();
         QVERIFY2(after == u"a<c c*" || after == u"a* c<a", qPrintable(after));
+    }
+
+    void aProblemThatOutlastsAPlanIsLoggedThen()
+    {
+        const LogLines log;
+        MemoryWorld world({u"a"_s, u"b"_s, u"c"_s}, flavorOfRun());
+        Policy policy = MemoryService::everywhere();
+        policy.recoverNonWriteableMaster = true;
+        MemoryService service(world, policy);
+        const Result<Plan> plan = service.changes.preview({u"graceful-master-takeover-auto"_s, {u"a"_s, 3306}});
+        QVERIFY(plan.ok());
+        service.servers.with(u"a"_s, [](MemoryServer &a) { a.variables[u"read_only"_s] = u"ON"_s; });
+        for (int second = 0; second < 8; ++second) {
+            service.monitor.noteOpenPlan(*plan, service.clock.now());
+            VirtualTime::pass(1s);
+        }
+        QCOMPARE(log.with(u"NoWriteableMaster"_s), 0);
+        QCOMPARE(service.becomes(u"a* b<a c<a"_s), u"a* b<a c<a"_s);
+        QCOMPARE(log.with(u"Detected NoWriteableMaster"_s), 1);
     }
 
     /// Its clients wait for acknowledgements that no replica gives.
