@@ -72,3 +72,13 @@ class QuietLog(WithJobs, Returning):
             self.linger()
             self.client(0, "rolling-restart", "-alias", "shop")
         self.assert_log_has_only()
+
+    def test_a_restart_of_the_master_in_a_pause(self):
+        self.client(0, "pause-failover", "-alias", "shop", "-reason", "restart", "-duration", "30m")
+        self.sb.fault("n1", "stop")
+        self.linger()
+        self.sb.fault("n1", "start")
+        self.wait(lambda: self.client(0, "topology", "-alias", "shop").count(",ok,") == self.nodes, process.HANG_LIMIT, "all are ok")
+        self.client(0, "resume-failover", "-alias", "shop")
+        self.assert_master("n1")
+        self.assertNotIn("Recovering DeadMaster", self.baton.log_text())
