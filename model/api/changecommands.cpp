@@ -237,7 +237,7 @@ const std::vector<ChangeCommand> &changeCommands()
         {"rebuild", "", kRecovery, kOne, Destination::Optional, Scope::Neighbours,
          "Re-clone a server and rejoin it as a replica", "-d names the donor. Errant transactions are lost; the plan lists them.",
          {OperationId::Rebuild, Answer::Place, {"/api/rebuild/:host/:port", "/api/rebuild/:host/:port/:belowHost/:belowPort"},
-          "Re-clone a server and rejoin it as a replica", Twice::IsTwice}},
+          "Re-clone a server and rejoin it as a replica", Twice::IsTwice, {{"force", "true: even if its own transactions cannot be saved"}}}},
         {"fence", "", kRecovery, kCluster, Destination::None, Scope::Neighbours,
          "Keep a whole cluster read-only",
          "Survives restarts and blocks failovers until unfence.",

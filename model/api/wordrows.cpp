@@ -25,7 +25,7 @@ std::vector<CommandSpec> wordRows() // NOLINT(readability-function-size): one ta
          "  If rows may be lost or a second master is possible, it also needs --accept-loss.\n"),
         word("rejoin", Writes, {Verb, "SERVER", "to", "rejoin"}, "make an old master a replica",
          "  It is refused if the server has transactions that the new master lacks.\n"),
-        word("rebuild", Writes, {Verb, "SERVER", "from", "rebuild"}, "replace a server's data with a copy, and rejoin it",
+        word("rebuild", Writes, {Verb, "SERVER", "from force", "rebuild"}, "replace a server's data with a copy, and rejoin it",
          "  Transactions that only this server has are deleted.\n"),
         word("restart", StartsJob, {Verb, "CLUSTER", "to switch-back except expect-version at", "rolling-restart"}, "restart all servers, one at a time",
          "  The master is restarted last, after a switchover. Ctrl+C ends only the display of the progress.\n"),

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 const QString kNetTimeout = u"slave_net_timeout"_s;
-constexpr qint64 kUsualNetTimeout = 60;
+constexpr qint64 kUsualNetTimeout = 60, kRecommendedNetTimeout = 4;
 constexpr qint64 kSecondsPerDay = 86'400;
 
 /// Restarting replication can discard the relay log, which may then be the only copy of acknowledged writes.
@@ -28,7 +28,7 @@ bool isSourceDown(const Subject &s)
 
 Remedy setHeartbeat(const Subject &s)
 {
-    const double period = double(std::min(s.config.number(kNetTimeout), kUsualNetTimeout)) / 2;
+    const double period = double(std::min(s.config.number(kNetTimeout), kRecommendedNetTimeout)) / 2;
     return s.changeSource(u"HEARTBEAT_PERIOD="_s + QString::number(period));
 }
 
@@ -146,7 +146,8 @@ Verdict netTimeout(const Subject &s)
 {
     if (s.config.number(kNetTimeout) <= kUsualNetTimeout || isSourceDown(s))
         return {};
-    Remedy remedy = s.set({{kNetTimeout, QString::number(kUsualNetTimeout)}}, {}, setHeartbeat(s).text.chopped(1));
+    Remedy remedy =
+        s.set({{kNetTimeout, QString::number(kRecommendedNetTimeout)}}, {}, setHeartbeat(s).text.chopped(1));
     remedy += setHeartbeat(s);
     return Advice{
         QStringLiteral(

@@ -64,7 +64,8 @@ struct Arguments {
     // Only verbs have these.
     QString api, auth, authHeader, except, expectedVersion, at, proxy, address;
     QString observe = QStringLiteral("60s"), timeout = QStringLiteral("120s"), database = QStringLiteral("baton_drill");
-    bool acceptsLoss = false, watch = false, evidence = false, switchesBack = false, allowsWriters = false;
+    bool acceptsLoss = false, force = false, watch = false, evidence = false, switchesBack = false,
+         allowsWriters = false;
 
     bool hasConfigAsCommand = false; ///< `config` was given by -c
     bool help = false;               ///< -h or -help was met

@@ -322,8 +322,9 @@ Status setHeuristicDomainInstance(const CommandContext &context)
     return Done{};
 }
 
-/// The backend may be out of date, for example if the service has died in a switchover.
-ClusterPtr withProbedMaster(const CommandContext &context, const ClusterPtr &stored)
+/// The backend may be out of date, for example if the service has died in a switchover. Only a master that this
+/// command has promoted outranks an entry that is newer than its row.
+ClusterPtr withProbedMaster(const CommandContext &context, const ClusterPtr &stored, bool isPromoted = false)
 {
     Cluster cluster = *stored;
     for (ServerPtr &server : cluster.servers) {
@@ -334,6 +335,8 @@ ClusterPtr withProbedMaster(const CommandContext &context, const ClusterPtr &sto
             master.instance.readOnly =
                 now->instance.readOnly || (now->instance.isReplica() && !master.instance.isReplica());
             master.observation.contact = now->observation.contact;
+            if (isPromoted)
+                master.observation.lastSeenWall = context.clock.wall();
         } else {
             master.observation.contact = Contact::Never;
         }
@@ -400,7 +403,8 @@ Status publishPromoted(const CommandContext &context, const InstanceKey &master)
     const ClusterPtr cluster = stored.fleet->clusterOf(master);
     if (!cluster || cluster->master() != cluster->find(master)) // it has replaced an intermediate master
         return Done{};
-    BATON_TRY(entries, CliMarks(context)->submitMasters(context.originator, {withProbedMaster(context, cluster)}));
+    BATON_TRY(entries,
+              CliMarks(context)->submitMasters(context.originator, {withProbedMaster(context, cluster, true)}));
     if (entries.value(0).value != master.toString())
         return Error{ErrorCode::Conflict, u"the published master is still "_s + entries.value(0).value};
     return Done{};

@@ -128,7 +128,8 @@ private:
         const Result<Plan> plan = planFromJson(json);
         if (!plan)
             return fail(plan.error().message);
-        const QString again = confirmingCommand(QCoreApplication::arguments().value(0), m_arguments, plan->hash());
+        const QString again = confirmingCommand(QCoreApplication::arguments().value(0), m_arguments,
+                                                json[u"hash"].toString(plan->hash()));
         print({describePlan(*plan, again)});
         return kExitDone;
     }

@@ -43,10 +43,9 @@ static Error refusalToRebuild(const InstanceKey &server, const Error &why, bool 
 {
     const QString remedy = isAutomatic ? u"RequireSavedTransactions is on; to rebuild it all the same"_s
                                        : u"Fix that, or delete them unsaved"_s;
-    return {
-        ErrorCode::Conflict,
-        u"the transactions that only %1 has cannot be saved: %2. %3: orchestrator-client -c api -path 'rebuild/%4/%5?force=true'"_s
-            .arg(server.toString(), why.message, remedy, server.host, QString::number(server.port))};
+    return {ErrorCode::Conflict,
+            u"the transactions that only %1 has cannot be saved: %2. %3: baton rebuild %1 --force"_s.arg(
+                server.toString(), why.message, remedy)};
 }
 
 Status ChangeDelegate::stillStands()

@@ -31,7 +31,8 @@ class Restarter:
             for node in self._sandbox.nodes:
                 request = self._sandbox.folder / f"restart-{node.port}"
                 if request.exists():
-                    node.fault("stop")
+                    if node.alive:
+                        node.fault("stop")
                 elif not self._supervises or node.alive:
                     continue
                 self.restarted.append(node.name)

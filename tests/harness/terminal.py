@@ -35,8 +35,8 @@ class Terminal:
     def echoes(self) -> bool:
         return bool(termios.tcgetattr(self._keyboard)[3] & termios.ECHO)
 
-    def expect(self, prompt: str) -> None:
-        while prompt.encode() not in self._shown[self._answered:] or not self._shown.endswith(b": "):
+    def expect(self, prompt: str, end: bytes = b": ") -> None:
+        while prompt.encode() not in self._shown[self._answered:] or not self._shown.endswith(end):
             if not self._read():
                 raise AssertionError(f"it ended without asking {prompt!r}:\n{self.screen}")
 

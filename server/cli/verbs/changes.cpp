@@ -88,9 +88,14 @@ Result<int> change(Call &call)
 {
     BATON_TRY(service, Service::find(call));
     BATON_TRY(flags, targetFlags(service, call));
-    BATON_TRY(plan, service.plan(commandOf(call), flags));
+    const QString query = call.arguments.force ? u"force=true"_s : QString();
+    BATON_TRY(plan, service.plan(commandOf(call), flags, query));
     BATON_CHECK(showPlan(call, plan));
-    return confirmAndRun(call, service, flags, plan);
+    // Under load, another replica may be the best one by the time that the user agrees.
+    if (const QString chosen = nameOf(plan.value(u"successor"));
+        !chosen.isEmpty() && call.arguments.destination.isEmpty())
+        flags << u"-d"_s << chosen;
+    return confirmAndRun(call, service, flags, plan, query);
 }
 
 Result<int> failover(Call &call)

@@ -8,6 +8,7 @@
 #include "server/cli/verbs/drillclient.h"
 #include "server/cli/verbs/service.h"
 #include "server/core/clock.h"
+#include "server/core/randomtoken.h"
 #include "server/recovery/hooks.h"
 
 #include <QFileInfo>
@@ -239,8 +240,8 @@ private:
 
     Status order(const QString &command, const QStringList &flags)
     {
-        BATON_TRY(plan, m_service.plan(command, flags));
-        BATON_CHECK(m_service.carryOut(command, flags, plan));
+        BATON_CHECK(m_service.plan(command, flags)); // a refusal here leaves no record
+        BATON_CHECK(m_service.send(command, flags, u"id="_s + randomToken()));
         return Done{};
     }
 
@@ -406,7 +407,7 @@ void leaveReport(Call &call, const Settings &settings, const QString &outcome)
     arguments.positional = {u"report"_s};
     arguments.alias = call.operand();
     (void)runReport(arguments, settings, {out, call.streams.err}, call.ports);
-    QSaveFile file(u"drill-%1.md"_s.arg(encoded(call.operand())));
+    QSaveFile file(u"drill-%1.txt"_s.arg(encoded(call.operand())));
     if (!file.open(QIODevice::WriteOnly) || file.write(text.toUtf8()) < 0 || !file.commit())
         return call.warn(u"%1 cannot be written: %2"_s.arg(file.fileName(), file.errorString()));
     call.json.insert(u"report", QFileInfo(file.fileName()).absoluteFilePath());

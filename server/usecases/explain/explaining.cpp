@@ -140,8 +140,8 @@ QString stoppedReplicas(const Explanation &told)
 /// The server itself, or the former masters of the cluster, if they were replaced and replicate from nobody.
 void addOldMasters(Explanation &told, const FleetSnapshot &fleet, const Policy &policy)
 {
-    for (const QString &name :
-         told.ofCluster ? told.cluster->formerNames : QStringList{told.server->key().toString()}) {
+    for (const QString &name : told.ofCluster ? QStringList{told.cluster->name} + told.cluster->formerNames
+                                              : QStringList{told.server->key().toString()}) {
         const ServerPtr server = fleet.find(InstanceKey::parse(name).valueOr({}));
         if (!server || !isLostInRecovery(server->marks) || server->instance.isReplica())
             continue;

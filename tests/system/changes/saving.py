@@ -120,8 +120,8 @@ class Saving(Returning):
         with self.assertRaisesRegex(ApiError, "cannot be saved: cannot create") as refusal:
             self.move("rebuild", "n1")
         self.assertLessEqual(set(writer.lost(successor.name)), servers.rows_of(old))
-        path = re.search(r"-c api -path \W*(rebuild/\S+=true)", str(refusal.exception))[1]
-        forced = [self.baton.binary, "--api", self.baton.settings["ListenAddress"], "-c", "api", "-path", path]
+        words = re.search(r"baton (rebuild \S+ --force)", str(refusal.exception))[1].split()
+        forced = [self.baton.binary, "--api", self.baton.settings["ListenAddress"], *words, "--yes", "--json"]
         self.assertIn("were NOT saved", subprocess.check_output(self.sb.argv_in("ctl", forced), text=True, timeout=process.HANG_LIMIT))
         self.await_rejoined(old, successor)
 

@@ -30,8 +30,8 @@ class Drills(WithVerbs):
 
     def diverging(self) -> dict:
         """The master gets a transaction of its own before it can rejoin."""
-        return {"PostMasterFailoverProcesses": [
-            f"[ {{command}} != force-master-failover ] || {self.on_each([self.sb.master], 'CREATE DATABASE own')}"]}
+        restore = [self.enterContext(Restarter(self.sb)).hook, self.on_each([self.sb.master], "CREATE DATABASE own")]
+        return {"DrillFailProcesses": [f"kill -9 {self.sb.master.pid}"], "DrillRestoreProcesses": restore}
 
     def test_it_passes_twice_without_hooks_and_does_not_count_as_flapping(self):
         self.set_up(RecoveryPeriodBlockSeconds=3600)
@@ -40,7 +40,7 @@ class Drills(WithVerbs):
         rounds = json.loads(self.verb(0, *self.order, "--yes", "--json"))["rounds"]
         self.assertEqual([(one["passed"], one["lost"]) for one in rounds], [(True, 0)] * 3)
         self.assertGreater(self.settled().value("SELECT COUNT(*) FROM baton_drill.baton_drill"), rounds[-1]["acknowledged"])
-        self.assertIn(rounds[-1]["master"], (self.baton.folder / "drill-shop.md").read_text(encoding="utf-8"))
+        self.assertIn(rounds[-1]["master"], (self.baton.folder / "drill-shop.txt").read_text(encoding="utf-8"))
 
     def test_it_passes_with_a_killed_master(self):
         with Restarter(self.sb) as restarter:

@@ -23,7 +23,8 @@ from .newuser import ADMIN_PASSWORD, NewUser
 LIMIT = 180  # a replica at its defaults connects once a minute
 # What the sandbox sets, and a new user has not.
 NOT_DEFAULT = ("--log-slave-updates", "--log-replica-updates", "--relay-log-recovery", "--read-only", "--super-read-only", "--sync-binlog",
-               "--innodb-flush-log", "--master-info-repository", "--relay-log-info-repository", "--gtid-mode", "--binlog-format")
+               "--innodb-flush-log", "--master-info-repository", "--relay-log-info-repository", "--gtid-mode", "--binlog-format",
+               "--performance-schema", "--loose-performance-schema")
 # MySQL 5.7 has no clone plugin.
 COPY_SCRIPT = """#!/bin/bash
 set -euo pipefail
@@ -128,12 +129,13 @@ class Advised(WithJobs, NewUser):
 
     def initialize(self) -> None:
         self.await_replication(self.sb.master)
-        printed = self.run_baton("init", "-i", self.sb.master.address, *self.administrator(), "-alias", "shop", "-auto-failover", "yes", "-yes")
+        printed = self.run_baton("init", "-i", self.sb.master.address, *self.administrator(), "-alias", "shop",
+                                 "-auto-failover", "yes", "-yes")
         self.assertRegex(printed, "(?s)\\)\n  CRITICAL no-candidate.* prepare shop\n.*DO NOT RELY ON IT")
 
     def set_up_as_told(self) -> None:
         self.initialize()
-        with self.sb.writer(rate=20, timeout=LIMIT) as writer:
+        with self.sb.writer(rate=20, nodes=["n1"], timeout=LIMIT) as writer:
             result = self.prepare("--yes")
             if self.kind.name == "mysql57":  # it does not count violations
                 self.sb.master.sql(re.search("run there: (.*)", result["error"])[1])

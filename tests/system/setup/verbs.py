@@ -65,16 +65,23 @@ class Verbs(WithVerbs):
         self.assertIn("is up", self.verb(1, "failover", "shop", "--yes", "--accept-loss"))
         self.assertIn("Give the whole name", self.verb(1, "switchover", "shop", "--to", n2.host, "--yes"))
         with Terminal(["env", "-u", "NO_COLOR", "TERM=xterm", *self.argv("status", "shop", "--watch")]) as watching:
-            watching.expect("\033[32mOK")
+            watching.expect("\033[32mOK", b"")
             for reply, code in (("", 4), ("yes", 0)):
                 self.assertIs(self.settled(), self.sb.master)
                 with Terminal(self.argv(*order)) as terminal:
                     terminal.answer("Go on? (yes/no) [no]", reply)
                     self.assertEqual(terminal.finish(), code, terminal.screen)
-            watching.expect(f"{n2.address}  master")
+            watching.expect(f"{n2.address}  master", b"")
         self.assertIs(self.settled(), n2)
         self.await_ok()
         self.assertEqual(json.loads(self.verb(0, "status", "shop", "--json"))["master"], n2.address)
+
+    def test_the_plan_of_a_switchover_stays_valid_under_load(self):
+        with self.sb.writer(rate=1000) as writer:
+            for _ in range(6):
+                self.await_output(f"^OK +shop +{self.settled().address}", "status")
+                self.verb(0, "switchover", "shop", "--yes")
+        self.assert_has_all(writer, self.settled())
 
     def test_the_service_is_found_with_its_login_or_named_as_down(self):
         self.baton.stop()

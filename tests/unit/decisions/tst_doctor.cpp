@@ -68,6 +68,11 @@ struct Patient {
         return checkCluster({cluster, configs, policy, accepted + silenced, fleetSize,
                              problemsWithoutMarks(cluster, policy, rehearsal), proxies, protection, sites});
     }
+    void ignorePersistedValues()
+    {
+        for (const char host : {'m', 'a', 'b'})
+            set(host, "persisted_globals_load=OFF");
+    }
     Cure cure() const
     {
         const Cluster cluster = fleet.cluster();
@@ -309,6 +314,7 @@ private Q_SLOTS:
     void theCureRestartsTheMasterOnlyAfterASwitchover()
     {
         Patient p;
+        p.ignorePersistedValues();
         p.policy.recoverNonWriteableMaster = false;
         p.config('m').startsAsReplica = p.config('a').startsAsReplica = true;
         p.set('a', "sync_binlog=0");
@@ -320,8 +326,10 @@ private Q_SLOTS:
             lines[step.stage] += step.lines.join(u' ');
         }
         using enum CureStage;
-        QCOMPARE(hosts.keys(), (QList{Variables, MyCnf, RestartReplicas, Baton, Switchover, RestartOldMaster}));
-        QCOMPARE(hosts.values().join(u' '), u"ab abm a m m m"_s);
+        QCOMPARE(hosts.keys(),
+                 (QList{Variables, MyCnf, RestartReplicas, AwaitAcknowledgements, SemiSync, Baton, Switchover,
+                        RestartOldMaster}));
+        QCOMPARE(hosts.values().join(u' '), u"ab abm a m m m m m"_s);
         QVERIFY2(lines[MyCnf].contains(u"read_only=ON") && lines[MyCnf].contains(u"sync_binlog=1"),
                  qPrintable(lines[MyCnf]));
         QCOMPARE(lines[Switchover], u"sudo baton switchover main"_s);
@@ -331,6 +339,7 @@ private Q_SLOTS:
     void aServerStartsAlthoughItDoesNotKnowAnOptionOfTheCure()
     {
         Patient p;
+        p.ignorePersistedValues();
         p.set('a', "sync_binlog=0");
         p.startsWith('a', u"rpl_semi_sync_slave_enabled"_s, u"OFF"_s);
         const auto cure = [&p] { return cureLines(p.cure()).join(u'\n'); };
@@ -343,6 +352,7 @@ private Q_SLOTS:
     void theCureLeadsFromTheFormerAdviceToAPolicy()
     {
         Patient p;
+        p.ignorePersistedValues();
         p.accepted.clear();
         p.config('a').startsAsReplica = true;
         const QString cure = cureLines(p.cure()).join(u'\n');
@@ -353,9 +363,22 @@ private Q_SLOTS:
         QVERIFY(p.checks().value(1).consequence.contains(u"because ApplyMySQLPromotionAfterMasterFailover is off"));
     }
 
+    void theCureNeedsNoRestartWhereValuesCanBePersisted()
+    {
+        Patient p;
+        p.set('a', "sync_binlog=0");
+        p.startsWith('m', u"read_only"_s, u"OFF"_s);
+        const QString cure = cureLines(p.cure()).join(u'\n');
+        QVERIFY2(cure.contains(u"SET PERSIST sync_binlog=1") && cure.contains(u"SET PERSIST_ONLY read_only=ON"),
+                 qPrintable(cure));
+        QVERIFY2(!cure.contains(u"Restart") && !cure.contains(u"[mysqld]") && !cure.contains(u"GLOBAL read_only"),
+                 qPrintable(cure));
+    }
+
     void theCureLeavesToAPolicyWhatThatSets()
     {
         Patient p;
+        p.ignorePersistedValues();
         p.protect();
         p.protection.reset();
         p.policy.recoverNonWriteableMaster = false;
