@@ -19,6 +19,13 @@ def blocks_of(page: str, language: str) -> list[str]:
     return re.findall(rf"^```{language}\n(.*?)^```$", (examples.DOCS / page).read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
 
 
+def realigned(table: re.Match) -> str:
+    """A table in which the names of servers have become shorter."""
+    rows = [re.split("  +", line) for line in table[0].splitlines()]
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    return "".join("  ".join(map(str.ljust, row, widths)) + "\n" for row in rows)
+
+
 class Page(stage.Scenario):
     """A test sets up each situation, and calls show() for each of the page's commands in their order."""
 
@@ -119,5 +126,6 @@ class Page(stage.Scenario):
                             rf"\g<1>db{number}\g<2>3306", output)
             output = re.sub(rf"(?:(?<=server_id: )|(?<=\[)|(?<=\b0-)){node.server_id}\b", str(number), output)
         output = re.sub(rf"\b{re.escape(os.uname().nodename)}\b", "baton1", output.replace(str(self.baton.folder), "/var/lib/baton"))
+        output = re.sub(r"^(?:[A-Z-]+  +){3,}[A-Z]+\n(?:.*\S  +\S.*\n)+", realigned, output, flags=re.MULTILINE)
         self.assertNotIn(str(pathlib.Path(self.sb.folder)), output, "add this path to self.aliases")
         return "".join(line.rstrip() + "\n" for line in output.splitlines())

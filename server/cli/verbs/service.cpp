@@ -85,7 +85,8 @@ QString withoutService(const Call &call)
           {u"-d"_s, arguments.destination},
           {u"-duration"_s, arguments.duration},
           {u"-config"_s, arguments.config},
-          {u"-reason"_s, arguments.reason.isEmpty() && command == u"pause-failover" ? u"pause"_s : arguments.reason}}) {
+          {u"-reason"_s,
+           arguments.reason.isEmpty() && verbFlags(call.spec).contains(u"reason") ? u"pause"_s : arguments.reason}}) {
         if (!value.isEmpty())
             words << flag << shellWord(value);
     }

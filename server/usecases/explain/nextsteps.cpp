@@ -175,7 +175,9 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
     if (explanation.oldMasters.value(0).server == explanation.server)
         return {oldMasterStep(explanation.oldMasters.first())};
     for (const auto &view : explanation.findings) {
-        if (!view.finding.description.isEmpty())
+        const bool isConsequence = view.finding.code == AnalysisCode::FirstTierReplicaFailingToConnectToMaster
+            && !explanation.server->observation.valid();
+        if (!view.finding.description.isEmpty() && !isConsequence)
             steps.append({u"%1: %2"_s.arg(view.finding.key().toString(), view.finding.description),
                           view.gate.gate == Gate::NotActionable ? asSentence(view.gate.remedy) : QString()});
     }

@@ -62,8 +62,9 @@ private Q_SLOTS:
     {
         QCOMPARE(commandsNamedIn(uR"(if (command == u"which-api") return {"begin-downtime", beginDowntime};)"_s),
                  QStringList(u"which-api"_s));
-        // The last one names endpoints of orchestrator, which are called like commands.
-        const QStringList tables{u"commandrows.cpp"_s, u"changecommands.cpp"_s, u"comparecommand.cpp"_s};
+        // The drill runs commands. The last one names endpoints of orchestrator, which are called like commands.
+        const QStringList tables{u"commandrows.cpp"_s, u"changecommands.cpp"_s, u"wordrows.cpp"_s, u"drill.cpp"_s,
+                                 u"comparecommand.cpp"_s};
         QStringList found;
         for (const QString &directory : {u"model/api"_s, u"server/cli"_s, u"server/client"_s}) {
             QDirIterator files(directory, {u"*.cpp"_s, u"*.h"_s}, QDir::Files, QDirIterator::Subdirectories);
