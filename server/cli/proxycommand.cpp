@@ -169,8 +169,10 @@ Result<QString> proxyConfiguration(const Arguments &arguments, const Settings &s
     if ((kind != u"haproxy" && kind != u"proxysql") || name.isEmpty() || arguments.positional.size() > 3)
         return Error{ErrorCode::InvalidArgument,
                      u"proxy is followed by haproxy or proxysql, and a cluster: baton proxy haproxy shop"_s};
-    BATON_TRY(database, openBackendToRead(settings));
-    BATON_TRY(stored, loadFleet(*database, now));
+    const auto database = openBackendToRead(settings);
+    if (!database)
+        return database.error().within(u"Start the service first, so that it discovers the cluster"_s);
+    BATON_TRY(stored, loadFleet(**database, now));
     const ClusterPtr cluster = stored.fleet->findCluster(name);
     if (!cluster || !cluster->master())
         return Error{

@@ -14,7 +14,7 @@ COMMAND = re.compile(r"^\$ ((?:.*\\\n)*.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
 # What differs from run to run: times, durations, IDs, plan hashes, binlog positions and GTID sequence numbers.
 VARYING = re.compile(
     r"\d{4}-\d\d-\d\d(?:[ T]\d\d:\d\d(?::\d\d)?(?:\.\d+)?Z?)?|\b\d\d:\d\d:\d\d(?:\.\d+)?"
-    r"|\b\d+(?:\.\d+)? ?(?:µs|ms|s|min|h)\b(?: \d+ (?:s|min)\b)?"
+    r"|\b\d+(?:\.\d+)? ?(?:µs|ms|s|min|h)\b(?: \d+ (?:s|min)\b)?|\b\d+(?= +0 +passed)"
     r"|\b\d{10,}(?::[0-9a-f]+)?\b|\b[0-9a-f]{12,}\b|(?<=\.\d{6}):\d+|\b(?P<origin>\d+-\d+-)\d+\b")
 _writing = threading.Lock()
 

@@ -4,6 +4,8 @@
 #include "model/text/simpleduration.h"
 #include "server/cli/verbs/service.h"
 
+#include <QRegularExpression>
+
 namespace baton::verbs {
 
 using namespace Qt::StringLiterals;
@@ -89,8 +91,18 @@ Result<int> change(Call &call)
     BATON_TRY(service, Service::find(call));
     BATON_TRY(flags, targetFlags(service, call));
     const QString query = call.arguments.force ? u"force=true"_s : QString();
-    BATON_TRY(plan, service.plan(commandOf(call), flags, query));
+    const Result<QJsonObject> planned = service.plan(commandOf(call), flags, query);
+    if (!planned) {
+        static const QRegularExpression destination(uR"((?<=[ (])-d\b)"_s); // the service names the flag of `-c`
+        return Error{planned.error().code,
+                     QString(planned.error().message).replace(destination, u"--"_s + verbFlags(call.spec).first())};
+    }
+    const QJsonObject &plan = *planned;
     BATON_CHECK(showPlan(call, plan));
+    const bool deletesUnsaved = !plan[u"warnings"].toVariant().toStringList().filter(u"CANNOT be saved").isEmpty();
+    if (deletesUnsaved && !call.arguments.force && !call.arguments.dryRun)
+        return call.failure(kExitNotConfirmed,
+                            u"Nothing was changed. To delete those transactions unsaved, add --force."_s);
     // Under load, another replica may be the best one by the time that the user agrees.
     if (const QString chosen = nameOf(plan.value(u"successor"));
         !chosen.isEmpty() && call.arguments.destination.isEmpty())

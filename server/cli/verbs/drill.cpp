@@ -48,6 +48,11 @@ public:
         for (const QJsonValue server : servers.toArray())
             m_servers.append({server[u"Key"][u"Hostname"].toString(), server[u"Key"][u"Port"].toInt()});
         BATON_CHECK(checkServers({}));
+        BATON_TRY(server, probe(m_master));
+        constexpr int kFirstWithClone = 17;
+        const ServerVersion &version = server.instance.version;
+        m_canRebuild = !m_settings.rebuildOldMasterProcesses.isEmpty()
+            || (version.isMySqlFamily() && version.isAtLeast(8, 0, kFirstWithClone));
         BATON_CHECK(m_client.checkIsOrdinary());
         BATON_CHECK(checkAddress());
         return m_call.arguments.allowsWriters ? Done{} : checkNobodyWrites();
@@ -60,12 +65,14 @@ public:
             : u"Force a failover from %1. Without DrillFailProcesses, the detection of a failure is not tested."_s;
         return u"The drill writes to %1.baton_drill through %2, and interrupts the writes of %3 three times:\n"
                "1. Switch over from %4 to a replica.\n2. Switch back.\n3. %5\n"
-               "%4 then rejoins as a replica. If it has transactions of its own, it is rebuilt, which replaces its data.%6"_s
-                   .arg(m_call.arguments.database, m_call.arguments.address, m_alias, m_master.toString(),
-                        failure.arg(m_master.toString()),
-                        m_readiness[u"mayLoseWrites"].toBool()
-                            ? u"\nWarning: the cluster has no lossless semi-sync, so the failover can lose rows."_s
-                            : QString());
+               "%4 then rejoins as a replica. If it has transactions of its own, %6%7"_s.arg(
+                   m_call.arguments.database, m_call.arguments.address, m_alias, m_master.toString(),
+                   failure.arg(m_master.toString()),
+                   m_canRebuild ? u"it is rebuilt, which replaces its data."_s
+                                : u"it stays detached, because RebuildOldMasterProcesses is not set."_s,
+                   m_readiness[u"mayLoseWrites"].toBool()
+                       ? u"\nWarning: the cluster has no lossless semi-sync, so the failover can lose rows."_s
+                       : QString());
     }
 
     Status play()
@@ -312,9 +319,9 @@ private:
         if (back && !isKept)
             return Done{};
         return failed(
-            u"the old master %1 is not back as a replica: %2. If it cannot rejoin, run: baton rebuild %3"_s.arg(
+            u"the old master %1 is not back as a replica: %2. If it cannot rejoin, %4run: baton rebuild %3"_s.arg(
                 old.toString(), back ? u"it has transactions of its own, and is not rebuilt"_s : back.error().message,
-                shellWord(old.toString())));
+                shellWord(old.toString()), m_canRebuild ? QString() : u"set RebuildOldMasterProcesses, and "_s));
     }
 
     /// Acknowledged recoveries do not count towards the anti-flapping limit.
@@ -340,7 +347,7 @@ private:
         };
         note(replaceMaster(old));
         note(runHooks(u"DrillRestoreProcesses"_s, old));
-        note(old == m_master ? await([this] { return checkServers({}); }) : rejoin(old, m_lost == 0));
+        note(old == m_master ? await([this] { return checkServers({}); }) : rejoin(old, m_lost == 0 && m_canRebuild));
         if (errors.isEmpty())
             note(checkRound({}));
         note(acknowledge());
@@ -356,6 +363,7 @@ private:
     QString m_alias = m_call.operand();
     QJsonValue m_readiness;
     bool m_wasProtected = false;
+    bool m_canRebuild = false;
     InstanceKey m_master;
     QList<InstanceKey> m_servers;
     qint64 m_lastRecovery = 0;    ///< the newest one before this round

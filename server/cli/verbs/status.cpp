@@ -43,7 +43,7 @@ Status readProblems(Service &service, Overview &all)
         const QString description = analysis[u"Description"].toString();
         (isFailure ? all.failures : all.warnings)[analysis[u"ClusterDetails"][u"ClusterName"].toString()]
             << u"%1: %2"_s.arg(nameOf(analysis[u"AnalyzedInstanceKey"]),
-                               description.isEmpty() ? finding[u"codes"].toString() : description);
+                               analysis[u"Analysis"] == u"NoProblem"_s ? finding[u"codes"].toString() : description);
     }
     BATON_TRY(problems, service.get(u"problems"_s));
     for (const QJsonValue server : problems.toArray()) {
@@ -226,8 +226,9 @@ QStringList clusterLines(const QJsonObject &status)
             protection, successor.isEmpty() ? u"No server"_s : successor);
     const QJsonObject routes = status[u"routes"].toObject();
     for (auto route = routes.begin(); route != routes.end(); ++route) {
+        const QString target = route.key().contains(u"(readers)") ? u"the readers"_s : status[u"published"].toString();
         if (route->toString().isEmpty())
-            lines << u"%1 leads to %2."_s.arg(route.key(), status[u"published"].toString());
+            lines << u"%1 leads to %2."_s.arg(route.key(), target);
     }
     lines << status[u"jobs"].toVariant().toStringList();
     for (const QJsonValue problem : status[u"problems"].toArray())

@@ -105,6 +105,7 @@ QList<GateState> gatesOf(const Server &server, const Cluster &cluster, const QLi
 
 void addPreconditions(Explanation &told, const FleetSnapshot &fleet, const NodeFacts &node, const Policy &policy)
 {
+    told.reasonableLagSeconds = policy.reasonableLagSeconds;
     told.gates = gatesOf(*told.server, *told.cluster, told.findings, node, policy);
     told.blockers = blockersAt(conditionOf(node, policy.noop), fleet, told.server->key());
 }

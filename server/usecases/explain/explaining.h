@@ -37,7 +37,8 @@ struct Explanation {
         ServerPtr server;
         QString whyNoRejoin; ///< empty if it can rejoin
     };
-    QList<OldMaster> oldMasters{}; ///< the server itself, or those of the cluster
+    QList<OldMaster> oldMasters{};   ///< the server itself, or those of the cluster
+    qint64 reasonableLagSeconds = 0; ///< of the policy
 };
 
 /// What the record says of a server or a cluster; each list is limited, and has the newest first.

@@ -22,6 +22,13 @@ QString asSentence(QString text)
     return text.contains(word) ? text.replace(0, 1, text.front().toUpper()) : text;
 }
 
+/// A remedy names its commands without the program.
+QString asAction(QString remedy)
+{
+    static const QRegularExpression command(uR"((?<![\w-])([a-z-]+ -(i|alias) [\w.:-]*\w( -d [\w.:-]*\w)?))"_s);
+    return asSentence(remedy.replace(command, uR"(`orchestrator-client -c \1`)"_s));
+}
+
 QString clientCommand(const QString &command, const Server &server)
 {
     return u"orchestrator-client -c %1 -i %2"_s.arg(command, shellWord(server.key().toString()));
@@ -55,6 +62,7 @@ NextStep refusalStep(const Explanation &told, NextStep step)
     const bool mayAccept = step.problem.contains(offer);
     step.problem = asSentence(step.problem.remove(offer));
     if (told.server->observation.valid()) {
+        step.problem = asSentence(step.problem.section(u". Bring "_s, 0, 0));
         step.action = u"Fix that before the master fails; `baton doctor` has the details."_s;
         return step;
     }
@@ -95,7 +103,7 @@ NextStep blockerStep(const Explanation &told, const StandingHistory &history, co
                 u"orchestrator-client -c release-failover-brake -alias "_s + cluster};
     case Gate::FilteredOut:
         return isDeadMaster ? NextStep{problem, {}, u"baton failover "_s + cluster}
-                            : NextStep{problem, asSentence(gate.remedy)};
+                            : NextStep{problem, asAction(gate.remedy)};
     case Gate::AntiFlapping: return flappingStep(told, history, lead, {problem});
     case Gate::NoCandidate: return refusalStep(told, {problem});
     case Gate::Confirming:
@@ -103,7 +111,7 @@ NextStep blockerStep(const Explanation &told, const StandingHistory &history, co
     case Gate::ShadowMode: return {problem, u"Restart Baton without --noop."_s};
     default: break;
     }
-    return {problem, gate.remedy.isEmpty() && isDeadMaster ? startAction(*told.server) : asSentence(gate.remedy)};
+    return {problem, gate.remedy.isEmpty() && isDeadMaster ? startAction(*told.server) : asAction(gate.remedy)};
 }
 
 /// Only for a master, and for another server that needs a recovery.
@@ -130,6 +138,22 @@ QList<NextStep> blockerSteps(const Explanation &told, const StandingHistory &his
     return steps;
 }
 
+QList<NextStep> findingSteps(const Explanation &told)
+{
+    QList<NextStep> steps;
+    for (const FindingView &view : told.findings) {
+        const Finding &finding = view.finding;
+        const QString name = finding.key().toString();
+        if (finding.code == AnalysisCode::NoProblem)
+            steps.append({u"%1: %2."_s.arg(name, finding.codesText()), u"`baton doctor` has the details."_s});
+        else if (finding.code != AnalysisCode::FirstTierReplicaFailingToConnectToMaster
+                 || told.server->observation.valid())
+            steps.append({u"%1: %2"_s.arg(name, finding.description),
+                          view.gate.gate == Gate::NotActionable ? asAction(view.gate.remedy) : QString()});
+    }
+    return steps;
+}
+
 NextStep oldMasterStep(const Explanation::OldMaster &old)
 {
     const Server &server = *old.server;
@@ -140,11 +164,15 @@ NextStep oldMasterStep(const Explanation::OldMaster &old)
         return {u"The old master %1 is still writable."_s.arg(name), {}, clientCommand(u"set-read-only"_s, server)};
     if (old.whyNoRejoin.isEmpty())
         return {u"The old master %1 does not replicate yet."_s.arg(name), {}, u"baton rejoin "_s + shellWord(name)};
-    return {asSentence(u"The old master %1 cannot rejoin: %2"_s.arg(name, old.whyNoRejoin)),
-            u"Fix that, or copy from it the rows that you still need."_s,
-            {},
-            u"baton rebuild "_s + shellWord(name),
-            u"It deletes all data there, including what only that server has."_s};
+    if (!old.whyNoRejoin.contains(u"rebuild"))
+        return {asSentence(u"The old master %1 cannot rejoin yet: %2"_s.arg(name, old.whyNoRejoin)),
+                u"Fix that first."_s};
+    return {
+        asSentence(u"The old master %1 cannot rejoin: %2"_s.arg(name, old.whyNoRejoin)),
+        u"Fix that, or copy from it the rows that you still need."_s,
+        {},
+        u"baton rebuild "_s + shellWord(name),
+        u"It deletes all data there, including what only that server has. Without MySQL's clone plugin, it needs RebuildOldMasterProcesses."_s};
 }
 
 QList<NextStep> replicaSteps(const Explanation &told)
@@ -156,6 +184,16 @@ QList<NextStep> replicaSteps(const Explanation &told)
         const QString name = server->key().toString(), trouble = replicationTrouble(*server);
         if (!server->instance.isReplica() || (told.ofCluster && server->marks.downtime))
             continue;
+        if (server->observation.valid() && !server->instance.gtidErrant.isEmpty())
+            steps.append({u"%1 has transactions that its source lacks: %2."_s.arg(name, server->instance.gtidErrant),
+                          u"`baton doctor` has the remedies."_s});
+        if (server->observation.past.startsWritable && told.protection && told.protection->isWanted())
+            steps.append({u"%1 was seen to start writable, so as the master it would not be protected."_s.arg(name),
+                          u"Make sure that its my.cnf has read_only=ON, and restart it while it is a replica."_s});
+        if (const qint64 lag = server->instance.lagSeconds.value_or(0);
+            server->observation.valid() && lag - link.sqlDelay > told.reasonableLagSeconds)
+            steps.append({u"%1 lags by %2 s."_s.arg(name, QString::number(lag)),
+                          u"Look there for a lock or a long transaction."_s});
         if (!server->observation.valid())
             steps.append({u"The replica %1 does not respond."_s.arg(name), startAction(*server)});
         else if (!trouble.isEmpty() && (!source || source->observation.valid()))
@@ -174,13 +212,15 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
         return {{explanation.summary}};
     if (explanation.oldMasters.value(0).server == explanation.server)
         return {oldMasterStep(explanation.oldMasters.first())};
-    for (const auto &view : explanation.findings) {
-        const bool isConsequence = view.finding.code == AnalysisCode::FirstTierReplicaFailingToConnectToMaster
-            && !explanation.server->observation.valid();
-        if (!view.finding.description.isEmpty() && !isConsequence)
-            steps.append({u"%1: %2"_s.arg(view.finding.key().toString(), view.finding.description),
-                          view.gate.gate == Gate::NotActionable ? asSentence(view.gate.remedy) : QString()});
-    }
+    if (const Server &lone = *explanation.server; explanation.cluster->servers.size() == 1 && lone.observation.valid()
+        && lone.instance.readOnly && !lone.instance.isReplica())
+        return {{u"%1 is read-only, and has neither a source nor replicas."_s.arg(lone.key().toString()),
+                 u"If it has left a cluster, keep it read-only, and use: baton rejoin %1 --to MASTER"_s.arg(
+                     shellWord(lone.key().toString())),
+                 {},
+                 clientCommand(u"set-writeable"_s, lone),
+                 u"It makes a second master if that cluster has one."_s}};
+    steps << findingSteps(explanation);
     steps << blockerSteps(explanation, history) << replicaSteps(explanation);
     const Protection protection = explanation.protection.value_or(Protection());
     if (protection.isWanted() && protection.state != ProtectionState::Protected

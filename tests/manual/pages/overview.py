@@ -150,8 +150,6 @@ class Doctor(Prepared):
         self.show("remedies", has="my.cnf", code=1)
         cluster, = json.loads(self._run("baton doctor remedies -i db1:3306 -json")[1])["clusters"]
         for step in cluster["steps"]:
-            if step["action"] == "await-semi-sync":
-                self.await_semi_sync()
             for server in step["servers"] if step["action"] == "sql" else ():
                 self.sb.nodes[int(server.removeprefix("db").removesuffix(":3306")) - 1].sql("\n".join(step["lines"]))
         self.baton.settings |= json.loads("{" + "".join(cluster["steps"][-1]["lines"]).rstrip(",") + "}")

@@ -163,9 +163,9 @@ class Advised(WithJobs, NewUser):
         replicas = [node for node in self.sb.nodes if node is not master]
         self.baton.suspend()  # otherwise it lets the master commit alone if this takes 3 s
         servers.stop_receivers(replicas)
-        position = master.binlog_position()
         self.enterContext(servers.LocalClient(master, 1))
-        self.wait(lambda: master.binlog_position() != position or "ACK" in str(master.sql("SHOW PROCESSLIST")), LIMIT, "no commit waits")
+        # Not by the binlog's position, whose lock a second commit may hold.
+        self.wait(lambda: master.sql("SHOW STATUS LIKE 'Rpl_semi_sync_%_wait_sessions'")[0]["Value"] != "0", LIMIT, "no commit waits")
         killed = master.fault("kill9")
         for node in replicas:
             node.sql(f"START {self.kind.replica_word} IO_THREAD")

@@ -146,6 +146,13 @@ class FollowingAdvice(WithVerbs):
         self.follow_advice("does not act: the cluster's recent failovers")
         self.assertTrue(self.baton.wait_recovered(second.name)["IsSuccessful"])
 
+    def test_a_detached_replica_is_not_first_advised_to_take_writes(self):
+        lone = self.sb.node("n3")
+        lone.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL")
+        self.await_output("Next: .*baton rejoin .* --to MASTER\n  Otherwise: .*set-writeable.*\n.*second master", "explain", lone.address)
+        self.verb(0, "rejoin", lone.address, "--to", self.sb.master.address, "--yes")
+        self.await_ok()
+
     def test_a_failover_that_can_lose_rows_comes_second_and_needs_its_flag(self):
         self.await_ok()
         self.baton.suspend()
@@ -172,5 +179,8 @@ class RebuildingAsAdvised(WithVerbs):
         old.sql("INSERT INTO test_baton.acknowledged VALUES (-1, 0)")
         self.await_output("cannot rejoin.*\n.*\n  Otherwise: baton rebuild", "explain", old.address)
         self.assertNotRegex(self.verb(1, "explain", old.address, "--evidence"), "add the cluster|rejoin -i|baton rejoin")
-        self.assertRegex(self.verb(0, "rebuild", old.address, "--yes"), r"(?s)Transactions lost: 1.*After \d+ s: ")
+        old.sql("FLUSH LOCAL BINARY LOGS")
+        self.wait(lambda: len(old.sql(f"PURGE BINARY LOGS TO '{old.binlog_position()[0]}'; SHOW BINARY LOGS")) == 1, LIMIT, "no purge")
+        self.assertIn("--force", self.verb(4, "rebuild", old.address, "--yes"))
+        self.assertRegex(self.verb(0, "rebuild", old.address, "--yes", "--force"), r"(?s)Transactions lost: 1.*After \d+ s: ")
         self.await_ok()
