@@ -144,7 +144,7 @@ Result<QJsonValue> ServiceCaller::followJob(const QString &endpoint, QJsonValue 
             progress((*answer)[u"line"].toString());
     }
     const QString state = std::as_const(job)[u"state"].toString();
-    for (const QJsonValue &undone : std::as_const(job)[u"leftUndone"].toArray())
+    for (const QJsonValue undone : std::as_const(job)[u"leftUndone"].toArray())
         m_warn(undone.toString());
     if (state == u"paused")
         return Error{ErrorCode::Conflict,

@@ -126,7 +126,8 @@ Result<int> failover(Call &call)
         return Error{
             ErrorCode::Conflict,
             u"The master %1 is up. To replace it, use baton switchover; baton explain shows any problem."_s.arg(name)};
-    BATON_CHECK(plan);
+    if (!plan)
+        return plan.error();
     BATON_CHECK(showPlan(call, *plan));
     const bool isSafe = safe && (*plan)[u"knownLoss"].toInteger() == 0 && (*plan)[u"unknownLoss"].toString().isEmpty();
     if (!isSafe && !call.arguments.acceptsLoss) {
