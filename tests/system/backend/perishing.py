@@ -100,7 +100,10 @@ class Perishing(Scenario):
 
     # ---- deciding and discovering --------------------------------------------------------------------
     def test_what_was_acknowledged_survives_any_kill(self):
-        for number in range(self.rounds):
+        kinds = (self.acknowledged.downtimes, self.acknowledged.tags, self.acknowledged.servers)
+        for number in range(5 * self.rounds):  # a slow machine needs more rounds for as many writes
+            if number >= self.rounds and min(map(len, kinds)) > 10:
+                break
             self.baton.start()
             self.perish(number)
         self.baton.start()
@@ -108,7 +111,7 @@ class Perishing(Scenario):
         self.compare("SELECT hostname, tag_value FROM database_instance_tags", self.acknowledged.tags)
         stored = {row[0] for row in self.kept("SELECT hostname FROM database_instance")}
         self.assertEqual(self.acknowledged.servers - stored, set())
-        for count in map(len, (self.acknowledged.downtimes, self.acknowledged.tags, self.acknowledged.servers)):
+        for count in map(len, kinds):
             self.assertGreater(count, 10)
         self.assert_sound()
 
