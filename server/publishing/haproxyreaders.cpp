@@ -53,7 +53,8 @@ public:
             if (!addresses.contains(server.address))
                 BATON_CHECK(endSessionsWhenDue(workers, backend + u'/' + server.name, grace));
         }
-        BATON_CHECK(saved);
+        if (!saved)
+            return saved.error();
         if (hasReader || entry.readers.isEmpty())
             return Done{};
         return Error{ErrorCode::NotFound,
