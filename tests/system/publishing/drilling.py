@@ -25,6 +25,10 @@ class Drills(WithVerbs):
         self.begin(**self.proxy.settings() | {"DrillClusters": ["shop"]} | overrides)
         self.await_output("leads to", "status", "shop")
 
+    def await_set(self, *names: str, **options) -> None:
+        if self.baton.settings["Durability"] != "unmanaged":
+            super().await_set(*names, **options)
+
     def on_each(self, nodes, statement: str) -> str:
         return "; ".join(f"mariadb --no-defaults -u root -S {node.socket} -e '{statement}'" for node in nodes)
 
@@ -84,9 +88,12 @@ class Drills(WithVerbs):
 
     def test_it_fails_for_lost_rows_and_keeps_the_old_master(self):
         hooks, replicas = freezing(self.sb), self.sb.nodes[1:]
-        self.set_up(**hooks | {"DrillFailProcesses": [self.on_each(replicas, "STOP SLAVE IO_THREAD"), "sleep 0.5",
+        count = self.on_each([self.sb.master], "SELECT COUNT(*) FROM baton_drill.baton_drill") + " -N"
+        more_rows = f"before=$({count}); until [ $({count}) -gt $((before + 2)) ]; do sleep 0.05; done"
+        # From the start, because the end of a policy sets semi-sync back to what it was.
+        self.baton.settings |= {"Durability": "unmanaged", "MaxLostTransactions": 1000, "SilentMasterWaitMilliseconds": 0}
+        self.set_up(**hooks | {"DrillFailProcesses": [self.on_each(replicas, "STOP SLAVE IO_THREAD"), more_rows,
                                                       *hooks["DrillFailProcesses"], self.on_each(replicas, "START SLAVE IO_THREAD")]})
-        self.baton.restart(Durability="unmanaged", MaxLostTransactions=1000, SilentMasterWaitMilliseconds=0)
         self.await_output(r"not protected \(unmanaged", "status")
         self.sb.master.sql("SET GLOBAL rpl_semi_sync_master_enabled = OFF")
         self.await_output("the failover can lose rows", *self.order, "--dry-run")
