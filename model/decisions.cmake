@@ -32,6 +32,7 @@ set(BATON_MODEL_DECISIONS
   durability/serverrecord.cpp
   durability/upkeep.cpp
   admission.cpp
+  clusterstatement.cpp
   isolation.cpp
   jobs/job.cpp
   jobs/jobplanning.cpp

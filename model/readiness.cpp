@@ -3,6 +3,7 @@
 #include "model/readiness.h"
 
 #include "model/analysis/analyzer.h"
+#include "model/clusterstatement.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/isolation.h"
@@ -79,6 +80,18 @@ std::optional<GateVerdict> lastFailure(const Server &master, const QList<Recover
                      QStringLiteral("fix that; recover -i %1 tries again at once").arg(master.key().toString()));
 }
 
+QStringList outageWarnings(const Cluster &cluster, const Server &master, const QList<Recovery> &attempts)
+{
+    if (master.observation.valid())
+        return {};
+    // The topology shows a new master a moment after its failover has ended.
+    const auto isReplacing = [&](const Recovery &one) {
+        const bool isNew = one.successful && one.end + 1s >= master.observation.lastSeenWall;
+        return one.oldMaster == master.key() && (one.end == Wall{} || (isNew && cluster.find(one.successor)));
+    };
+    return {(std::ranges::any_of(attempts, isReplacing) ? kFailoverRuns : kMasterIsDown).toString()};
+}
+
 /// What a failover could lose, and whether the master takes writes now.
 Readiness stateOfMaster(const Cluster &cluster, const Server &master, const Policy &policy)
 {
@@ -136,6 +149,7 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
     if (!master || master->instance.group.isMember() || isLostInRecovery(master->marks))
         return std::nullopt;
     Readiness readiness = stateOfMaster(cluster, *master, policy);
+    readiness.warnings = outageWarnings(cluster, *master, attempts);
     if (const DurabilityRecord *record = durabilityOf(*master); record && record->successor.isValid()) {
         readiness.nobodyWrites = false; // the advice for that would interfere
         readiness.blockers << nobodyCan(

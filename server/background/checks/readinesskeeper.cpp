@@ -163,6 +163,15 @@ void ReadinessKeeper::beginRound(const FleetSnapshot &fleet, bool leads)
     m_known.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
 }
 
+/// The last result, with the blocker that now applies to every cluster.
+static Readiness withoutBackend(Readiness readiness)
+{
+    const Phrases why = say("backend-away"), remedy = say("restore-backend");
+    if (readiness.blockers.value(0).gate != Gate::BackendUnavailable)
+        readiness.blockers.prepend({Gate::BackendUnavailable, toText(why), toText(remedy), {}, why, remedy});
+    return readiness;
+}
+
 void ReadinessKeeper::tick(bool leads)
 {
     constexpr Duration kMoment = 20ms;
@@ -172,8 +181,12 @@ void ReadinessKeeper::tick(bool leads)
     if (m_waiting.isEmpty())
         beginRound(*fleet, leads);
     const auto standing = m_recoveries.standing();
-    if (!standing.ok())
-        return; // the backend is away: what was true stays until it is back
+    if (!standing.ok()) {
+        m_judged.clear();
+        for (const Readiness &known : all())
+            keep(known.clusterName, withoutBackend(known));
+        return;
+    }
     const NodeFacts node = m_sources.node();
     const Rehearsal rehearsal = leads ? m_trials.found() : Rehearsal{}; // those of a former leader are out of date
     note(rehearsal, leads);

@@ -29,6 +29,7 @@ struct Overview {
     QHash<QString, QJsonValue> readiness, published; ///< the latter by alias
     QHash<QString, QStringList> failures, warnings, jobs;
     QSet<QString> oldMasters;
+    QHash<QString, QStringList> oldMastersOf; ///< each as HOST/PORT
 };
 
 Status readProblems(Service &service, Overview &all)
@@ -55,6 +56,8 @@ Status readProblems(Service &service, Overview &all)
     for (const QJsonValue old : oldMasters.toArray()) {
         const QString name = nameOf(old[u"key"]), cluster = old[u"cluster"].toString();
         all.oldMasters << name;
+        all.oldMastersOf[cluster] << u"%1/%2"_s.arg(encoded(old[u"key"][u"Hostname"].toString()),
+                                                    QString::number(old[u"key"][u"Port"].toInt()));
         all.warnings[cluster] << u"the old master %1 has not rejoined"_s.arg(name);
     }
     for (const QJsonValue finding : findings.toArray()) { // a split brain may be reported at the old master
@@ -89,9 +92,12 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info)
     const QString name = info[u"ClusterName"].toString(), alias = info[u"ClusterAlias"].toString();
     const QJsonValue readiness = all.readiness.value(name);
     const Protection protection = protectionFrom(readiness[u"protection"].toObject());
-    QStringList blockers, warnings = all.warnings.value(name);
-    for (const QJsonValue blocker : readiness[u"blockers"].toArray())
-        blockers << blocker[u"why"].toString();
+    const QJsonValue statement = readiness[u"statement"];
+    QStringList reasons, warnings = all.warnings.value(name);
+    for (const QJsonValue line : statement[u"lines"].toArray()) {
+        if (line[u"kind"] == u"blocker"_s || (line[u"kind"] == u"warning"_s && statement[u"level"] != u"info"_s))
+            reasons << line[u"text"].toString();
+    }
     if (protection.isWanted() && protection.state != ProtectionState::Protected)
         warnings << protection.why;
     const QJsonObject routes = all.published.value(alias)[u"routes"].toObject();
@@ -99,28 +105,30 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info)
         if (!route->toString().isEmpty())
             warnings << u"%1: %2"_s.arg(route.key(), route->toString());
     }
-    QStringList failures = all.failures.value(name);
-    if (protection.commitsWait)
-        failures << u"commits wait, because no replica acknowledges them"_s;
-    const QList<bool> applies{!failures.isEmpty(), !blockers.isEmpty(), !warnings.isEmpty(), true};
+    const QStringList failures = all.failures.value(name);
+    const QString level = statement[u"level"].toString();
+    const QList<bool> applies{!failures.isEmpty() || level == u"critical", !readiness[u"ready"].toBool(true),
+                              !warnings.isEmpty() || level == u"warning", true};
     return {{u"cluster"_s, alias.isEmpty() ? name : alias},
             {u"state"_s, stateNames().at(applies.indexOf(true))},
             {u"master"_s, readiness.isObject() ? nameOf(readiness[u"master"]) : name},
             {u"size"_s, info[u"CountInstances"]},
             {u"protection"_s, readiness.isObject() ? stateText(protection) : QString()},
             {u"successor"_s, readiness[u"ready"].toBool() ? nameOf(readiness[u"successor"]) : QString()},
+            {u"statement"_s, statement},
             {u"published"_s, nameOf(all.published.value(alias)[u"master"])},
             {u"routes"_s, routes},
             {u"jobs"_s, QJsonArray::fromStringList(all.jobs.value(alias))},
-            {u"problems"_s, QJsonArray::fromStringList(failures + blockers + warnings)}};
+            {u"problems"_s, QJsonArray::fromStringList(failures + reasons + warnings)}};
 }
 
 QString roleOf(const QJsonValue &server, const QString &master)
 {
     const QString source = nameOf(server[u"MasterKey"]);
     const bool isMaster = nameOf(server[u"Key"]) == master;
+    const bool isMember = !server[u"ReplicationGroupName"].toString().isEmpty();
     QStringList words{isMaster               ? u"master"_s
-                          : source.isEmpty() ? u"member"_s
+                          : source.isEmpty() ? (isMember ? u"member"_s : u"old master"_s)
                           : source == master ? u"replica"_s
                                              : u"replica of "_s + source};
     if (!server[u"IsLastCheckValid"].toBool())
@@ -129,6 +137,8 @@ QString roleOf(const QJsonValue &server, const QString &master)
         words << (isMaster ? u"READ-ONLY"_s : u"WRITABLE"_s);
     else if (!source.isEmpty() && !(server[u"Slave_IO_Running"].toBool() && server[u"Slave_SQL_Running"].toBool()))
         words << u"NOT REPLICATING"_s;
+    if (server[u"HasReplicationFilters"].toBool())
+        words << u"filtered"_s;
     if (server[u"IsDowntimed"].toBool())
         words << u"downtime"_s;
     return words.join(u", ");
@@ -165,6 +175,10 @@ Result<QJsonObject> readCluster(Service &service, const QString &name)
     for (const QJsonValue instance : instances.toArray())
         servers.insert(nameOf(instance[u"Key"]) == master ? 0 : servers.size(),
                        serverStatus(instance, master, readers));
+    for (const QString &old : all.oldMastersOf.value(explanation[u"cluster"][u"ClusterName"].toString())) {
+        if (const auto instance = service.get(u"instance/"_s + old))
+            servers << serverStatus(*instance, master, readers);
+    }
     status.insert(u"servers", servers);
     for (const QJsonValue step : explanation[u"nextSteps"].toArray())
         problems << step[u"problem"];
@@ -196,13 +210,15 @@ QStringList fleetLines(const QJsonArray &clusters)
     constexpr qsizetype kLongest = 70;
     if (clusters.isEmpty())
         return {u"Baton knows no cluster yet. Add one with baton init."_s};
-    QList<QStringList> rows{u"STATE,CLUSTER,MASTER,SERVERS,PROTECTION,NOTE"_s.split(u',')};
+    QList<QStringList> rows{u"STATE,CLUSTER,MASTER,SERVERS,FAILOVER,NOTE"_s.split(u',')};
     for (const QJsonValue one : clusters) {
         const QString note = one[u"problems"][0].toString(one[u"jobs"][0].toString());
-        rows << QStringList{
-            one[u"state"].toString(),      one[u"cluster"].toString(),
-            one[u"master"].toString(),     QString::number(one[u"size"].toInt()),
-            one[u"protection"].toString(), note.size() > kLongest ? note.left(kLongest) + u"..."_s : note};
+        rows << QStringList{one[u"state"].toString(),
+                            one[u"cluster"].toString(),
+                            one[u"master"].toString(),
+                            QString::number(one[u"size"].toInt()),
+                            one[u"statement"][u"summary"].toVariant().toStringList().join(u' '),
+                            note.size() > kLongest ? note.left(kLongest) + u"..."_s : note};
     }
     return tableLines(rows);
 }
@@ -220,10 +236,12 @@ QStringList clusterLines(const QJsonObject &status)
                             one[u"reader"].toBool() ? u"yes"_s : QString()};
     QStringList lines =
         QStringList{u"%1  %2"_s.arg(status[u"state"].toString(), status[u"cluster"].toString())} + tableLines(rows);
-    const QString successor = status[u"successor"].toString(), protection = status[u"protection"].toString();
-    if (!protection.isEmpty())
-        lines << u"The cluster is %1. %2 would take over automatically."_s.arg(
-            protection, successor.isEmpty() ? u"No server"_s : successor);
+    static const QHash<QString, QString> labels{{u"blocker"_s, u"Blocker: "_s}, {u"warning"_s, u"Warning: "_s}};
+    QStringList stated;
+    for (const QJsonValue line : status[u"statement"][u"lines"].toArray()) {
+        stated << line[u"text"].toString();
+        lines << labels.value(line[u"kind"].toString()) + stated.last();
+    }
     const QJsonObject routes = status[u"routes"].toObject();
     for (auto route = routes.begin(); route != routes.end(); ++route) {
         const QString target = route.key().contains(u"(readers)") ? u"the readers"_s : status[u"published"].toString();
@@ -231,8 +249,12 @@ QStringList clusterLines(const QJsonObject &status)
             lines << u"%1 leads to %2."_s.arg(route.key(), target);
     }
     lines << status[u"jobs"].toVariant().toStringList();
-    for (const QJsonValue problem : status[u"problems"].toArray())
-        lines << u"Problem: "_s + problem.toString();
+    for (const QString &problem : status[u"problems"].toVariant().toStringList()) {
+        // `explain` has the statement's reasons too, each after an introduction.
+        const QString reason = problem.section(u": "_s, problem.contains(u": ") ? 1 : 0).chopped(1);
+        if (stated.filter(reason).isEmpty())
+            lines << u"Problem: "_s + problem;
+    }
     return lines;
 }
 

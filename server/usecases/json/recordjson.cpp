@@ -3,6 +3,7 @@
 #include "server/usecases/json/recordjson.h"
 
 #include "model/analysis/rules.h"
+#include "model/clusterstatement.h"
 #include "model/json/clusterjson.h"
 #include "model/json/evidencejson.h"
 #include "model/json/findingjson.h"
@@ -207,6 +208,8 @@ void writeReadiness(JsonWriter &out, const Readiness &readiness, bool isBrief)
     out.flag("mayLoseWrites", readiness.mayLose);
     out.number("silentMasterWaitMs", readiness.silentWait / 1ms);
     writeProtection(out, readiness.protection);
+    out.name("statement");
+    out.raw(QJsonDocument(clusterStatement(readiness)).toJson(QJsonDocument::Compact));
     out.name("blockers");
     out.beginArray();
     for (const GateVerdict &blocker : readiness.blockers)

@@ -233,6 +233,18 @@ private Q_SLOTS:
     }
 
     /// Which recoveries stand in the way is not known then.
+    void anUnavailableBackendBlocksAReadyCluster()
+    {
+        Room room({u"m"_s});
+        room.keeper.tick(false);
+        QVERIFY(room.keeper.all().value(0).ready());
+        VERIFY_OK(room.store.db().write(u"alter table topology_recovery rename to away"_s, {}));
+        room.keeper.tick(false);
+        room.keeper.tick(false);
+        QCOMPARE(room.keeper.all().value(0).blockers.size(), 1);
+        QVERIFY(room.keeper.all().value(0).blockers.value(0).gate == Gate::BackendUnavailable);
+    }
+
     void whileTheBackendIsAwayNoClusterBecomesReady()
     {
         Room room({u"m"_s});

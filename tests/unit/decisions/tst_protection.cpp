@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/clusterstatement.h"
 #include "model/durability/serverrecord.h"
 #include "model/readiness.h"
 #include "tests/support/fleetbuilder.h"
@@ -91,6 +92,19 @@ private Q_SLOTS:
         shop.record->successor = shop.is('a').key;
         shop.is('m').readOnly = true;
         QCOMPARE(toText(shop.readiness()).section(u": "_s, 2), u"a:3306 is taking over, or has done so."_s);
+    }
+
+    void theStatementPromisesNoLossOnlyWhileProtected()
+    {
+        for (const ProtectionCase &one : kProtectionCases) {
+            ProtectedShop shop;
+            one.cause(shop);
+            const QJsonObject statement = clusterStatement(shop.readiness());
+            const bool isProtected = QByteArray(one.state).startsWith("protected");
+            QVERIFY2((statement[u"outcome"] == u"lossless"_s) == isProtected, one.state);
+            QVERIFY2((statement[u"level"] == u"ok"_s) == isProtected, one.state);
+            QVERIFY2(!one.blocksFailover || statement[u"outcome"] == u"blocked"_s, one.state);
+        }
     }
 
     void eachStateHasItsReason()

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/clusterstatement.h"
 #include "model/readiness.h"
 #include "model/readonlyrights.h"
 #include "tests/unit/decisions/planscenario.h"
@@ -53,6 +54,31 @@ private Q_SLOTS:
         QVERIFY(told->worst > 10s);
         QVERIFY2(toText(*told).startsWith(u"main: b:3306 would take over from m:3306 in about 200 ms, at worst "_s),
                  qPrintable(toText(*told)));
+    }
+
+    void theStatementHasEveryBlockerAndTheRisk()
+    {
+        Day day;
+        QCOMPARE(clusterStatement(day.readiness().value()).value(u"outcome"), u"may-lose"_s);
+        day.context.globallyDisabled = true;
+        day.policy.recoverMasterFilters.clear();
+        const QJsonValue lines = clusterStatement(day.readiness().value()).value(u"lines");
+        QCOMPARE(lines[1][u"text"], u"If m:3306 fails, Baton does not replace it."_s);
+        QCOMPARE(lines[2][u"gate"], toString(Gate::GloballyDisabled));
+        QCOMPARE(lines[3][u"gate"], toString(Gate::FilteredOut));
+        QCOMPARE(lines[4][u"text"], u"semi-sync is off"_s);
+    }
+
+    void theStatementFollowsAFailure()
+    {
+        Day day;
+        const auto outcome = [&day] { return clusterStatement(day.readiness().value()).value(u"outcome"); };
+        day.fleet.find(m).fails();
+        QCOMPARE(outcome(), u"down"_s);
+        day.context.globallyDisabled = true;
+        QCOMPARE(outcome(), u"down-blocked"_s);
+        day.attempts.emplaceBack().oldMaster = keyOf(m);
+        QCOMPARE(outcome(), u"replacing"_s);
     }
 
     void aReplicaWithBinlogFiltersWouldNotTakeOver()
