@@ -48,6 +48,7 @@ Result<Look> ask(ServerJobs &jobs, const Server &server, Extent extent, Duration
                                Look seen;
                                seen.times.sent = clock.now();
                                job.memory.extent = extent;
+                               job.memory.introduced.reset(); // `server` may be from before a restart
                                seen.result = probe(job.link, job.memory, server.instance);
                                seen.times.done = clock.now();
                                seen.times.wall = clock.wall();
