@@ -73,6 +73,15 @@ static TaskRun recordingFacts(Services &services)
     };
 }
 
+static TaskRun reportingFromMemory(Services &services, const std::function<UnrecordedAlerts::NodeState()> &state)
+{
+    return [&services, state](bool) {
+        services.notifier.tickFromMemory(state());
+        if (!conditionOf(services.backendSync.node(), services.isShadow).backendAvailable)
+            services.readiness.noteBackendUnavailable();
+    };
+}
+
 QList<BackgroundTask> Services::backgroundTasks()
 {
     using enum TaskNeed;
@@ -90,7 +99,7 @@ QList<BackgroundTask> Services::backgroundTasks()
     };
     QList<BackgroundTask> all{
         {u"passwords"_s, Nothing, [this](bool) { checkPasswords(*questionLink.get()); }},
-        {u"alerts"_s, Nothing, [this](bool) { notifier.tickFromMemory(nodeState()); }},
+        {u"alerts"_s, Nothing, reportingFromMemory(*this, [this] { return nodeState(); })},
         {u"fleet log"_s, Nothing, routine(noteFleet)},
         {u"write checks"_s, Nothing, admitted(writeWatch)},
         {u"webhook events"_s, Backend, asLeader(notifier)},

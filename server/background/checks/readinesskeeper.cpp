@@ -163,13 +163,16 @@ void ReadinessKeeper::beginRound(const FleetSnapshot &fleet, bool leads)
     m_known.removeIf([&names](const auto &one) { return !names.contains(one.key()); });
 }
 
-/// The last result, with the blocker that now applies to every cluster.
-static Readiness withoutBackend(Readiness readiness)
+void ReadinessKeeper::noteBackendUnavailable()
 {
     const Phrases why = say("backend-away"), remedy = say("restore-backend");
-    if (readiness.blockers.value(0).gate != Gate::BackendUnavailable)
-        readiness.blockers.prepend({Gate::BackendUnavailable, toText(why), toText(remedy), {}, why, remedy});
-    return readiness;
+    for (Readiness known : all()) {
+        if (known.blockers.value(0).gate == Gate::BackendUnavailable)
+            continue;
+        known.blockers.prepend({Gate::BackendUnavailable, toText(why), toText(remedy), {}, why, remedy});
+        keep(known.clusterName, known);
+    }
+    m_wasWithoutBackend = true;
 }
 
 void ReadinessKeeper::tick(bool leads)
@@ -181,12 +184,8 @@ void ReadinessKeeper::tick(bool leads)
     if (m_waiting.isEmpty())
         beginRound(*fleet, leads);
     const auto standing = m_recoveries.standing();
-    if (!standing.ok()) {
-        m_judged.clear();
-        for (const Readiness &known : all())
-            keep(known.clusterName, withoutBackend(known));
-        return;
-    }
+    if (!standing.ok())
+        return noteBackendUnavailable();
     const NodeFacts node = m_sources.node();
     const Rehearsal rehearsal = leads ? m_trials.found() : Rehearsal{}; // those of a former leader are out of date
     note(rehearsal, leads);
@@ -194,7 +193,7 @@ void ReadinessKeeper::tick(bool leads)
         m_trials.tryHooks();
     const Circumstances circumstances{leads,     node.globallyDisabled, standing->size(), m_policy.get(), rehearsal,
                                       node.brake};
-    if (std::exchange(m_circumstances, circumstances) != circumstances)
+    if (std::exchange(m_circumstances, circumstances) != circumstances || m_wasWithoutBackend.exchange(false))
         m_judged.clear();
     // A node that has handed over because it was refused goes on trying, so that it can get the lead again.
     const bool triesServers = leads || !m_trials.refusing().isEmpty();

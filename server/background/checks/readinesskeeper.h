@@ -34,6 +34,8 @@ public:
     /// fleet, a cluster in which nothing has happened is judged less often. `leads`: this node would make the failovers, so it tries
     /// beforehand what they need, and stores for commands what is wrong with it.
     void tick(bool leads);
+    /// Adds that blocker to every cluster, until tick() judges it again. Any thread, since tick() may hang then.
+    void noteBackendUnavailable();
     /// By cluster name. Any thread.
     QList<Readiness> all() const;
 
@@ -78,6 +80,7 @@ private:
     std::optional<NotedProtection::ByCluster> m_protections; ///< what the backend has; nothing until that is needed
     Circumstances m_circumstances;
     QHash<QString, Judged> m_judged; ///< by cluster name; emptied when m_circumstances change
+    std::atomic<bool> m_wasWithoutBackend = false;
     mutable std::mutex m_mutex;
     QMap<QString, Readiness> m_known; ///< guarded by m_mutex
 };
