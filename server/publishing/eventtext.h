@@ -12,4 +12,7 @@ QString eventText(const QString &type, const QJsonObject &data);
 /// The path of the web page's view for the event, percent-encoded.
 QString eventPath(const QJsonObject &data);
 
+/// Where the packages install the runbook for an alert.
+QString runbookOf(const QString &type, const QJsonObject &data);
+
 } // namespace baton

@@ -66,7 +66,10 @@ Message messageOf(const QJsonObject &event, const QString &pageUrl)
                                                       : u"node "_s + event[u"node"].toString();
     const QString line = u"Baton, %1: %2"_s.arg(subject, withWholeCommands(eventText(event[u"type"].toString(), data)));
     const QString link = pageUrl + eventPath(data);
-    return {event, data, cutToBytes(withoutMarkup(line), kMostLineBytes),
+    const QString runbook = data.contains(u"runbook") && data[u"status"] == u"firing"_s
+        ? u" (runbook: %1)"_s.arg(data[u"runbook"].toString())
+        : QString();
+    return {event, data, cutToBytes(withoutMarkup(line), kMostLineBytes - runbook.size()) + runbook,
             pageUrl.isEmpty() || link.size() > kMostLineBytes ? QString() : link};
 }
 

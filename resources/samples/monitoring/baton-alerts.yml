@@ -11,6 +11,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Prometheus has no job whose name begins with "baton". Add one that lists every node.'
+          runbook: /usr/share/doc/baton/manual/runbooks/baton-down.md
 
       - alert: BatonNoLeader
         expr: |
@@ -21,6 +22,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'No node of {{ $labels.job }} is known to lead, so no master may be replaced. Start the nodes, and check their backend.'
+          runbook: /usr/share/doc/baton/manual/runbooks/baton-down.md
 
       - alert: BatonNoQuorum
         expr: max by (job) (baton_raft_quorum) == 0
@@ -28,6 +30,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.job }} has no raft quorum, so no master is replaced. Bring back the nodes that /health/ready names.'
+          runbook: /usr/share/doc/baton/manual/runbooks/baton-down.md
 
       - alert: BatonSeveralLeaders
         expr: sum by (job) (baton_node_leader) > 1
@@ -35,6 +38,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $value }} nodes of {{ $labels.job }} lead. Give all the same backend or RaftNodes; give separate groups separate jobs.'
+          runbook: /usr/share/doc/baton/manual/runbooks/baton-down.md
 
       - alert: BatonNodeDown
         expr: up{job=~"baton.*"} == 0
@@ -42,13 +46,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The node {{ $labels.instance }} cannot be scraped. See "systemctl status baton" there, and the error on the targets page of Prometheus.'
+          runbook: /usr/share/doc/baton/manual/runbooks/baton-down.md
 
       - alert: BatonNodeUnhealthy
         expr: baton_node_healthy == 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: 'The node {{ $labels.instance }} cannot use its backend. Mend what its /health/ready names.'
+          summary: 'The node {{ $labels.instance }} cannot use its backend. Fix what its /health/ready names.'
+          runbook: /usr/share/doc/baton/manual/runbooks/baton-down.md
 
       - alert: BatonNodeCutOff
         expr: baton_raft_quorum == 0 and on (job) baton_raft_quorum == 1
@@ -56,6 +62,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The node {{ $labels.instance }} is apart from the raft majority. Check that it and the others reach each other on the raft port.'
+          runbook: /usr/share/doc/baton/manual/runbooks/baton-down.md
 
   # Every node reports every server. These rules go by the leader, and by all nodes while there is none, and drop the node's
   # name: so an alert fires once, and goes on when the lead changes.
@@ -79,19 +86,22 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Recoveries of {{ $labels.job }} have been off for an hour. Run: orchestrator-client -c enable-global-recoveries'
+          runbook: /usr/share/doc/baton/manual/runbooks/not-protected.md
 
       - alert: BatonFailoverBrake
         expr: max by (job) (baton_failover_brake and on (job, instance) baton:trusted_node) == 1
         labels: {severity: critical}
         annotations:
           summary: 'Too many masters of {{ $labels.job }} have failed, so none is replaced. Check the network, then: orchestrator-client -c failover-brake'
+          runbook: /usr/share/doc/baton/manual/runbooks/master-down.md
 
       - alert: BatonDeadMasterNotRecovered
         expr: baton:dead_master unless on (job, server) baton:downtimed
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'The master of {{ $labels.cluster }} is dead and has not been replaced. See what holds the recovery: baton --api URL -c explain -i {{ $labels.server }}'
+          summary: 'The master of {{ $labels.cluster }} is dead and has not been replaced. See what holds the recovery: baton explain {{ $labels.server }}'
+          runbook: /usr/share/doc/baton/manual/runbooks/master-down.md
 
       - alert: BatonMasterCannotWrite
         expr: |
@@ -100,7 +110,8 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'Writes fail or hang on the master of {{ $labels.cluster }}. See why: baton --api URL -c explain -i {{ $labels.server }}'
+          summary: 'Writes fail or hang on the master of {{ $labels.cluster }}. See why: baton explain {{ $labels.server }}'
+          runbook: /usr/share/doc/baton/manual/runbooks/commits-hang.md
 
       # Baton itself puts a replaced master into downtime. So a downtime counts here only for a server that replicates.
       - alert: BatonTwoWriters
@@ -111,6 +122,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.server }} takes writes beside another master. Run set-read-only on the wrong one, then look for writes that only it has.'
+          runbook: /usr/share/doc/baton/manual/runbooks/split-brain.md
 
       - alert: BatonWriteableReplica
         expr: |
@@ -119,7 +131,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'The replica {{ $labels.server }} of {{ $labels.cluster }} takes writes. See the remedy: baton --api URL -c explain -i {{ $labels.server }}'
+          summary: 'The replica {{ $labels.server }} of {{ $labels.cluster }} takes writes. See the remedy: baton explain {{ $labels.server }}'
+          runbook: /usr/share/doc/baton/manual/runbooks/split-brain.md
 
       # The label "server" of baton_cluster_ready is the cluster's master.
       - alert: BatonMasterReadOnly
@@ -132,7 +145,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'The master of {{ $labels.cluster }} is read-only. Unless that is meant, see how to open it: baton --api URL -c explain -i {{ $labels.server }}'
+          summary: 'The master of {{ $labels.cluster }} is read-only. Unless that is meant, see how to make it writable: baton explain {{ $labels.server }}'
+          runbook: /usr/share/doc/baton/manual/runbooks/commits-hang.md
 
       # By the leader alone: while there is none, BatonNoLeader or BatonNoQuorum has said it.
       - alert: BatonClusterNotReady
@@ -145,7 +159,8 @@ groups:
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: 'The master of {{ $labels.cluster }} would not be replaced if it died now. See why: baton --api URL -c readiness -i {{ $labels.server }}'
+          summary: 'The master of {{ $labels.cluster }} would not be replaced if it died now. See why: baton explain {{ $labels.server }}'
+          runbook: /usr/share/doc/baton/manual/runbooks/not-protected.md
 
       # Longer than a dead replica takes to leave the set of those that acknowledge.
       - alert: BatonClusterNotProtected
@@ -157,7 +172,8 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: 'The durability policy does not protect the writes of {{ $labels.cluster }}. See why: baton --api URL -c readiness -i {{ $labels.server }}'
+          summary: 'The durability policy does not protect the writes of {{ $labels.cluster }}. See why: baton explain {{ $labels.server }}'
+          runbook: /usr/share/doc/baton/manual/runbooks/not-protected.md
 
       # Each node counts the recoveries that it has carried out, so a former leader counts, too.
       - alert: BatonRecoveryFailed
@@ -165,12 +181,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'A recovery ({{ $labels.kind }}) has failed. Find it in /api/audit-recovery, and run explain on its server.'
+          runbook: /usr/share/doc/baton/manual/runbooks/master-down.md
 
       - alert: BatonRecovered
         expr: sum by (job, kind) (increase(baton_recoveries_total{result="success"}[15m])) > 0
         labels: {severity: info}
         annotations:
           summary: 'Baton has replaced a server ({{ $labels.kind }}). Bring back the servers that which-lost-in-recovery lists: their downtime silences other alerts.'
+          runbook: /usr/share/doc/baton/manual/runbooks/after-a-failover.md
 
       - alert: BatonServerDown
         expr: |
@@ -180,7 +198,8 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.server }} of {{ $labels.cluster }} does not answer Baton. Start it or let Baton reach it; if it is away on purpose, use begin-downtime or forget.'
+          summary: '{{ $labels.server }} of {{ $labels.cluster }} does not respond to Baton. Start it or let Baton reach it; if it is down on purpose, use begin-downtime or forget.'
+          runbook: /usr/share/doc/baton/manual/runbooks/replica-down.md
 
       - alert: BatonReplicationStopped
         expr: |
@@ -190,7 +209,8 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.server }} of {{ $labels.cluster }} does not replicate. Mend the error in its replica status, then run start-replica.'
+          summary: '{{ $labels.server }} of {{ $labels.cluster }} does not replicate. Fix the error in its replica status, then run start-replica.'
+          runbook: /usr/share/doc/baton/manual/runbooks/broken-replica.md
 
       - alert: BatonReplicaLags
         expr: |
@@ -201,6 +221,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.server }} of {{ $labels.cluster }} is {{ $value | humanizeDuration }} behind. Look for a long transaction, a lock or a slow disk there.'
+          runbook: /usr/share/doc/baton/manual/runbooks/broken-replica.md
 
       - alert: BatonDestinationBehind
         expr: |
@@ -209,7 +230,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.destination }} may lead applications to a former master. Mend the trouble that /api/v2/masters names.'
+          summary: '{{ $labels.destination }} may lead applications to a former master. Fix the trouble that /api/v2/masters names.'
+          runbook: /usr/share/doc/baton/manual/runbooks/wrong-route.md
 
       - alert: BatonPublishedMasterInDoubt
         expr: max by (job, cluster) (baton_published_master_in_doubt and on (job, instance) baton:trusted_node)
@@ -217,6 +239,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Baton cannot tell applications which server is the master of {{ $labels.cluster }}. See /api/v2/masters, and make the wrong one read-only.'
+          runbook: /usr/share/doc/baton/manual/runbooks/split-brain.md
 
       - alert: BatonWebhookBehind
         expr: max by (job, webhook) (baton_webhooks_pending and on (job, instance) baton:trusted_node) > 0
@@ -224,3 +247,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The webhook {{ $labels.webhook }} has not accepted {{ $value }} events. Check its receiver, and the log of the leader.'
+          runbook: /usr/share/doc/baton/manual/runbooks/wrong-route.md

@@ -92,6 +92,7 @@ QList<Notice> changeAlert(const QString &key, QJsonObject next, Wall wall, Alert
     if (next.isEmpty())
         return notices;
     next.insert(u"status", u"firing"_s);
+    next.insert(u"runbook", runbookOf(alertType(key), next));
     next.insert(u"since", continues ? before.value(u"since") : QJsonValue(toIsoText(wall)));
     if (continues)
         next.insert(u"cluster", before.value(u"cluster"));

@@ -18,6 +18,7 @@ Notice nodeAlert(const QString &type, const QString &title, const QString &summa
     QJsonObject data = alertData({}, true, title, summary);
     data.insert(u"status", isFiring ? u"firing"_s : u"resolved"_s);
     data.insert(u"since", toIsoText(now));
+    data.insert(u"runbook", runbookOf(type, data));
     return {type, now, data};
 }
 

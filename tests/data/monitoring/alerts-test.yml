@@ -192,7 +192,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: baton, cluster: shop, server: db1, severity: critical}
             exp_annotations:
-              summary: 'The master of shop is dead and has not been replaced. See what holds the recovery: baton --api URL -c explain -i db1'
+              summary: 'The master of shop is dead and has not been replaced. See what holds the recovery: baton explain db1'
+              runbook: /usr/share/doc/baton/manual/runbooks/master-down.md
 
   - name: a master that was replaced is only told
     interval: 1m

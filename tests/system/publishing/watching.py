@@ -69,6 +69,11 @@ class WatchingSamples(unittest.TestCase):
         self.assertEqual(alerts, set(re.findall(r'alertname="(\w+)"', RULE_TESTS.read_text(encoding="utf-8"))))
         self.assertEqual(alerts, set(re.findall(r"`(Baton[A-Z]\w+)`", PAGE.read_text(encoding="utf-8"))))
 
+    def test_every_alert_names_a_runbook_that_names_it(self):
+        for rule in RULES.read_text(encoding="utf-8").split("- alert: ")[1:]:
+            page = ROOT / "resources/docs" / re.search(r"runbook: /usr/share/doc/baton/manual/(.*)", rule)[1]
+            self.assertTrue(f"`{rule.split()[0]}`" in page.read_text(encoding="utf-8"), f"{page.name} lacks {rule.split()[0]}")
+
     def test_every_expression_of_the_dashboard_parses(self):
         rules = [{"record": f"panel:{number}", "expr": one} for number, one in enumerate(dashboard_expressions())]
         Promtool().passes("check", "rules", given=json.dumps({"groups": [{"name": "dashboard", "rules": rules}]}))

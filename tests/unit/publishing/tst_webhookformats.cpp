@@ -23,6 +23,7 @@ private Q_SLOTS:
     void linksLeadToThisNodeUnlessAnotherUrlIsSet();
     void aFailoverStatesItsLossOnlyAsFarAsItIsProven();
     void usersTextMentionsNobodyAndFitsTheLimits();
+    void anAlertNamesItsRunbookHoweverLongItIs();
     void slackGetsOneLineWithALink();
     void pagerDutyResolvesWhatItTriggered();
     void dingTalkAndFeishuAreSigned();
@@ -174,6 +175,23 @@ void TstWebhookFormats::usersTextMentionsNobodyAndFitsTheLimits()
         QVERIFY(text.endsWith(u" http://baton:3000/web/cluster/instance/db1/3306"));
     }
     QCOMPARE(withoutMarkup(u"read_only on [::1]:3306"_s), u"read_only on [::1]:3306"_s);
+}
+
+void TstWebhookFormats::anAlertNamesItsRunbookHoweverLongItIs()
+{
+    for (const auto &[code, page] : {std::pair(u"DeadMasterAndSomeReplicas"_s, u"master-down"_s),
+                                     {u"DeadIntermediateMaster"_s, u"replica-down"_s},
+                                     {u"AllMasterReplicasNotReplicating"_s, u"broken-replica"_s},
+                                     {u"LockedSemiSyncMaster"_s, u"commits-hang"_s},
+                                     {u"TwoWriteableMasters"_s, u"split-brain"_s}}) {
+        QJsonObject event = alert(u"firing"_s), data = event.value(u"data").toObject();
+        data.insert(u"summary", QString(1000, u'x'));
+        data.insert(u"runbook", runbookOf(u"alert.problem"_s, {{u"code"_s, code}}));
+        event.insert(u"data", data);
+        const QString text =
+            requestFor(R"("Format": "pagerduty", "Secret": "k")", event).body[u"payload"][u"summary"].toString();
+        QVERIFY2(text.size() <= 1024 && text.endsWith(u"/runbooks/%1.md)"_s.arg(page)), qPrintable(text));
+    }
 }
 
 void TstWebhookFormats::slackGetsOneLineWithALink()
