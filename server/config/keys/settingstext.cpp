@@ -13,6 +13,7 @@
 
 #include <QDateTime>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 namespace baton {
 namespace {
@@ -73,6 +74,32 @@ bool isSame(const SettingRow &row, const Settings &a, const Settings &b)
     return std::visit([&](auto member) { return a.*member == b.*member; }, row.member);
 }
 
+/// The manual's heading for a key. The first pattern that matches decides.
+QStringView subjectOfKey(const QString &key)
+{
+    static const QList<std::pair<QStringView, QStringView>> subjects{
+        {u"Proxies and readers", u"Proxy|HoldTraffic|Reader"},
+        {u"Agents", u"Agent|Seed[A-Z]"},
+        {u"Alerts, metrics and logs", u"^(Web|Graphite|Prometheus|Audit|Debug|EnableSyslog|Doctor|Problem|Snapshot)"},
+        {u"Backend", u"Backend|SQLite|Orchestrator|Database"},
+        {u"Raft", u"Raft|Isolation"},
+        {u"Key-value stores", u"^(Consul|Zk|Etcd|KV)"},
+        {u"Drills and rolling restarts", u"Drill|Restart"},
+        {u"Old masters", u"OldMaster|SavedTransactions"},
+        {u"Hooks", u"Processes|Hook"},
+        {u"Durability and semi-sync", u"Durability|SemiSync|LostTransactions"},
+        {u"Pseudo-GTID", u"PseudoGTID|BinlogEvents"},
+        {u"Failover", u"Fail|Recover|Promotion|Silent|Candidate|Unwritable|NewMaster|Analysis|SuperReadOnly"},
+        {u"Connections to the servers", u"^MySQL(Topology|Connect|Discovery)|Credentials"},
+        {u"HTTP and access", u"Listen|HTTP|Auth|Token|SSL|TLS|^Status|URLPrefix|^ReadOnly|RequirePost"},
+        {u"Lag and topology changes", u"Lag|Operations|ReplicationFilters|OSC"}};
+    for (const auto &[subject, pattern] : subjects) {
+        if (key.contains(QRegularExpression(pattern.toString())))
+            return subject;
+    }
+    return u"Discovery and naming";
+}
+
 QString manualEntry(const SettingRow &row)
 {
     QString text = QStringLiteral("- `%1` (`%2`): %3.").arg(row.name(), defaultText(row), QString::fromUtf16(row.help));
@@ -80,7 +107,7 @@ QString manualEntry(const SettingRow &row)
         text += QStringLiteral(" Values: %1.").arg(rangeText(row));
     if (const QString oldName = oldNameOf(row); !oldName.isEmpty())
         text += QStringLiteral(" Old name: `%1`.").arg(oldName);
-    return text + u'\n';
+    return text + (row.use == SettingUse::AtStart ? QStringLiteral(" †\n") : QStringLiteral("\n"));
 }
 
 } // namespace
@@ -161,17 +188,18 @@ QString explainAll()
 
 QString printManual()
 {
-    QString reloadable;
-    QString atStart;
+    QMap<QStringView, QString> entries;
     QStringList unused;
     for (const SettingRow &row : settingRows()) {
         if (effectOf(row.name()).effect != Effect::Works)
             unused << QStringLiteral("`%1`").arg(row.name());
         else if (row.use != SettingUse::OldName)
-            (row.use == SettingUse::AtStart ? atStart : reloadable) += manualEntry(row);
+            entries[subjectOfKey(row.name())] += manualEntry(row);
     }
-    return QStringLiteral("### Reloadable\n\n%1\n### Restart required\n\n%2\n### Accepted without effect\n\n%3.\n")
-        .arg(reloadable, atStart, unused.join(u",\n"));
+    QString text;
+    for (const auto &[subject, lines] : entries.asKeyValueRange())
+        text += QStringLiteral("### %1\n\n%2\n").arg(subject, lines);
+    return text + QStringLiteral("### Accepted without effect\n\n%1.\n").arg(unused.join(u",\n"));
 }
 
 /// Why a backend's file, or a missing folder on the way to it, cannot be created or written; empty when it can. For a service: a
