@@ -99,8 +99,7 @@ Result<int> change(Call &call)
     }
     const QJsonObject &plan = *planned;
     BATON_CHECK(showPlan(call, plan));
-    const bool deletesUnsaved = !plan[u"warnings"].toVariant().toStringList().filter(u"CANNOT be saved").isEmpty();
-    if (deletesUnsaved && !call.arguments.force && !call.arguments.dryRun)
+    if (deletesUnsaved(plan) && !call.arguments.force && !call.arguments.dryRun)
         return call.failure(kExitNotConfirmed,
                             u"Nothing was changed. To delete those transactions unsaved, add --force."_s);
     // Under load, another replica may be the best one by the time that the user agrees.

@@ -308,6 +308,9 @@ private:
             if (isKept)
                 return Done{};
             BATON_TRY(plan, m_service.plan(u"rebuild"_s, flags));
+            isKept = m_call.arguments.allowsWriters && deletesUnsaved(plan); // only the drill's own rows were counted
+            if (isKept)
+                return Done{};
             m_call.say(u"  "_s + plan.value(u"summary").toString());
             mayRebuild = false;
             if (const Result<QJsonValue> rebuilt = m_service.carryOut(u"rebuild"_s, flags, plan); !rebuilt) {

@@ -111,6 +111,11 @@ QString nameOf(const QJsonValue &key)
     return server.isValid() ? server.toString() : QString();
 }
 
+bool deletesUnsaved(const QJsonObject &plan)
+{
+    return !plan[u"warnings"].toVariant().toStringList().filter(u"CANNOT be saved").isEmpty();
+}
+
 Service::Service(Call &call, const ClientArguments &login, const QSslConfiguration &tls) : m_call(&call)
 {
     ClientPatience patience;

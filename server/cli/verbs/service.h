@@ -47,5 +47,7 @@ private:
 QString encoded(const QString &name);
 /// `host:port` of a key in either form of the API; empty for null.
 QString nameOf(const QJsonValue &key);
+/// Whether a rebuild's plan deletes transactions that Baton cannot save first.
+bool deletesUnsaved(const QJsonObject &plan);
 
 } // namespace baton::verbs

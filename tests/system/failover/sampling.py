@@ -190,6 +190,19 @@ class TextSample(Sample):
         self.assertEqual(server.got[-1]["to"], "+2")
 
 
+class DrillSample(Sample):
+    def test_the_commands_that_reach_the_server(self):
+        self.file("ssh", '#!/bin/sh\nshift 5; echo "on $1"; exec sh -c "$2"\n').chmod(0o755)
+        self.file("sudo", '#!/bin/sh\nshift; echo "$*"\n').chmod(0o755)
+        variables = {"PATH": f"{self.folder}:{PATH}", "ORC_SERVER_HOST": "db1.invalid"}
+        for action, commands in (("kill", ["kill --signal=KILL", "stop"]), ("freeze", ["kill --signal=STOP"]),
+                                 ("restore", ["kill --signal=CONT", "start"])):
+            self.assertEqual(self.called(0, "drill-server", action, "mysql", **variables).splitlines(),
+                             ["on db1.invalid", *(f"systemctl {one} mysql" for one in commands)])
+        self.assertNotIn("on db1", self.called(0, "drill-server", "kill", "mysql", **variables, **TRIAL))
+        self.called(2, "drill-server", "kill", "mysql; id", **variables)
+
+
 class VetoSample(Sample):
     def test_a_file_holds_the_automatic_recoveries_of_its_cluster(self):
         self.called(0, "veto", self.folder)

@@ -5,6 +5,8 @@
 import json
 import signal
 import subprocess
+import sys
+import unittest
 
 from harness.drilling import drill_flags, freezing
 from harness.proxies import HaProxyHolding
@@ -12,6 +14,7 @@ from harness.restarter import Restarter
 from year import rebuilding
 
 from ..setup.verbs import LIMIT, WithVerbs
+from ..stage import OPTIONS
 
 
 class Drills(WithVerbs):
@@ -84,7 +87,7 @@ class Drills(WithVerbs):
         self.set_up()
         self.baton.restart(HAProxyRuntimeSockets=None, HAProxyWriterServers=None)
         self.await_ok()
-        self.assertRegex(self.verb(1, *self.order, "--yes", "--timeout", "10s"), "has failed: .* does not lead to the master")
+        self.assertRegex(self.verb(1, *self.order, "--yes", "--timeout", "30s"), "has failed: .* does not lead to the master")
 
     def test_it_fails_for_lost_rows_and_keeps_the_old_master(self):
         hooks, replicas = freezing(self.sb), self.sb.nodes[1:]
@@ -94,7 +97,7 @@ class Drills(WithVerbs):
         self.baton.settings |= {"Durability": "unmanaged", "MaxLostTransactions": 1000, "SilentMasterWaitMilliseconds": 0}
         self.set_up(**hooks | {"DrillFailProcesses": [self.on_each(replicas, "STOP SLAVE IO_THREAD"), more_rows,
                                                       *hooks["DrillFailProcesses"], self.on_each(replicas, "START SLAVE IO_THREAD")]})
-        self.await_output(r"not protected \(unmanaged", "status")
+        self.await_output("no durability policy", "status", "shop")
         self.sb.master.sql("SET GLOBAL rpl_semi_sync_master_enabled = OFF")
         self.await_output("the failover can lose rows", *self.order, "--dry-run")
         self.assertRegex(self.verb(1, *self.order, "--yes"), r"(?s)lacks \d+ of the acknowledged rows.*baton rebuild")
@@ -105,7 +108,22 @@ class Drills(WithVerbs):
         self.assertRegex(self.verb(0, *self.order, "--yes"), r"Round 3.*\n  \S")
         self.assertIsNot(self.settled(), self.sb.master)
 
+    def test_transactions_of_other_clients_are_not_deleted_unsaved(self):
+        self.set_up(**self.diverging(), RebuildOldMasterProcesses=["true"], SavedTransactionsDirectory="/dev/null/saved")
+        self.assertIn("is not rebuilt", self.verb(1, *self.order, "--yes", "--allow-writers"))
+        self.assertTrue(self.sb.master.sql("SHOW DATABASES LIKE 'own'"))
+        self.ends_otherwise = "the old master cannot rejoin"
+
     def test_without_a_way_to_rebuild_it_prints_the_command(self):
         self.set_up(**self.diverging())
-        self.assertRegex(self.verb(1, *self.order, "--yes", "--timeout", "10s"), "RebuildOldMasterProcesses.*run: baton rebuild")
+        self.assertRegex(self.verb(1, *self.order, "--yes"), "RebuildOldMasterProcesses.*run: baton rebuild")
         self.ends_otherwise = "the old master cannot rejoin"
+
+
+class DrillInTheDemo(unittest.TestCase):
+    flavors = ("mariadb",)
+
+    def test_it_passes(self):
+        done = subprocess.run([sys.executable, "-m", "demo", "--baton", OPTIONS.baton, "--drill"], capture_output=True, text=True,
+                              timeout=4 * LIMIT, check=False)
+        self.assertIn("The drill has passed", done.stdout, done.stderr)
