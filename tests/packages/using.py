@@ -22,6 +22,8 @@ PATH = f"{os.environ['PATH']}:/usr/sbin"
 # What is typed before Tab, and what Tab adds.
 TYPED = {
     "baton gra": "nts",
+    "baton switcho": "ver",
+    "baton failover shop --accept": "-loss",
     "baton init -admin-u": "ser",
     "baton grants mar": "iadb",
     "baton grants mariadb -us": "er",

@@ -58,7 +58,8 @@ NextStep downtimeStep(const Explanation &told, NextStep step)
 
 NextStep refusalStep(const Explanation &told, NextStep step)
 {
-    static const QRegularExpression offer(u"[;,.] (To|or) accept [^:]*: recover -i \\S+"_s);
+    static const QRegularExpression offer(
+        uR"([;,.] (To accept|or accept|or promote it) ([^:]*:|the loss, stop \S+ and run) recover -i \S+)"_s);
     const bool mayAccept = step.problem.contains(offer);
     step.problem = asSentence(step.problem.remove(offer));
     if (told.server->observation.valid()) {
@@ -125,7 +126,7 @@ QList<NextStep> blockerSteps(const Explanation &told, const StandingHistory &his
     const bool hasFailed = needsRecovery || !told.server->observation.valid();
     QList<GateState> gates = gatesWithRecord(told, history);
     for (const GateVerdict &blocker : told.failoverBlockers) {
-        if (!hasFailed && blocker.gate == Gate::NoCandidate)
+        if (!hasFailed && (blocker.gate == Gate::NoCandidate || blocker.gate == Gate::EvidenceLacking))
             gates.append({blocker.gate, false, blocker.why, blocker.remedy});
     }
     QList<NextStep> steps;
@@ -138,6 +139,30 @@ QList<NextStep> blockerSteps(const Explanation &told, const StandingHistory &his
     return steps;
 }
 
+/// Only a person knows which of two masters the applications use.
+NextStep splitBrainStep(const Finding &finding)
+{
+    const QString name = finding.key().toString(), other = finding.facts.otherMaster.toString();
+    return {
+        u"%1: %2"_s.arg(name, finding.description),
+        asAction(
+            u"Keep the master that the applications write to, which is usually the one with the replicas (%1 has %3). "
+            "Make the other one read-only, with set-read-only -i %1 or set-read-only -i %2. "
+            "If they are separate on purpose, give each cluster its own alias"_s.arg(
+                name, other, QString::number(finding.facts.countReplicas)))};
+}
+
+NextStep protectionStep(const Explanation &told, const Protection &protection)
+{
+    static const QStringList ofSettings{u"not-begun"_s, u"unsupported"_s, u"starts-writable"_s, u"not-durable"_s,
+                                        u"truncates-binlog"_s};
+    QString action = asSentence(protection.remedy);
+    if (ofSettings.contains(protection.reason) && !action.isEmpty())
+        action +=
+            u" `baton prepare %1` shows what the servers' settings lack, and corrects them."_s.arg(clusterWord(told));
+    return {u"The cluster is %1: %2."_s.arg(stateText(protection), protection.why), action};
+}
+
 QList<NextStep> findingSteps(const Explanation &told)
 {
     QList<NextStep> steps;
@@ -146,6 +171,8 @@ QList<NextStep> findingSteps(const Explanation &told)
         const QString name = finding.key().toString();
         if (finding.code == AnalysisCode::NoProblem)
             steps.append({u"%1: %2."_s.arg(name, finding.codesText()), u"`baton doctor` has the details."_s});
+        else if (finding.code == AnalysisCode::TwoWriteableMasters && finding.facts.otherMaster.isValid())
+            steps << splitBrainStep(finding);
         else if (finding.code != AnalysisCode::FirstTierReplicaFailingToConnectToMaster
                  || told.server->observation.valid())
             steps.append({u"%1: %2"_s.arg(name, finding.description),
@@ -225,8 +252,7 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
     const Protection protection = explanation.protection.value_or(Protection());
     if (protection.isWanted() && protection.state != ProtectionState::Protected
         && explanation.server->observation.valid())
-        steps.append(
-            {u"The cluster is %1: %2."_s.arg(stateText(protection), protection.why), asSentence(protection.remedy)});
+        steps << protectionStep(explanation, protection);
     for (const QString &route : explanation.wrongRoutes)
         steps.append({route, u"Fix that cause. Baton keeps trying."_s});
     for (const Explanation::OldMaster &old : explanation.oldMasters)

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The verbs against a running service, and the advice of `baton explain`, followed as it is printed."""
 
+import concurrent.futures
 import json
 import os
 import re
@@ -10,12 +11,14 @@ import subprocess
 
 from harness.restarter import Restarter
 from harness.terminal import Terminal
-from sandbox import process
+from sandbox import Sandbox, process
 from year import rebuilding
 
 from .. import servers
+from ..backend.keeping import Kept
 from ..failover.policies import Managed
 from ..raft.electing import Grouped
+from ..stage import OPTIONS, sandbox_name
 
 LIMIT = process.HANG_LIMIT
 
@@ -50,6 +53,12 @@ class WithVerbs(Managed):
                        stdout=subprocess.DEVNULL)
         self.wait(lambda: problem not in self.verb(None, "explain", "shop"), LIMIT, f"'{problem}' stays")
 
+    def restart_with(self, replica, *options: str) -> None:
+        replica.fault("stop")
+        replica.argv = [*replica.argv, *options]
+        replica.fault("start")
+        replica.sql(f"START {self.kind.replica_word}")
+
     def await_ok(self) -> None:
         self.await_output("^OK", "status", "shop")
 
@@ -58,7 +67,7 @@ class Verbs(WithVerbs):
     def test_a_switchover_needs_consent_and_status_follows_it(self):
         n2 = self.sb.node("n2")
         self.await_ok()
-        self.assertRegex(self.verb(0, "status"), rf"\nOK +shop +{self.sb.master.address} +3 +protected")
+        self.assertRegex(self.verb(0, "status"), rf"\nOK +shop +{self.sb.master.address} +3 +Protected")
         order = ("switchover", "shop", "--to", n2.address)
         self.assertNotIn("set-read-only", self.verb(4, *order))
         self.assertIn("set-read-only", self.verb(0, *order, "--dry-run", "--yes"))
@@ -95,6 +104,30 @@ class Verbs(WithVerbs):
         self.assertIn("shop", shown.stdout)
         self.baton.restart(AuthenticationMethod="")
 
+    def test_a_service_that_dies_in_a_switchover_is_not_reported_as_done(self):
+        begun, killed = self.baton.folder / "begun", self.baton.folder / "killed"
+        self.baton.restart(PreGracefulTakeoverProcesses=[f"touch {begun}; until [ -e {killed} ]; do sleep 0.1; done"])
+        self.await_ok()
+        with self.sb.writer() as writer, concurrent.futures.ThreadPoolExecutor(1) as operator:
+            switchover = operator.submit(self.verb, 3, "switchover", "shop", "--yes")
+            self.wait(begun.exists, LIMIT, "the hook does not run")
+            self.baton.kill9()
+            killed.touch()
+            self.assertIn("The change may have been made", switchover.result())
+            self.baton.start()
+            self.await_ok()
+        self.assert_has_all(writer, self.settled())
+
+    def test_a_switchover_uses_the_settings_of_replicas_that_have_just_restarted(self):
+        self.baton.restart(Durability="unmanaged", InstancePollSeconds=600)
+        self.await_output("no durability policy", "status", "shop")
+        for value in ("OFF", "ON"):
+            for node in self.sb.nodes[1:]:
+                self.baton.discover(node.name)
+                self.restart_with(node, f"--log-slave-updates={value}")
+        self.verb(0, "switchover", "shop", "--yes")
+        self.assertIsNot(self.settled(), self.sb.master)
+
     def test_restart_restarts_every_server(self):
         with Restarter(self.sb) as restarter:
             self.baton.restart(RestartServerProcesses=[restarter.hook])
@@ -111,6 +144,35 @@ class VerbsWithRaft(WithVerbs, Grouped):
         self.verb(0, "switchover", "shop", "--to", self.sb.node("n3").address, "--yes")
         self.baton = leader
         self.assertEqual(self.settled().name, "n3")
+
+    def test_without_a_quorum_the_advice_is_to_start_the_other_nodes(self):
+        self.await_ok()
+        others = self.group.others(self.baton)
+        for node in others:
+            node.kill9()
+        self.await_output("(?s)quorum.*[Ss]tart the other raft nodes", "explain", "shop")
+        self.assertNotRegex(self.verb(None, "status", "shop"), "^OK|takes over")
+        for node in others:
+            node.start(60)
+        self.follow_leader()
+        self.await_ok()
+
+
+class AdviceWithoutBackend(Kept, WithVerbs):
+    promised_only = True
+
+    def await_set(self, *_) -> None:
+        self.await_ok()
+
+    def test_nothing_is_promised_or_changed_until_it_is_restored(self):
+        self.keeper.fault("kill9")
+        self.await_output("does not replace it.\nBlocker: the backend", "status", "shop")
+        self.assertIn("backend", self.verb(None, "switchover", "shop", "--yes"))
+        self.assertTrue(servers.writeable(self.sb.master))
+        self.sb.fault("n1", "kill9")
+        self.await_output("does not act.*\n  Next: Restore the backend", "explain", "shop")
+        self.keeper.fault("start")
+        self.assertTrue(self.baton.wait_recovered("n1")["IsSuccessful"])
 
 
 class FollowingAdvice(WithVerbs):
@@ -146,6 +208,55 @@ class FollowingAdvice(WithVerbs):
         self.follow_advice("does not act: the cluster's recent failovers")
         self.assertTrue(self.baton.wait_recovered(second.name)["IsSuccessful"])
 
+    def test_shadow_mode(self):
+        self.baton.stop()
+        self.baton.start(arguments=["--noop"])
+        self.await_output("does not replace it", "status", "shop")
+        self.sb.fault("n1", "kill9")
+        self.await_output("does not act.*\n  Next: Restart Baton without --noop", "explain", "shop")
+        self.baton.stop()
+        self.baton.start(arguments=[])
+        self.await_output("old master", "status", "shop")
+
+    def test_missing_evidence(self):
+        self.baton.restart(Durability="unmanaged")
+        self.await_output("no durability policy", "status", "shop")
+        servers.stop_receivers(self.sb.nodes[1:])
+        self.sb.fault("n1", "kill9")
+        self.await_output("does not act: .*cannot tell.*\n  Next: .*[Ss]tart", "explain", "shop")
+        for node in self.sb.nodes[1:]:
+            node.sql(f"START {self.kind.replica_word}")
+        self.assertTrue(self.baton.wait_recovered("n1")["IsSuccessful"])
+
+    def test_the_brake(self):
+        other = self.enterContext(Sandbox.up(sandbox_name(), nodes=2, baton=OPTIONS.baton))
+        self.baton.restart(FailoverBrakeMasters=1, FailoverBrakeWindowSeconds=3600, Durability={"alias=shop": "lossless"},
+                           ClusterNameToAlias={f":{node.port}$": "shop" for node in self.sb.nodes})
+        self.baton.discover(other.master.address)
+        self.baton.wait_discovered(other.master.address, 2)
+        self.await_ok()
+        other.fault("n1", "kill9")
+        self.baton.wait_recovered(other.master.address)
+        self.sb.fault("n1", "kill9")
+        self.follow_advice("failover brake")
+        self.assertTrue(self.baton.wait_recovered("n1")["IsSuccessful"])
+
+    def test_a_replica_that_starts_writable(self):
+        replica, usual = self.sb.node("n3"), self.sb.node("n3").argv
+        self.restart_with(replica, "--loose-super-read-only=OFF", "--read-only=OFF")
+        self.await_output("was seen to start writable.*\n  Next: .*read_only=ON, and restart it", "explain", "shop")
+        replica.argv = usual
+        self.restart_with(replica)
+        self.await_ok()
+
+    def test_a_split_brain(self):
+        lone = self.sb.node("n3")
+        lone.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL; SET GLOBAL read_only = OFF")
+        self.await_output(f"Next: Keep the master that .*set-read-only -i {lone.address}", "explain", "shop")
+        self.baton.api(f"set-read-only/{lone.host}/{lone.port}")
+        self.verb(0, "rejoin", lone.address, "--to", self.sb.master.address, "--yes")
+        self.await_ok()
+
     def test_a_detached_replica_is_not_first_advised_to_take_writes(self):
         lone = self.sb.node("n3")
         lone.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL")
@@ -170,7 +281,9 @@ class RebuildingAsAdvised(WithVerbs):
     flavors = ("mariadb",)
 
     def test_an_old_master_that_cannot_rejoin(self):
-        self.baton.restart(RebuildOldMasterProcesses=[f"sleep 4; {rebuilding.tool(self.sb)} {{failedPort}} {{donorPort}}"])
+        shown = self.baton.folder / "shown"
+        self.baton.restart(RebuildOldMasterProcesses=[
+            f"until [ -e {shown} ]; do sleep 0.1; done; {rebuilding.tool(self.sb)} {{failedPort}} {{donorPort}}"])
         self.await_ok()
         old = self.sb.master
         old.fault("kill9")
@@ -182,5 +295,9 @@ class RebuildingAsAdvised(WithVerbs):
         old.sql("FLUSH LOCAL BINARY LOGS")
         self.wait(lambda: len(old.sql(f"PURGE BINARY LOGS TO '{old.binlog_position()[0]}'; SHOW BINARY LOGS")) == 1, LIMIT, "no purge")
         self.assertIn("--force", self.verb(4, "rebuild", old.address, "--yes"))
-        self.assertRegex(self.verb(0, "rebuild", old.address, "--yes", "--force"), r"(?s)Transactions lost: 1.*After \d+ s: ")
+        with Terminal(self.argv("rebuild", old.address, "--yes", "--force")) as terminal:
+            terminal.expect("Transactions lost: 1", b"")
+            terminal.expect("\nAfter ", b"")
+            shown.touch()
+            self.assertEqual(terminal.finish(), 0, terminal.screen)
         self.await_ok()
