@@ -410,6 +410,8 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     end.analysis = ended.analysis;
     end.offEvents = execution.offEvents;
     end.remarks = execution.remarks + QStringList{execution.offEvents, saving};
+    if (plan.order.command == u"fence")
+        end.remarks << plan.warnings.filter(u"may still accept writes");
     if (plan.order.command == u"set-writeable") // it forces what Baton would refuse by itself
         end.remarks << plan.warnings;
     end.remarks.removeAll(QString());

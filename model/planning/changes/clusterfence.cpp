@@ -24,6 +24,45 @@ QString namesOf(const QList<ServerPtr> &servers)
     return names.join(QStringLiteral(", "));
 }
 
+/// A replaced master is a cluster of its own, but applications may still write to it.
+QList<ServerPtr> writableOldMasters(const FleetSnapshot &fleet, const Cluster &cluster)
+{
+    QList<ServerPtr> found;
+    for (const QString &name : cluster.formerNames) {
+        const ServerPtr old = fleet.find(InstanceKey::parse(name).valueOr({}));
+        if (old && !cluster.find(old->key()) && isLostInRecovery(old->marks) && !old->instance.readOnly)
+            found << old;
+    }
+    return found;
+}
+
+/// They get no tag, so that `unfence` leaves them read-only. Returns those that the plan makes read-only.
+QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
+{
+    QList<ServerPtr> fenced;
+    QList<InstanceKey> others;
+    for (const ServerPtr &old : writableOldMasters(change.fleet, cluster)) {
+        if (!answersNow(*old).ok() || old->marks.inMaintenance) {
+            others << old->key();
+            continue;
+        }
+        change.writer.stages().step(StepKind::EndWriting, old->key(),
+                                    QStringLiteral("Sessions that keep it from being read-only are ended."),
+                                    OnFailure::Abort);
+        fenced << old;
+    }
+    for (const OtherMaster &other : cluster.otherMasters) {
+        if (other.isWritable && !other.isNamedApart && !others.contains(other.key)
+            && !fenced.contains(change.fleet.find(other.key)))
+            others << other.key;
+    }
+    for (const InstanceKey &key : std::as_const(others))
+        change.writer.plan().warnings
+            << QStringLiteral("%1 has left the cluster, and may still accept writes: set-read-only -i %1")
+                   .arg(key.toString());
+    return fenced;
+}
+
 } // namespace
 
 QString whyFenced(const InstanceKey &master)
@@ -63,6 +102,7 @@ Status fenceCluster(const Change &change)
             change.writer.plan().warnings << QStringLiteral("%1 does not respond; it is made read-only when it is back")
                                                  .arg(writer->key().toString());
     }
+    writers << fenceOldMasters(change, cluster);
     change.writer.plan().outage = kUntilEnded;
     change.writer.plan().warnings << QStringLiteral("nobody can write until somebody allows it again: unfence -i %1")
                                          .arg(writers.first()->key().toString());
