@@ -6,6 +6,7 @@ set(BATON_MODEL_API
   api/commandrows.cpp
   api/wordrows.cpp
   api/commandspec.cpp
+  api/wholecommands.cpp
   api/operations.cpp
   api/operations_cluster.cpp
   api/operations_recovery.cpp

@@ -44,12 +44,16 @@ QJsonObject statementLine(QStringView kind, const QString &text)
     return {{u"kind"_s, kind.toString()}, {u"text"_s, text}};
 }
 
-QJsonObject blockerLine(const GateVerdict &blocker)
+QJsonObject blockerLine(const GateVerdict &blocker, const Protection &protection)
 {
     QJsonArray said;
     for (const Phrase &phrase : blocker.whySaid)
         said << QJsonObject{{u"code"_s, phrase.code}, {u"args"_s, QJsonArray::fromStringList(phrase.args)}};
-    QJsonObject line = statementLine(u"blocker", blocker.why);
+    // The planner's refusal repeats the first line, and has advice that suits only a dead master.
+    const QString unproven = u"the durability policy %1 allows no failover without proof that nothing is lost"_s.arg(
+        toString(protection.policy));
+    const bool isRepeated = protection.blocksFailover && blocker.why.contains(protection.why);
+    QJsonObject line = statementLine(u"blocker", isRepeated ? unproven : blocker.why);
     line.insert(u"gate", toString(blocker.gate));
     line.insert(u"said", said);
     return line;
@@ -95,7 +99,7 @@ QJsonObject clusterStatement(const Readiness &readiness)
                                     isProtected ? u"The cluster is protected (%1)."_s.arg(toString(protection.policy))
                                                 : u"The cluster is not protected: %1."_s.arg(protection.why)));
         for (const GateVerdict &blocker : readiness.blockers)
-            lines << blockerLine(blocker);
+            lines << blockerLine(blocker, protection);
         for (const QString &warning : statementWarnings(readiness))
             lines << statementLine(u"warning", warning);
     }

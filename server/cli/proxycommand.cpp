@@ -177,7 +177,8 @@ Result<QString> proxyConfiguration(const Arguments &arguments, const Settings &s
     if (!cluster || !cluster->master())
         return Error{
             ErrorCode::NotFound,
-            u"No cluster is called %1; `orchestrator-client -c clusters-alias` lists them"_s.arg(printable(name))};
+            u"No cluster is called %1; `baton status` lists them. After `baton init`, restart the service, and give it a few seconds"_s
+                .arg(printable(name))};
     if (cluster->alias.isEmpty() || cluster->alias == cluster->name)
         return Error{ErrorCode::Conflict,
                      u"Cluster %1 needs an alias, which lasts through failovers; `baton init` gives it one"_s.arg(

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/publishing/webhookformats.h"
 
-#include "model/api/commandspec.h"
+#include "model/api/wholecommands.h"
 #include "server/publishing/eventtext.h"
 
 #include <QDateTime>
@@ -45,18 +45,6 @@ QString cutToBytes(const QString &text, qsizetype most)
     while ((bytes[end] & 0xc0) == 0x80) // inside a character
         --end;
     return QString::fromUtf8(bytes.first(end)) + u'…';
-}
-
-/// Baton's texts name its commands without the program, which a person in a chat has to paste too.
-QString withWholeCommands(QString text)
-{
-    static const QRegularExpression command(uR"((?<![\w-])(?<!-c )([a-z]+(?:-[a-z]+)*) -(?:i|job|alias) )"_s);
-    for (QRegularExpressionMatch found = command.match(text); found.hasMatch();) {
-        const QString program = findCommand(found.captured(1)) ? u"orchestrator-client -c "_s : QString();
-        const qsizetype next = found.capturedEnd() + program.size();
-        found = command.match(text.insert(found.capturedStart(), program), next);
-    }
-    return text;
 }
 
 Message messageOf(const QJsonObject &event, const QString &pageUrl)

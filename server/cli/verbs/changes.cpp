@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/api/wholecommands.h"
 #include "model/planning/changes/changetext.h"
 #include "model/text/simpleduration.h"
 #include "server/cli/verbs/service.h"
@@ -42,7 +43,7 @@ Status showPlan(Call &call, const QJsonObject &json)
         plan.method = MoveMethod::None;
         plan.stages.clear();
     }
-    call.say(describePlan(plan, {}).section(u'\n', 0, -2)); // the last line is for `-c`
+    call.say(withWholeCommands(describePlan(plan, {})).section(u'\n', 0, -2)); // the last line is for `-c`
     if (plan.outage)
         call.say(u"Writes stop for about %1."_s.arg(toHumanText(*plan.outage)));
     return Done{};
@@ -62,6 +63,8 @@ Result<int> confirmAndRun(Call &call, Service &service, const QStringList &flags
         return Error{ErrorCode::Conflict,
                      u"The change was made only in part. baton explain says what is left to do."_s};
     const QString master = nameOf(response[u"Details"][u"SuccessorKey"]);
+    if (message.section(u" But: "_s, 1) == plan[u"warnings"].toVariant().toStringList().join(u"; ")) // shown already
+        message = message.section(u" But: "_s, 0, 0);
     const QString news = message.startsWith(plan[u"summary"].toString()) ? QString() : message;
     call.say((master.isEmpty() ? u"Done. "_s + news : u"Done. The master is now %1."_s.arg(master)).trimmed());
     return kExitDone;

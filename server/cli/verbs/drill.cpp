@@ -308,7 +308,8 @@ private:
             if (isKept)
                 return Done{};
             BATON_TRY(plan, m_service.plan(u"rebuild"_s, flags));
-            isKept = m_call.arguments.allowsWriters && deletesUnsaved(plan); // only the drill's own rows were counted
+            // Only the drill's own rows were counted.
+            isKept = (m_call.arguments.allowsWriters || !m_wasProtected) && deletesUnsaved(plan);
             if (isKept)
                 return Done{};
             m_call.say(u"  "_s + plan.value(u"summary").toString());

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/cli/verbs/service.h"
 
+#include "model/api/wholecommands.h"
+
 namespace baton::verbs {
 
 using namespace Qt::StringLiterals;
@@ -20,7 +22,7 @@ static Result<QJsonValue> explanationOf(Service &service, const QString &name)
 
 static QStringList linesOfStep(const QJsonValue &step, const Service &service)
 {
-    QStringList lines{step[u"problem"].toString()};
+    QStringList lines{withWholeCommands(step[u"problem"].toString())};
     if (const QString action = step[u"action"].toString(); !action.isEmpty())
         lines << u"  Next: "_s + action;
     for (const QString &command : step[u"command"].toString().split(u'\n', Qt::SkipEmptyParts))

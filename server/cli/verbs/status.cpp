@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/api/wholecommands.h"
 #include "model/durability/protection.h"
 #include "model/json/jsontext.h"
 #include "server/cli/verbs/service.h"
@@ -99,7 +100,7 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info)
             reasons << line[u"text"].toString();
     }
     if (protection.isWanted() && protection.state != ProtectionState::Protected)
-        warnings << protection.why;
+        reasons.prepend(protection.why);
     const QJsonObject routes = all.published.value(alias)[u"routes"].toObject();
     for (auto route = routes.begin(); route != routes.end(); ++route) {
         if (!route->toString().isEmpty())
@@ -237,6 +238,7 @@ QStringList clusterLines(const QJsonObject &status)
     QStringList lines =
         QStringList{u"%1  %2"_s.arg(status[u"state"].toString(), status[u"cluster"].toString())} + tableLines(rows);
     static const QHash<QString, QString> labels{{u"blocker"_s, u"Blocker: "_s}, {u"warning"_s, u"Warning: "_s}};
+    const bool isBlocked = status[u"statement"][u"outcome"] == u"blocked"_s;
     QStringList stated;
     for (const QJsonValue line : status[u"statement"][u"lines"].toArray()) {
         stated << line[u"text"].toString();
@@ -252,8 +254,8 @@ QStringList clusterLines(const QJsonObject &status)
     for (const QString &problem : status[u"problems"].toVariant().toStringList()) {
         // `explain` has the statement's reasons too, each after an introduction.
         const QString reason = problem.section(u": "_s, problem.contains(u": ") ? 1 : 0).chopped(1);
-        if (stated.filter(reason).isEmpty())
-            lines << u"Problem: "_s + problem;
+        if (stated.filter(reason).isEmpty() && !(isBlocked && problem.startsWith(u"Baton would not fail over")))
+            lines << u"Problem: "_s + withWholeCommands(problem);
     }
     return lines;
 }

@@ -224,7 +224,8 @@ QList<NextStep> replicaSteps(const Explanation &told)
         if (!server->observation.valid())
             steps.append({u"The replica %1 does not respond."_s.arg(name), startAction(*server)});
         else if (!trouble.isEmpty() && (!source || source->observation.valid()))
-            steps.append({trouble, u"Fix the cause, or make sure that nobody has stopped it on purpose."_s,
+            steps.append({QString(trouble).remove(u" start-replica -i %1 starts it."_s.arg(name)),
+                          u"Fix the cause, or make sure that nobody has stopped it on purpose."_s,
                           clientCommand(u"start-replica"_s, *server)});
     }
     return steps;

@@ -6,6 +6,8 @@
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/testmain.h"
 
+#include <QJsonDocument>
+
 using namespace baton;
 using namespace baton::test;
 using namespace Qt::StringLiterals;
@@ -104,6 +106,7 @@ private Q_SLOTS:
             QVERIFY2((statement[u"outcome"] == u"lossless"_s) == isProtected, one.state);
             QVERIFY2((statement[u"level"] == u"ok"_s) == isProtected, one.state);
             QVERIFY2(!one.blocksFailover || statement[u"outcome"] == u"blocked"_s, one.state);
+            QVERIFY2(!QJsonDocument(statement).toJson().contains("recover -i"), one.state);
         }
     }
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/api/wholecommands.h"
 #include "server/config/keys/settingsrows.h"
 #include "server/publishing/eventtext.h"
 #include "server/publishing/webhookformats.h"
@@ -24,6 +25,7 @@ private Q_SLOTS:
     void aFailoverStatesItsLossOnlyAsFarAsItIsProven();
     void usersTextMentionsNobodyAndFitsTheLimits();
     void anAlertNamesItsRunbookHoweverLongItIs();
+    void commandsCanBePasted();
     void slackGetsOneLineWithALink();
     void pagerDutyResolvesWhatItTriggered();
     void dingTalkAndFeishuAreSigned();
@@ -192,6 +194,13 @@ void TstWebhookFormats::anAlertNamesItsRunbookHoweverLongItIs()
             requestFor(R"("Format": "pagerduty", "Secret": "k")", event).body[u"payload"][u"summary"].toString();
         QVERIFY2(text.size() <= 1024 && text.endsWith(u"/runbooks/%1.md)"_s.arg(page)), qPrintable(text));
     }
+}
+
+void TstWebhookFormats::commandsCanBePasted()
+{
+    const QString whole = u"baton rebuild a:1; or orchestrator-client -c rejoin -i a:1 -d b:1, baton doctor -i a:1"_s;
+    QCOMPARE(withWholeCommands(u"rebuild -i a:1; or rejoin -i a:1 -d b:1, baton doctor -i a:1"_s), whole);
+    QCOMPARE(withWholeCommands(whole), whole);
 }
 
 void TstWebhookFormats::slackGetsOneLineWithALink()
