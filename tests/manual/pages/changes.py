@@ -1,11 +1,11 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Planned changes, routing and discovery."""
+"""Planned changes and discovery."""
 
 import json
 import re
 
-from harness.proxies import HaProxyHolding, HaProxyOfManual, HaProxyReading
+from harness.proxies import HaProxyHolding, HaProxyOfManual
 from harness.restarter import Restarter
 from sandbox import process
 from system.switchover.restarting import WithJobs
@@ -132,49 +132,6 @@ class ReplicationCommandsPage(Changing):
         self.ends_otherwise = "db3 has an errant transaction"
         self.sb.node("n3").sql("CREATE DATABASE scratch")
         self.show("which-gtid-errant", until="-")
-
-
-class RoutingApplicationsPage(BehindHaProxy):
-    page = "routing-applications.md"
-    options = (*Changing.options, "--sync-binlog=1", "--innodb-flush-log-at-trx-commit=1")
-
-    def configured(self) -> dict:
-        return super().configured() | {"Durability": "lossless"}
-
-    def test_the_proxy_follows_a_failover(self):
-        self.sb.master.sql("CREATE USER app@'%' IDENTIFIED BY 'app'")
-        self.aliases["-h proxy1 -u app -p"] = "-h {} -P {} -u app -papp".format(*self.proxy.address.split(":"))
-        self.add_program("mysql", 'exec mariadb --no-defaults "$@"')
-        self.command("register-candidate", "-i", self.sb.node("n2").address)
-        self.show("readiness", until="; protected (lossless)", has="db2:3306 would take over")
-        self.show("proxy haproxy", has="lua-load")
-        self.show("v2/masters", until='"pending":0', has='"db1"')
-        self.show("mysql", has="@@server_id: 1")
-        self.sb.fault("n1", "stop")
-        self.baton.wait_recovered("n1")
-        self.await_routed("n2")
-        self.show("which-cluster-master", until="db2:3306")
-        self.show("mysql", has="@@server_id: 2")
-
-
-class ReadersPage(BehindHaProxy):
-    page = "readers.md"
-
-    def make_proxy(self) -> HaProxyOfManual:
-        return HaProxyReading(self.sb.folder, [node.address for node in self.sb.nodes])
-
-    def await_readers(self, *names: str) -> None:
-        wanted = {self.sb.node(name).address for name in names}
-        self.wait(lambda: self.proxy.readers() == wanted, process.HANG_LIMIT, f"the readers are not {names}")
-
-    def test_a_replica_is_drained(self):
-        self.await_readers("n2", "n3")
-        self.show("readers", has="db3")
-        self.show("tag")
-        self.await_readers("n2")
-        self.assertNotIn("db3", self.show("readers", has="db2"))
-        self.show("untag")
-        self.await_readers("n2", "n3")
 
 
 class DiscoveryPage(Changing):

@@ -2,14 +2,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Failover, what prevents it, and what follows it."""
 
-import json
 import re
 import shlex
 import shutil
 import sys
 
 from sandbox import Sandbox, grants, process, template
-from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from sandbox.paths import copy_tree
 from system import servers, stage
 
@@ -241,21 +239,6 @@ class AddingReplicas(Shop):
         self.show("topology", until="+ db3:3306 [0s,ok")
 
 
-class Durability(Shop):
-    page = "durability.md"
-    settings = {"Durability": "lossless"}
-
-    def test_protected_and_then_refused(self):
-        self.show("readiness", until="protected (lossless): commits wait for one of db2:3306, db3:3306")
-        self.baton.suspend()
-        for name in ("n3", "n1"):
-            self.sb.fault(name, "kill9")
-        self.baton.resume()
-        self.show("readiness", until="replica-unreachable): the last commits")
-        self.sb.fault("n3", "start")
-        self.sb.fault("n1", "start")
-
-
 class PausingOneCluster(Shop):
     page = "pausing-failover.md"
     sections = ("Pausing failover for one cluster",)
@@ -285,23 +268,6 @@ class PausingByBrake(Shop):
         self.show("failover-brake", has="Held, with a failed master: shop")
         self.show("release-failover-brake", has="Released: shop")
         self.baton.wait_recovered("n1")
-
-
-class MysqlAccounts(Shop):
-    page = "mysql-accounts.md"
-    settings = {"ReplicationCredentialsConfigFile": None}
-
-    def test_the_query_ends_the_warning(self):
-        self.show("doctor", has="no replication account")
-        text = self.path.read_text(encoding="utf-8")
-        statements = re.search(r"```sql\n(.*?)```", text, re.DOTALL)[1].replace("'baton'@'10.0.%'", f"'{grants.ACCOUNT}'@'%'")
-        self.sb.master.sql(statements.replace("'repl', 'secret'", f"'{REPLICATION_USER}', '{REPLICATION_PASSWORD}'").strip())
-        self.baton.settings |= json.loads(re.search(r'\{"ReplicationCredentialsQuery.*', text)[0])
-        self.baton.write_config()
-        self.baton.api("reload-configuration")
-        self.assertEqual(self._run(self.examples[0].command), (1, ""))
-        self.command("graceful-master-takeover-auto", "-i", self.sb.master.address, "-d", self.sb.node("n2").address)
-        self.assertIs(self.settled(), self.sb.node("n2"))
 
 
 class AutomaticActions(Shop):

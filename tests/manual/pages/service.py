@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Baton authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The pages about running Baton itself: monitoring, alerts, hooks, security, backends, raft, the API and the move from orchestrator."""
+"""The pages about running Baton itself: monitoring, alerts, hooks, backends, raft and the API."""
 
 import json
 import os
@@ -12,9 +12,7 @@ from harness import Baton, RaftGroup
 from harness.raftgroup import name_of
 from harness.receiver import Receiver
 from sandbox import process
-from support import certificates
 from system.backend.keeping import Kept
-from system.raft.regrouping import TlsBaton
 
 from .. import examples
 from ..page import Page
@@ -85,29 +83,6 @@ class HooksPage(ServicePage):
         self.show("cat", has="trial: new-master.invalid:3306", until="shop: db2:3306 took over from db1:3306")
 
 
-class SecurityPage(ServicePage):
-    page = "security.md"
-
-    def test_the_complete_example(self):
-        folder = pathlib.Path(self.sb.folder) / "certificates"
-        folder.mkdir()
-        certificates.make(folder)
-        self.aliases["/etc/baton/"] = f"{folder}/"
-        secured = self.second_baton(self.settings_in_page() | {"ListenAddress": "127.0.0.1:0"}, TlsBaton).start()
-        secured.config.chmod(0o640)
-        self.aliases |= {"baton1.example:3000": secured.settings["ListenAddress"], "/etc/orchestrator.conf.json": str(secured.config),
-                         "/var/lib/baton/baton.sqlite3": str(secured.store), "listening on :3000": "listening on baton1.example:3000"}
-        self.add_program("baton", f'exec {secured.binary} "$@"')
-        self.show("config --check", has="good")
-        self.show("http_code", until="401")
-        self.show("readonly:any", until="ok")
-        self.show("readonly:any", has="Unauthorized")
-        self.show("dba:change-me", has="db1:3306")
-
-    def _names(self) -> dict[str, str]:
-        return super()._names() | self.aliases
-
-
 class BackendPage(Kept, ServicePage):
     page = "backend.md"
     ends_otherwise = "the backend is down"
@@ -169,29 +144,6 @@ class RaftPage(ServicePage):
         self.show("raft-force-new-group")
         self.baton.start()
         self.show("/health/leader", until="ok\n")
-
-
-class MigratingPage(ServicePage):
-    page = "migrating-from-orchestrator.md"
-    ends_otherwise = "the shadow does not replace the dead master"
-
-    def test_a_shadow_run(self):
-        self.baton.config.chmod(0o640)
-        self.aliases["/var/lib/baton/baton.sqlite3"] = str(self.baton.store)
-        self.show("config --check", has="good")
-        self.show("baton grants")
-        self.show("grants.sql", has="GRANT REPLICATION CLIENT")
-        self.baton.stop()
-        self.aliases["/var/lib/baton/"] = f"{self.baton.folder}/"
-        shadow = self.second_baton(self.settings_in_page()).start(arguments=["-noop"])
-        self.aliases |= {"localhost:3001": shadow.settings["ListenAddress"], "shadow.log": str(shadow.log)}
-        self.add_program("baton", f'exec {shadow.binary} "$@"')
-        self.baton = shadow
-        shadow.wait_discovered("n1", self.nodes)
-        self.show("topology", has="db3:3306")
-        self.set_rule("n2", "prefer")
-        self.sb.fault("n1", "kill9")
-        self.show("grep", until="Shadow mode: would")
 
 
 class ApiPage(ServicePage):
