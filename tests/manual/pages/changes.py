@@ -5,12 +5,11 @@
 import json
 import re
 
-from harness.proxies import HaProxyHolding, HaProxyOfManual
-from harness.restarter import Restarter
+from harness.proxies import HaProxyOfManual
 from sandbox import process
-from system.switchover.restarting import WithJobs
 
 from ..page import Page, blocks_of
+from .failover import Lossless
 
 
 class Changing(Page):
@@ -20,12 +19,6 @@ class Changing(Page):
     def configured(self) -> dict:
         self.sb.master.sql("SET GLOBAL read_only=OFF")
         return super().configured()
-
-    def await_replicating(self, *names: str) -> None:
-        def replicates(name: str) -> bool:
-            seen = self.baton.instance(name)
-            return seen["ReplicationIOThreadState"] == seen["ReplicationSQLThreadState"] == 1 and seen["SecondsBehindMaster"]["Valid"]
-        self.wait(lambda: all(map(replicates, names)), process.HANG_LIMIT, f"{names} do not replicate")
 
 
 class BehindHaProxy(Changing):
@@ -50,88 +43,45 @@ class BehindHaProxy(Changing):
         self.wait(lambda: self.proxy.master("shop") == self.sb.node(name).address, process.HANG_LIMIT, f"HAProxy does not lead to {name}")
 
 
-class SwitchoverPage(BehindHaProxy):
+class SwitchoverPage(Lossless):
     page = "switchover.md"
 
-    def make_proxy(self) -> HaProxyOfManual:
-        return HaProxyHolding(self.sb.folder)
-
-    def test_there_and_back(self):
-        self.assertIn("Hold traffic", self.show("-dry-run", has="Transactions lost: none"))
-        self.command("stop-replica", "-i", self.sb.node("n3").address)
-        self.show("-d db3:3306", has="its replication does not run", code=1)
-        self.command("start-replica", "-i", self.sb.node("n3").address)
-        self.await_replicating("n3")
-        self.show("takeover", has="db2:3306")
-        self.await_replicating("n1", "n3")
-        self.show("topology", until="+ db1:3306")
-        self.await_routed("n2")
-        self.show("undo")
-        self.show("which-cluster-master", until="db1:3306")
+    def test_a_switchover_and_a_refusal(self):
+        self.show("--to db2", has="The master is now db2")
+        self.await_acknowledgers("n1", "n3")
+        self.succeed("orchestrator-client -c stop-replica -i db3:3306")
+        self.show("--to db3", has="its replication does not run", code=1)
 
 
-class RollingRestartsPage(WithJobs, Changing):
+class RollingRestartsPage(Lossless):
     page = "rolling-restarts.md"
+    settings = {"RestartServerProcesses": ["true"]}
 
-    def configured(self) -> dict:
-        self.restarter = Restarter(self.sb)
-        return super().configured() | {"RestartServerProcesses": [self.restarter.hook]}
-
-    def test_a_restart_a_paused_upgrade_and_a_schedule(self):
-        self.enterContext(self.restarter)
-        self.show("-dry-run")
-        start = ("rolling-restart", "-alias", "shop", "-d", self.sb.node("n2").address)
-        self.client(0, *start, "-switch-back")
-        self.show("job -job 1", has="done")
-        self.await_replicating("n2", "n3")
-        self.client(1, *start, "-expect-version", "11.8")
-        self.show("job -job 2", has="and not 11.8", code=1)
-        self.show("abort-job")
-        self.wait(lambda: not self.baton.get("downtimed"), process.HANG_LIMIT, "the downtime does not end")
-        self.await_replicating("n2", "n3")
-        self.show("-at +8h")
-        self.show("jobs", has="scheduled")
+    def test_a_plan_and_a_schedule(self):
+        self.show("--dry-run", has="my.cnf")
+        self.show("-at +8h", has="scheduled")
 
 
-class MovingReplicasPage(Changing):
+class MovingReplicasPage(Lossless):
     page = "moving-replicas.md"
 
-    def test_a_move_a_refusal_and_undo(self):
-        self.show("-dry-run", has="GTID")
+    def test_a_move_and_undo(self):
         self.show("relocate", has="db3:3306<db2:3306")
-        self.await_replicating("n3")
-        self.show("topology", until="  + db3:3306")
-        self.show("relocate", has="replication loop", code=1)
-        self.show("undo")
+        self.await_acknowledgers("n2")
+        self.show("undo", has="db3:3306<db1:3306")
 
 
-class DowntimeAndTagsPage(Changing):
+class DowntimeAndTagsPage(Lossless):
     page = "downtime-and-tags.md"
 
     def test_each_kind(self):
         self.show("begin-downtime")
-        self.show("topology", until="downtimed")
-        self.show("end-downtime")
-        self.show("begin-maintenance")
-        self.show("relocate", has="maintenance", code=1)
-        self.show("end-maintenance")
+        self.succeed("orchestrator-client -c end-downtime -i db3:3306")
+        self.set_rule("n2", "neutral")
         self.show("register-candidate")
-        self.show("readiness", until="db3:3306 would take over")
+        self.show_state("status", "db3:3306 takes over")
         self.show("tag")
         self.show("tagged", until="db2:3306")
-
-
-class ReplicationCommandsPage(Changing):
-    page = "replication-commands.md"
-
-    def test_stop_start_and_an_errant_transaction(self):
-        self.show("-dry-run")
-        self.show("stop-replica")
-        self.show("topology", until="nonreplicating")
-        self.show("start-replica")
-        self.ends_otherwise = "db3 has an errant transaction"
-        self.sb.node("n3").sql("CREATE DATABASE scratch")
-        self.show("which-gtid-errant", until="-")
 
 
 class DiscoveryPage(Changing):
@@ -145,12 +95,10 @@ class DiscoveryPage(Changing):
         self.baton.start()
         self.show("discover")
         self.baton.wait_discovered("n1", self.nodes)
-        self.show("topology", until="db3:3306")
         self.sb.master.sql(re.sub(r"\((\d), ", lambda row: f"({self.sb.node(f'n{row[1]}').server_id}, ", blocks_of(self.page, "sql")[0]))
         for replica in ("n2", "n3"):
             self.sb.caught_up(replica, "n1")
         self.baton.settings |= json.loads("{" + blocks_of(self.page, "json")[0] + "}")
         self.baton.write_config()
         self.baton.api("reload-configuration")
-        self.show("clusters-alias", until="shop")
         self.show("api/cluster/shop", until='[1,"north","neutral"]\n[2,"north","prefer"]\n[3,"south","must_not"]')

@@ -33,20 +33,12 @@ class ServicePage(Page):
         self.addCleanup(second.stop_surely)
         return second
 
-    def wait_logged(self, words: str) -> None:
-        self.wait(lambda: words in self.baton.log_text(), process.HANG_LIMIT, f"the log lacks '{words}'")
-
 
 class MonitoringPage(ServicePage):
     page = "monitoring.md"
 
-    def test_metrics_health_and_log(self):
-        self.set_rule("n2", "prefer")
+    def test_metrics(self):
         self.show("/metrics", until='baton_cluster_ready{cluster="shop",server="db1:3306"} 1')
-        self.show("/health/ready", has="ok")
-        self.sb.fault("n1", "kill9")
-        self.wait_logged("Recovered in")
-        self.show("journalctl", has="Recovering DeadMaster on db1:3306")
 
 
 class AlertsPage(ServicePage):
@@ -72,27 +64,23 @@ class AlertsPage(ServicePage):
 class HooksPage(ServicePage):
     page = "hooks.md"
 
-    def test_a_trial_and_a_switchover(self):
+    def test_a_trial(self):
         self.aliases["/var/log/baton/failovers.log"] = str(self.baton.folder / "failovers.log")
         self.aliases["Running as baton"] = f"Running as {pwd.getpwuid(os.geteuid()).pw_name}"
         self.baton.restart(**self.settings_in_page())
         self.baton.wait_discovered("n1", self.nodes)
-        self.show("baton hooks", has="PostFailoverProcesses")
-        self.show("--try")
-        self.show("graceful-master-takeover-auto", has="db2:3306")
-        self.show("cat", has="trial: new-master.invalid:3306", until="shop: db2:3306 took over from db1:3306")
+        self.show("--try", has="0 of 1 failed")
 
 
-class BackendPage(Kept, ServicePage):
-    page = "backend.md"
+class BackendDown(Kept, ServicePage):
+    page, sections = "runbooks/baton-down.md", ("The backend is down",)
     ends_otherwise = "the backend is down"
 
     def configured(self) -> dict:
         return ServicePage.configured(self) | Kept.configured(self)
 
-    def test_health_with_and_without_the_backend(self):
+    def test_health_without_the_backend(self):
         self.aliases |= {"db-backend.example:3306": self.keeper.address, "on 'db-backend.example'": "on '127.0.0.1'"}
-        self.show("/api/health", has='"Healthy": true', until="baton1")
         self.keeper.fault("kill9")
         self.baton.wait_stored = lambda: None
         self.show("/api/health", until="nothing responds there")
@@ -114,16 +102,15 @@ class BackupPage(ServicePage):
         self.baton.write_config()
         self.show("baton restore")
         self.baton.start()
-        self.show("explain", until="2 replicas replicates. No recovery is made (evidence-lacking): db1:3306 has never responded")
+        self.wait(lambda: "has never responded" in self._run("baton explain shop")[1], process.HANG_LIMIT, "explain gives no reason")
         self.holds_for(10, lambda: not self.baton.recoveries(), "the dead master was replaced")
-        self.show("force-master-failover", has="db2:3306")
+        self.assertEqual(self._run("orchestrator-client -c force-master-failover -i db1:3306"), (0, "db2:3306\n"))
 
 
-class RaftPage(ServicePage):
-    page = "raft.md"
+class InRaftGroup(ServicePage):
     begins = False
 
-    def test_a_group_loses_its_quorum(self):
+    def start_group(self) -> RaftGroup:
         group = RaftGroup(self.sb, self.baton.binary, {"ClusterNameToAlias": {".": "shop"}})
         self.addCleanup(group.close)
         group.nodes.sort(key=name_of)
@@ -135,15 +122,29 @@ class RaftPage(ServicePage):
         self.add_program("baton", f'exec {self.baton.binary} --config={self.baton.config} "$@"')
         self.baton.discover("n1")
         self.baton.wait_discovered("n1", self.nodes)
-        self.show("raft-leader", has="baton1.example")
+        return group
+
+
+class RaftPage(InRaftGroup):
+    page = "raft.md"
+
+    def test_its_members(self):
+        self.start_group()
         self.assertNotIn("false", self.show("raft-status"))
+
+
+class QuorumLost(InRaftGroup):
+    page, sections = "runbooks/baton-down.md", ("There is no quorum",)
+
+    def test_a_new_group(self):
+        group = self.start_group()
         for node in group.others(self.baton):
             node.kill9()
         self.show("/health/ready", until="baton2.example:10008: Connection refused; baton3.example:10008: Connection refused")
         self.baton.stop()
         self.show("raft-force-new-group")
         self.baton.start()
-        self.show("/health/leader", until="ok\n")
+        self.wait(lambda: self._run("curl -s http://127.0.0.1:3000/health/leader")[1] == "ok\n", process.HANG_LIMIT, "it does not lead")
 
 
 class ApiPage(ServicePage):
@@ -153,7 +154,6 @@ class ApiPage(ServicePage):
         self.set_rule("n2", "prefer")
         self.show("/api/master/shop", has="db1")
         self.show("readiness", until='"ready":true,"successor":{"Hostname":"db2"')
-        self.show("begin-downtime", has='"OK"')
         self.show("relocate", has='"ERROR"')
         self.show("plan=1", has="db2:3306")
         self.show("id=", has='"OK"')

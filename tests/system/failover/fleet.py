@@ -216,7 +216,7 @@ class Manual(unittest.TestCase):
     """What a DBA reads is what these scenarios show."""
 
     def test_the_page_about_untidy_replicas_has_this_table(self) -> None:
-        page = pathlib.Path(__file__).parents[3] / "resources/docs/broken-replicas.md"
+        page = pathlib.Path(__file__).parents[3] / "resources/docs/reference/failover.md"
         self.assertIn(table(), page.read_text(encoding="utf-8"), f"the table is now:\n{table()}")
 
 
