@@ -27,8 +27,8 @@ def commands_without_scenario(tests: list[Page]) -> list[str]:
     missing = []
     for page in examples.pages():
         text = page.read_text(encoding="utf-8")
-        covered = [one for test in tests if (examples.DOCS / test.page).resolve() == page.resolve()
-                   for one in examples.examples_in(text, test.sections)]
+        covered = [one for test in tests for name, sections in {test.page: test.sections, **test.later_pages}.items()
+                   if (examples.DOCS / name).resolve() == page.resolve() for one in examples.examples_in(text, sections)]
         missing += [f"{page.name}: {one.command}" for one in examples.examples_in(text) if one not in covered]
     return missing
 

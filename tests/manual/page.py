@@ -8,6 +8,7 @@ import re
 import shlex
 import subprocess
 
+from harness.terminal import Terminal
 from sandbox import TooLate, process
 from sandbox.flavours.base import REPLICATION_PASSWORD, REPLICATION_USER
 from system import stage
@@ -26,11 +27,16 @@ def realigned(table: re.Match) -> str:
     return "".join("  ".join(map(str.ljust, row, widths)) + "\n" for row in rows)
 
 
+def shortened(output: str, omit: str) -> str:
+    return re.sub(omit, "[...]\n", output, flags=re.MULTILINE | re.DOTALL) if omit else output
+
+
 class Page(stage.Scenario):
     """A test sets up each situation, and calls show() for each of the page's commands in their order."""
 
     page = ""  # relative to resources/docs
     sections: tuple[str, ...] = ()  # the `## ` headings whose examples this test runs; none: the whole page
+    later_pages: dict[str, tuple[str, ...]] = {}  # those that the test turns to, each with its sections
     nodes = 3
     semi_sync = True
     writes = False
@@ -43,9 +49,8 @@ class Page(stage.Scenario):
         return {"ClusterNameToAlias": {".": "shop"}, "ReplicationCredentialsConfigFile": str(account)} | super().configured()
 
     def setUp(self) -> None:
-        self.path = (examples.DOCS / self.page).resolve()
-        self.examples = examples.examples_in(self.path.read_text(encoding="utf-8"), self.sections)
-        self.outputs: list[str] = []
+        self._open_page()
+        self._latest_outputs: dict[str, str] = {}  # by command, of all pages
         self.aliases: dict[str, str] = {}  # more texts of the page, and what stands for them here: paths, or a proxy's address
         super().setUp()
         self.programs = self.baton.folder / "bin"
@@ -60,10 +65,30 @@ class Page(stage.Scenario):
 
     def tearDown(self) -> None:
         if self._remarks() == self._remarks_before:
-            self.assertEqual([one.command for one in self.examples[len(self.outputs):]], [], "these commands were not run")
-            if self.writes:
-                examples.write(self.path, self.sections, self.outputs)
+            self._close_page()
         super().tearDown()
+
+    def _open_page(self) -> None:
+        self.path = (examples.DOCS / self.page).resolve()
+        self.examples = examples.examples_in(self.path.read_text(encoding="utf-8"), self.sections)
+        self.outputs: list[str] = []
+
+    def _close_page(self) -> None:
+        self.assertEqual([one.command for one in self.examples[len(self.outputs):]], [], "these commands were not run")
+        if self.writes:
+            examples.write(self.path, self.sections, self.outputs)
+
+    def turn_to(self, page: str) -> None:
+        """Goes on with one of `later_pages`, on the same servers."""
+        self._close_page()
+        self.page, self.sections = page, self.later_pages[page]
+        self._open_page()
+
+    def quote_in(self, page: str, omit: str = "") -> None:
+        """Turns to a page that only repeats commands of the earlier ones, with their latest output."""
+        self.turn_to(page)
+        for example in self.examples:
+            self._record(example, shortened(self._latest_outputs[example.command], omit))
 
     def add_program(self, name: str, script: str) -> None:
         program = self.programs / name
@@ -74,11 +99,13 @@ class Page(stage.Scenario):
         self.baton.api(f"register-candidate/{self.sb.node(name).address.replace(':', '/')}/{rule}")
         self.wait(lambda: self.baton.instance(name)["PromotionRule"] == rule, process.HANG_LIMIT, "the rule is not shown")
 
-    def show(self, words: str, *, has: str = "", until: str = "", code: int = 0) -> str:
+    def show(self, words: str, *, has: str = "", until: str = "", code: int = 0, omit: str = "",
+             answers: dict[str, str] | None = None) -> str:
         """Runs the next command of the page, which contains `words`, and returns its output.
 
         The output must contain `has`. A command that only reads is repeated until its output contains `until`, and Baton has
-        read the settings of the servers.
+        read the settings of the servers. The page gets `[...]` for the lines that match the regular expression `omit`.
+        With `answers`, the command runs on a terminal, where each is typed after its prompt.
         """
         self.assertLess(len(self.outputs), len(self.examples), f"{self.page} has no more commands")
         example = self.examples[len(self.outputs)]
@@ -86,19 +113,25 @@ class Page(stage.Scenario):
         runs = []
 
         def is_done() -> bool:
-            runs.append(self._run(example.command))
+            runs.append(self._run(example.command, answers))
             return not until or (until in runs[-1][1] and "settings have not been read" not in runs[-1][1])
         try:
             self.wait(is_done, process.HANG_LIMIT, f"{example.command} does not print '{until}'")
         except TooLate as error:
+            if not runs:
+                raise
             raise AssertionError(f"{example.command} does not print '{until}':\n{runs[-1][1]}") from error
         status, output = runs[-1]
         self.assertEqual(status, code, f"{example.command}\n{output}")
         self.assertIn(has, output)
+        self._latest_outputs[example.command] = output
+        self._record(example, shortened(output, omit))
+        return output
+
+    def _record(self, example: examples.Example, output: str) -> None:
         if not self.writes and not examples.is_equivalent(example.output, output):
             self.assertMultiLineEqual(example.output, output, f"{self.page} is out of date: run ./dev manual")
         self.outputs.append(output)
-        return output
 
     def _names(self) -> dict[str, str]:
         names = dict(self.aliases)
@@ -106,15 +139,20 @@ class Page(stage.Scenario):
             names |= {f"db{number}:3306": node.address, f"db{number}/3306": node.address.replace(":", "/")}
         return names | {"127.0.0.1:3000": self.baton.settings["ListenAddress"], "/etc/orchestrator.conf.json": str(self.baton.config)}
 
-    def _run(self, command: str) -> tuple[int, str]:
+    def _run(self, command: str, answers: dict[str, str] | None = None) -> tuple[int, str]:
         for shown, real in self._names().items():
             command = command.replace(shown, real)
         if self.baton.alive:
             self.baton.wait_stored()
-        environment = os.environ | {"PATH": f"{self.programs}:{os.environ['PATH']}", "USER": "anna", "TZ": "UTC", "LC_ALL": "C.UTF-8",
-                                    "ORCHESTRATOR_API": f"http://{self.baton.settings['ListenAddress']}/api"}
-        done = subprocess.run(["bash", "-c", command], env=environment, cwd=self.baton.folder, stdin=subprocess.DEVNULL,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=process.HANG_LIMIT, check=False)
+        argv = ["env", f"--chdir={self.baton.folder}", f"PATH={self.programs}:{os.environ['PATH']}", "USER=anna", "TZ=UTC",
+                "LC_ALL=C.UTF-8", f"ORCHESTRATOR_API=http://{self.baton.settings['ListenAddress']}/api", "bash", "-c", command]
+        if answers:
+            with Terminal(argv) as terminal:
+                for prompt, text in answers.items():
+                    terminal.answer(prompt, text)
+                return terminal.finish(), self.as_shown(terminal.screen)
+        done = subprocess.run(argv, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                              timeout=process.HANG_LIMIT, check=False)
         return done.returncode, self.as_shown(done.stdout)
 
     def as_shown(self, output: str) -> str:
