@@ -125,7 +125,7 @@ class HaProxyOfManual(HaProxy):
     def sections(self) -> list[str]:
         """What `baton proxy haproxy` prints there: for the script, the writer, the readers and Baton."""
         page = (self._MANUAL / "routing-applications.md").read_text(encoding="utf-8")
-        return re.search(r"baton proxy haproxy shop\n(.*?)```", page, re.DOTALL)[1].split("\n\n")
+        return re.search(r"baton proxy haproxy shop[^\n]*\n(.*?)```", page, re.DOTALL)[1].split("\n\n")
 
     def sample(self) -> str:
         return "\n".join(self.sections()[:2]) + "\n"

@@ -140,6 +140,6 @@ class Portable(unittest.TestCase):
 
 def _manual_steps() -> str:
     """The commands with which the manual installs the archive as a service, except systemctl."""
-    text = (SPEC.parents[1] / "docs/reference/installation.md").read_text(encoding="utf-8")
+    text = (SPEC.parents[1] / "docs/installation.md").read_text(encoding="utf-8")
     steps = text.split("## Any Linux")[1].split("```sh\n")[1].split("```")[0]
     return "\n".join(line for line in steps.splitlines() if "systemctl" not in line)

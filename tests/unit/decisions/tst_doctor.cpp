@@ -392,7 +392,7 @@ private Q_SLOTS:
 
     void theManualNamesEachRule()
     {
-        QFile page(u"resources/docs/reference/doctor-rules.md"_s);
+        QFile page(u"resources/docs/doctor.md"_s);
         QVERIFY(page.open(QIODevice::ReadOnly));
         const QString text = QString::fromUtf8(page.readAll());
         for (const QString &name : doctorRuleNames())
