@@ -55,6 +55,21 @@ class TstSplitBrainAlerts : public QObject
 private Q_SLOTS:
     void initTestCase_data() { addFlavorsOfService(); }
 
+    void aFenceCoversAnOldMasterAndItsEndDoesNot()
+    {
+        MemoryShop shop(withoutRejoin());
+        shop.world.servers.kill(u"a"_s);
+        QCOMPARE(shop.pictureAfter(5s), u"b* c<b"_s);
+        shop.world.servers.start(u"a"_s);
+        QCOMPARE(shop.pictureAfter(10s), u"a b* c<b"_s);
+        setReadOnly(shop, u"a"_s, u"OFF"_s);
+        QCOMPARE(shop.pictureAfter(10s), u"a* b* c<b"_s);
+        QCOMPARE(shop.service->make(u"fence"_s, u"b"_s), QString());
+        QCOMPARE(shop.pictureAfter(2s), u"a b c<b"_s);
+        QCOMPARE(shop.service->make(u"unfence"_s, u"b"_s), QString());
+        QCOMPARE(shop.pictureAfter(10s), u"a b* c<b"_s);
+    }
+
     /// Without its backend Baton does not fence, so the split brain lasts.
     void anOldMasterIsPagedUnderTheAliasOfItsSuccessor_data()
     {
