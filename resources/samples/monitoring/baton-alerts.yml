@@ -239,7 +239,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Baton cannot tell applications which server is the master of {{ $labels.cluster }}. See /api/v2/masters, and make the wrong one read-only.'
-          runbook: /usr/share/doc/baton/manual/runbooks/split-brain.md
+          runbook: /usr/share/doc/baton/manual/runbooks/wrong-route.md
 
       - alert: BatonWebhookBehind
         expr: max by (job, webhook) (baton_webhooks_pending and on (job, instance) baton:trusted_node) > 0

@@ -118,8 +118,6 @@ class SplitBrain(OnMySql):
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.wait(lambda: not self.baton.instance("n1")["ReadOnly"], process.HANG_LIMIT, "db1 is not seen writable")
         self.show("-c fence")
-        self.assertTrue(servers.writeable(self.sb.master), "the page says that the fence does not cover db1")
-        self.succeed("orchestrator-client -c set-read-only -i db1:3306")
         self.assertFalse(any(map(servers.writeable, self.sb.nodes)))
         self.show("unfence")
         self.assertEqual([node.name for node in self.sb.nodes if servers.writeable(node)], ["n2"])
