@@ -37,10 +37,26 @@ static HttpReply clusterNames(const HandlerParts &parts)
     return jsonReply(jsonList(all, [](JsonWriter &out, const ClusterPtr &each) { out.text(each->name); }));
 }
 
-static HttpReply clusterInfos(const HandlerParts &parts)
+/// Without intended delays. Empty if no reachable replica reports its lag.
+static std::optional<qint64> highestLagSeconds(const Cluster &cluster)
 {
-    return jsonReply(jsonList(parts.clusters.all(), [&parts](JsonWriter &out, const ClusterPtr &each) {
-        write(out, parts.clusters.info(*each));
+    std::optional<qint64> highest;
+    for (const ServerPtr &server : cluster.servers) {
+        const Instance &one = server->instance;
+        if (server->observation.valid() && one.isReplica() && one.lagSeconds)
+            highest = std::max<qint64>(highest.value_or(0), *one.lagSeconds - one.replication.sqlDelay);
+    }
+    return highest;
+}
+
+static HttpReply clusterInfos(const HandlerParts &parts, const ApiRequest &request)
+{
+    const bool wantsLag = request.query(QStringLiteral("lag")) == u"1";
+    return jsonReply(jsonList(parts.clusters.all(), [&parts, wantsLag](JsonWriter &out, const ClusterPtr &each) {
+        QByteArray info = toJson(parts.clusters.info(*each));
+        if (const auto lag = wantsLag ? highestLagSeconds(*each) : std::nullopt)
+            info.insert(info.size() - 1, QByteArray(",\"MaxLagSeconds\":" + QByteArray::number(*lag)));
+        out.raw(info);
     }));
 }
 
@@ -88,7 +104,7 @@ void bindClusterHandlers(Api &api, const HandlerParts &parts)
     api.bind(OperationId::Cluster, atOnce([parts](const ApiRequest &r) { return cluster(parts, r); }));
     api.bind(OperationId::ClusterInfo, atOnce([parts](const ApiRequest &r) { return clusterInfoOf(parts, r); }));
     api.bind(OperationId::Clusters, atOnce([parts](const ApiRequest &) { return clusterNames(parts); }));
-    api.bind(OperationId::ClustersInfo, atOnce([parts](const ApiRequest &) { return clusterInfos(parts); }));
+    api.bind(OperationId::ClustersInfo, atOnce([parts](const ApiRequest &r) { return clusterInfos(parts, r); }));
     api.bind(OperationId::Master, atOnce([parts](const ApiRequest &r) { return master(parts, r); }));
     api.bind(OperationId::Masters, atOnce([parts](const ApiRequest &) {
                  return jsonReply(parts.fragments.listOrNull(parts.clusters.masters()));

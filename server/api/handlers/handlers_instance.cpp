@@ -67,11 +67,28 @@ static HttpReply asyncDiscover(const HandlerParts &parts, const ApiRequest &requ
     return okReply(QStringLiteral("Asynchronous discovery initiated for Instance: %1").arg(key.value().toString()));
 }
 
+/// Scripts act on the results of orchestrator's search, so that one must not find more than it did.
+static QList<ServerPtr> searchWidely(const FleetSnapshot &fleet, const QString &text)
+{
+    QList<ServerPtr> found;
+    for (const ServerPtr &server : fleet.servers) {
+        const Instance &one = server->instance;
+        QStringList places{server->key().toString(), server->clusterName, one.alias,     one.suggestedClusterAlias,
+                           one.version.text(),       one.versionComment,  one.dataCenter};
+        for (auto tag = server->marks.tags.cbegin(); tag != server->marks.tags.cend(); ++tag)
+            places << tag.key() + u'=' + tag.value();
+        if (!places.filter(text, Qt::CaseInsensitive).isEmpty() || text == QString::number(one.serverId))
+            found << server;
+    }
+    return inListOrder(found);
+}
+
 static HttpReply search(const HandlerParts &parts, const ApiRequest &request)
 {
     const QString text =
         request.has("searchString") ? request.value("searchString") : request.query(QStringLiteral("s"));
-    return jsonReply(parts.fragments.list(searchServers(*parts.fleet.fleet(), text)));
+    const auto find = request.query(QStringLiteral("wide")) == u"1" ? searchWidely : searchServers;
+    return jsonReply(parts.fragments.list(find(*parts.fleet.fleet(), text.trimmed())));
 }
 
 static void refresh(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)

@@ -39,6 +39,37 @@ private Q_SLOTS:
         }
     }
 
+    void aWideSearchFindsAnyCaseDataCentresAndTags()
+    {
+        ServiceFixture fixture;
+        Server replica = *makeServer(fixture.clock, 3302, 3301);
+        replica.instance.dataCenter = QStringLiteral("East");
+        replica.marks.tags.insert(QStringLiteral("role"), QStringLiteral("backup"));
+        fixture.fleet.put({makeServer(fixture.clock, 3301), std::make_shared<const Server>(replica)},
+                          QStringLiteral("main"));
+        for (const QByteArray text : {"DB2", "east", "BACK", "role%3Dbackup"}) {
+            QCOMPARE(fixture.json("/api/search?wide=1&s=" + text).toArray().size(), 1);
+            QCOMPARE(fixture.get("/api/search?s=" + text).body, "[]");
+        }
+    }
+
+    void listsTheLagOfClustersOnRequest()
+    {
+        ServiceFixture fixture;
+        Server replica = *makeServer(fixture.clock, 3302, 3301);
+        const auto lagAt = [&](const QByteArray &path) {
+            fixture.fleet.put({makeServer(fixture.clock, 3301), std::make_shared<const Server>(replica)},
+                              QStringLiteral("main"));
+            return fixture.json(path)[0][u"MaxLagSeconds"].toInt(-1);
+        };
+        replica.instance.lagSeconds = 67;
+        replica.instance.replication.sqlDelay = 60;
+        QCOMPARE(lagAt("/api/clusters-info?lag=1"), 7);
+        QCOMPARE(lagAt("/api/clusters-info"), -1);
+        replica.observation.contact = Contact::Unreachable;
+        QCOMPARE(lagAt("/api/clusters-info?lag=1"), 0); // that of db3
+    }
+
     void servesOnlyItsOwnFiles()
     {
         ServiceFixture fixture;
