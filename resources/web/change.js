@@ -18,6 +18,16 @@ const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 /** @param {Action} action @param {Destination} destination @returns {Action} */
 export const moveTo = (action, { operation: [kind, ...target] }) => ({ kind, target, subject: action.subject, cluster: action.cluster });
 
+/**
+ * Whether the change stops writes, adds a writer or skips a transaction. The plan decides, because an undo can be a switchover too.
+ * @param {Action} action @param {Plan | Job} preview
+ */
+function isGrave({ kind, isCoMaster }, preview) {
+  if ('tasks' in preview) return preview.tasks.some(task => task.newMaster);
+  return operationOf(kind).isDangerous || preview.outageMicroseconds !== undefined || (kind === 'set-read-only' && isCoMaster)
+    || preview.stages.some(stage => stage.steps.some(step => ['set-writeable', 'skip-transaction'].includes(step.kind)));
+}
+
 export class Change {
   /** @param {Action} action @param {(path: string, method?: string) => Promise<Reply>} send @param {() => void} onChange */
   constructor(action, send, onChange) {
@@ -49,7 +59,8 @@ export class Change {
 
   /** What the user must type to confirm; empty for nothing. */
   get nameToType() {
-    return this.operation.isForced && this.action.cluster ? clusterTitle(this.action.cluster) : '';
+    if (!this.preview || !isGrave(this.action, this.preview)) return '';
+    return this.action.cluster ? clusterTitle(this.action.cluster) : this.action.subject;
   }
 
   /** @param {Phase} phase */

@@ -3,18 +3,20 @@
 // Markup of the dialog, in each phase of a change.
 import { moveTo } from './change.js';
 import { h } from './dom.js';
-import { address } from './health.js';
-import { durationText, serviceText, t } from './i18n.js';
+import { affectedBy } from './fleet.js';
+import { address, clusterTitle } from './health.js';
+import { serviceText, t } from './i18n.js';
 import { jobPreview } from './jobs.js';
 import { operationOf } from './operations.js';
 import { note, notice, pending } from './parts.js';
-import { planNotices, planSteps } from './plans.js';
+import { planNotices, planOutcome, planSteps } from './plans.js';
+import { statementView } from './statement.js';
 
 /** @typedef {import('./change.js').Change} Change */
 
 /** @param {Action} action @param {string} text */
 function choice(action, text) {
-  return h(operationOf(action.kind).isForced ? 'button.danger' : 'button', text, { type: 'button', 'data-action': JSON.stringify(action) });
+  return h(operationOf(action.kind).isDangerous ? 'button.danger' : 'button', text, { type: 'button', 'data-action': JSON.stringify(action) });
 }
 
 /** @param {Field} field @param {string} user */
@@ -32,30 +34,27 @@ function destinationView(action, destination) {
   return choice(move, `${name} · ${operationOf(move.kind).title}`);
 }
 
-/** @param {Change} change @returns {Child[]} */
-function previewView({ preview, run, phase }) {
+/** @param {Change} change @param {Markup} statements @returns {Child[]} */
+function previewView({ preview, run, phase }, statements) {
   if (!preview) return [];
-  if ('tasks' in preview) return jobPreview(preview);
+  if ('tasks' in preview) return [...jobPreview(preview), statements];
   const steps = planSteps(run?.plan ?? preview, run?.steps ?? []);
   if (phase !== 'ready') return [...phase === 'done' ? planNotices({ ...run?.plan ?? preview, warnings: [] }) : [], steps];
-  return [
-    h('p', serviceText(preview.summary)),
-    preview.outageMicroseconds && preview.outageMicroseconds > 0 ? note(t('Writes stop for about %1.', durationText(preview.outageMicroseconds / 1_000))) : '',
-    ...planNotices(preview),
-    steps,
-  ];
+  return [...planOutcome(preview), statements, h('details', [h('summary', t('Steps')), steps])];
 }
 
-/** @param {Change} change @param {string} user @returns {Child[]} */
-function bodyOf(change, user) {
+/** @param {Change} change @param {string} user @param {ClusterState[]} states @returns {Child[]} */
+function bodyOf(change, user, states) {
   const { action, operation, destinations } = change;
+  const statements = h('div', affectedBy(action, states)
+    .flatMap(state => [h('h3', t('%1 before this change', clusterTitle(state.cluster))), statementView(state)]));
   switch (change.phase) {
     case 'loading': return [pending({ fresh: false })];
     case 'menu': return [h('div.choices', action.kinds?.map(kind => choice({ ...action, kind, kinds: undefined }, operationOf(kind).title)))];
     case 'destinations': return [h('div.choices', [...destinations].sort((a, b) => Number(b.possible) - Number(a.possible))
       .map(one => destinationView(action, one))), !destinations.length && note(t('Nothing found.'))];
-    case 'form': return [operation.note && note(operation.note), ...(operation.fields ?? []).map(field => fieldView(field, user))];
-    default: return previewView(change);
+    case 'form': return [h('p.outcome', operation.note), ...(operation.fields ?? []).map(field => fieldView(field, user)), statements];
+    default: return previewView(change, statements);
   }
 }
 
@@ -67,19 +66,21 @@ function resultOf({ phase, message, warning }) {
   return notice(isClean ? 'info' : 'warning', `${isClean ? t('Done') : t('Succeeded with problems')}: ${serviceText(message)} ${serviceText(warning)}`);
 }
 
-/** @param {Change} change @param {string} user @param {boolean} mayAct false while the page's data are stale */
-export function changeView(change, user, mayAct) {
+/**
+ * @param {Change} change @param {string} user @param {boolean} mayAct false while the page's data are stale
+ * @param {ClusterState[]} [states]
+ */
+export function changeView(change, user, mayAct, states = []) {
   const { phase, operation, isBusy, nameToType, undo } = change;
   const awaitsConfirmation = phase === 'form' || phase === 'ready';
   return h('form', [
-    h('h2', operation.title, { tabindex: '-1' }),
-    h('strong', change.action.subject),
-    h('div.body', bodyOf(change, user)),
+    h('div.title', [h('h2', operation.title, { tabindex: '-1' }), h('span.muted', change.action.subject)]),
+    h('div.body', bodyOf(change, user, states)),
     phase === 'ready' && nameToType && fieldView({ name: 'name', label: t('Type %1 to confirm.', nameToType) }, user),
     h('div', [resultOf(change), awaitsConfirmation && !mayAct && notice('critical', t('The data are stale, so nothing can be changed.'))], { role: 'alert' }),
     h('div.row', [
       h('button', awaitsConfirmation ? t('Cancel') : t('Close'), { type: 'reset' }),
-      awaitsConfirmation && h(operation.isForced ? 'button.primary.danger' : 'button.primary', operation.title, { 'aria-disabled': String(isBusy || !mayAct) }),
+      awaitsConfirmation && h(nameToType ? 'button.primary.danger' : 'button.primary', operation.title, { 'aria-disabled': String(isBusy || !mayAct) }),
       phase === 'unknown' && h('button.primary', t('Repeat the request')),
       phase === 'done' && undo && choice(undo, t('Undo')),
     ]),

@@ -2,61 +2,77 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The views of the present: all clusters, problems, one cluster, its pools, search.
 import { h } from './dom.js';
-import { oldMasters, readFleet } from './fleet.js';
-import { LEVELS, address, clusterTitle, verdict } from './health.js';
-import { t } from './i18n.js';
+import { oldMasters } from './fleet.js';
+import { address, clusterTitle } from './health.js';
+import { durationText, t } from './i18n.js';
 import { jobsSection } from './jobs.js';
-import { badge, link, list, note, notice, pending, section, serverLink } from './parts.js';
-import { findingList, levelText, readinessList } from './problems.js';
+import { lagSection } from './lag.js';
+import { clusterAction } from './operations.js';
+import { ROW_LIMIT, actionButton, filterField, link, list, note, notice, pending, section, serverLink, showAllButton, table } from './parts.js';
+import { clusterBadge, problemList, problemText } from './problemview.js';
 import { unacknowledged } from './records.js';
 import { path } from './routes.js';
-import { serverCard, serverDetails, topology } from './servers.js';
-import { clusterControls, fleetButtons } from './switches.js';
+import { serverDetails, serverTable } from './servers.js';
+import { doctorView, statementSummary, statementView } from './statement.js';
+import { fleetButtons, serviceProblems } from './switches.js';
+import { topology } from './topology.js';
 
 /** @param {ClusterState} state */
 const clusterLink = ({ cluster }) => link(clusterTitle(cluster), path('cluster', cluster.ClusterName));
 
-/** @param {ClusterState & {verdicts: Verdict[]}} state */
-function clusterCard(state) {
-  const [worst, ...others] = state.verdicts;
-  return h(`div.card.linked.${worst.level}`, [
-    h('div.head', [clusterLink(state), badge(worst)]),
-    h('p', others.map(one => one.text).join(' · ')),
-    note(`${state.cluster.ClusterName} · ${t('Servers: %1', state.cluster.CountInstances)}`),
+/** @param {ClusterState} state */
+function clusterRow(state) {
+  const { cluster, problems } = state;
+  return h(`tr.card.${state.level}`, [
+    h('td.name', clusterLink(state)),
+    h('td.short', clusterBadge(state)),
+    h('td.short', cluster.ClusterName),
+    h('td.short', String(cluster.CountInstances), { 'data-label': t('Servers') }),
+    h('td.short', cluster.MaxLagSeconds === undefined ? '–' : durationText(cluster.MaxLagSeconds * 1_000), { 'data-label': t('Lag') }),
+    h('td.text', statementSummary(state)),
+    h('td.text', problems.filter((one, index) => index === 0 || one.pause || one.job).map(one => h('p', problemText(one, cluster)))),
   ]);
+}
+
+/** @param {Context} context @param {ClusterState[]} states */
+const clusterTable = (context, states) => h('div', [
+  table('clusters', [t('Cluster'), t('Status'), t('Master'), t('Servers'), t('Lag'), t('If the master fails'), t('Problems')],
+    states.slice(0, context.showAll ? Infinity : ROW_LIMIT).map(clusterRow)),
+  showAllButton(context, states.length),
+]);
+
+/** @param {ClusterState[]} states @param {string} text */
+function matching(states, text) {
+  const words = text.toLowerCase().split(/\s+/);
+  return states.filter(({ cluster }) => words.every(word => `${cluster.ClusterAlias} ${cluster.ClusterName}`.toLowerCase().includes(word)));
 }
 
 const noClusters = () => notice('unknown', t('Baton monitors no servers yet.'));
 
-/** @param {Context} context @returns {Child[]} */
-export function clustersView(context) {
-  const { clusters, states, failed } = readFleet(context);
-  const counts = LEVELS.map(level => {
-    const count = states.filter(state => state.level === level).length;
-    return count > 0 && badge(verdict(level, `${levelText(level)} ${count}`));
-  });
+/** @param {Context} context @param {Fleet} fleet @returns {Child[]} */
+export function clustersView(context, { clusters, states, failed }) {
+  const shown = matching(states, context.route.args.s);
   return [
-    h('div.head', [h('h1', t('Clusters')), fleetButtons(context)]),
-    h('div.row', counts),
-    failed && pending(failed),
-    clusters.value?.length === 0 && noClusters(),
-    h('div.columns', [h('div.clusters', clusters.value ? list(context, states, clusterCard) : pending(clusters)), unacknowledged(context, () => true)]),
+    h('div.title', [h('h1', t('Clusters')), filterField('clusters', t('Filter by name or master')), fleetButtons(context)]),
+    clusters.value ? failed && pending(failed) : pending(clusters),
+    shown.length ? clusterTable(context, shown) : clusters.value && (states.length ? note(t('Nothing found.')) : noClusters()),
+    unacknowledged(context, () => true),
   ];
 }
 
-/** @param {Context} context @returns {Child[]} */
-export function problemsView(context) {
-  const { clusters, states, failed } = readFleet(context);
-  const troubled = states.filter(state => state.level !== 'ok');
+/** @param {Context} context @param {Fleet} fleet @returns {Child[]} */
+export function problemsView(context, { clusters, states, failed }) {
+  const troubled = states.filter(state => state.problems.length || state.level === 'unknown');
+  const banners = serviceProblems(context);
   return [
     h('h1', t('Problems')),
     clusters.value ? failed && pending(failed) : pending(clusters),
-    clusters.value && !troubled.length && (states.length ? notice('ok', t('No problems.')) : noClusters()),
+    h('div', banners.map(one => one.markup)),
+    clusters.value && !banners.length && states.every(state => state.level === 'ok') && (states.length ? notice('ok', t('No problems.')) : noClusters()),
     list(context, troubled, state => h('section', [
-      h('h2', clusterLink(state)),
-      findingList(context, state.findings),
-      list(context, state.servers, server => serverCard(server, false)),
-      readinessList(context, state),
+      h('div.title', [h('h2', clusterLink(state)), clusterBadge(state)]),
+      statementView(state, context),
+      problemList(context, state),
     ])),
   ];
 }
@@ -76,10 +92,9 @@ function readServers(context) {
   return { servers: context.read(alias ? path('cluster/alias', alias) : path('cluster/instance', host, port)) };
 }
 
-/** @param {Context} context @returns {Child[]} */
-export function clusterView(context) {
+/** @param {Context} context @param {Fleet} fleet @returns {Child[]} */
+export function clusterView(context, { states, complete, failed }) {
   const { cluster, alias, host, port } = context.route.args;
-  const { states, complete, failed } = readFleet(context);
   const { servers, former } = readServers(context);
   const selected = host ? { Hostname: host, Port: Number(port) } : undefined;
   if (!servers.value?.length) return [h('h1', selected ? address(selected) : cluster ?? alias), servers.value ? note(t('Nothing found.')) : pending(servers)];
@@ -91,22 +106,29 @@ export function clusterView(context) {
   /** @type {Instance[]} */
   const detached = oldMasters(context).filter(one => one.cluster === name && !members.has(address(one.key)))
     .flatMap(({ key }) => context.read(path('instance', key.Hostname, key.Port)).value ?? []);
+  const kinds = ['graceful-master-takeover-auto', 'rolling-restart', ...state?.pause ? [] : ['pause-failover']];
+  const problems = state && problemList(context, state);
   return [
-    h('div.head.title', [h('h1', title), state && servers.fresh && badge(state.verdicts[0])]),
+    h('div.title', [
+      h('h1', title),
+      state && servers.fresh && clusterBadge(state),
+      h('div.row', kinds.map(kind => actionButton(context, clusterAction(kind, info)))),
+    ]),
     failed && pending(failed),
     former && notice('info', t('%1 was replaced by %2.', former, name)),
-    selected && section(address(selected), serverDetails(context, selected)),
-    state && state.findings.length > 0 && section(t('Problems'), findingList(context, state.findings)),
-    clusterControls(context, info),
-    section(t('Topology'), topology(context, info, [...servers.value, ...detached], Boolean(state) && complete && servers.fresh, state?.findings ?? [])),
-    h('div.columns', [
-      section(t('Readiness'), state ? readinessList(context, state) : notice('unknown', t('Readiness unknown'))),
-      h('div', [
-        unacknowledged(context, one => [one.AnalysisEntry.AnalyzedInstanceKey, one.SuccessorKey].some(key => key && members.has(address(key)))),
+    state ? statementView(state, context) : notice('unknown', t('Readiness unknown')),
+    selected && section(address(selected), serverDetails(context, selected, info)),
+    h('div.board', [
+      topology(context, info, [...servers.value, ...detached], Boolean(state) && complete && servers.fresh, state),
+      h('aside', [
+        problems && h('div.problems', section(t('Problems'), problems)),
+        unacknowledged(context, one => [one.AnalysisEntry.AnalyzedInstanceKey, one.SuccessorKey].some(key => key && members.has(address(key))), info),
+        lagSection(context, name),
         jobsSection(context, name),
+        state && doctorView(context, state),
+        h('div.row', link(t('Recoveries'), title === name ? 'audit-recovery' : path('audit-recovery/alias', title))),
       ]),
     ]),
-    h('div.row', link(t('Recoveries'), title === name ? 'audit-recovery' : path('audit-recovery/alias', title))),
   ];
 }
 
@@ -119,23 +141,17 @@ export function poolsView(context) {
   return [h('h1', t('Pools')), link(cluster, path('cluster', cluster)), pools.value ? !sections.length && note(t('Nothing found.')) : pending(pools), ...sections];
 }
 
-/** @param {Context} context @returns {Child[]} */
-export function searchView(context) {
+/** @param {Context} context @param {Fleet} fleet @returns {Child[]} */
+export function searchView(context, { states, complete }) {
   const text = context.route.args.s.trim();
-  if (!text) return [h('h1', t('Search')), note(t('Cluster, host, version or tag'))];
-  const { states, complete, findings } = readFleet(context);
-  const clusters = states.filter(state => clusterTitle(state.cluster).toLowerCase().includes(text.toLowerCase()));
-  const isTag = /^[^=,~]+(=[^,]*)?$/.test(text);
+  if (!text) return [h('h1', t('Search')), note(t('Cluster, host, data centre, version or tag'))];
+  const clusters = matching(states, text);
   /** @type {Resource<Instance[]>} */
-  const servers = context.read(`search?s=${encodeURIComponent(text)}`);
-  /** @type {Resource<Key[]>} */
-  const tagged = isTag ? context.read(`tagged?tag=${encodeURIComponent(text)}`) : { value: [], fresh: true };
+  const servers = context.read(`search?wide=1&s=${encodeURIComponent(text)}`);
   return [
     h('h1', `${t('Search')}: ${text}`),
-    clusters.length > 0 && section(t('Clusters'), list(context, clusters, clusterCard)),
-    servers.value ? servers.value.length > 0 && section(t('Servers'),
-      list(context, servers.value, server => serverCard(server, complete && servers.fresh, findings))) : pending(servers),
-    tagged.value ? tagged.value.length > 0 && section(t('Tags'), list(context, tagged.value, key => h('div.card', serverLink(key)))) : pending(tagged),
-    [clusters, servers.value, tagged.value].every(found => found?.length === 0) && note(t('Nothing found.')),
+    clusters.length > 0 && section(t('Clusters'), clusterTable(context, clusters)),
+    servers.value ? servers.value.length > 0 && section(t('Servers'), serverTable(context, servers.value, complete && servers.fresh, states)) : pending(servers),
+    !clusters.length && servers.value?.length === 0 && note(t('Nothing found.')),
   ];
 }

@@ -3,7 +3,7 @@
 // The one dialog through which the page changes anything.
 import { Change } from './change.js';
 import { changeView } from './changeview.js';
-import { patch } from './dom.js';
+import { patch, rememberFocus } from './dom.js';
 
 const FOLLOW_EVERY_MS = 400;
 
@@ -14,7 +14,9 @@ export class Dialog {
     this.onSent = onSent;
     this.user = '';
     this.mayAct = false;
-    /** @type {{change: Change, element: HTMLDialogElement, drawn: string} | undefined} */
+    /** @type {ClusterState[]} */
+    this.states = [];
+    /** @type {{change: Change, element: HTMLDialogElement, drawn: string, restoreFocus: () => void} | undefined} */
     this.shown = undefined;
   }
 
@@ -24,7 +26,7 @@ export class Dialog {
     this.close();
     const element = document.body.appendChild(document.createElement('dialog'));
     const change = new Change(action, this.send, () => this.draw());
-    this.shown = { change, element, drawn: '' };
+    this.shown = { change, element, drawn: '', restoreFocus: rememberFocus() };
     element.addEventListener('submit', event => this.submit(event, change));
     // A change that runs goes on in the service.
     for (const type of ['reset', 'cancel', 'close']) element.addEventListener(type, () => this.shown?.element === element && this.close());
@@ -34,8 +36,9 @@ export class Dialog {
   }
 
   close() {
-    this.shown?.element.close(); // returns the focus
+    this.shown?.element.close();
     this.shown?.element.remove();
+    this.shown?.restoreFocus();
     this.shown = undefined;
   }
 
@@ -57,9 +60,9 @@ export class Dialog {
     const view = `${change.phase} ${change.preview?.hash}`;
     if (view !== drawn) element.replaceChildren();
     element.setAttribute('aria-label', change.operation.title);
-    patch(element, [changeView(change, this.user, this.mayAct)]);
+    patch(element, [changeView(change, this.user, this.mayAct, this.states)]);
     this.shown.drawn = view;
     // Not a button: a key that is still held must confirm nothing.
-    if (view !== drawn) (element.querySelector('input') ?? element.querySelector('h2'))?.focus();
+    if (view !== drawn) (element.querySelector('input') ?? element.querySelector('h2'))?.focus({ preventScroll: true });
   }
 }

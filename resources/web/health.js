@@ -1,10 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides how bad a server, a problem or a cluster is. `ok` needs complete and current data.
+// Decides how bad a server, an analysis result or a recovery is. `ok` needs complete and current data.
 import { t } from './i18n.js';
 
 /** @type {Level[]} */
-export const LEVELS = ['critical', 'warning', 'unknown', 'info', 'ok'];
+const LEVELS = ['critical', 'warning', 'unknown', 'info', 'ok'];
 export const THREAD = { none: -1, stopped: 0, running: 1 };
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
@@ -25,6 +25,9 @@ export const isCurrent = server => server.IsLastCheckValid && server.IsRecentlyC
 export const isLost = server => server.IsDowntimed && server.DowntimeReason === 'lost-in-recovery';
 /** @param {Level} level @param {string} text @returns {Verdict} */
 export const verdict = (level, text) => ({ level, text });
+
+/** @param {Level} level */
+export const levelText = level => ({ critical: t('Critical'), warning: t('Warning'), unknown: t('Unknown'), info: t('Info'), ok: t('OK') })[level];
 
 /** @param {Instance} server @returns {Verdict | undefined} */
 function faultOf(server) {
@@ -53,65 +56,32 @@ export function serverVerdict(server, fresh) {
   return verdict('info', fault ? `${t('In downtime')} · ${fault.text}` : t('In downtime'));
 }
 
-/** @param {Finding} finding @returns {Verdict} */
-export function findingVerdict({ analysis }) {
+/** @param {Finding} finding */
+export const isOutage = ({ analysis }) => /^(Dead|Unreachable)/.test(analysis.Analysis);
+
+/** @param {Finding} finding @returns {Level} */
+export function findingLevel({ analysis }) {
   const code = analysis.Analysis;
-  const onlyStructure = code === 'NoProblem';
+  if (code === 'TwoWriteableMasters') return 'critical'; // no downtime excuses a split brain
+  if (analysis.IsDowntimed) return 'info';
   const noWriter = analysis.StructureAnalysis?.includes('NoWriteableMasterStructureWarning');
-  const structure = noWriter ? t('No writable master') : t('Topology warning');
-  const text = onlyStructure ? structure : code;
-  if (code === 'TwoWriteableMasters') return verdict('critical', text); // no downtime excuses a split brain
-  if (analysis.IsDowntimed) return verdict('info', text);
-  return verdict(noWriter || analysis.IsActionableRecovery || /^(Dead|Unreachable|All|Locked)/.test(code) ? 'critical' : 'warning', text);
+  return noWriter || analysis.IsActionableRecovery || /^(Dead|Unreachable|All|Locked)/.test(code) ? 'critical' : 'warning';
 }
 
 /**
- * Readiness is about a master that might die. This is what is true instead when it does not respond.
- * @param {Finding[]} findings @param {Readiness} readiness
+ * The API quotes replication errors once more.
+ * @param {string} quoted @returns {string}
  */
-export function outageVerdict(findings, { master }) {
-  const down = findings.find(({ analysis }) => address(analysis.AnalyzedInstanceKey) === address(master) && /^(Dead|Unreachable)/.test(analysis.Analysis));
-  const isRecovering = down?.analysis.IsActionableRecovery && ['open', 'recovery-in-progress'].includes(down.evidence.gate?.gate ?? '');
-  return down && verdict('warning', isRecovering ? t('Failover in progress') : t('The master is unreachable'));
-}
-
-/** @param {ClusterState} state @returns {Verdict[]} */
-function readinessVerdicts({ readiness, findings, isGroup, complete, fromStandby }) {
-  const outages = readiness.flatMap(one => outageVerdict(findings, one) ?? []);
-  if (outages.length) return outages;
-  if (!readiness.length) return isGroup ? [] : [verdict('unknown', t('Readiness unknown'))];
-  if (readiness.some(one => !one.ready)) return [verdict('warning', t('Not ready for failover'))];
-  const checks = readiness.flatMap(one => one.checks ?? one.briefChecks ?? []);
-  if (checks.some(check => check.severity !== 'info') || readiness.some(one => one.warnings.length)) {
-    return [verdict('warning', complete && !fromStandby ? t('Ready, with warnings') : t('Warning'))];
+export function errorText(quoted) {
+  try {
+    return String(JSON.parse(quoted));
+  } catch {
+    return quoted;
   }
-  return fromStandby || checks.some(check => check.rule === 'unknown') ? [verdict('unknown', t('Not fully checked'))] : [];
 }
 
-/**
- * The distinct verdicts, the worst first; never empty.
- * @param {ClusterState} state @returns {Verdict[]}
- */
-export function clusterVerdicts(state) {
-  const all = [...state.findings.map(findingVerdict), ...state.servers.map(server => serverVerdict(server, false)), ...readinessVerdicts(state)];
-  if (!state.complete) all.push(verdict('unknown', t('Unknown')));
-  const seen = new Set();
-  return all.length ? all.sort(worstFirst).filter(one => !seen.has(one.text) && seen.add(one.text)) : [verdict('ok', t('OK'))];
-}
-
-/**
- * At one level, a failed master comes before a failed replica, and that before a risk.
- * @param {ClusterState[]} states
- */
-export function rankClusters(states) {
-  const ranked = states.map(state => {
-    const verdicts = clusterVerdicts(state);
-    const { level } = verdicts[0];
-    return { ...state, verdicts, level, analysed: Number(state.findings.some(one => findingVerdict(one).level === level)) };
-  });
-  return ranked.sort((a, b) => worstFirst(a, b) || b.analysed - a.analysed || b.servers.length - a.servers.length
-    || compareNames(clusterTitle(a.cluster), clusterTitle(b.cluster)));
-}
+/** @param {Instance} server */
+export const hasSqlError = server => server.ReplicationSQLThreadState === THREAD.stopped && errorText(server.LastSQLError) !== '';
 
 /** @param {Recovery} recovery @returns {Verdict} */
 export function recoveryVerdict(recovery) {

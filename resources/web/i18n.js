@@ -124,6 +124,9 @@ export function timeText(time) {
   return date.toLocaleString(catalog.language === 'en' ? 'en-GB' : catalog.language, { dateStyle: 'medium', timeStyle: 'long', hourCycle: 'h23' });
 }
 
+/** @param {number} time */
+export const clockText = time => new Date(time).toTimeString().slice(0, 5);
+
 /** @param {number} ms */
 export function durationText(ms) {
   if (ms > 0 && ms < 1_000) return t('%1 ms', Math.ceil(ms));

@@ -30,22 +30,29 @@ const taskText = task => (task.newMaster ? t('Switchover to %1', task.newMaster)
 
 /** @param {Job} job @returns {Child[]} */
 export const jobPreview = job => [
+  h('p.outcome', t('Baton restarts these servers one at a time.')),
+  ...job.tasks.map(task => task.newMaster && notice('warning', t('Writes stop during the switchover to %1.', task.newMaster))),
   ...job.warnings.map(warning => notice('warning', serviceText(warning))),
   job.lacksCandidate && notice('warning', t('While a server restarts, no replica could take over from the master.')),
   h('ol', job.tasks.map(task => h('li', taskText(task)))),
 ];
 
+/** @param {Job} job */
+export const jobTitle = job => (job.kind === 'switchover' ? t('Switchover %1', job.id) : t('Rolling restart %1', job.id));
+
+/** @param {string} kind @param {Job} job @returns {Action} */
+export const jobAction = (kind, job) => ({ kind, subject: `${job.cluster} · ${jobTitle(job)}`, target: [job.id] });
+
 /** @param {Context} context @param {Job} job */
 function jobCard(context, job) {
-  const subject = job.kind === 'switchover' ? t('Switchover %1', job.id) : t('Rolling restart %1', job.id);
   const isUnderWay = isOpen(job) && job.state !== 'scheduled';
   const current = isUnderWay && job.tasks.find(task => !task.ended);
   /** @param {string} kind */
-  const button = kind => actionButton(context, { kind, subject, target: [job.id] });
+  const button = kind => actionButton(context, jobAction(kind, job));
   return h('div.card', [
-    h('div.head', [h('strong', subject), badge(stateVerdict(job))]),
+    h('div.head', [h('strong', jobTitle(job)), badge(stateVerdict(job))]),
     job.state === 'scheduled' && note(timeText(parseTime(job.at))),
-    note(job.stop ? stopText(job) : job.status),
+    note(job.stop ? stopText(job) : serviceText(job.status)),
     job.state === 'paused' && job.hookOutput && h('code', job.hookOutput),
     h('div', job.leftUndone?.map(text => notice('warning', serviceText(text)))),
     h('ol', job.tasks.map(task => h('li', [

@@ -3,12 +3,13 @@
 // Connects the page to the browser: history, events, timers, preferences.
 import { Poller, request } from './api.js';
 import { Dialog } from './dialog.js';
-import { byId, h, patch } from './dom.js';
+import { byId, h, patch, rememberFocus } from './dom.js';
 import { watchDragging } from './drag.js';
 import { chooseLanguage, setLanguage, t } from './i18n.js';
 import { renderPage } from './page.js';
-import { parseRoute } from './routes.js';
+import { filterQuery, parseRoute } from './routes.js';
 
+const TYPING_PAUSE_MS = 150;
 const base = new URL(document.baseURI).pathname;
 const api = new URL('../api/', location.origin + base).href; // fetch() refuses a URL that has credentials
 const search = /** @type {HTMLInputElement} */ (byId('search'));
@@ -19,6 +20,7 @@ let showAll = false;
 /** @type {Action | undefined} */
 let dragged;
 let timer = 0;
+let typing = 0;
 
 /** Responses that arrive together are drawn together. */
 function drawSoon() {
@@ -28,28 +30,24 @@ function drawSoon() {
   }, 50);
 }
 
-/**
- * Rows move when their health changes; the focus follows its link.
- * @param {() => void} update
- */
-function keepingFocus(update) {
-  const href = document.activeElement?.getAttribute('href');
-  update();
-  if (!href || document.activeElement?.getAttribute('href') === href) return;
-  [...byId('main').querySelectorAll('a')].find(link => link.getAttribute('href') === href)?.focus({ preventScroll: true });
-}
-
 function draw() {
   try {
-    const page = renderPage(poller, parseRoute(location.pathname.slice(base.length), location.search), showAll, dragged);
-    Object.assign(dialog, { user: page.user, mayAct: page.mayAct });
-    keepingFocus(() => Object.entries(page.regions).forEach(([id, children]) => patch(byId(id), children)));
+    const route = parseRoute(location.pathname.slice(base.length), location.search);
+    const page = renderPage(poller, route, showAll, dragged);
+    Object.assign(dialog, { user: page.user, mayAct: page.mayAct, states: page.states });
+    const restoreFocus = rememberFocus();
+    for (const [id, children] of Object.entries(page.regions)) patch(byId(id), children);
+    restoreFocus();
+    const filter = byId('main').querySelector('input');
+    if (filter && !typing && filter.value !== route.args.s) filter.value = route.args.s;
     document.body.classList.toggle('stale', page.stale);
-    document.title = `${document.querySelector('h1')?.textContent} · Baton`;
+    document.title = `(${page.count}) ${document.querySelector('h1')?.textContent} · Baton`;
   } catch (error) {
     dialog.mayAct = false;
     // The previous picture must not stay as if it were current.
     for (const id of ['main', 'connection']) patch(byId(id), []);
+    document.querySelector('nav .badge')?.remove();
+    document.title = '(?) Baton';
     patch(byId('alert'), [h('p', t('This view cannot be shown (%1). Reload the page.', String(error)))]);
   }
   dialog.draw();
@@ -63,6 +61,22 @@ function navigate(href) {
   draw();
   byId('main').focus({ preventScroll: true });
   scrollTo(0, 0);
+}
+
+/**
+ * A filter is kept in the address, so that it survives a reload and can be shared.
+ * @param {Event} event
+ */
+function onInput(event) {
+  const field = /** @type {HTMLInputElement} */ (event.target);
+  const start = field.dataset.filter;
+  if (!start) return;
+  clearTimeout(typing);
+  typing = window.setTimeout(() => {
+    typing = 0;
+    if (field.isConnected && field.dataset.filter === start) history.replaceState(null, '', start + filterQuery(field.value));
+    draw();
+  }, TYPING_PAUSE_MS);
 }
 
 /** @param {MouseEvent} event */
@@ -119,6 +133,7 @@ watchDragging(move => {
   draw();
 }, move => dialog.open(move));
 document.addEventListener('click', onClick);
+document.addEventListener('input', onInput);
 document.addEventListener('visibilitychange', draw);
 document.addEventListener('keydown', event => {
   if (event.key !== '/' || dialog.shown || event.target instanceof HTMLInputElement) return;

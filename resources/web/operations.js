@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the page can ask the service to do. Whether an operation is possible is for the service to say.
-import { THREAD, address, isLost, isReplica } from './health.js';
+import { THREAD, address, clusterTitle, hasSqlError, isLost, isReplica } from './health.js';
 import { t } from './i18n.js';
 import { path } from './routes.js';
 
@@ -15,8 +15,12 @@ const owner = () => ({ name: 'owner', label: t('Owner') });
 const duration = (...more) => ({
   name: 'duration',
   label: t('Duration'),
-  options: [['1h', t('%1 h', 1)], ['4h', t('%1 h', 4)], ['12h', t('%1 h', 12)], ['24h', t('%1 h', 24)], ['10m', t('%1 min', 10)], ...more],
+  options: [
+    ['1h', t('%1 h', 1)], ['4h', t('%1 h', 4)], ['12h', t('%1 h', 12)], ['24h', t('%1 h', 24)], ['3d', t('%1 days', 3)], ['7d', t('%1 days', 7)],
+    ['30d', t('%1 days', 30)], ['365d', t('%1 days', 365)], ['10m', t('%1 min', 10)], ...more,
+  ],
 });
+const endsBlocker = () => t('This blocker ends. A master that is down is then replaced only if its cluster has no other blocker.');
 /** @param {string} endpoint @returns {Operation['path']} */
 const toThisServer = endpoint => ({ cluster, target }) => path(endpoint, cluster?.ClusterName ?? '', ...target);
 
@@ -30,23 +34,25 @@ const OPERATIONS = {
   'move-replicas': () => ({ title: t('Move its replicas'), destinations: '?replicas=1' }),
   'relocate': () => ({ title: t('Relocate'), preview: 'plan' }),
   'relocate-replicas': () => ({ title: t('Move its replicas'), preview: 'plan' }),
+  'take-master': () => ({ title: t('Swap with its master'), preview: 'plan' }),
   'make-co-master': () => ({ title: t('Make co-master'), preview: 'plan' }),
   'graceful-master-takeover-auto': () => ({ title: t('Switchover'), preview: 'plan' }),
   'switchover-to': () => ({ title: t('Switchover to this server'), preview: 'plan', path: toThisServer('graceful-master-takeover-auto') }),
   'recover': () => ({ title: t('Recover'), preview: 'plan' }),
-  'force-master-failover': () => ({ title: t('Force failover'), preview: 'plan', isForced: true }),
+  'force-master-failover': () => ({ title: t('Force failover'), preview: 'plan', isDangerous: true }),
   'force-master-takeover': () => ({
-    title: t('Force failover to this server'), preview: 'plan', isForced: true, path: toThisServer('force-master-takeover'),
+    title: t('Force failover to this server'), preview: 'plan', isDangerous: true, path: toThisServer('force-master-takeover'),
   }),
   'rejoin': () => ({ title: t('Rejoin'), preview: 'plan' }),
   'undo': () => ({ title: t('Undo the last move'), preview: 'plan' }),
   'start-replica': () => ({ title: t('Start replication'), preview: 'plan', opposite: 'stop-replica' }),
   'stop-replica': () => ({ title: t('Stop replication'), preview: 'plan', opposite: 'start-replica' }),
+  'skip-query': () => ({ title: t('Skip the transaction'), preview: 'plan', isDangerous: true }),
   'set-read-only': () => ({ title: t('Make read-only'), preview: 'plan', opposite: 'set-writeable' }),
-  'set-writeable': () => ({ title: t('Make writable'), preview: 'plan', opposite: 'set-read-only' }),
+  'set-writeable': () => ({ title: t('Make writable'), preview: 'plan', isDangerous: true, opposite: 'set-read-only' }),
   'rolling-restart': () => ({ title: t('Rolling restart'), preview: 'job' }),
   'pause-job': () => ({ title: t('Pause'), note: t('The job finishes its current task, and then waits until you resume it.') }),
-  'resume-job': () => ({ title: t('Resume') }),
+  'resume-job': () => ({ title: t('Resume'), note: t('The job continues with the task at which it paused.') }),
   'abort-job': () => ({ title: t('Abort'), note: t('The job finishes its current task, and cannot be resumed.') }),
   'acknowledge': () => ({
     title: t('Acknowledge'),
@@ -60,22 +66,23 @@ const OPERATIONS = {
     fields: [reason(), owner(), duration()],
     path: ({ kind, target }, values) => path(kind, ...target, values.owner, values.reason, values.duration),
   }),
-  'end-downtime': () => ({ title: t('End downtime'), note: t('If this server is down, a failover may start at once.') }),
+  'end-downtime': () => ({ title: t('End downtime'), note: t('Baton reports the problems of this server again, and its downtime no longer blocks a failover.') }),
   'begin-maintenance': () => ({
     title: t('Begin maintenance'),
     note: t('This locks the server against other operations for ten minutes.'),
     fields: [reason(), owner()],
     path: ({ kind, target }, values) => path(kind, ...target, values.owner, values.reason),
   }),
-  'end-maintenance': () => ({ title: t('End maintenance') }),
+  'end-maintenance': () => ({ title: t('End maintenance'), note: t('Other operations, including a failover, can change the server again.') }),
   'register-candidate': () => ({
     title: t('Set the promotion rule'),
-    note: t('The rule expires after CandidateInstanceExpireMinutes, which is one hour by default.'),
+    note: t('Baton uses this rule when it chooses a new master. It expires after CandidateInstanceExpireMinutes, which is one hour by default.'),
     fields: [{ name: 'rule', label: t('Promotion rule'), options: ['prefer', 'neutral', 'prefer_not', 'must_not'].map(rule => [rule, rule]) }],
     path: ({ kind, target }, values) => path(kind, ...target, values.rule),
   }),
   'discover': () => ({
     title: t('Discover a server'),
+    note: t('Baton monitors this server and the others of its cluster.'),
     fields: [{ name: 'host', label: t('Host') }, { name: 'port', label: t('Port'), value: '3306' }],
     path: ({ kind }, values) => path(kind, values.host.trim(), values.port.trim()),
   }),
@@ -86,10 +93,10 @@ const OPERATIONS = {
     fields: [reason(), owner(), duration(['0', t('Until it is resumed')])],
     path: ({ kind, target }, values) => path(kind, ...target) + query({ ...values, duration: values.duration.replace(/^0$/, '') }),
   }),
-  'resume-failover': () => ({ title: t('Resume failover'), note: t('If a master is down, a failover may start at once.') }),
+  'resume-failover': () => ({ title: t('Resume failover'), note: endsBlocker() }),
   'disable-global-recoveries': () => ({ title: t('Disable all recoveries'), note: t('Baton then replaces no dead master in any cluster.') }),
-  'enable-global-recoveries': () => ({ title: t('Enable recoveries'), note: t('If a master is down, a failover may start at once.') }),
-  'release-failover-brake': () => ({ title: t('Release the brake'), note: t('If a master is down, a failover may start at once.') }),
+  'enable-global-recoveries': () => ({ title: t('Enable recoveries'), note: endsBlocker() }),
+  'release-failover-brake': () => ({ title: t('Release the brake'), note: endsBlocker() }),
 };
 
 /** @param {string} kind @returns {Operation} */
@@ -108,14 +115,38 @@ export function actionPath(action, values) {
 /** @param {string} kind @param {Key} key @param {Cluster} [cluster] @returns {Action} */
 export const serverAction = (kind, key, cluster) => ({ kind, subject: address(key), target: [key.Hostname, key.Port], cluster });
 
+/** @param {string} kind @param {Cluster} cluster @returns {Action} */
+export const clusterAction = (kind, cluster) => ({ kind, subject: clusterTitle(cluster), target: [cluster.ClusterName], cluster });
+
+/**
+ * By the code of a reason or of its remedy.
+ * @type {Record<string, string>}
+ */
+const REMEDIES = {
+  'in-downtime': 'end-downtime', 'in-maintenance': 'end-maintenance', 'close-it': 'set-read-only', 'allow-writes': 'set-writeable',
+  'take-back': 'rejoin', 'rejoin-replica': 'rejoin',
+};
+
+/**
+ * The operation that the service advises, unless the operator has to check or choose something first.
+ * @param {Reason} reason @param {Key} key the server that it is about @param {Cluster} cluster @returns {Action | undefined}
+ */
+export function remedyOf({ whySaid, remedySaid }, key, cluster) {
+  const why = whySaid?.[0];
+  if (why?.code === 'recovered-lately') return { ...clusterAction('acknowledge', cluster), target: [why.args[0]] };
+  const kind = REMEDIES[why?.code ?? ''] ?? REMEDIES[remedySaid?.[0]?.code ?? ''];
+  return kind ? serverAction(kind, key, cluster) : undefined;
+}
+
 /**
  * The kinds that a server's menu lists.
- * @param {Instance} server @param {boolean} inMaintenance
+ * @param {Instance} server @param {boolean} inMaintenance @param {Instance} [source]
  */
-export function menuOf(server, inMaintenance) {
+export function menuOf(server, inMaintenance, source) {
   const threads = [server.ReplicationIOThreadState, server.ReplicationSQLThreadState];
   const asReplica = ['move', 'switchover-to', threads.some(one => one !== THREAD.running) && 'start-replica',
-    threads.some(one => one > THREAD.stopped) && 'stop-replica', 'undo'];
+    threads.some(one => one > THREAD.stopped) && 'stop-replica', hasSqlError(server) && 'skip-query',
+    source && isReplica(source) && !source.IsCoMaster && 'take-master', 'undo'];
   const asMaster = isLost(server) ? [] : ['graceful-master-takeover-auto'];
   return [
     isLost(server) ? 'rejoin' : !server.IsLastCheckValid && server.Replicas.length > 0 && 'recover',
@@ -129,3 +160,8 @@ export function menuOf(server, inMaintenance) {
     !isLost(server) && (isReplica(server) ? 'force-master-takeover' : 'force-master-failover'),
   ].flatMap(kind => kind || []);
 }
+
+/** @param {Instance} server @param {Cluster} cluster @param {boolean} inMaintenance @param {Instance} [source] @returns {Action} */
+export const menuAction = (server, cluster, inMaintenance, source) => ({
+  ...serverAction('menu', server.Key, cluster), kinds: menuOf(server, inMaintenance, source), isCoMaster: server.IsCoMaster,
+});

@@ -3,14 +3,13 @@
 // Computes the whole page from the route and the responses so far.
 import { clusterView, clustersView, poolsView, problemsView, searchView } from './clusters.js';
 import { h } from './dom.js';
-import { verdict } from './health.js';
+import { readFleet } from './fleet.js';
+import { verdict, worstFirst } from './health.js';
 import { t, timeText } from './i18n.js';
-import { badge, facts, link, note, notice, pending } from './parts.js';
+import { badge, facts, link, note, pending } from './parts.js';
+import { counted } from './problems.js';
 import { auditView, detectionsView, recoveriesView, recoveryView } from './records.js';
-import { fleetBanners, fleetButtons } from './switches.js';
-
-/** @param {NodeHealth} health */
-const leaderOf = health => health.ActiveNode?.Hostname && (health.RaftLeader || health.ActiveNode.Hostname);
+import { fleetButtons, leaderOf, serviceProblems } from './switches.js';
 
 /** @param {Context} context @returns {Child[]} */
 function statusView(context) {
@@ -25,28 +24,30 @@ function statusView(context) {
   ];
 }
 
-/** @type {Record<string, (context: Context) => Child[]>} */
+/** @type {Record<string, (context: Context, fleet: Fleet) => Child[]>} */
 const VIEWS = {
   clusters: clustersView, problems: problemsView, cluster: clusterView, pools: poolsView, search: searchView,
   recoveries: recoveriesView, recovery: recoveryView, detections: detectionsView, audit: auditView, status: statusView,
 };
 
-/** @param {Route} route */
-function navigation({ view }) {
+/** @param {Route} route @param {Verdict} count */
+function navigation({ view }, count) {
   return [
     [t('Clusters'), 'clusters', 'clusters', 'cluster', 'pools'],
     [t('Problems'), 'clusters-analysis', 'problems'],
     [t('Recoveries'), 'audit-recovery', 'recoveries', 'recovery', 'detections'],
     [t('Audit'), 'audit', 'audit'],
-  ].map(([text, href, ...views]) => h('a', text, { href, 'aria-current': String(views.includes(view)) }));
+  ].map(([text, href, ...views]) => h('a', [text, views.includes('problems') && badge(count)],
+    { href, 'aria-current': String(views.includes(view)) }));
 }
 
-/** @param {NodeHealth} health @param {Caller} caller */
-function nodeNotice(health, { node: { failedMembers } }) {
-  const leader = leaderOf(health);
-  if (!leader) return notice('critical', t('Baton has no leader: there is no automatic failover.'));
-  if (failedMembers) return failedMembers.length > 0 && notice('warning', t('Raft nodes down or unhealthy: %1', failedMembers.map(one => one.name).join(', ')));
-  return !health.IsActiveNode && notice('info', t('This node shows stored data. The leader, %1, may know of more problems.', leader));
+/**
+ * The number of all problems, at the level of the worst. A question mark says that there may be more.
+ * @param {Fleet} fleet @param {Banner[]} banners
+ */
+function problemCount({ states, complete }, banners) {
+  const problems = counted([...banners, ...states.flatMap(state => state.problems)]).sort(worstFirst);
+  return verdict(problems[0]?.level ?? 'info', complete ? `${problems.length}` : `${problems.length || ''}?`);
 }
 
 /**
@@ -61,22 +62,24 @@ export function renderPage(poller, route, showAll, dragged) {
   const mayWrite = caller.value?.mayWrite === true;
   const mayAct = mayWrite && trusted && poller.isCurrent();
   /** @type {Context} */
-  const context = { route, read: path => poller.read(path), trusted, fromStandby, mayWrite, mayAct, showAll, dragged };
-  const main = VIEWS[route.view](context);
-  const banners = fleetBanners(context);
+  const context = { route, read: path => poller.read(path), now: poller.now(), trusted, fromStandby, mayWrite, mayAct, showAll, dragged };
+  const fleet = readFleet(context);
+  const main = VIEWS[route.view](context, fleet);
+  const banners = serviceProblems(context);
+  const count = problemCount(fleet, banners);
   const stale = poller.stalest();
   const error = health.error ?? caller.error ?? stale?.error;
   const connection = trusted ? verdict('info', t('Live')) : verdict('unknown', t('Unknown'));
   const regions = {
     main,
-    navigation: navigation(route),
+    navigation: navigation(route, count),
     connection: [badge(stale ? verdict('critical', t('Stale')) : connection)],
     alert: [(stale || error) && h('p', [stale && h('strong', t('Stale: last updated %1.', timeText(stale.loadedAt))), ' ', error])],
-    notices: [health.fresh && health.value && caller.value && nodeNotice(health.value, caller.value), ...banners],
+    notices: route.view === 'problems' ? [] : banners.map(one => one.markup),
     about: [
       caller.value?.mayWrite === false && note(t('You have read-only access.')),
       link(t('Status'), 'status'),
     ],
   };
-  return { regions, stale: Boolean(stale), mayAct, user: caller.value?.user ?? '' };
+  return { regions, count: count.text, states: fleet.states, stale: Boolean(stale), mayAct, user: caller.value?.user ?? '' };
 }

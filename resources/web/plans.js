@@ -29,11 +29,14 @@ function nameOf(key) {
 }
 
 /** @param {Step} step */
+const stepTitle = step => stepText(step.kind, nameOf(step.target), nameOf(step.other));
+
+/** @param {Step} step */
 export function stepCard(step) {
   // A failover tries to make the dead master read-only, and expects that to fail.
   const isExpected = step.kind === 'fence' && step.state === 'failed';
   return h('div.card.step', [
-    h('div.head', [h('strong', stepText(step.kind, nameOf(step.target), nameOf(step.other))),
+    h('div.head', [h('strong', stepTitle(step)),
       isExpected ? badge(verdict('unknown', t('Not possible'))) : step.state && stateBadge(step.state)]),
     h('p', serviceText(step.why)),
     note([step.hooks, serviceText(step.outcome ?? ''), step.tookUs && durationText(step.tookUs / 1_000)].filter(Boolean).join(' · ')),
@@ -44,8 +47,24 @@ export function stepCard(step) {
 export const planNotices = plan => [
   plan.knownLoss > 0 && notice('critical', t('Transactions missing on the candidate: %1', plan.knownLoss)),
   plan.unknownLoss && notice('warning', t('Data loss cannot be ruled out: %1', serviceText(plan.unknownLoss))),
-  ...plan.warnings.map(warning => notice('warning', serviceText(warning))),
+  ...plan.warnings.map(warning => notice('warning', t('Warning: %1', serviceText(warning)))),
 ];
+
+/**
+ * What the plan leads to, and what it costs.
+ * @param {Plan} plan @returns {Child[]}
+ */
+export function planOutcome(plan) {
+  const steps = plan.stages.flatMap(stage => stage.steps);
+  const final = plan.stages.find(stage => stage.pointOfNoReturn)?.steps[0];
+  const outageMs = (plan.outageMicroseconds ?? 0) / 1_000;
+  return [
+    h('p.outcome', serviceText(plan.summary)),
+    outageMs > 0 && notice('warning', t('Writes stop for about %1.', durationText(outageMs))),
+    final && h('p.final', t('The point of no return is step %1 of %2: %3.', steps.indexOf(final) + 1, steps.length, stepTitle(final))),
+    ...planNotices(plan),
+  ];
+}
 
 /** @param {Step} one @param {Step} other */
 const isSame = (one, other) => one.id === other.id && one.kind === other.kind && nameOf(one.target) === nameOf(other.target);
@@ -56,7 +75,7 @@ const isSame = (one, other) => one.id === other.id && one.kind === other.kind &&
  */
 export function planSteps({ stages }, reported) {
   const planned = stages.flatMap(stage => stage.steps);
-  return h('div', [
+  return h('div.steps', [
     ...reported.filter(one => !planned.some(step => isSame(step, one))).map(stepCard),
     ...stages.flatMap(stage => [
       stage.pointOfNoReturn && h('p.no-return', t('Point of no return: from here on, nothing is rolled back.')),

@@ -1,90 +1,96 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Markup of a cluster's problems and of its readiness for failover.
-import { h } from './dom.js';
-import { address, findingVerdict, outageVerdict, verdict, worstFirst } from './health.js';
-import { durationText, phraseText, serviceText, t } from './i18n.js';
-import { serverAction } from './operations.js';
-import { actionButton, badge, list, note, notice, serverLink } from './parts.js';
-import { path } from './routes.js';
+// Decides what counts as a problem. One cause is one problem, although several lists of the API may report it.
+import { THREAD, address, clusterTitle, compareNames, findingLevel, isLost, isOutage, serverVerdict, worstFirst } from './health.js';
+import { parseTime } from './i18n.js';
 
-/** @param {Level} level */
-export const levelText = level => ({ critical: t('Critical'), warning: t('Warning'), unknown: t('Unknown'), info: t('Info'), ok: t('OK') })[level];
+const FAILED_JOB_SHOWN_MS = 24 * 3_600_000;
 
-/** @param {Reason} reason */
-const reasonText = reason => h('div', [h('p', phraseText(reason.whySaid, reason.why)), note(phraseText(reason.remedySaid, reason.remedy))]);
+/**
+ * Whether this blocker is also listed as a problem, with the button that ends it.
+ * @param {{gate?: string}} blocker
+ */
+export const isSwitch = ({ gate }) => ['paused', 'failover-brake', 'globally-disabled'].includes(gate ?? '');
 
-/** @param {Context} context @param {Finding} finding */
-function findingCard(context, finding) {
-  const { analysis, evidence } = finding;
-  const judged = findingVerdict(finding);
-  const { gate } = evidence;
-  const isDown = judged.level === 'critical' && /^(Dead|Unreachable)/.test(analysis.Analysis);
-  const isBlocked = isDown && gate && !['open', 'recovery-in-progress'].includes(gate.gate);
-  const reason = gate?.whySaid?.[0].code === 'no-recovery' ? isDown && evidence : gate;
-  /** @param {string} kind */
-  const button = kind => actionButton(context, serverAction(kind, analysis.AnalyzedInstanceKey, analysis.ClusterDetails));
-  return h(`div.card.${judged.level}`, [
-    h('div.head', [serverLink(analysis.AnalyzedInstanceKey), badge(judged)]),
-    h('p', serviceText(analysis.Description.replace(/^No problem found\. ?/, ''))),
-    ...(analysis.StructureAnalysis ?? []).map(code => h('p', phraseText([{ code, args: [] }], code))),
-    isBlocked && h('h3', t('Why no failover?')),
-    reason && reasonText(reason),
-    isDown && gate?.gate !== 'recovery-in-progress' && h('div.row', [
-      analysis.IsActionableRecovery && button('recover'),
-      analysis.IsMaster && button('force-master-failover'),
-    ]),
-  ]);
+/**
+ * Downtimes are listed, but not counted.
+ * @template {{level: Level}} T @param {T[]} problems
+ */
+export const counted = problems => problems.filter(one => one.level !== 'info');
+
+/**
+ * A job that has ended badly is a problem for a day, or until its cluster has a newer job.
+ * @param {Job[]} jobs the newest first @param {number} now
+ */
+export function troubledJobs(jobs, now) {
+  return jobs.filter(job => {
+    const wasRequested = /^(by |on request$)/.test(job.status);
+    const hasFailed = job.state === 'done' ? job.leftUndone?.length : ['aborted', 'dropped'].includes(job.state) && !wasRequested;
+    return job.state === 'paused'
+      || (hasFailed && now - parseTime(job.changed) < FAILED_JOB_SHOWN_MS && job === jobs.find(one => one.cluster === job.cluster));
+  });
+}
+
+/** @param {Finding[]} findings @param {Key} key */
+const isDown = (findings, key) => findings.some(one => isOutage(one) && address(one.analysis.AnalyzedInstanceKey) === address(key));
+
+/** @param {ClusterFacts} facts @param {Instance} server */
+function followsFromOutage({ findings }, server) {
+  if (server.IsDowntimed) return false;
+  if (!server.IsLastCheckValid) return isDown(findings, server.Key);
+  return server.ReplicationIOThreadState > THREAD.running && server.ReplicationSQLThreadState === THREAD.running && isDown(findings, server.MasterKey);
+}
+
+/** @param {ClusterFacts} facts @param {Finding} finding */
+function repeatsServer({ servers }, { analysis }) {
+  const server = servers.find(one => address(one.Key) === address(analysis.AnalyzedInstanceKey));
+  if (!server) return false;
+  return analysis.Analysis.endsWith('FailingToConnectToMaster')
+    || (isLost(server) && /^(SeparatedServer|DeadMasterWithoutReplicas|NoProblem)$/.test(analysis.Analysis));
+}
+
+/** @param {ClusterFacts} facts @param {Readiness} readiness */
+function isProblemOfItsOwn({ findings }, { statement, master, blockers, warnings, protection }) {
+  if (['ok', 'info'].includes(statement.level)) return false;
+  if (findings.some(one => findingLevel(one) === 'critical' && address(one.analysis.AnalyzedInstanceKey) === address(master))) return false;
+  const missesPolicy = protection.configured !== 'unmanaged' && protection.state !== 'protected';
+  return statement.level === 'critical' || missesPolicy || warnings.length > 0 || !blockers.length || !blockers.every(isSwitch);
+}
+
+/** @param {ClusterFacts} facts @returns {Problem[]} the worst first */
+function problemsOf(facts) {
+  /** @type {Level} */
+  const level = 'warning';
+  /** @type {Problem[]} */
+  const problems = [
+    ...facts.findings.filter(one => !repeatsServer(facts, one)).map(finding => ({ level: findingLevel(finding), finding })),
+    ...facts.servers.filter(one => !followsFromOutage(facts, one)).map(server => ({ level: serverVerdict(server, false).level, server })),
+    ...facts.jobs.map(job => ({ level, job })),
+    ...facts.pause ? [{ level, pause: facts.pause }] : [],
+    ...facts.readiness.filter(one => isProblemOfItsOwn(facts, one)).map(({ statement }) => ({ level: statement.level, statement })),
+  ];
+  // Doctor also reports most of the above.
+  const critical = facts.readiness.flatMap(one => one.briefChecks ?? []).filter(check => check.severity === 'critical');
+  if (critical.length && !problems.length) problems.push({ level, rules: [...new Set(critical.map(check => check.rule))] });
+  return problems.sort(worstFirst);
+}
+
+/** @param {ClusterFacts} facts @returns {Level} */
+function levelWithoutProblems({ readiness, isGroup, complete, fromStandby }) {
+  const isChecked = readiness.length ? !fromStandby && !readiness.some(one => one.briefChecks?.some(check => check.rule === 'unknown')) : isGroup;
+  if (readiness.some(one => one.statement.level === 'warning')) return 'warning'; // by a switch for all clusters
+  return complete && isChecked ? 'ok' : 'unknown';
 }
 
 /**
- * A dead master gives each replica a problem too. Those are folded, so that the cause and the topology stay in sight.
- * @param {Context} context @param {Finding[]} findings
+ * The worst first. At one level, a failed master comes before a failed replica, and that before a risk.
+ * @param {ClusterFacts[]} clusters @returns {ClusterState[]}
  */
-export function findingList(context, findings) {
-  const [worst] = findings.map(findingVerdict).sort(worstFirst);
-  const lesser = findings.filter(one => findingVerdict(one).level !== worst.level);
-  /** @param {Finding} finding */
-  const card = finding => findingCard(context, finding);
-  return h('div', [
-    list(context, findings.filter(one => findingVerdict(one).level === worst.level), card),
-    lesser.length > 0 && h('details.more', [h('summary', t('More problems: %1', lesser.length)), list(context, lesser, card)]),
-  ]);
-}
-
-/** @param {string[]} servers */
-const namesOf = servers => servers.slice(0, 3).join(', ') + (servers.length > 3 ? ', …' : '');
-
-/** @param {Check} check */
-const checkCard = check => h(`details.card.${check.severity}`, [
-  h('summary', [badge(verdict(check.severity, levelText(check.severity))), ` ${namesOf(check.servers)}: `, serviceText(check.consequence)]),
-  note(`${check.rule}: ${check.servers.join(', ')}`),
-  h('code', serviceText(check.remedy)),
-]);
-
-/** @param {Context} context @param {Readiness} readiness @param {ClusterState} state */
-function readinessCard(context, readiness, state) {
-  const { ready, master, successor } = readiness;
-  const fresh = state.complete && !state.fromStandby;
-  const outage = outageVerdict(state.findings, readiness);
-  const checks = readiness.briefChecks ? context.read(path('v2/readiness', readiness.cluster)).value?.[0]?.checks : readiness.checks;
-  const whenReady = fresh ? verdict('ok', t('Ready for failover')) : verdict('unknown', t('Readiness unknown'));
-  const judged = outage ?? (ready ? whenReady : verdict('warning', t('Not ready for failover')));
-  return h('div', [
-    h(`div.card.${judged.level}`, [
-      badge(judged),
-      ready && fresh && !outage && successor && h('p', t('%1 would replace %2 in about %3, at worst %4.', address(successor), address(master),
-        durationText(readiness.expectedOutageMs), durationText(readiness.worstOutageMs))),
-      ...readiness.blockers.map(reasonText),
-      readiness.mayLoseWrites && note(t('A failover may lose the last writes.')),
-    ]),
-    list(context, readiness.warnings, warning => h('p.card.warning', serviceText(warning))),
-    list(context, checks ?? [], checkCard),
-  ]);
-}
-
-/** @param {Context} context @param {ClusterState} state */
-export function readinessList(context, state) {
-  if (state.readiness.length) return h('div', state.readiness.map(one => readinessCard(context, one, state)));
-  return state.isGroup ? note(t('The group elects its own primary.')) : notice('unknown', t('Readiness unknown'));
+export function rankClusters(clusters) {
+  const states = clusters.map(facts => {
+    const problems = problemsOf(facts);
+    const [{ level }] = [...problems, { level: levelWithoutProblems(facts) }].sort(worstFirst);
+    return { ...facts, problems, level, cause: ['job', 'server', 'finding'].findIndex(kind => kind in (problems[0] ?? {})) };
+  });
+  return states.sort((a, b) => worstFirst(a, b) || b.cause - a.cause || compareNames(clusterTitle(a.cluster), clusterTitle(b.cluster)));
 }

@@ -4,11 +4,12 @@
 import { h } from './dom.js';
 import { address, clusterTitle, recoveryVerdict } from './health.js';
 import { serviceText, t, timeText } from './i18n.js';
-import { actionButton, badge, link, list, note, notice, pending, section, serverLink } from './parts.js';
+import { actionButton, badge, filterField, link, list, note, notice, pending, section, serverLink, table } from './parts.js';
 import { planNotices, stateBadge, stepCard } from './plans.js';
-import { pageOf, path } from './routes.js';
+import { filterQuery, pageOf, path } from './routes.js';
 
 const PAGE_SIZE = 20; // as the API pages
+const AUDIT_PAGE_SIZE = 50;
 const UNACKNOWLEDGED_SHOWN = 3;
 
 /** @param {Recovery} recovery */
@@ -23,8 +24,8 @@ function isSwitchover({ read }, recovery) {
   return Boolean(read(path('v2/recovery', recovery.UID)).value?.plan?.command?.startsWith('graceful-'));
 }
 
-/** @param {Context} context @param {Recovery} recovery */
-function recoveryCard(context, recovery) {
+/** @param {Context} context @param {Recovery} recovery @param {Cluster} [cluster] */
+function recoveryCard(context, recovery, cluster = recovery.AnalysisEntry.ClusterDetails) {
   const judged = recoveryVerdict(recovery);
   const title = titleOf(recovery, isSwitchover(context, recovery) ? t('Switchover') : undefined);
   const successor = recovery.IsSuccessful && recovery.SuccessorKey?.Hostname ? [' → ', serverLink(recovery.SuccessorKey)] : [];
@@ -35,7 +36,7 @@ function recoveryCard(context, recovery) {
     recovery.LostReplicas.length > 0 && h('p', t('Lost replicas: %1', recovery.LostReplicas.map(address).join(', '))),
     h('div', recovery.AllErrors?.map(error => error && h('code', serviceText(error)))),
     recovery.Acknowledged ? note(t('Acknowledged by %1: %2', recovery.AcknowledgedBy, recovery.AcknowledgedComment))
-      : recovery.RecoveryEndTimestamp && actionButton(context, { kind: 'acknowledge', subject: title, target: [recovery.UID] }),
+      : recovery.RecoveryEndTimestamp && actionButton(context, { kind: 'acknowledge', subject: title, target: [recovery.UID], cluster }),
   ]);
 }
 
@@ -47,19 +48,20 @@ const detectionCard = detection => h('div.card', [
   detection.RelatedRecoveryId > 0 && link(t('Recovery'), path('audit-recovery/id', detection.RelatedRecoveryId)),
 ]);
 
-/** @param {Context} context @param {(recovery: Recovery) => boolean} isWanted */
-export function unacknowledged(context, isWanted) {
+/** @param {Context} context @param {(recovery: Recovery) => boolean} isWanted @param {Cluster} [cluster] */
+export function unacknowledged(context, isWanted, cluster) {
   /** @type {Resource<Recovery[]>} */
   const recoveries = context.read('audit-recovery?unacknowledged=true');
   const title = t('Unacknowledged recoveries');
   if (!recoveries.value) return recoveries.error && section(title, pending(recoveries));
   const wanted = recoveries.value.filter(isWanted);
-  return wanted.length > 0 && section(title, list(context, wanted.slice(0, UNACKNOWLEDGED_SHOWN), one => recoveryCard(context, one)),
+  return wanted.length > 0 && section(title, list(context, wanted.slice(0, UNACKNOWLEDGED_SHOWN), one => recoveryCard(context, one, cluster)),
     wanted.length > UNACKNOWLEDGED_SHOWN && link(t('Older'), 'audit-recovery'));
 }
 
 /** @param {string} start @param {number} page @param {boolean} hasMore */
-const pager = (start, page, hasMore) => h('div.row', [page > 0 && link(t('Newer'), path(start, page - 1)), hasMore && link(t('Older'), path(start, page + 1))]);
+const pager = (start, page, hasMore, query = '') => h('div.row',
+  [page > 0 && link(t('Newer'), path(start, page - 1) + query), hasMore && link(t('Older'), path(start, page + 1) + query)]);
 
 /** @param {Context} context @param {string} endpoint also the page's path @param {(row: Recovery) => Child} render @returns {Child[]} */
 function pagedRecords(context, endpoint, render) {
@@ -106,28 +108,33 @@ export function recoveryView(context) {
 }
 
 /** @param {AuditEntry} entry */
-const auditCard = entry => h('div.card', [
-  h('div.head', [h('strong', `${entry.what} ${entry.server}`), entry.outcome && stateBadge(entry.outcome)]),
-  h('p', serviceText(entry.text)),
-  note([timeText(entry.at), entry.by].filter(Boolean).join(' · ')),
+const auditRow = entry => h('tr.card', [
+  h('td.short.muted', timeText(entry.at)),
+  h('td.name', entry.what),
+  h('td.short', entry.server),
+  h('td.text', serviceText(entry.text)),
+  h('td.short', entry.by),
+  h('td.short', entry.outcome && stateBadge(entry.outcome)),
 ]);
 
 /** @param {Context} context @returns {Child[]} */
 export function auditView(context) {
-  const { host, port } = context.route.args;
+  const { host, port, s: words } = context.route.args;
   const server = host ? address({ Hostname: host, Port: Number(port) }) : '';
-  const heading = h('h1', `${t('Audit')} ${server}`.trim());
+  const start = host ? path('audit/instance', host, port) : 'audit';
+  const heading = h('div.title', [h('h1', `${t('Audit')} ${server}`.trim()), filterField(start, t('Filter by operation, server, user or text'))]);
   /** @type {Resource<Audit>} */
-  const audit = context.read(`v2/audit?search=${encodeURIComponent(server)}`);
+  const audit = context.read(`v2/audit?search=${encodeURIComponent(`${server} ${words}`.trim())}`);
   if (!audit.value) return [heading, pending(audit)];
   const page = pageOf(context.route);
-  const rest = audit.value.acts.filter(one => !server || [one.server, ...one.others].includes(server)).slice(page * PAGE_SIZE);
-  const hasMore = rest.length > PAGE_SIZE;
+  const rest = audit.value.acts.filter(one => !server || [one.server, ...one.others].includes(server)).slice(page * AUDIT_PAGE_SIZE);
+  const hasMore = rest.length > AUDIT_PAGE_SIZE;
+  const titles = [t('Time'), t('Operation'), t('Host'), t('Details'), t('User'), t('Result')];
   return [
     heading,
     !audit.value.hasMarks && notice('info', t('Set AuditToBackendDB to list downtimes, tags and acknowledgements too.')),
-    rest.length ? list(context, rest.slice(0, PAGE_SIZE), auditCard) : note(t('Nothing found.')),
+    rest.length ? table('audit', titles, rest.slice(0, AUDIT_PAGE_SIZE).map(auditRow)) : note(t('Nothing found.')),
     !hasMore && !audit.value.isWhole && note(t('Older entries are not shown.')),
-    pager(host ? path('audit/instance', host, port) : 'audit', page, hasMore),
+    pager(start, page, hasMore, filterQuery(words)),
   ];
 }

@@ -57,5 +57,8 @@ export function parseRoute(relativePath, query = '') {
  */
 export const path = (start, ...values) => [start, ...values.map(value => encodeURIComponent(value).replaceAll('%3A', ':'))].join('/');
 
+/** @param {string} text */
+export const filterQuery = text => text && `?s=${encodeURIComponent(text)}`;
+
 /** @param {Route} route */
 export const pageOf = route => (/^\d{1,9}$/.test(route.args.page ?? '') ? Number(route.args.page) : 0);

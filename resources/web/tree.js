@@ -5,15 +5,15 @@ import { address, compareNames, isLost, isReplica, serverVerdict, worstFirst } f
 /** @typedef {{server: Instance, name: string, level: Level, parent?: Branch, children: Branch[]}} Branch */
 
 /**
- * Gives each branch the worst level within it, and sorts by that.
+ * Gives each branch the worst level within it. The order is by name, so that no card moves when its health changes.
  * @param {Branch[]} branches
  */
 function sortBranches(branches) {
   for (const branch of branches) {
-    const [worst] = sortBranches(branch.children);
+    const [worst] = [...sortBranches(branch.children)].sort(worstFirst);
     if (worst && worstFirst(worst, branch) < 0) branch.level = worst.level;
   }
-  return branches.sort((a, b) => worstFirst(a, b) || compareNames(a.name, b.name));
+  return branches.sort((a, b) => compareNames(a.name, b.name));
 }
 
 /**

@@ -23,7 +23,7 @@ interface Server {
     gtidCurrentPos?: string; gtidReceived?: string; channels?: { name: string; master: Key; ioThreadState: number; sqlThreadState: number }[];
   };
 }
-interface Cluster { ClusterName: string; ClusterAlias: string; CountInstances: number }
+interface Cluster { ClusterName: string; ClusterAlias: string; CountInstances: number; MaxLagSeconds?: number }
 interface Phrase { code: string; args: string[] }
 interface Reason { why: string; remedy: string; whySaid?: Phrase[]; remedySaid?: Phrase[] }
 interface Gate extends Reason { gate: string }
@@ -33,12 +33,15 @@ interface Analysis {
 }
 interface Finding { analysis: Analysis; evidence: Reason & { gate: Gate | null } }
 interface Check { rule: string; severity: Level; servers: string[]; consequence: string; remedy: string }
+interface StatementLine { kind: string; text: string; gate?: string; said?: Phrase[] }
+interface Statement { level: Level; outcome: string; summary: string[]; lines: StatementLine[] }
 interface Readiness {
-  cluster: string; ready: boolean; master: Key; successor: Key | null; expectedOutageMs: number; worstOutageMs: number;
-  mayLoseWrites: boolean; blockers: Gate[]; warnings: string[];
-  /** A summary has `briefChecks` instead. Both are missing when the raft leader runs an older version. */
+  cluster: string; master: Key; statement: Statement; blockers: Gate[]; warnings: string[];
+  protection: { configured: string; policy: string; state: string; acknowledgers: string[] };
+  /** A summary has `briefChecks` instead. */
   checks?: Check[]; briefChecks?: Pick<Check, 'rule' | 'severity'>[];
 }
+interface Curve { server: string; lagSeconds: (number | null)[] }
 interface Recovery {
   Id: number; UID: string; AnalysisEntry: Analysis; SuccessorKey: Key | null; IsSuccessful: boolean;
   LostReplicas: Key[]; AllErrors: string[] | null; RecoveryStartTimestamp: string; RecoveryEndTimestamp: string;
@@ -66,7 +69,7 @@ interface Dossier {
 interface AuditEntry { at: string; what: string; server: string; others: string[]; text: string; by: string; outcome: string }
 interface Audit { acts: AuditEntry[]; hasMarks: boolean; isWhole: boolean }
 interface Job {
-  id: number; kind: string; state: string; stop: string; phase: string; status: string; at: string;
+  id: number; kind: string; state: string; stop: string; phase: string; status: string; at: string; changed: string; cluster: string;
   hash: string; warnings: string[]; lacksCandidate: boolean; leftUndone?: string[]; hookOutput: string;
   tasks: { server: string; newMaster: string; ended: string }[];
 }
@@ -76,14 +79,25 @@ interface NodeHealth { Hostname: string; IsActiveNode: boolean; ActiveNode: { Ho
 type Level = 'critical' | 'warning' | 'unknown' | 'info' | 'ok';
 interface Verdict { level: Level; text: string }
 /** `servers` has those with a problem or a downtime. `complete`: all sources are loaded and current. */
-interface ClusterState { cluster: Cluster; servers: Instance[]; findings: Finding[]; readiness: Readiness[]; isGroup: boolean; complete: boolean; fromStandby: boolean }
+interface ClusterFacts {
+  cluster: Cluster; servers: Instance[]; findings: Finding[]; readiness: Readiness[]; jobs: Job[]; pause?: Pause;
+  isGroup: boolean; complete: boolean; fromStandby: boolean;
+}
+/** It has one of the optional members. `rules` are doctor's. */
+interface Problem { level: Level; finding?: Finding; server?: Instance; job?: Job; pause?: Pause; statement?: Statement; rules?: string[] }
+interface ClusterState extends ClusterFacts { level: Level; problems: Problem[] }
+/** Without `clusters.value` there are no states; `failed` is any other source that could not be loaded. */
+interface Fleet { clusters: Resource<Cluster[]>; states: ClusterState[]; complete: boolean; failed?: Resource<unknown> }
+interface Banner { level: Level; markup: Markup }
 interface Route { view: string; args: Record<string, string> }
 /** `kinds` are the entries of a menu; `onto` is the server on which another was dropped. */
-interface Action { kind: string; subject: string; target: (string | number)[]; cluster?: Cluster; kinds?: string[]; onto?: string }
+interface Action {
+  kind: string; subject: string; target: (string | number)[]; cluster?: Cluster; kinds?: string[]; onto?: string; isCoMaster?: boolean;
+}
 interface Field { name: string; label: string; value?: string; options?: [string, string][] }
 interface Operation {
   title: string; note?: string; fields?: Field[]; path?: (action: Action, values: Record<string, string>) => string;
-  preview?: 'plan' | 'job'; isForced?: boolean; opposite?: string;
+  preview?: 'plan' | 'job'; isDangerous?: boolean; opposite?: string;
   /** The user picks one of the service's destinations, which are asked for with this query. */
   destinations?: string;
 }
@@ -93,6 +107,7 @@ interface Resource<T> { value?: T; error?: string; fresh: boolean }
 /** What a view is computed from. */
 interface Context {
   route: Route;
+  now: number;
   read(path: string): Resource<any>;
   /** False while the node is not known to be healthy. */
   trusted: boolean;

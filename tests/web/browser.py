@@ -31,14 +31,21 @@ class Browser:
         self.driver = webdriver.Chrome(service=Service(driver), options=options)
         self.emulate()
 
-    def emulate(self, width: int = 360, scheme: str = "dark") -> None:
+    def emulate(self, width: int = 360, scheme: str = "dark", height: int = 780) -> None:
         self.driver.execute_cdp_cmd("Emulation.setDeviceMetricsOverride",
-                                    {"width": width, "height": 780, "deviceScaleFactor": 1, "mobile": width < 600})
+                                    {"width": width, "height": height, "deviceScaleFactor": 1, "mobile": width < 600})
         self.driver.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": [{"name": "prefers-color-scheme", "value": scheme}]})
         self.width = width
 
     def texts(self, selector: str) -> list[str]:
         return self.driver.execute_script("return [...document.querySelectorAll(arguments[0])].map(one => one.textContent)", selector)
+
+    def boxes(self, selector: str) -> list[dict]:
+        return self.driver.execute_script(
+            "return [...document.querySelectorAll(arguments[0])].map(one => one.getBoundingClientRect().toJSON())", selector)
+
+    def focused(self) -> str:
+        return self.driver.execute_script(FOCUSED)
 
     def wait(self, condition, what: str) -> None:
         try:
@@ -58,13 +65,13 @@ class Browser:
 
     def press(self, text: str) -> None:
         """Reaches the link or button with Tab, and presses Enter."""
-        def focused() -> bool:
+        def is_reached() -> bool:
             for _ in range(10):
                 self.type(Keys.TAB)
-                if text in self.driver.execute_script(FOCUSED):
+                if text in self.focused():
                     return True
             return False
-        self.wait(focused, f"Tab does not reach {text}")
+        self.wait(is_reached, f"Tab does not reach {text}")
         self.type(Keys.ENTER)
 
     def drag(self, name: str, onto: str, hint: str) -> None:

@@ -42,7 +42,8 @@ class InBrowser(stage.Scenario):
         self.open(f"cluster/instance/{self.key('n2')}")
         self.page.press("Begin downtime")
         self.page.type(reason, Keys.TAB, "ann", Keys.ENTER)
-        self.page.see(".tree .card", "In downtime", "ann", reason)
+        self.page.see(".tree .card", "In downtime")
+        self.page.see(".problem", "ann", reason)
 
     def end_downtime(self):
         self.page.press("End downtime")
@@ -57,6 +58,12 @@ class InBrowser(stage.Scenario):
 
 
 class Jobs(InBrowser):
+    options = ("--read-only=1",)  # Baton restarts no master that starts writable
+
+    def begin(self, **overrides):
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        super().begin(**overrides)
+
     def configured(self):
         return super().configured() | {"RestartServerProcesses": ["false"],
                                        "ReplicationCredentialsQuery": f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'"}
@@ -65,14 +72,18 @@ class Jobs(InBrowser):
         self.open(f"cluster/instance/{self.key('n1')}")
         self.page.press("Rolling restart")
         self.page.see("dialog ol", f"Restart {self.baton.address('n2')}", "Switchover to")
-        self.page.press("Rolling restart")
+        self.page.type("shop", Keys.ENTER)
         self.page.see(".card", "Rolling restart 1", "paused", "exit code 1", "Switchover to")
         self.page.screenshot("job")
+        self.page.press("Clusters")
+        self.page.see(".clusters", "Rolling restart 1 is paused")
+        self.page.press("Problems")
         for button, audited in (("Resume", "asks to resume"), ("Abort", "asks to abort")):
             self.page.press(button)
             self.page.press(button)
             self.page.gone("dialog")
             self.assertIn(audited, str(self.baton.get("audit")))
+        self.open("cluster/alias/shop")
         self.page.see(".card", "Rolling restart 1", "aborted")
 
 
@@ -81,14 +92,15 @@ class Page(InBrowser):
         page, old = self.page, self.baton.address("n1")
         self.open("")
         page.press("shop")
-        page.see(".tree li li .ok", "Replica", "Lag: 0 s", "IO running", "SQL running", self.baton.instance("n2")["Version"][:5])
-        page.see(".badge", "Ready for failover")
+        page.see(".tree li li .ok", "Lag: 0 s", self.baton.instance("n2")["Version"][:5])
+        page.see(".statement", "takes over", "Warning: semi-sync is off")
         page.screenshot("healthy")
         self.baton.api("disable-global-recoveries")
         self.sb.fault("n1", "kill9")
-        page.see(".card.critical", "DeadMaster", "Why no failover?", "enable-global-recoveries")
+        page.see(".card.critical", "The master does not respond", "Why no failover?", "disabled")
+        page.see(".statement", "Baton does not replace it", "Blocker:")
         page.see(".tree .card", old, "Unreachable")
-        page.see(".tree .card", "IO connecting")
+        page.see(".tree .card", "IO thread connecting")
         for language, words in (("zh-CN", "为何未切换"), ("zh-TW", "為何未移轉"), ("en", "Why no")):
             Select(page.driver.find_element("id", "language")).select_by_value(language)
             page.see("h3", words)
@@ -96,9 +108,9 @@ class Page(InBrowser):
             page.screenshot(f"dead-{language}")
         self.baton.api("enable-global-recoveries")
         recovery = self.baton.wait_recovered("n1")
-        page.see(".tree > ul > li > .card", self.settled().address, "Master · writable")
+        page.see(".tree > ul > li > .card", self.settled().address, "Master", "writable")
         page.see("button", "Acknowledge")
-        page.see(".badge", "Ready for failover")
+        page.see(".statement", "takes over", "Warning: semi-sync is off")
         page.emulate(1200, "light")
         page.screenshot("recovered")
         page.emulate(scheme="light")
@@ -113,7 +125,7 @@ class Page(InBrowser):
     def follow_links(self, old, recovery):
         new = self.settled().address
         self.baton.api(f"submit-pool-instances/readers?instances={new}")
-        links = (("clusters", "Clusters", "Lost in recovery"), ("clusters-analysis", "Problems", "Lost in recovery"),
+        links = (("clusters", "Clusters", "left the cluster"), ("clusters-analysis", "Problems", "left the cluster"),
                  (f"cluster/{old}", "shop", f"replaced by {new}"), ("cluster/alias/shop", "shop", new),
                  (f"cluster-pools/{new}", "Pools", "readers"), (f"search/{new}", "Search", "writable"),
                  ("audit", "Audit", old), (f"audit/instance/{self.key('n1')}/0", "Audit", "Done"),
@@ -153,7 +165,7 @@ class Page(InBrowser):
         self.end_downtime()
         self.page.type("/", "note", Keys.ENTER)
         self.page.see("h1", "Search: note")
-        self.page.see("section", "Tags", self.baton.address("n2"))
+        self.page.see(".servers", self.baton.address("n2"))
         self.page.driver.back()
         self.page.see(".details")
 
@@ -165,18 +177,18 @@ class Page(InBrowser):
         servers[-1] |= {"Key": {"Hostname": HTML + "x" * 80, "Port": 3306}, "IsLastCheckValid": False, "ClusterName": "db499:3306"}
         clusters = [{"ClusterName": f"db{n}:3306", "ClusterAlias": f"shard{n}", "CountInstances": 4} for n in range(500)]
         proxy.replaced = {"/api/cluster/alias/shop": servers, "/api/problems": servers[-1:],
-                          "/api/clusters-info": clusters + self.baton.get("clusters-info")}
+                          "/api/clusters-info?lag=1": clusters + self.baton.get("clusters-info")}
         self.open("clusters")
-        self.page.see(".clusters li:first-child", "shard499", "Unreachable")
+        self.page.see(".clusters tr:first-child", "shard499", "unreachable")
         self.page.screenshot("many-clusters")
         self.open("cluster/alias/shop")
-        self.page.see(".tree li li:first-child", HTML, "Unreachable")
+        self.page.see(".tree li li", HTML, "Unreachable")
         self.page.screenshot("many-servers")
         self.page.driver.find_element("css selector", "[data-show-all]").send_keys(Keys.ENTER)
         self.assertEqual((len(self.page.texts(".tree .card")), self.page.texts("img")), (2000, []))
         self.page.driver.execute_script("document.querySelector('a[href*=\"/db7/\"]').focus()")
         servers[1501]["ReplicationSQLThreadState"] = 0
-        self.page.see(".tree li li:nth-child(2)", "db1500:", "SQL thread stopped")
+        self.page.see(".tree li li", "db1500:", "SQL thread stopped")
         self.assertEqual(self.page.texts("a:focus"), ["db7:3306"])
 
 
@@ -229,7 +241,7 @@ class Raft(InBrowser, electing.Grouped):
         self.end_downtime()
         self.sb.fault("n1", "kill9")
         self.baton.wait_recovered("n1")
-        self.page.see(".tree > ul > li > .card", self.settled().address, "Master · writable")
+        self.page.see(".tree > ul > li > .card", self.settled().address, "Master", "writable")
         self.acknowledge()
         self.page.see(".tree .ok")
         for node in self.group.others(follower):

@@ -7,7 +7,7 @@ import { ServiceError } from '../../../resources/web/api.js';
 import { Change } from '../../../resources/web/change.js';
 import { changeView } from '../../../resources/web/changeview.js';
 import { actionPath, menuOf, serverAction } from '../../../resources/web/operations.js';
-import { cluster, key, server } from './fixtures.js';
+import { cluster, job, key, server } from './fixtures.js';
 
 const STEP = { id: 1, kind: 'point-to', target: { host: 'b', port: 3306 }, other: null, hooks: '', why: '' };
 /** @param {string} hash @returns {Plan} */
@@ -35,7 +35,7 @@ async function begin(kind, responses, more) {
 
 test('the plan that was shown is confirmed once, however often the button is pressed', async () => {
   const { change, confirmed, shown } = await begin('relocate', []);
-  assert.match(shown(), /Move b.*It lags.*Point of no return.*point-to b:3306/);
+  assert.match(shown(), /Move b.*no return is step 1 of 1.*It lags.*Point of no return.*point-to b:3306/);
   await Promise.all([change.confirm({}), change.confirm({})]);
   await change.confirm({});
   assert.match(confirmed().join(' '), /^relocate\/b\/3306\?confirm=one&id=\S+$/);
@@ -76,6 +76,18 @@ test('a forced failover needs the name of the cluster', async () => {
   assert.equal(confirmed().length, 1);
 });
 
+test('so does every change that stops writes, adds a writer or skips a transaction, and no other', async () => {
+  /** @type {[string, Plan | Job, string, Partial<Action>?][]} */
+  const rows = [
+    ['undo', { ...plan('one'), outageMicroseconds: 500 }, 'shop'], ['undo', plan('one'), ''],
+    ['set-read-only', { ...plan('one'), outageMicroseconds: -1_000 }, 'shop'], ['set-read-only', plan('one'), ''],
+    ['set-read-only', plan('one'), 'shop', { isCoMaster: true }], ['set-writeable', plan('one'), 'shop'], ['skip-query', plan('one'), 'shop'],
+    ['recover', { ...plan('one'), stages: [{ pointOfNoReturn: true, steps: [{ ...STEP, kind: 'set-writeable' }] }] }, 'shop'],
+    ['rolling-restart', job({ tasks: [{ server: 'a', newMaster: 'b', ended: '' }] }), 'shop'], ['rolling-restart', job({}), ''],
+  ];
+  for (const [kind, preview, name, more] of rows) assert.equal((await begin(kind, [[/plan=1/, preview]], more)).change.nameToType, name, kind);
+});
+
 test('a refusal shows its reason, and cannot be confirmed', async () => {
   const places = [{ key: key('c'), possible: false, why: 'c has no binlog', operation: [] }];
   const { change, confirmed, shown } = await begin('move', [[/destinations/, places]], { onto: 'c:3306' });
@@ -97,8 +109,8 @@ test('the steps of an earlier run of the same plan are not shown as progress', a
 test('every entry of a menu leads to an endpoint', () => {
   const catalogue = readdirSync('model/api').map(file => readFileSync(`model/api/${file}`, 'utf8')).join();
   const servers = [server('b', 'a'), server('b', 'a', { ReplicationIOThreadState: 0, IsDowntimed: true, DowntimeReason: 'lost-in-recovery' }),
-    server('a', '', { IsLastCheckValid: false, Replicas: [key('b')] })];
-  for (const kind of servers.flatMap((one, index) => menuOf(one, index > 0)).filter(one => !one.startsWith('move'))) {
+    server('a', '', { IsLastCheckValid: false, Replicas: [key('b')] }), server('b', 'a', { ReplicationSQLThreadState: 0, LastSQLError: '1062' })];
+  for (const kind of servers.flatMap((one, index) => menuOf(one, index > 0, servers[0])).filter(one => !one.startsWith('move'))) {
     const values = { owner: 'o', reason: 'r', duration: '1h', rule: 'prefer' };
     const [name, ...rest] = actionPath(serverAction(kind, key('b'), cluster('a')), values)?.split('/') ?? [];
     assert.match(catalogue, new RegExp(`"/api/${name}(/:\\w+){${rest.length}}"`), kind);

@@ -29,8 +29,25 @@ export const server = (host, master, changes) => ({
 
 /** @param {string} host @param {Partial<Readiness>} [changes] @returns {Readiness} */
 export const readiness = (host, changes) => ({
-  cluster: `${host}:3306`, ready: true, master: key(host), successor: key('next'), expectedOutageMs: 200, worstOutageMs: 9000,
-  mayLoseWrites: false, blockers: [], warnings: [], checks: [], ...changes,
+  cluster: `${host}:3306`, master: key(host), blockers: [], warnings: [], briefChecks: [],
+  protection: { configured: 'unmanaged', policy: 'unmanaged', state: 'not-protected', acknowledgers: [] },
+  statement: {
+    level: 'info', outcome: 'may-lose', summary: ['Not protected.', 'b would take over.'],
+    lines: [{ kind: 'outcome', text: 'b takes over.' }, { kind: 'warning', text: 'semi-sync is off' }],
+  },
+  ...changes,
+});
+
+/** @param {string} host @param {string[]} gates */
+export const blocked = (host, gates, outcome = 'blocked') => readiness(host, {
+  blockers: gates.map(gate => ({ gate, why: gate, remedy: '' })),
+  statement: { level: 'warning', outcome, summary: ['No automatic failover.'], lines: gates.map(gate => ({ kind: 'blocker', gate, text: gate })) },
+});
+
+/** @param {Partial<Job>} changes @returns {Job} */
+export const job = changes => ({
+  id: 1, kind: 'rolling-restart', cluster: 'a', state: 'paused', stop: '', phase: '', status: 'the hook failed', at: '', changed: '1970-01-01T00:00:00Z',
+  hash: '', warnings: [], lacksCandidate: false, hookOutput: '', tasks: [], ...changes,
 });
 
 /** @param {string} host @param {string} code @param {Partial<Analysis>} [changes] @returns {Finding} */

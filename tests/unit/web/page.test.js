@@ -2,46 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import { setImmediate } from 'node:timers/promises';
-import { Poller, STALE_AFTER_MS } from '../../../resources/web/api.js';
-import { findingVerdict, serverVerdict } from '../../../resources/web/health.js';
-import { renderPage } from '../../../resources/web/page.js';
-import { parseRoute } from '../../../resources/web/routes.js';
-import { serverCard } from '../../../resources/web/servers.js';
+import { findingLevel, serverVerdict } from '../../../resources/web/health.js';
+import { layOut } from '../../../resources/web/lag.js';
 import { buildTree } from '../../../resources/web/tree.js';
-import { cluster, finding, readiness, seeded, server } from './fixtures.js';
+import { blocked, cluster, finding, readiness, seeded, server } from './fixtures.js';
+import { SOURCES, open } from './service.js';
 
 const GREEN = /"class":"[^"]*\bok"/;
 const HANGS = new Promise(() => {});
-const SOURCES = {
-  'health': { Hostname: 'node', IsActiveNode: true, ActiveNode: { Hostname: 'node' }, RaftLeader: '' },
-  'clusters-info': [cluster('a')], 'problems': [], 'downtimed': [], 'v2/findings': [], 'v2/readiness': [readiness('a')],
-};
-
-/**
- * A page on a service in memory, in virtual time.
- * @param {string} path @param {Record<string, unknown>} [changes]
- */
-function open(path, changes) {
-  /** @type {Record<string, unknown>} */
-  const responses = { ...SOURCES, 'v2/caller': { mayWrite: true, node: {} }, 'cluster/a:3306': [server('a', ''), server('b', 'a')], ...changes };
-  let now = 1_000_000;
-  const poller = new Poller(async whole => {
-    const asked = whole.replace('?summary=1', '');
-    if (responses[asked] instanceof Error) throw responses[asked];
-    return { value: await responses[asked] ?? [], size: 0 };
-  }, () => {}, () => now);
-  const render = () => JSON.stringify(renderPage(poller, parseRoute(path), false).regions);
-  async function run() {
-    for (const end = now + STALE_AFTER_MS; now < end; now += 1_000) {
-      render();
-      poller.poll();
-      await setImmediate();
-    }
-    return render();
-  }
-  return { responses, render, run, sleep: () => (now += 3_600_000) };
-}
 
 test('nothing is green while any source is missing, fails or hangs', async () => {
   for (const path of ['clusters', 'clusters-analysis', 'cluster/a:3306', 'search/a']) {
@@ -76,39 +44,39 @@ test('a node that only shares the backend does not vouch for readiness', async (
   assert.match(await open('clusters', { health: { ...SOURCES.health, IsActiveNode: false } }).run(), /Not fully checked.*stored data/);
 });
 
-test('a stale cluster with warnings is not called ready', async () => {
-  const page = open('cluster/a:3306', { 'v2/readiness': [readiness('a', { warnings: ['w'] })] });
-  assert.match(await page.run(), /Ready/);
+test('a stale statement is not shown', async () => {
+  const page = open('cluster/a:3306');
+  assert.match(await page.run(), /takes over/);
   page.sleep();
-  assert.doesNotMatch(page.render(), /Ready/);
+  assert.doesNotMatch(page.render(), /takes over/);
 });
 
 test('a group needs no readiness; that of an inner tree counts', async () => {
   assert.match(await open('clusters', { 'v2/readiness': [], 'masters': [server('a', '', { ReplicationGroupName: 'g' })] }).run(), GREEN);
-  const inner = { 'v2/readiness': [readiness('a'), readiness('b', { ready: false })], 'instance/b/3306': server('b', 'a') };
-  assert.match(await open('clusters', inner).run(), /Not ready for failover/);
+  const inner = { 'v2/readiness': [readiness('a'), blocked('b', ['no-candidate'])], 'instance/b/3306': server('b', 'a') };
+  assert.match(await open('clusters', inner).run(), /No automatic failover/);
 });
 
 test('a backend that hangs does not hold up the topology', async () => {
-  assert.match(await open('cluster/a:3306', { 'audit-recovery?unacknowledged=true': HANGS }).run(), /SQL running/);
+  assert.match(await open('cluster/a:3306', { 'audit-recovery?unacknowledged=true': HANGS }).run(), /Lag: 0 s/);
 });
 
 test('the worst cluster is first', async () => {
   const shown = await open('clusters', {
     'clusters-info': [...'abcde'].map(cluster),
-    'v2/readiness': [readiness('a'), readiness('c', { ready: false })],
+    'v2/readiness': [readiness('a'), blocked('c', ['no-candidate'])],
     'problems': [server('x', 'd', { IsLastCheckValid: false })],
     'v2/findings': [finding('e', 'DeadMaster')],
   }).run();
   assert.deepEqual(shown.match(/(?<=cluster\/)\w/g), [...'edcba']);
 });
 
-test('the results of doctor are shown with their remedies', async () => {
+test('the results of doctor are folded, and each is shown once', async () => {
   /** @type {Check} */
   const check = { rule: 'sync-binlog', severity: 'warning', servers: ['a:3306'], consequence: 'Loses writes.', remedy: 'SET GLOBAL' };
-  assert.match(await open('clusters-analysis', { 'v2/readiness': [readiness('a', { checks: [check] })] }).run(), /Loses writes.*sync-binlog: a:3306.*SET GLOBAL/);
-  const summary = { 'v2/readiness': [readiness('a', { checks: undefined, briefChecks: [check] })], 'v2/readiness/a:3306': [readiness('a', { checks: [check] })] };
-  assert.match(await open('cluster/a:3306', summary).run(), /Ready, with warnings.*Loses writes/);
+  const checks = [check, check, { ...check, servers: ['b:3306'], remedy: 'my.cnf' }];
+  const shown = await open('cluster/a:3306', { 'v2/readiness/a:3306': [readiness('a', { checks })] }).run();
+  assert.deepEqual(shown.match(/"details"|sync-binlog|Loses writes|SET GLOBAL|my.cnf/g), ['"details"', 'sync-binlog', 'Loses writes', 'SET GLOBAL', 'my.cnf']);
 });
 
 test('an old master is shown with its cluster, which is not OK until it has rejoined', async () => {
@@ -123,16 +91,15 @@ test('an old master is shown with its cluster, which is not OK until it has rejo
   assert.doesNotMatch(list, GREEN);
 });
 
-test('a cluster whose master is dead is not called ready, and offers the failover', async () => {
+test('a cluster whose master is dead offers the failover, unless one is running', async () => {
   /** @param {string} gate */
   function shown(gate) {
     const dead = finding('a', 'DeadMaster', { IsActionableRecovery: true });
     dead.evidence.gate = { gate, why: '', remedy: '' };
     return open('cluster/a:3306', { 'v2/findings': [dead] }).run();
   }
-  assert.match(await shown('recovery-in-progress'), /Failover in progress/);
-  assert.doesNotMatch(await shown('recovery-in-progress'), /Ready for|"Recover"/);
-  assert.match(await shown('filtered-out'), /"Recover".*"Force failover".*The master is unreachable/);
+  assert.doesNotMatch(await shown('recovery-in-progress'), /"Recover"/);
+  assert.match(await shown('filtered-out'), /"Recover".*"Force failover"/);
 });
 
 test('a read-only user gets no control, and stale data disable all', async () => {
@@ -152,11 +119,62 @@ test('each state of a server has its level', () => {
     [{ IsDowntimed: true, DowntimeReason: 'lost-in-recovery' }, 'warning'],
   ];
   assert.deepEqual(rows.map(([changes]) => [changes, serverVerdict(server('b', 'a', changes), true).level]), rows);
-  assert.doesNotMatch(JSON.stringify(serverCard(server('b', 'a', { IsLastCheckValid: false }), true)), /running|Lag/);
+});
+
+test('the last known state of an unreachable server is not shown', async () => {
+  const servers = [server('b', 'a', { IsLastCheckValid: false, ReadOnly: false })];
+  assert.doesNotMatch(await open('cluster/a:3306', { 'cluster/a:3306': servers }).run(), /"writable"|Lag:/);
+});
+
+test('the statement is that of the service, with every blocker and warning', async () => {
+  assert.match(await open('clusters').run(), /Not protected. b would take over./);
+  assert.match(await open('cluster/a:3306').run(), /b takes over.*Warning: semi-sync is off/);
+  assert.match(await open('clusters-analysis', { 'v2/readiness': [blocked('a', ['paused', 'filtered-out'])] }).run(), /Blocker: paused.*Blocker: filtered-out/);
+  assert.match(await open('clusters', { 'v2/readiness': [readiness('a', { statement: undefined })] }).run(), /Readiness unknown/);
+});
+
+test('the list has the lag and a filter, and as many requests for 500 clusters as for one', async () => {
+  const names = Array.from({ length: 500 }, (_, index) => `db${index}`);
+  const [small, large] = [open('clusters'), open('clusters?s=DB499', {
+    'clusters-info': names.map(name => ({ ...cluster(name), MaxLagSeconds: 7 })), 'v2/readiness': names.map(name => readiness(name)),
+  })];
+  await small.run();
+  assert.deepEqual((await large.run()).match(/cluster\/\w+|7 s/g), ['cluster/db499', '7 s']);
+  assert.deepEqual([...large.poller.entries.keys()], [...small.poller.entries.keys()]);
+});
+
+test('a policy names the acknowledging replicas; without one, semi-sync must be active on both sides', async () => {
+  /** @param {boolean} waits @param {string} policy */
+  async function marked(waits, policy) {
+    const shown = await open('cluster/a:3306', {
+      'cluster/a:3306': [server('a', '', { SemiSyncMasterStatus: waits }), server('b', 'a', { SemiSyncReplicaStatus: true }), server('c', 'a')],
+      'v2/readiness': [readiness('a', { protection: { configured: policy, policy, state: 'protected', acknowledgers: ['c:3306'] } })],
+    }).run();
+    return [...shown.matchAll(/"acknowledges".*?Operations on (\w)/g)].map(found => found[1]).join();
+  }
+  assert.deepEqual(await Promise.all([marked(true, 'lossless'), marked(true, 'unmanaged'), marked(false, 'unmanaged')]), ['c', 'b', '']);
+});
+
+test('cards leave out a domain that all servers have, but no part of an IP address', async () => {
+  for (const [master, replica, title] of [['db.east.example', 'db.west.example', 'db.west'], ['10.0.0.1', '11.0.0.1', '11.0.0.1']]) {
+    assert.ok((await open('cluster/a:3306', { 'cluster/a:3306': [server(master, ''), server(replica, master)] }).run()).includes(`["${title}:3306"]`));
+  }
+});
+
+test('health does not change the order of a tree', () => {
+  const [root] = buildTree([server('a', ''), server('db10', 'a', { IsLastCheckValid: false }), server('db9', 'a')]);
+  assert.deepEqual([root.level, ...root.children.map(one => one.name)], ['critical', 'db9:3306', 'db10:3306']);
+});
+
+test('curves share round axes, end now, and have gaps', () => {
+  const { lags, times, paths } = layOut([{ server: 'b', lagSeconds: [0, 17, null, 10] }, { server: 'c', lagSeconds: [5] }], 30_000, 660_000);
+  assert.deepEqual(lags.map(one => one.seconds), [0, 5, 10, 15, 20]);
+  assert.deepEqual(times.map(one => [one.time / 60_000, one.x]), [[10, 90], [8, 70], [6, 50], [4, 30], [2, 10]]);
+  assert.deepEqual(paths, ['M80 100L85 100L90 15M95 50L100 50', 'M95 75L100 75']);
 });
 
 test('downtime does not excuse a split brain', () => {
-  const levels = ['DeadMaster', 'TwoWriteableMasters'].map(code => findingVerdict(finding('a', code, { IsDowntimed: true })).level);
+  const levels = ['DeadMaster', 'TwoWriteableMasters'].map(code => findingLevel(finding('a', code, { IsDowntimed: true })));
   assert.deepEqual(levels, ['info', 'critical']);
 });
 
