@@ -28,15 +28,23 @@ Result<QString> failingGtid(ServerJob &job, const QRegularExpression &form,
                             const std::function<bool(const QString &gtid)> &isApplied)
 {
     constexpr int kEvents = 10'000; // parallel appliers may have applied so many beyond the recorded place
-    const Coordinates &place = job.instance.replication.relayLog;
-    const Answer answer = job.link.ask(wordsFor(job.instance).relayLogEvents(place, kEvents));
-    if (answer.error)
-        return *answer.error;
-    const ResultSet &events = answer.sets.last(); // the channel may be named in a statement of its own
-    for (qsizetype row = 0; row < events.size(); ++row) {
-        const QRegularExpressionMatch match = form.match(events.text(QStringLiteral("Info"), row));
-        if (match.hasMatch() && !isApplied(match.captured(1)))
-            return match.captured(1);
+    // A restart of MariaDB's IO thread fetches the transaction again, into a later file.
+    constexpr int kFiles = 4, kFirstEvent = 4;
+    Coordinates place = job.instance.replication.relayLog;
+    for (int file = 0; file < kFiles; ++file, place = {neighbouringLog(place.file, 1), kFirstEvent}) {
+        const Answer answer = job.link.ask(wordsFor(job.instance).relayLogEvents(place, kEvents));
+        if (answer.error && file == 0)
+            return *answer.error;
+        if (answer.error)
+            break;
+        const ResultSet &events = answer.sets.last(); // the channel may be named in a statement of its own
+        for (qsizetype row = 0; row < events.size(); ++row) {
+            const QRegularExpressionMatch match = form.match(events.text(QStringLiteral("Info"), row));
+            if (match.hasMatch() && !isApplied(match.captured(1)))
+                return match.captured(1);
+        }
+        if (events.size() == kEvents) // it may be in the rest of this file
+            break;
     }
     return Error{
         ErrorCode::Conflict,

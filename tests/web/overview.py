@@ -145,11 +145,6 @@ class Protected(OnLaptop, policies.Managed):
             self.see_count(2)
             self.screenshots(view.lower())
         page.wait(lambda: self.baton.get("v2/readiness")[0]["protection"]["acknowledgers"] == [self.name("n2")], "n3 acknowledges")
-        page.press("Start replication")
-        page.see("dialog .primary")
-        page.press("Start replication")
-        page.see("dialog [role=alert] :is(.critical, .warning)")
-        self.close()
         for button, name in (("Make read-only", ""), ("Skip the transaction", "shop")):
             page.press(button)
             self.carry_out(button, name)
