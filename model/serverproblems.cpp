@@ -124,19 +124,19 @@ Problems problemsOfReplicas(const QList<ServerPtr> &replicas, const Policy &poli
             problems << warning(
                 u"source-list", key,
                 u"%1 has SOURCE_CONNECTION_AUTO_FAILOVER=1 and may choose another master during a failover "
-                "(switch it off, as Baton does when it repoints a replica)"_s.arg(key.toString()));
+                u"(switch it off, as Baton does when it repoints a replica)"_s.arg(key.toString()));
         if (!policy.pseudoGtid || replica->instance.usesGtid() || replicas.size() < 2)
             continue;
         if (!trial.reordering.isEmpty())
             problems << warning(
                 u"commit-order", key,
                 u"%1 has %2: Pseudo-GTID cannot use its binlog, so a replica that is behind may be lost "
-                "(preserve the commit order, or use GTID)"_s.arg(key.toString(), trial.reordering));
+                u"(preserve the commit order, or use GTID)"_s.arg(key.toString(), trial.reordering));
         if (replica->instance.replication.hasFilters)
             problems << warning(
                 u"filters", key,
                 u"%1 has replication filters: if they drop the Pseudo-GTID entries, a replica may be lost "
-                "(check with last-pseudo-gtid -i %1)"_s.arg(key.toString()));
+                u"(check with last-pseudo-gtid -i %1)"_s.arg(key.toString()));
     }
     return problems;
 }
