@@ -10,7 +10,12 @@ from . import window
 
 class PlannedWork(window.OnScreen):
     nodes = 3
+    options = ("--read-only=1",)  # a rolling restart refuses servers that start writable
     settings = {"RestartServerProcesses": ["echo no route to host; false"]}
+
+    def begin(self, **overrides) -> None:
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        super().begin(**overrides)
 
     def open(self) -> None:
         self.show().wait(lambda seen: seen["clusters"], 30, "the list of clusters")
