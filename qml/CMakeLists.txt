@@ -5,7 +5,7 @@
 # URL from qrc:/qt/qml/Baton/Ui/Main.qml (Qt 6.4 has no loadFromModule).
 set(CMAKE_AUTOMOC ON)
 set(singletons texts/Acts.qml texts/Findings.qml texts/Format.qml theme/Icons.qml theme/Navigation.qml texts/Phrases.qml texts/Plans.qml
-  texts/Jobs.qml components/shell/ServiceState.qml texts/StateSentence.qml theme/Theme.qml texts/Words.qml)
+  texts/Jobs.qml texts/Statements.qml components/shell/ServiceState.qml texts/StateSentence.qml theme/Theme.qml texts/Words.qml)
 set(files
   Main.qml Workbench.qml
   theme/Tokens.qml
@@ -18,7 +18,7 @@ set(files
   components/cluster/ClusterLine.qml components/cluster/ClusterSwitch.qml components/cluster/ClusterTile.qml
   components/topology/DensitySwitch.qml components/cluster/DiscoverForm.qml components/dialogs/DowntimeDialog.qml components/inspector/FactsPart.qml
   components/inspector/FindingPart.qml components/inspector/FindingRow.qml components/dialogs/ForgetDialog.qml components/inspector/GateNote.qml components/topology/Hatch.qml
-  components/shell/HeaderStrip.qml components/inspector/InspectorPart.qml components/inspector/LagPart.qml components/inspector/LagSparkline.qml
+  components/shell/HeaderStrip.qml components/inspector/InspectorPart.qml components/inspector/LagPart.qml
   components/dialogs/LabelledField.qml components/shell/LanguageButton.qml components/topology/Legend.qml components/topology/LegendLine.qml components/inspector/LinkRow.qml
   components/inspector/LinkText.qml components/dialogs/MaintenanceDialog.qml components/inspector/MarkRow.qml components/topology/MoveGhost.qml components/topology/MoveLayer.qml
   components/topology/MoveTarget.qml components/plan/PlanChecks.qml components/plan/PlanFooter.qml components/plan/PlanNews.qml
@@ -36,6 +36,8 @@ set(files
   components/plan/LossRow.qml components/plan/PlanTrial.qml
   components/shell/Notices.qml components/inspector/JobsPart.qml components/inspector/PoolsPart.qml components/shell/WindowButton.qml
   components/dialogs/AbortDialog.qml components/dialogs/BrakeDialog.qml components/dialogs/JobDialog.qml components/dialogs/PauseDialog.qml
+  controls/BannerRow.qml components/shell/Banners.qml components/cluster/ClusterStatement.qml components/cluster/StatementLine.qml
+  components/inspector/JobButtons.qml components/inspector/JobDetails.qml
   pages/AuditPage.qml pages/JobsPage.qml pages/NodesPage.qml pages/ProblemsPage.qml pages/TimeTravelView.qml
   pages/ClusterInspector.qml pages/ClustersPage.qml pages/ConnectPage.qml pages/FleetInspector.qml
   pages/Inspector.qml pages/RecoveriesPage.qml pages/ServerInspector.qml pages/TopologyCanvas.qml pages/TopologyPage.qml)

@@ -11,6 +11,7 @@ FocusScope {
 
     readonly property alias canvas: topology.canvas
     readonly property alias change: plan
+    readonly property alias banners: notices
 
     function search() { strip.search() }
     /// Gives the keyboard to the visible page.
@@ -35,73 +36,11 @@ FocusScope {
         HeaderStrip {
             id: strip
             Layout.fillWidth: true
-            z: 1
+            z: 2
             commands: actions
             onSearched: bench.focusPage()
         }
-        Loader { Layout.fillWidth: true; active: Session.teaches; visible: active; sourceComponent: DemoGuide {} }
-        BBanner {
-            objectName: "staleBanner"
-            Layout.fillWidth: true
-            visible: Session.state === SessionState.Stale
-            text: [Words.sessionError(Session.error, Session.address),
-                qsTr("Showing the state as of %1.").arg(Format.clock(Session.staleSinceMs)),
-                Session.retryAtMs === null ? "" : qsTr("Retrying in %1.").arg(Format.left(Session.retryAtMs))]
-                .filter(part => part !== "").join(" ")
-            BButton {
-                objectName: "signIn"
-                visible: Session.error === SessionError.NotAuthorized || Session.error === SessionError.Forbidden
-                text: qsTr("Sign in…")
-                onClicked: Session.connectTo(Session.address, Session.user, "")
-            }
-            BButton { objectName: "retry"; text: qsTr("Retry now"); onClicked: Session.retryNow() }
-        }
-        BBanner {
-            objectName: "disabledBanner"
-            Layout.fillWidth: true
-            visible: Session.recoveriesDisabled
-            iconName: "gate"
-            text: qsTr("Automatic failover is disabled for all clusters.")
-            BButton { objectName: "switchOn"; text: qsTr("Enable…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "recoverySwitch" }
-        }
-        BBanner {
-            objectName: "brakeBanner"
-            Layout.fillWidth: true
-            visible: ServiceState.isBraked
-            severity: "critical"
-            iconName: "gate"
-            text: qsTr("The failover brake is engaged: a cluster does not fail over until you release it.")
-            BButton { objectName: "releaseBrake"; text: qsTr("Release…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "brake" }
-        }
-        BBanner {
-            objectName: "jobBanner"
-            Layout.fillWidth: true
-            visible: ServiceState.pausedJobs.length > 0 && !["jobs", "problems"].includes(Navigation.page)
-            text: qsTr("Paused jobs: %1").arg(ServiceState.pausedJobs.map(job => job.cluster + " · " + Jobs.title(job)).join(", "))
-            BButton { objectName: "showJobs"; text: qsTr("Show"); onClicked: Navigation.page = "jobs" }
-        }
-        BBanner {
-            objectName: "nodeBanner"
-            Layout.fillWidth: true
-            visible: Session.state === SessionState.Live && !Session.nodeHealthy
-            text: Session.nodeWhy === "" ? qsTr("This Baton node is unhealthy.")
-                                         : qsTr("This Baton node is unhealthy: %1").arg(Session.nodeWhy)
-        }
-        BBanner {
-            objectName: "failedNodesBanner"
-            Layout.fillWidth: true
-            visible: Session.state === SessionState.Live && Session.failedNodes.length > 0
-            text: qsTr("Raft nodes that are down or unhealthy: %1").arg(Session.failedNodes.map(node => node.name).join(", "))
-        }
-        BBanner {
-            objectName: "keyringBanner"
-            Layout.fillWidth: true
-            visible: Session.keyringError !== ""
-            text: Words.keyringError()
-            BButton { objectName: "dismissKeyring"; text: qsTr("Close"); onClicked: Session.dismissKeyringError() }
-        }
-        TakeoverBanner { Layout.fillWidth: true; change: plan }
-        ForeignBanner { Layout.fillWidth: true; change: plan }
+        Banners { id: notices; Layout.fillWidth: true; z: 1; change: plan; facts: topology.facts }
         RowLayout {
             Layout.fillWidth: true
             Layout.fillHeight: true

@@ -23,7 +23,7 @@
             <translation>确认 %1 的切换记录</translation>
         </message>
         <message>
-            <source>This recovery can block the cluster&apos;s next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
+            <source>This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
             <translation>在确认或超过 RecoveryPeriodBlockSeconds 之前，本次切换可能阻止该集群的下一次故障切换。</translation>
         </message>
         <message>
@@ -33,6 +33,10 @@
         <message>
             <source>Acknowledge</source>
             <translation>确认</translation>
+        </message>
+        <message>
+            <source>The cluster now</source>
+            <translation>集群现状</translation>
         </message>
     </context>
     <context>
@@ -127,10 +131,6 @@
             <translation>启用 AuditToBackendDB 后，才会列出维护窗口、标签和提升规则。</translation>
         </message>
         <message>
-            <source>an operator</source>
-            <translation>某位运维人员</translation>
-        </message>
-        <message>
             <source>running</source>
             <translation>运行中</translation>
         </message>
@@ -184,6 +184,114 @@
         </message>
     </context>
     <context>
+        <name>BannerRow</name>
+        <message numerus="yes">
+            <source>%n more</source>
+            <translation>
+                <numerusform>还有 %n 条</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Show all notices in full</source>
+            <translation>展开全部通知</translation>
+        </message>
+    </context>
+    <context>
+        <name>Banners</name>
+        <message>
+            <source>Showing the state as of %1.</source>
+            <translation>当前显示的是 %1 时的状态。</translation>
+        </message>
+        <message>
+            <source>Retrying in %1.</source>
+            <translation>%1后重试。</translation>
+        </message>
+        <message>
+            <source>Sign in…</source>
+            <translation>登录…</translation>
+        </message>
+        <message>
+            <source>Retry now</source>
+            <translation>立即重试</translation>
+        </message>
+        <message>
+            <source>This Baton node is unhealthy.</source>
+            <translation>此服务节点状态异常。</translation>
+        </message>
+        <message>
+            <source>This Baton node is unhealthy: %1</source>
+            <translation>此服务节点状态异常：%1</translation>
+        </message>
+        <message>
+            <source>The failover brake is engaged: a cluster does not fail over until you release it.</source>
+            <translation>故障切换已熔断：集群在解除之前不会切换。</translation>
+        </message>
+        <message>
+            <source>Release…</source>
+            <translation>解除…</translation>
+        </message>
+        <message>
+            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
+            <translation>正在进行计划内切换。新主库就绪前写入会暂停；请勿将任何服务器设为可写。</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>关闭</translation>
+        </message>
+        <message>
+            <source>Automatic failover is disabled for all clusters.</source>
+            <translation>所有集群的自动故障切换均已关闭。</translation>
+        </message>
+        <message>
+            <source>Enable…</source>
+            <translation>开启…</translation>
+        </message>
+        <message>
+            <source>Automatic failover is paused (%1: %2).</source>
+            <translation>自动切换已暂停（%1：%2）。</translation>
+        </message>
+        <message>
+            <source>Ends %1.</source>
+            <translation>%1 结束。</translation>
+        </message>
+        <message>
+            <source>Resume…</source>
+            <translation>恢复…</translation>
+        </message>
+        <message>
+            <source>Paused jobs: %1</source>
+            <translation>已暂停的任务：%1</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>查看</translation>
+        </message>
+        <message>
+            <source>Raft nodes that are down or unhealthy: %1</source>
+            <translation>已停止或状态异常的 raft 节点：%1</translation>
+        </message>
+        <message>
+            <source>Fail over now…</source>
+            <translation>立即切换…</translation>
+        </message>
+        <message>
+            <source>Fail over to %1 now…</source>
+            <translation>立即切换到 %1…</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n cluster(s)</source>
+            <translation>
+                <numerusform>%n 个集群</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n server(s)</source>
+            <translation>
+                <numerusform>%n 台服务器</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>BrakeDialog</name>
         <message>
             <source>Release the failover brake</source>
@@ -194,20 +302,20 @@
             <translation>短时间内有多个主库故障，原因可能在网络。请先检查网络。</translation>
         </message>
         <message>
-            <source>These clusters have a failed master, and fail over as soon as they are released:</source>
-            <translation>以下集群的主库已故障，解除后将立即切换：</translation>
-        </message>
-        <message>
-            <source>No cluster has a failed master now.</source>
-            <translation>目前没有集群的主库故障。</translation>
-        </message>
-        <message>
             <source>Release %1</source>
             <translation>为 %1 解除</translation>
         </message>
         <message>
             <source>Release all clusters</source>
             <translation>为所有集群解除</translation>
+        </message>
+        <message>
+            <source>These clusters have a failed master. A released cluster fails over only if it has no other blocker.</source>
+            <translation>以下集群的主库已故障。解除熔断后，集群只有在没有其他阻止原因时才会故障切换。</translation>
+        </message>
+        <message>
+            <source>The brake holds no cluster with a failed master now.</source>
+            <translation>当前被熔断的集群中没有主库故障。</translation>
         </message>
     </context>
     <context>
@@ -265,26 +373,6 @@
             <translation>最大延迟</translation>
         </message>
         <message>
-            <source>Automatic failover</source>
-            <translation>自动故障切换</translation>
-        </message>
-        <message>
-            <source>on</source>
-            <translation>开启</translation>
-        </message>
-        <message>
-            <source>masters only</source>
-            <translation>仅主库</translation>
-        </message>
-        <message>
-            <source>intermediate only</source>
-            <translation>仅中间主库</translation>
-        </message>
-        <message>
-            <source>off</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
             <source>recovering</source>
             <translation>正在切换</translation>
         </message>
@@ -316,32 +404,8 @@
     <context>
         <name>ClusterInspector</name>
         <message>
-            <source>If the master fails now</source>
-            <translation>如果主库现在宕机</translation>
-        </message>
-        <message>
-            <source>New master</source>
-            <translation>新主库</translation>
-        </message>
-        <message>
-            <source>Write outage</source>
-            <translation>写入中断时间</translation>
-        </message>
-        <message>
             <source>%1, at worst %2</source>
             <translation>%1，最长 %2</translation>
-        </message>
-        <message>
-            <source>Latest commits</source>
-            <translation>最新提交的事务</translation>
-        </message>
-        <message>
-            <source>may be lost</source>
-            <translation>可能丢失</translation>
-        </message>
-        <message>
-            <source>are on a replica</source>
-            <translation>已在从库上</translation>
         </message>
         <message>
             <source>Show topology</source>
@@ -368,22 +432,6 @@
             <translation>最大延迟</translation>
         </message>
         <message>
-            <source>Master failover</source>
-            <translation>主库故障切换</translation>
-        </message>
-        <message>
-            <source>automatic</source>
-            <translation>自动</translation>
-        </message>
-        <message>
-            <source>manual</source>
-            <translation>手动</translation>
-        </message>
-        <message>
-            <source>Intermediate master failover</source>
-            <translation>中间主库故障切换</translation>
-        </message>
-        <message>
             <source>Problems</source>
             <translation>问题</translation>
         </message>
@@ -394,22 +442,6 @@
         <message>
             <source>Recoveries</source>
             <translation>切换记录</translation>
-        </message>
-        <message>
-            <source>none</source>
-            <translation>无</translation>
-        </message>
-        <message>
-            <source>paused</source>
-            <translation>已暂停</translation>
-        </message>
-        <message>
-            <source>braked</source>
-            <translation>已熔断</translation>
-        </message>
-        <message>
-            <source>disabled</source>
-            <translation>已禁用</translation>
         </message>
         <message>
             <source>Rolling restart…</source>
@@ -427,6 +459,18 @@
             <source>Resume failover…</source>
             <translation>恢复故障切换…</translation>
         </message>
+        <message>
+            <source>Failover time</source>
+            <translation>故障切换耗时</translation>
+        </message>
+        <message>
+            <source>Lag over time</source>
+            <translation>延迟走势</translation>
+        </message>
+        <message>
+            <source>Response time</source>
+            <translation>响应时间</translation>
+        </message>
     </context>
     <context>
         <name>ClusterSwitch</name>
@@ -442,10 +486,6 @@
             <translation>
                 <numerusform>%n 台服务器</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>manual</source>
-            <translation>手动切换</translation>
         </message>
     </context>
     <context>
@@ -678,14 +718,6 @@
     <context>
         <name>CurvesPart</name>
         <message>
-            <source>Lag over time</source>
-            <translation>延迟走势</translation>
-        </message>
-        <message>
-            <source>Response time</source>
-            <translation>响应时间</translation>
-        </message>
-        <message>
             <source>The %1 of %2 servers with the highest lag.</source>
             <translation>%2 台服务器中延迟最高的 %1 台。</translation>
         </message>
@@ -802,6 +834,10 @@
         <message>
             <source>planned work</source>
             <translation>计划内作业</translation>
+        </message>
+        <message>
+            <source>The cluster now</source>
+            <translation>集群现状</translation>
         </message>
     </context>
     <context>
@@ -1027,7 +1063,7 @@
             <translation>有从库缺少事务，且无法通过复制补齐。</translation>
         </message>
         <message>
-            <source>This master&apos;s cluster alias is already used by another cluster.</source>
+            <source>This master's cluster alias is already used by another cluster.</source>
             <translation>此主库的集群别名已被另一个集群使用。</translation>
         </message>
         <message>
@@ -1182,14 +1218,6 @@
             <translation>断开连接</translation>
         </message>
         <message>
-            <source>Automatic failover is off</source>
-            <translation>自动故障切换已关闭</translation>
-        </message>
-        <message>
-            <source>Automatic failover is on</source>
-            <translation>自动故障切换已开启</translation>
-        </message>
-        <message>
             <source>Read only</source>
             <translation>只读</translation>
         </message>
@@ -1201,12 +1229,31 @@
             <source>Disable failovers…</source>
             <translation>停用故障切换…</translation>
         </message>
+        <message>
+            <source>Applies to all clusters</source>
+            <translation>对所有集群生效</translation>
+        </message>
     </context>
     <context>
         <name>Inspector</name>
         <message>
             <source>Inspector</source>
             <translation>详情</translation>
+        </message>
+    </context>
+    <context>
+        <name>JobButtons</name>
+        <message>
+            <source>Resume</source>
+            <translation>继续</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暂停</translation>
+        </message>
+        <message>
+            <source>Abort…</source>
+            <translation>中止…</translation>
         </message>
     </context>
     <context>
@@ -1254,6 +1301,10 @@
         <message>
             <source>Start now</source>
             <translation>立即开始</translation>
+        </message>
+        <message>
+            <source>The cluster now</source>
+            <translation>集群现状</translation>
         </message>
     </context>
     <context>
@@ -1333,24 +1384,40 @@
             <source>There are no jobs. Open a cluster to start a rolling restart or to schedule a switchover.</source>
             <translation>没有任务。打开一个集群即可发起滚动重启或预约计划内切换。</translation>
         </message>
+        <message>
+            <source>Cluster</source>
+            <translation>集群</translation>
+        </message>
+        <message>
+            <source>Job</source>
+            <translation>任务</translation>
+        </message>
+        <message>
+            <source>Owner</source>
+            <translation>负责人</translation>
+        </message>
+        <message>
+            <source>Start time</source>
+            <translation>开始时间</translation>
+        </message>
+        <message>
+            <source>End time</source>
+            <translation>结束时间</translation>
+        </message>
+        <message>
+            <source>State</source>
+            <translation>状态</translation>
+        </message>
+        <message>
+            <source>Progress</source>
+            <translation>进度</translation>
+        </message>
     </context>
     <context>
         <name>JobsPart</name>
         <message>
             <source>Maintenance jobs</source>
             <translation>维护任务</translation>
-        </message>
-        <message>
-            <source>Resume</source>
-            <translation>继续</translation>
-        </message>
-        <message>
-            <source>Pause</source>
-            <translation>暂停</translation>
-        </message>
-        <message>
-            <source>Abort…</source>
-            <translation>中止…</translation>
         </message>
     </context>
     <context>
@@ -1362,6 +1429,10 @@
         <message>
             <source>unknown: replication is not running</source>
             <translation>未在复制，延迟未知</translation>
+        </message>
+        <message>
+            <source>unknown</source>
+            <translation>未知</translation>
         </message>
     </context>
     <context>
@@ -1398,7 +1469,7 @@
             <translation>无响应：可以连接，但查询超时</translation>
         </message>
         <message>
-            <source>up, but refuses Baton&apos;s login</source>
+            <source>up, but refuses Baton's login</source>
             <translation>存活，但拒绝 Baton 访问</translation>
         </message>
         <message>
@@ -1444,6 +1515,14 @@
         <message>
             <source>Legend</source>
             <translation>图例</translation>
+        </message>
+        <message>
+            <source>acknowledges commits</source>
+            <translation>为提交发送确认</translation>
+        </message>
+        <message>
+            <source>writable replica</source>
+            <translation>可写的从库</translation>
         </message>
     </context>
     <context>
@@ -1670,10 +1749,6 @@
             <translation>暂停 %1 的故障切换</translation>
         </message>
         <message>
-            <source>A master that is down now may be failed over immediately.</source>
-            <translation>当前宕机的主库可能立即被切换。</translation>
-        </message>
-        <message>
             <source>Baton still detects and reports failures, but does not replace a dead master of this cluster until the pause ends.</source>
             <translation>Baton 仍会检测并报告故障，但在暂停结束前不会替换此集群宕机的主库。</translation>
         </message>
@@ -1692,6 +1767,14 @@
         <message>
             <source>Pause</source>
             <translation>暂停</translation>
+        </message>
+        <message>
+            <source>Resuming removes only the pause. If no other blocker is left, a master that is down now is replaced at once.</source>
+            <translation>此操作只解除暂停。若没有其他阻止原因，当前已宕机的主库会立即被替换。</translation>
+        </message>
+        <message>
+            <source>The cluster now</source>
+            <translation>集群现状</translation>
         </message>
     </context>
     <context>
@@ -1841,7 +1924,7 @@
             <translation>请在该服务器上将 rpl_semi_sync_master_enabled（rpl_semi_sync_source_enabled）设为 0；主库需要它，从库不需要。</translation>
         </message>
         <message>
-            <source>To use it as the master again, make the new master read-only, then end the old master&apos;s downtime.</source>
+            <source>To use it as the master again, make the new master read-only, then end the old master's downtime.</source>
             <translation>如需让它重新成为主库，请先将新主库设为只读，再结束旧主库的维护窗口。</translation>
         </message>
         <message>
@@ -1921,8 +2004,8 @@
             <translation>执行 resume-failover -alias %1，或强制切换。</translation>
         </message>
         <message>
-            <source>Check the network, then run release-failover-brake -alias %1, or -alias &apos;*&apos; for all clusters.</source>
-            <translation>请检查网络，然后执行 release-failover-brake -alias %1；-alias &apos;*&apos; 表示所有集群。</translation>
+            <source>Check the network, then run release-failover-brake -alias %1, or -alias '*' for all clusters.</source>
+            <translation>请检查网络，然后执行 release-failover-brake -alias %1；-alias '*' 表示所有集群。</translation>
         </message>
         <message>
             <source>Add the cluster to %1, or recover it once: recover -i %2</source>
@@ -1933,7 +2016,7 @@
             <translation>确认上一次切换，或强制执行本次切换。</translation>
         </message>
         <message>
-            <source>Restore Baton&apos;s access to the server.</source>
+            <source>Restore Baton's access to the server.</source>
             <translation>请重新允许 Baton 登录。</translation>
         </message>
         <message>
@@ -1941,7 +2024,7 @@
             <translation>请恢复 Baton 与 %1 之间的连接。</translation>
         </message>
         <message>
-            <source>Check Baton&apos;s own network first.</source>
+            <source>Check Baton's own network first.</source>
             <translation>请先检查 Baton 自身的网络。</translation>
         </message>
         <message>
@@ -1949,11 +2032,11 @@
             <translation>结束某个从库的维护窗口，或强制故障切换。</translation>
         </message>
         <message>
-            <source>Check the host name and Baton&apos;s privileges.</source>
+            <source>Check the host name and Baton's privileges.</source>
             <translation>请检查主机名和 Baton 的权限。</translation>
         </message>
         <message>
-            <source>Start its replication, restore Baton&apos;s access, or put it into downtime.</source>
+            <source>Start its replication, restore Baton's access, or put it into downtime.</source>
             <translation>启动其复制（或允许 Baton 登录），或将其设为维护窗口。</translation>
         </message>
         <message>
@@ -1977,7 +2060,7 @@
             <translation>需要再次探测 %1。</translation>
         </message>
         <message>
-            <source>The last probe of %1 predates Baton&apos;s start, suspension or clock jump %2 ago.</source>
+            <source>The last probe of %1 predates Baton's start, suspension or clock jump %2 ago.</source>
             <translation>%1 的上次探测早于 %2 前 Baton 的启动、暂停或时钟跳变。</translation>
         </message>
         <message>
@@ -2091,7 +2174,7 @@
     <context>
         <name>PlanFooter</name>
         <message>
-            <source>Writes will stop. Type the cluster&apos;s name to continue: %1</source>
+            <source>Writes will stop. Type the cluster's name to continue: %1</source>
             <translation>写入将中断。要继续，请输入集群名称：%1</translation>
         </message>
         <message>
@@ -2123,7 +2206,7 @@
             <translation>关闭</translation>
         </message>
         <message>
-            <source>This deletes data permanently. Type the server&apos;s name to continue: %1</source>
+            <source>This deletes data permanently. Type the server's name to continue: %1</source>
             <translation>这会永久删除数据。输入服务器名称以继续：%1</translation>
         </message>
     </context>
@@ -2189,7 +2272,7 @@
             <translation>失败。是否已有变更请查看审计。</translation>
         </message>
         <message>
-            <source>Result unknown: the connection was lost. Waiting for the leader&apos;s record…</source>
+            <source>Result unknown: the connection was lost. Waiting for the leader's record…</source>
             <translation>结果未知：连接已断开。正在等待 Leader 的记录…</translation>
         </message>
         <message>
@@ -2645,6 +2728,10 @@
             <source>Rebuild (deletes data)</source>
             <translation>重建（删除数据）</translation>
         </message>
+        <message>
+            <source>unreachable, as expected</source>
+            <translation>不可达，符合预期</translation>
+        </message>
     </context>
     <context>
         <name>Plot</name>
@@ -3099,6 +3186,13 @@
         </message>
     </context>
     <context>
+        <name>ServerCard</name>
+        <message>
+            <source>reader</source>
+            <translation>读库</translation>
+        </message>
+    </context>
+    <context>
         <name>ServerDialog</name>
         <message>
             <source>Close</source>
@@ -3127,12 +3221,9 @@
             <source>Fix the cause, then start replication. Skipping the transaction makes this replica inconsistent with its master.</source>
             <translation>请先排除原因，再启动复制。跳过事务会使此从库与主库数据不一致。</translation>
         </message>
-    </context>
-    <context>
-        <name>ServerMarks</name>
         <message>
-            <source>reader</source>
-            <translation>读库</translation>
+            <source>Response time</source>
+            <translation>响应时间</translation>
         </message>
     </context>
     <context>
@@ -3193,10 +3284,6 @@
         <message>
             <source>No current problem is silenced.</source>
             <translation>当前没有会被忽略的告警。</translation>
-        </message>
-        <message>
-            <source>No current problem is silenced, and automatic failover is not affected.</source>
-            <translation>当前没有会被忽略的告警，自动故障切换也不受影响。</translation>
         </message>
         <message>
             <source>If %1 fails, Baton does not move its replicas.</source>
@@ -3281,7 +3368,7 @@
             <translation>服务器可以连接，但无响应；最近响应：%1。</translation>
         </message>
         <message>
-            <source>The server is up, but refuses Baton&apos;s login.</source>
+            <source>The server is up, but refuses Baton's login.</source>
             <translation>服务器仍在运行，但拒绝 Baton 登录。</translation>
         </message>
         <message>
@@ -3327,6 +3414,17 @@
         <message>
             <source>offline_mode is ON: applications cannot connect.</source>
             <translation>offline_mode 为 ON：应用程序无法连接。</translation>
+        </message>
+    </context>
+    <context>
+        <name>Statements</name>
+        <message>
+            <source>Blocker: %1.</source>
+            <translation>阻止原因：%1。</translation>
+        </message>
+        <message>
+            <source>Warning: %1.</source>
+            <translation>警告：%1。</translation>
         </message>
     </context>
     <context>
@@ -3387,12 +3485,6 @@
             <source>%1 is down too. Its failover is blocked until this one is acknowledged.</source>
             <translation>%1 也已宕机。确认本次切换之前，不会对其执行故障切换。</translation>
         </message>
-        <message numerus="yes">
-            <source>%n more</source>
-            <translation>
-                <numerusform>另有 %n 次</numerusform>
-            </translation>
-        </message>
         <message>
             <source>Fail over now…</source>
             <translation>立即切换…</translation>
@@ -3412,6 +3504,10 @@
         <message>
             <source>Allows the next failover of this cluster</source>
             <translation>允许此集群的下一次故障切换</translation>
+        </message>
+        <message>
+            <source>Other recoveries: %1</source>
+            <translation>其他切换：%1</translation>
         </message>
     </context>
     <context>
@@ -3545,14 +3641,6 @@
     <context>
         <name>TopologyPage</name>
         <message>
-            <source>candidate %1</source>
-            <translation>候选主库 %1</translation>
-        </message>
-        <message>
-            <source>not ready for failover</source>
-            <translation>故障切换未就绪</translation>
-        </message>
-        <message>
             <source>Topology</source>
             <translation>拓扑</translation>
         </message>
@@ -3579,44 +3667,12 @@
             <translation>最大延迟 %1</translation>
         </message>
         <message>
-            <source>automatic failover</source>
-            <translation>自动故障切换</translation>
-        </message>
-        <message>
-            <source>manual failover</source>
-            <translation>手动故障切换</translation>
-        </message>
-        <message>
             <source>Topology history</source>
             <translation>拓扑历史</translation>
         </message>
         <message>
-            <source>Fail over now…</source>
-            <translation>立即切换…</translation>
-        </message>
-        <message>
-            <source>Fail over to %1 now…</source>
-            <translation>立即切换到 %1…</translation>
-        </message>
-        <message>
-            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
-            <translation>正在进行计划内切换。新主库就绪前写入会暂停；请勿将任何服务器设为可写。</translation>
-        </message>
-        <message>
             <source>the group elects its own primaries</source>
             <translation>复制组自行选举主节点</translation>
-        </message>
-        <message>
-            <source>Automatic failover is paused (%1: %2).</source>
-            <translation>自动切换已暂停（%1：%2）。</translation>
-        </message>
-        <message>
-            <source>Ends %1.</source>
-            <translation>%1 结束。</translation>
-        </message>
-        <message>
-            <source>Resume…</source>
-            <translation>恢复…</translation>
         </message>
     </context>
     <context>
@@ -3758,10 +3814,6 @@
             <translation>可以开始切换</translation>
         </message>
         <message>
-            <source>No automatic recovery for this problem</source>
-            <translation>此问题无法自动恢复</translation>
-        </message>
-        <message>
             <source>Blocked: in downtime</source>
             <translation>已阻止：处于维护窗口</translation>
         </message>
@@ -3890,19 +3942,19 @@
             <translation>禁止提升</translation>
         </message>
         <message>
-            <source>&apos;%1&apos; is not a valid address. Enter host:port or a URL.</source>
+            <source>'%1' is not a valid address. Enter host:port or a URL.</source>
             <translation>“%1”不是有效地址。请输入 主机:端口 或 URL。</translation>
         </message>
         <message>
-            <source>Cannot resolve the host of &apos;%1&apos;.</source>
+            <source>Cannot resolve the host of '%1'.</source>
             <translation>无法解析“%1”的主机名。</translation>
         </message>
         <message>
-            <source>Connection to &apos;%1&apos; refused. Is the service running?</source>
+            <source>Connection to '%1' refused. Is the service running?</source>
             <translation>连接“%1”被拒绝。服务是否已启动？</translation>
         </message>
         <message>
-            <source>Connection to &apos;%1&apos; timed out.</source>
+            <source>Connection to '%1' timed out.</source>
             <translation>连接“%1”超时。</translation>
         </message>
         <message>
@@ -3914,7 +3966,7 @@
             <translation>该用户无权读取此服务。</translation>
         </message>
         <message>
-            <source>&apos;%1&apos; is not a Baton service.</source>
+            <source>'%1' is not a Baton service.</source>
             <translation>“%1”有响应，但不是 Baton 服务。</translation>
         </message>
         <message>
@@ -3946,7 +3998,7 @@
             <translation>已找到 %1，将自动发现其主库和从库。</translation>
         </message>
         <message>
-            <source>&apos;%1&apos; is not a valid server address. Enter host or host:port.</source>
+            <source>'%1' is not a valid server address. Enter host or host:port.</source>
             <translation>“%1”不是有效的服务器地址。请输入 host 或 host:port。</translation>
         </message>
         <message>
@@ -4089,64 +4141,21 @@
             <source>A maintenance job is paused</source>
             <translation>有维护任务已暂停</translation>
         </message>
-    </context>
-    <context>
-        <name>Workbench</name>
         <message>
-            <source>Showing the state as of %1.</source>
-            <translation>当前显示的是 %1 时的状态。</translation>
+            <source>an operator</source>
+            <translation>一位操作员</translation>
         </message>
         <message>
-            <source>Retrying in %1.</source>
-            <translation>%1后重试。</translation>
+            <source>downtime, %1 left</source>
+            <translation>维护窗口，剩余 %1</translation>
         </message>
         <message>
-            <source>Retry now</source>
-            <translation>立即重试</translation>
+            <source>acknowledges</source>
+            <translation>发送确认</translation>
         </message>
         <message>
-            <source>Automatic failover is disabled for all clusters.</source>
-            <translation>所有集群的自动故障切换均已关闭。</translation>
-        </message>
-        <message>
-            <source>This Baton node is unhealthy.</source>
-            <translation>此服务节点状态异常。</translation>
-        </message>
-        <message>
-            <source>This Baton node is unhealthy: %1</source>
-            <translation>此服务节点状态异常：%1</translation>
-        </message>
-        <message>
-            <source>Enable…</source>
-            <translation>开启…</translation>
-        </message>
-        <message>
-            <source>Sign in…</source>
-            <translation>登录…</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>关闭</translation>
-        </message>
-        <message>
-            <source>Raft nodes that are down or unhealthy: %1</source>
-            <translation>已停止或状态异常的 raft 节点：%1</translation>
-        </message>
-        <message>
-            <source>The failover brake is engaged: a cluster does not fail over until you release it.</source>
-            <translation>故障切换已熔断：集群在解除之前不会切换。</translation>
-        </message>
-        <message>
-            <source>Release…</source>
-            <translation>解除…</translation>
-        </message>
-        <message>
-            <source>Paused jobs: %1</source>
-            <translation>已暂停的任务：%1</translation>
-        </message>
-        <message>
-            <source>Show</source>
-            <translation>查看</translation>
+            <source>Not protected</source>
+            <translation>未受保护</translation>
         </message>
     </context>
 </TS>

@@ -23,7 +23,7 @@
             <translation>確認 %1 的切換紀錄</translation>
         </message>
         <message>
-            <source>This recovery can block the cluster&apos;s next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
+            <source>This recovery can block the cluster's next failover until it is acknowledged or RecoveryPeriodBlockSeconds has passed.</source>
             <translation>在確認或超過 RecoveryPeriodBlockSeconds 之前，本次切換可能阻止該叢集的下一次容錯移轉。</translation>
         </message>
         <message>
@@ -33,6 +33,10 @@
         <message>
             <source>Acknowledge</source>
             <translation>確認</translation>
+        </message>
+        <message>
+            <source>The cluster now</source>
+            <translation>叢集現況</translation>
         </message>
     </context>
     <context>
@@ -127,10 +131,6 @@
             <translation>啟用 AuditToBackendDB 後，才會列出維護時段、標籤和提升規則。</translation>
         </message>
         <message>
-            <source>an operator</source>
-            <translation>某位操作人員</translation>
-        </message>
-        <message>
             <source>running</source>
             <translation>執行中</translation>
         </message>
@@ -184,6 +184,114 @@
         </message>
     </context>
     <context>
+        <name>BannerRow</name>
+        <message numerus="yes">
+            <source>%n more</source>
+            <translation>
+                <numerusform>還有 %n 則</numerusform>
+            </translation>
+        </message>
+        <message>
+            <source>Show all notices in full</source>
+            <translation>展開全部通知</translation>
+        </message>
+    </context>
+    <context>
+        <name>Banners</name>
+        <message>
+            <source>Showing the state as of %1.</source>
+            <translation>目前顯示的是 %1 時的狀態。</translation>
+        </message>
+        <message>
+            <source>Retrying in %1.</source>
+            <translation>%1後重試。</translation>
+        </message>
+        <message>
+            <source>Sign in…</source>
+            <translation>登入…</translation>
+        </message>
+        <message>
+            <source>Retry now</source>
+            <translation>立即重試</translation>
+        </message>
+        <message>
+            <source>This Baton node is unhealthy.</source>
+            <translation>此服務節點狀態異常。</translation>
+        </message>
+        <message>
+            <source>This Baton node is unhealthy: %1</source>
+            <translation>此服務節點狀態異常：%1</translation>
+        </message>
+        <message>
+            <source>The failover brake is engaged: a cluster does not fail over until you release it.</source>
+            <translation>容錯移轉已熔斷：叢集在解除之前不會移轉。</translation>
+        </message>
+        <message>
+            <source>Release…</source>
+            <translation>解除…</translation>
+        </message>
+        <message>
+            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
+            <translation>正在進行計畫性切換。新主節點就緒前寫入會暫停；請勿將任何伺服器設為可寫。</translation>
+        </message>
+        <message>
+            <source>Close</source>
+            <translation>關閉</translation>
+        </message>
+        <message>
+            <source>Automatic failover is disabled for all clusters.</source>
+            <translation>所有叢集的自動容錯移轉均已關閉。</translation>
+        </message>
+        <message>
+            <source>Enable…</source>
+            <translation>開啟…</translation>
+        </message>
+        <message>
+            <source>Automatic failover is paused (%1: %2).</source>
+            <translation>自動移轉已暫停（%1：%2）。</translation>
+        </message>
+        <message>
+            <source>Ends %1.</source>
+            <translation>%1 結束。</translation>
+        </message>
+        <message>
+            <source>Resume…</source>
+            <translation>恢復…</translation>
+        </message>
+        <message>
+            <source>Paused jobs: %1</source>
+            <translation>已暫停的工作：%1</translation>
+        </message>
+        <message>
+            <source>Show</source>
+            <translation>檢視</translation>
+        </message>
+        <message>
+            <source>Raft nodes that are down or unhealthy: %1</source>
+            <translation>已停止或狀態異常的 raft 節點：%1</translation>
+        </message>
+        <message>
+            <source>Fail over now…</source>
+            <translation>立即移轉…</translation>
+        </message>
+        <message>
+            <source>Fail over to %1 now…</source>
+            <translation>立即移轉到 %1…</translation>
+        </message>
+        <message numerus="yes">
+            <source>%n cluster(s)</source>
+            <translation>
+                <numerusform>%n 個叢集</numerusform>
+            </translation>
+        </message>
+        <message numerus="yes">
+            <source>%n server(s)</source>
+            <translation>
+                <numerusform>%n 部伺服器</numerusform>
+            </translation>
+        </message>
+    </context>
+    <context>
         <name>BrakeDialog</name>
         <message>
             <source>Release the failover brake</source>
@@ -194,20 +302,20 @@
             <translation>短時間內有多個主節點故障，原因可能在網路。請先檢查網路。</translation>
         </message>
         <message>
-            <source>These clusters have a failed master, and fail over as soon as they are released:</source>
-            <translation>以下叢集的主節點已故障，解除後將立即移轉：</translation>
-        </message>
-        <message>
-            <source>No cluster has a failed master now.</source>
-            <translation>目前沒有叢集的主節點故障。</translation>
-        </message>
-        <message>
             <source>Release %1</source>
             <translation>為 %1 解除</translation>
         </message>
         <message>
             <source>Release all clusters</source>
             <translation>為所有叢集解除</translation>
+        </message>
+        <message>
+            <source>These clusters have a failed master. A released cluster fails over only if it has no other blocker.</source>
+            <translation>以下叢集的主節點已故障。解除熔斷後，叢集只有在沒有其他阻止原因時才會容錯移轉。</translation>
+        </message>
+        <message>
+            <source>The brake holds no cluster with a failed master now.</source>
+            <translation>目前被熔斷的叢集中沒有主節點故障。</translation>
         </message>
     </context>
     <context>
@@ -265,26 +373,6 @@
             <translation>最大延遲</translation>
         </message>
         <message>
-            <source>Automatic failover</source>
-            <translation>自動容錯移轉</translation>
-        </message>
-        <message>
-            <source>on</source>
-            <translation>開啟</translation>
-        </message>
-        <message>
-            <source>masters only</source>
-            <translation>僅主節點</translation>
-        </message>
-        <message>
-            <source>intermediate only</source>
-            <translation>僅中繼主節點</translation>
-        </message>
-        <message>
-            <source>off</source>
-            <translation>關閉</translation>
-        </message>
-        <message>
             <source>recovering</source>
             <translation>正在切換</translation>
         </message>
@@ -316,32 +404,8 @@
     <context>
         <name>ClusterInspector</name>
         <message>
-            <source>If the master fails now</source>
-            <translation>如果主節點現在當機</translation>
-        </message>
-        <message>
-            <source>New master</source>
-            <translation>新主節點</translation>
-        </message>
-        <message>
-            <source>Write outage</source>
-            <translation>寫入中斷時間</translation>
-        </message>
-        <message>
             <source>%1, at worst %2</source>
             <translation>%1，最長 %2</translation>
-        </message>
-        <message>
-            <source>Latest commits</source>
-            <translation>最新提交的交易</translation>
-        </message>
-        <message>
-            <source>may be lost</source>
-            <translation>可能遺失</translation>
-        </message>
-        <message>
-            <source>are on a replica</source>
-            <translation>已在副本上</translation>
         </message>
         <message>
             <source>Show topology</source>
@@ -368,22 +432,6 @@
             <translation>最大延遲</translation>
         </message>
         <message>
-            <source>Master failover</source>
-            <translation>主節點容錯移轉</translation>
-        </message>
-        <message>
-            <source>automatic</source>
-            <translation>自動</translation>
-        </message>
-        <message>
-            <source>manual</source>
-            <translation>手動</translation>
-        </message>
-        <message>
-            <source>Intermediate master failover</source>
-            <translation>中繼主節點容錯移轉</translation>
-        </message>
-        <message>
             <source>Problems</source>
             <translation>問題</translation>
         </message>
@@ -394,22 +442,6 @@
         <message>
             <source>Recoveries</source>
             <translation>切換紀錄</translation>
-        </message>
-        <message>
-            <source>none</source>
-            <translation>無</translation>
-        </message>
-        <message>
-            <source>paused</source>
-            <translation>已暫停</translation>
-        </message>
-        <message>
-            <source>braked</source>
-            <translation>已熔斷</translation>
-        </message>
-        <message>
-            <source>disabled</source>
-            <translation>已停用</translation>
         </message>
         <message>
             <source>Rolling restart…</source>
@@ -427,6 +459,18 @@
             <source>Resume failover…</source>
             <translation>恢復容錯移轉…</translation>
         </message>
+        <message>
+            <source>Failover time</source>
+            <translation>容錯移轉耗時</translation>
+        </message>
+        <message>
+            <source>Lag over time</source>
+            <translation>延遲趨勢</translation>
+        </message>
+        <message>
+            <source>Response time</source>
+            <translation>回應時間</translation>
+        </message>
     </context>
     <context>
         <name>ClusterSwitch</name>
@@ -442,10 +486,6 @@
             <translation>
                 <numerusform>%n 部伺服器</numerusform>
             </translation>
-        </message>
-        <message>
-            <source>manual</source>
-            <translation>手動切換</translation>
         </message>
     </context>
     <context>
@@ -678,14 +718,6 @@
     <context>
         <name>CurvesPart</name>
         <message>
-            <source>Lag over time</source>
-            <translation>延遲趨勢</translation>
-        </message>
-        <message>
-            <source>Response time</source>
-            <translation>回應時間</translation>
-        </message>
-        <message>
             <source>The %1 of %2 servers with the highest lag.</source>
             <translation>%2 部伺服器中延遲最高的 %1 部。</translation>
         </message>
@@ -802,6 +834,10 @@
         <message>
             <source>planned work</source>
             <translation>計畫性作業</translation>
+        </message>
+        <message>
+            <source>The cluster now</source>
+            <translation>叢集現況</translation>
         </message>
     </context>
     <context>
@@ -1027,7 +1063,7 @@
             <translation>有副本缺少交易，且無法透過複寫補齊。</translation>
         </message>
         <message>
-            <source>This master&apos;s cluster alias is already used by another cluster.</source>
+            <source>This master's cluster alias is already used by another cluster.</source>
             <translation>此主節點的叢集別名已被另一個叢集使用。</translation>
         </message>
         <message>
@@ -1182,14 +1218,6 @@
             <translation>中斷連線</translation>
         </message>
         <message>
-            <source>Automatic failover is off</source>
-            <translation>自動容錯移轉已關閉</translation>
-        </message>
-        <message>
-            <source>Automatic failover is on</source>
-            <translation>自動容錯移轉已開啟</translation>
-        </message>
-        <message>
             <source>Read only</source>
             <translation>唯讀</translation>
         </message>
@@ -1201,12 +1229,31 @@
             <source>Disable failovers…</source>
             <translation>停用容錯移轉…</translation>
         </message>
+        <message>
+            <source>Applies to all clusters</source>
+            <translation>套用於所有叢集</translation>
+        </message>
     </context>
     <context>
         <name>Inspector</name>
         <message>
             <source>Inspector</source>
             <translation>詳細資料</translation>
+        </message>
+    </context>
+    <context>
+        <name>JobButtons</name>
+        <message>
+            <source>Resume</source>
+            <translation>繼續</translation>
+        </message>
+        <message>
+            <source>Pause</source>
+            <translation>暫停</translation>
+        </message>
+        <message>
+            <source>Abort…</source>
+            <translation>中止…</translation>
         </message>
     </context>
     <context>
@@ -1254,6 +1301,10 @@
         <message>
             <source>Start now</source>
             <translation>立即開始</translation>
+        </message>
+        <message>
+            <source>The cluster now</source>
+            <translation>叢集現況</translation>
         </message>
     </context>
     <context>
@@ -1333,24 +1384,40 @@
             <source>There are no jobs. Open a cluster to start a rolling restart or to schedule a switchover.</source>
             <translation>沒有工作。開啟一個叢集即可開始滾動重新啟動或排程計畫性切換。</translation>
         </message>
+        <message>
+            <source>Cluster</source>
+            <translation>叢集</translation>
+        </message>
+        <message>
+            <source>Job</source>
+            <translation>工作</translation>
+        </message>
+        <message>
+            <source>Owner</source>
+            <translation>負責人</translation>
+        </message>
+        <message>
+            <source>Start time</source>
+            <translation>開始時間</translation>
+        </message>
+        <message>
+            <source>End time</source>
+            <translation>結束時間</translation>
+        </message>
+        <message>
+            <source>State</source>
+            <translation>狀態</translation>
+        </message>
+        <message>
+            <source>Progress</source>
+            <translation>進度</translation>
+        </message>
     </context>
     <context>
         <name>JobsPart</name>
         <message>
             <source>Maintenance jobs</source>
             <translation>維護工作</translation>
-        </message>
-        <message>
-            <source>Resume</source>
-            <translation>繼續</translation>
-        </message>
-        <message>
-            <source>Pause</source>
-            <translation>暫停</translation>
-        </message>
-        <message>
-            <source>Abort…</source>
-            <translation>中止…</translation>
         </message>
     </context>
     <context>
@@ -1362,6 +1429,10 @@
         <message>
             <source>unknown: replication is not running</source>
             <translation>未在複寫，延遲不明</translation>
+        </message>
+        <message>
+            <source>unknown</source>
+            <translation>未知</translation>
         </message>
     </context>
     <context>
@@ -1398,7 +1469,7 @@
             <translation>無回應：可以連線，但查詢逾時</translation>
         </message>
         <message>
-            <source>up, but refuses Baton&apos;s login</source>
+            <source>up, but refuses Baton's login</source>
             <translation>存活，但拒絕 Baton 存取</translation>
         </message>
         <message>
@@ -1444,6 +1515,14 @@
         <message>
             <source>Legend</source>
             <translation>圖例</translation>
+        </message>
+        <message>
+            <source>acknowledges commits</source>
+            <translation>為提交傳送確認</translation>
+        </message>
+        <message>
+            <source>writable replica</source>
+            <translation>可寫入的副本</translation>
         </message>
     </context>
     <context>
@@ -1670,10 +1749,6 @@
             <translation>暫停 %1 的容錯移轉</translation>
         </message>
         <message>
-            <source>A master that is down now may be failed over immediately.</source>
-            <translation>目前故障的主節點可能立即被移轉。</translation>
-        </message>
-        <message>
             <source>Baton still detects and reports failures, but does not replace a dead master of this cluster until the pause ends.</source>
             <translation>Baton 仍會偵測並回報故障，但在暫停結束前不會替換此叢集故障的主節點。</translation>
         </message>
@@ -1692,6 +1767,14 @@
         <message>
             <source>Pause</source>
             <translation>暫停</translation>
+        </message>
+        <message>
+            <source>Resuming removes only the pause. If no other blocker is left, a master that is down now is replaced at once.</source>
+            <translation>此操作只解除暫停。若沒有其他阻止原因，目前已停機的主節點會立即被替換。</translation>
+        </message>
+        <message>
+            <source>The cluster now</source>
+            <translation>叢集現況</translation>
         </message>
     </context>
     <context>
@@ -1841,7 +1924,7 @@
             <translation>請在該伺服器上將 rpl_semi_sync_master_enabled（rpl_semi_sync_source_enabled）設為 0；主節點需要它，副本不需要。</translation>
         </message>
         <message>
-            <source>To use it as the master again, make the new master read-only, then end the old master&apos;s downtime.</source>
+            <source>To use it as the master again, make the new master read-only, then end the old master's downtime.</source>
             <translation>如需讓它重新成為主節點，請先將新主節點設為唯讀，再結束舊主節點的維護時段。</translation>
         </message>
         <message>
@@ -1921,8 +2004,8 @@
             <translation>執行 resume-failover -alias %1，或強制切換。</translation>
         </message>
         <message>
-            <source>Check the network, then run release-failover-brake -alias %1, or -alias &apos;*&apos; for all clusters.</source>
-            <translation>請檢查網路，然後執行 release-failover-brake -alias %1；-alias &apos;*&apos; 表示所有叢集。</translation>
+            <source>Check the network, then run release-failover-brake -alias %1, or -alias '*' for all clusters.</source>
+            <translation>請檢查網路，然後執行 release-failover-brake -alias %1；-alias '*' 表示所有叢集。</translation>
         </message>
         <message>
             <source>Add the cluster to %1, or recover it once: recover -i %2</source>
@@ -1933,7 +2016,7 @@
             <translation>確認上一次切換，或強制執行本次切換。</translation>
         </message>
         <message>
-            <source>Restore Baton&apos;s access to the server.</source>
+            <source>Restore Baton's access to the server.</source>
             <translation>請重新允許 Baton 登入。</translation>
         </message>
         <message>
@@ -1941,7 +2024,7 @@
             <translation>請恢復 Baton 與 %1 之間的連線。</translation>
         </message>
         <message>
-            <source>Check Baton&apos;s own network first.</source>
+            <source>Check Baton's own network first.</source>
             <translation>請先檢查 Baton 自身的網路。</translation>
         </message>
         <message>
@@ -1949,11 +2032,11 @@
             <translation>結束某個副本的維護時段，或強制容錯移轉。</translation>
         </message>
         <message>
-            <source>Check the host name and Baton&apos;s privileges.</source>
+            <source>Check the host name and Baton's privileges.</source>
             <translation>請檢查主機名稱和 Baton 的權限。</translation>
         </message>
         <message>
-            <source>Start its replication, restore Baton&apos;s access, or put it into downtime.</source>
+            <source>Start its replication, restore Baton's access, or put it into downtime.</source>
             <translation>啟動其複寫（或允許 Baton 登入），或將其設為維護時段。</translation>
         </message>
         <message>
@@ -1977,7 +2060,7 @@
             <translation>需要再次探測 %1。</translation>
         </message>
         <message>
-            <source>The last probe of %1 predates Baton&apos;s start, suspension or clock jump %2 ago.</source>
+            <source>The last probe of %1 predates Baton's start, suspension or clock jump %2 ago.</source>
             <translation>%1 的上次探測早於 %2 前 Baton 的啟動、暫停或時鐘跳變。</translation>
         </message>
         <message>
@@ -2091,7 +2174,7 @@
     <context>
         <name>PlanFooter</name>
         <message>
-            <source>Writes will stop. Type the cluster&apos;s name to continue: %1</source>
+            <source>Writes will stop. Type the cluster's name to continue: %1</source>
             <translation>寫入將中斷。若要繼續，請輸入叢集名稱：%1</translation>
         </message>
         <message>
@@ -2123,7 +2206,7 @@
             <translation>關閉</translation>
         </message>
         <message>
-            <source>This deletes data permanently. Type the server&apos;s name to continue: %1</source>
+            <source>This deletes data permanently. Type the server's name to continue: %1</source>
             <translation>這會永久刪除資料。輸入伺服器名稱以繼續：%1</translation>
         </message>
     </context>
@@ -2189,7 +2272,7 @@
             <translation>失敗。是否已有變更請檢視稽核。</translation>
         </message>
         <message>
-            <source>Result unknown: the connection was lost. Waiting for the leader&apos;s record…</source>
+            <source>Result unknown: the connection was lost. Waiting for the leader's record…</source>
             <translation>結果未知：連線已斷開。正在等待 Leader 的記錄…</translation>
         </message>
         <message>
@@ -2645,6 +2728,10 @@
             <source>Rebuild (deletes data)</source>
             <translation>重建（刪除資料）</translation>
         </message>
+        <message>
+            <source>unreachable, as expected</source>
+            <translation>無法連線，符合預期</translation>
+        </message>
     </context>
     <context>
         <name>Plot</name>
@@ -3099,6 +3186,13 @@
         </message>
     </context>
     <context>
+        <name>ServerCard</name>
+        <message>
+            <source>reader</source>
+            <translation>讀取節點</translation>
+        </message>
+    </context>
+    <context>
         <name>ServerDialog</name>
         <message>
             <source>Close</source>
@@ -3127,12 +3221,9 @@
             <source>Fix the cause, then start replication. Skipping the transaction makes this replica inconsistent with its master.</source>
             <translation>請先排除原因，再啟動複寫。跳過交易會使此副本與主節點資料不一致。</translation>
         </message>
-    </context>
-    <context>
-        <name>ServerMarks</name>
         <message>
-            <source>reader</source>
-            <translation>讀取節點</translation>
+            <source>Response time</source>
+            <translation>回應時間</translation>
         </message>
     </context>
     <context>
@@ -3193,10 +3284,6 @@
         <message>
             <source>No current problem is silenced.</source>
             <translation>目前沒有會被忽略的警示。</translation>
-        </message>
-        <message>
-            <source>No current problem is silenced, and automatic failover is not affected.</source>
-            <translation>目前沒有會被忽略的警示，自動容錯移轉也不受影響。</translation>
         </message>
         <message>
             <source>If %1 fails, Baton does not move its replicas.</source>
@@ -3281,7 +3368,7 @@
             <translation>伺服器可以連線，但無回應；最近回應：%1。</translation>
         </message>
         <message>
-            <source>The server is up, but refuses Baton&apos;s login.</source>
+            <source>The server is up, but refuses Baton's login.</source>
             <translation>伺服器仍在運作，但拒絕 Baton 登入。</translation>
         </message>
         <message>
@@ -3327,6 +3414,17 @@
         <message>
             <source>offline_mode is ON: applications cannot connect.</source>
             <translation>offline_mode 為 ON：應用程式無法連線。</translation>
+        </message>
+    </context>
+    <context>
+        <name>Statements</name>
+        <message>
+            <source>Blocker: %1.</source>
+            <translation>阻止原因：%1。</translation>
+        </message>
+        <message>
+            <source>Warning: %1.</source>
+            <translation>警告：%1。</translation>
         </message>
     </context>
     <context>
@@ -3387,12 +3485,6 @@
             <source>%1 is down too. Its failover is blocked until this one is acknowledged.</source>
             <translation>%1 也已當機。確認本次切換之前，不會對其執行容錯移轉。</translation>
         </message>
-        <message numerus="yes">
-            <source>%n more</source>
-            <translation>
-                <numerusform>另有 %n 次</numerusform>
-            </translation>
-        </message>
         <message>
             <source>Fail over now…</source>
             <translation>立即移轉…</translation>
@@ -3412,6 +3504,10 @@
         <message>
             <source>Allows the next failover of this cluster</source>
             <translation>允許此叢集的下一次容錯移轉</translation>
+        </message>
+        <message>
+            <source>Other recoveries: %1</source>
+            <translation>其他切換：%1</translation>
         </message>
     </context>
     <context>
@@ -3545,14 +3641,6 @@
     <context>
         <name>TopologyPage</name>
         <message>
-            <source>candidate %1</source>
-            <translation>候選主節點 %1</translation>
-        </message>
-        <message>
-            <source>not ready for failover</source>
-            <translation>容錯移轉未就緒</translation>
-        </message>
-        <message>
             <source>Topology</source>
             <translation>拓撲</translation>
         </message>
@@ -3579,44 +3667,12 @@
             <translation>最大延遲 %1</translation>
         </message>
         <message>
-            <source>automatic failover</source>
-            <translation>自動容錯移轉</translation>
-        </message>
-        <message>
-            <source>manual failover</source>
-            <translation>手動容錯移轉</translation>
-        </message>
-        <message>
             <source>Topology history</source>
             <translation>拓撲歷史</translation>
         </message>
         <message>
-            <source>Fail over now…</source>
-            <translation>立即移轉…</translation>
-        </message>
-        <message>
-            <source>Fail over to %1 now…</source>
-            <translation>立即移轉到 %1…</translation>
-        </message>
-        <message>
-            <source>A switchover is running. Writes pause until the new master is ready; do not make a server writable.</source>
-            <translation>正在進行計畫性切換。新主節點就緒前寫入會暫停；請勿將任何伺服器設為可寫。</translation>
-        </message>
-        <message>
             <source>the group elects its own primaries</source>
             <translation>複寫群組自行選舉主節點</translation>
-        </message>
-        <message>
-            <source>Automatic failover is paused (%1: %2).</source>
-            <translation>自動移轉已暫停（%1：%2）。</translation>
-        </message>
-        <message>
-            <source>Ends %1.</source>
-            <translation>%1 結束。</translation>
-        </message>
-        <message>
-            <source>Resume…</source>
-            <translation>恢復…</translation>
         </message>
     </context>
     <context>
@@ -3758,10 +3814,6 @@
             <translation>可以開始切換</translation>
         </message>
         <message>
-            <source>No automatic recovery for this problem</source>
-            <translation>此問題無法自動復原</translation>
-        </message>
-        <message>
             <source>Blocked: in downtime</source>
             <translation>已阻止：處於維護時段</translation>
         </message>
@@ -3890,19 +3942,19 @@
             <translation>禁止提升</translation>
         </message>
         <message>
-            <source>&apos;%1&apos; is not a valid address. Enter host:port or a URL.</source>
+            <source>'%1' is not a valid address. Enter host:port or a URL.</source>
             <translation>「%1」不是有效的位址。請輸入 主機:連接埠 或 URL。</translation>
         </message>
         <message>
-            <source>Cannot resolve the host of &apos;%1&apos;.</source>
+            <source>Cannot resolve the host of '%1'.</source>
             <translation>無法解析「%1」的主機名稱。</translation>
         </message>
         <message>
-            <source>Connection to &apos;%1&apos; refused. Is the service running?</source>
+            <source>Connection to '%1' refused. Is the service running?</source>
             <translation>連線「%1」被拒絕。服務是否已啟動？</translation>
         </message>
         <message>
-            <source>Connection to &apos;%1&apos; timed out.</source>
+            <source>Connection to '%1' timed out.</source>
             <translation>連線「%1」逾時。</translation>
         </message>
         <message>
@@ -3914,7 +3966,7 @@
             <translation>此使用者無權讀取此服務。</translation>
         </message>
         <message>
-            <source>&apos;%1&apos; is not a Baton service.</source>
+            <source>'%1' is not a Baton service.</source>
             <translation>「%1」有回應，但不是 Baton 服務。</translation>
         </message>
         <message>
@@ -3946,7 +3998,7 @@
             <translation>已找到 %1，將自動探索其主節點和副本。</translation>
         </message>
         <message>
-            <source>&apos;%1&apos; is not a valid server address. Enter host or host:port.</source>
+            <source>'%1' is not a valid server address. Enter host or host:port.</source>
             <translation>「%1」不是有效的伺服器位址。請輸入 host 或 host:port。</translation>
         </message>
         <message>
@@ -4089,64 +4141,21 @@
             <source>A maintenance job is paused</source>
             <translation>有維護工作已暫停</translation>
         </message>
-    </context>
-    <context>
-        <name>Workbench</name>
         <message>
-            <source>Showing the state as of %1.</source>
-            <translation>目前顯示的是 %1 時的狀態。</translation>
+            <source>an operator</source>
+            <translation>一位操作員</translation>
         </message>
         <message>
-            <source>Retrying in %1.</source>
-            <translation>%1後重試。</translation>
+            <source>downtime, %1 left</source>
+            <translation>維護時段，剩餘 %1</translation>
         </message>
         <message>
-            <source>Retry now</source>
-            <translation>立即重試</translation>
+            <source>acknowledges</source>
+            <translation>傳送確認</translation>
         </message>
         <message>
-            <source>Automatic failover is disabled for all clusters.</source>
-            <translation>所有叢集的自動容錯移轉均已關閉。</translation>
-        </message>
-        <message>
-            <source>This Baton node is unhealthy.</source>
-            <translation>此服務節點狀態異常。</translation>
-        </message>
-        <message>
-            <source>This Baton node is unhealthy: %1</source>
-            <translation>此服務節點狀態異常：%1</translation>
-        </message>
-        <message>
-            <source>Enable…</source>
-            <translation>開啟…</translation>
-        </message>
-        <message>
-            <source>Sign in…</source>
-            <translation>登入…</translation>
-        </message>
-        <message>
-            <source>Close</source>
-            <translation>關閉</translation>
-        </message>
-        <message>
-            <source>Raft nodes that are down or unhealthy: %1</source>
-            <translation>已停止或狀態異常的 raft 節點：%1</translation>
-        </message>
-        <message>
-            <source>The failover brake is engaged: a cluster does not fail over until you release it.</source>
-            <translation>容錯移轉已熔斷：叢集在解除之前不會移轉。</translation>
-        </message>
-        <message>
-            <source>Release…</source>
-            <translation>解除…</translation>
-        </message>
-        <message>
-            <source>Paused jobs: %1</source>
-            <translation>已暫停的工作：%1</translation>
-        </message>
-        <message>
-            <source>Show</source>
-            <translation>檢視</translation>
+            <source>Not protected</source>
+            <translation>未受保護</translation>
         </message>
     </context>
 </TS>

@@ -109,6 +109,7 @@ void Maker::shop()
     master.available = master.masterEnabled = master.masterStatus = true;
     master.waitForReplicaCount = 1;
     master.clients = 2;
+    m_fleet.groups.last().isLossless = true;
     for (const auto *host : {u"db-07", u"db-09", u"db-11", u"db-12", u"db-14", u"db-15"}) {
         Server &server = replica(QString::fromUtf16(host), QStringLiteral("db-03"));
         const bool semiSync = server.instance.alias == u"db-07" || server.instance.alias == u"db-09";
@@ -184,8 +185,13 @@ void Maker::analytics()
 void Maker::sessions()
 {
     cluster(QStringLiteral("sessions"), QStringLiteral("ses-1"), QStringLiteral("11.4.4-MariaDB"));
-    for (const auto *host : {u"ses-2", u"ses-3"})
-        replica(QString::fromUtf16(host), QStringLiteral("ses-1"));
+    m_fleet.groups.last().isLossless = true;
+    SemiSync &master = m_fleet.at(QStringLiteral("ses-1.sessions.example")).instance.semiSync;
+    master.available = master.masterEnabled = master.masterStatus = master.replicaEnabled = true;
+    for (const auto *host : {u"ses-2", u"ses-3"}) {
+        SemiSync &semiSync = replica(QString::fromUtf16(host), QStringLiteral("ses-1")).instance.semiSync;
+        semiSync.available = semiSync.replicaEnabled = semiSync.replicaStatus = true;
+    }
     replica(QStringLiteral("ses-4"), QStringLiteral("ses-2"));
 }
 

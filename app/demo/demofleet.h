@@ -15,6 +15,7 @@ struct DemoFleet {
         QString alias, domain;
         QString name; ///< of the cluster at present
         bool recovers = true;
+        bool isLossless = false; ///< its durability policy
     };
     QMap<InstanceKey, Server> servers;
     QList<Group> groups;

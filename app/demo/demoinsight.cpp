@@ -97,6 +97,38 @@ QJsonObject madeUpHealth(Wall begin)
             {u"AvailableNodes"_s, QJsonArray{node(u"baton-1"_s, 300h), node(u"baton-2"_s, 49h)}}};
 }
 
+/// A rolling restart that runs, and one that has finished. `cluster`: empty for all.
+QJsonArray madeUpJobs(Wall begin, const QString &cluster)
+{
+    QJsonArray jobs;
+    const auto add = [&](int id, const QString &alias, const QString &owner, Wall began, bool isDone) {
+        const auto server = [&alias](int number) {
+            return u"%1-%2.%3.example:3306"_s.arg(alias.left(3)).arg(number).arg(alias);
+        };
+        const auto task = [&](int number, const QString &newMaster, bool hasEnded) {
+            return QJsonObject{{u"server"_s, server(number)},
+                               {u"newMaster"_s, newMaster},
+                               {u"began"_s, toIsoText(began)},
+                               {u"ended"_s, hasEnded ? toIsoText(began + 3min) : QString()}};
+        };
+        const QJsonArray tasks = isDone ? QJsonArray{task(4, {}, true), task(3, {}, true), task(2, {}, true)}
+                                        : QJsonArray{task(2, {}, true), task(1, server(2), false), task(1, {}, false)};
+        if (cluster.isEmpty() || cluster.contains(alias))
+            jobs << QJsonObject{{u"id"_s, id},
+                                {u"kind"_s, u"rolling-restart"_s},
+                                {u"cluster"_s, alias},
+                                {u"by"_s, owner},
+                                {u"state"_s, isDone ? u"done"_s : u"running"_s},
+                                {u"stop"_s, QString()},
+                                {u"status"_s, QString()},
+                                {u"changed"_s, toIsoText(began + 3min)},
+                                {u"tasks"_s, tasks}};
+    };
+    add(2, u"archive"_s, u"ines"_s, begin - 4min, false);
+    add(1, u"sessions"_s, u"anna"_s, begin - 26h, true);
+    return jobs;
+}
+
 } // namespace
 
 void DemoScript::noteAct(const QString &what, const InstanceKey &server, const QString &summary, const QString &by)
@@ -154,6 +186,7 @@ QJsonValue DemoScript::insight(const QStringList &path, const QString &search) c
         return QJsonObject{{u"server"_s, QJsonDocument::fromJson(m_messages.serverJson(asked)).object()}};
     }
     return route == u"curves"     ? madeUpCurves(members.isEmpty() ? QList<Server>{server} : members)
+        : route == u"jobs"        ? QJsonValue(madeUpJobs(m_begin, path.value(2)))
         : route == u"sessions"    ? parsed(kDemoSessions)
         : route == u"settings"    ? parsed(kDemoSettings)
         : route == u"binary-logs" ? QJsonValue(madeUpLogs(server.instance.binlog))

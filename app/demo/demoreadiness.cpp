@@ -2,16 +2,41 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/demo/demomessages.h"
 #include "app/demo/demomoves.h"
-#include "model/readiness.h"
+#include "model/clusterstatement.h"
+#include "model/durability/serverrecord.h"
 
 namespace baton {
+
+/// Adds what a leader would know of the clusters that have a durability policy.
+static DemoFleet withDurabilityRecords(DemoFleet fleet)
+{
+    for (const DemoFleet::Group &group : std::as_const(fleet.groups)) {
+        if (!group.isLossless)
+            continue;
+        Server &master = fleet.servers[InstanceKey::fromString(group.name).valueOr({})];
+        const QString gtids = master.instance.version.isMariaDb()
+            ? QStringLiteral("0-1-100")
+            : master.instance.serverUuid + QStringLiteral(":1-100");
+        DurabilityRecord record{.phase = DurabilityPhase::Protected};
+        for (Server &server : fleet.servers) {
+            Instance &instance = server.instance;
+            if (server.clusterName == group.name)
+                instance.gtidExecuted = instance.replication.retrievedGtid = gtids;
+            if (instance.replication.master == master.key() && instance.semiSync.replicaEnabled)
+                record.replicas.insert(server.key(), {.serverId = instance.serverId, .startedAt = 1});
+        }
+        master.instance.crashSafety.syncsBinlog = master.instance.crashSafety.flushesLog = true;
+        master.marks.record = SharedRecord(ServerRecord{record});
+    }
+    return fleet;
+}
 
 QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now)
 {
     const auto milliseconds = [](Duration duration) {
         return qint64(std::chrono::floor<std::chrono::milliseconds>(duration).count());
     };
-    const FleetSnapshot snapshot = demoSnapshot(fleet);
+    const FleetSnapshot snapshot = demoSnapshot(withDurabilityRecords(fleet));
     QList<QJsonObject> list;
     for (const DemoFleet::Group &group : fleet.groups) {
         Policy policy;
@@ -35,7 +60,8 @@ QList<QJsonObject> demoReadiness(const DemoFleet &fleet, Mono now)
                             {QStringLiteral("successor"), successor},
                             {QStringLiteral("expectedOutageMs"), milliseconds(told->expected)},
                             {QStringLiteral("worstOutageMs"), milliseconds(told->worst)},
-                            {QStringLiteral("mayLoseWrites"), told->mayLose},
+                            {QStringLiteral("protection"), toJson(told->protection)},
+                            {QStringLiteral("statement"), clusterStatement(*told)},
                             {QStringLiteral("blockers"), blockers}};
     }
     return list;

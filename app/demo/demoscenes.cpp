@@ -34,6 +34,7 @@ void DemoScript::masterDies()
     seen.errorNumber = 2003;
     seen.errorText = QStringLiteral("Can't connect to server on '%1' (111)").arg(m_master.host);
     tell(m_fleet.servers[m_master]);
+    tellReadiness();
     m_findings << suspicion();
     m_out << m_messages.change(text("finding-opened"), {{text("finding"), m_findings.last()}});
 }

@@ -17,13 +17,19 @@ static QVariant readinessOf(const C &cluster)
         return QVariant::fromValue(nullptr);
     const KnownReadiness &told = *cluster.readiness;
     return QVariantMap{{QStringLiteral("ready"), told.ready},
-                       {QStringLiteral("mayLose"), told.mayLose},
+                       {QStringLiteral("text"), told.text},
                        {QStringLiteral("successorKey"), told.successorKey},
                        {QStringLiteral("successorTitle"), cluster.successorTitle},
                        {QStringLiteral("expectedMs"), told.expectedMs},
                        {QStringLiteral("worstMs"), told.worstMs},
                        {QStringLiteral("blockers"), told.blockers},
                        {QStringLiteral("checks"), told.checks}};
+}
+
+static QVariant statementOf(const C &cluster)
+{
+    const bool isStated = cluster.readiness && !cluster.readiness->statement.isEmpty();
+    return isStated ? QVariant(cluster.readiness->statement) : QVariant::fromValue(nullptr);
 }
 
 static constexpr Role<ClusterSummary> kClusterRoles[] = {
@@ -40,9 +46,9 @@ static constexpr Role<ClusterSummary> kClusterRoles[] = {
     {"gate", [](const C &c) -> QVariant { return int(c.gate); }},
     {"gateWhy", [](const C &c) -> QVariant { return c.gateWhy; }},
     {"gateWhySaid", [](const C &c) -> QVariant { return c.gateWhySaid; }},
-    {"recoversMaster", [](const C &c) -> QVariant { return c.recoversMaster; }},
-    {"recoversIntermediate", [](const C &c) -> QVariant { return c.recoversIntermediate; }},
     {"readiness", readinessOf},
+    {"statement", statementOf},
+    {"acknowledgers", [](const C &c) -> QVariant { return c.acknowledgers; }},
     {"worstLagSeconds", [](const C &c) { return orNull(c.worstLagSeconds); }},
     {"problemCount", [](const C &c) -> QVariant { return c.problemCount; }},
     {"downtimedCount", [](const C &c) -> QVariant { return c.downtimedCount; }},

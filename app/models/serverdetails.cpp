@@ -114,9 +114,6 @@ void ServerDetails::reread()
         if (m_fetched)
             freshen(m_known, *m_fetched);
         m_facts = factsOf(fleet(), m_known);
-        m_lagHistory.clear();
-        for (const double lag : known->lagHistory)
-            m_lagHistory << lag;
         QList<InstanceKey> replicas;
         for (const InstanceKey &key : fleet().members.value(cluster())) {
             const KnownServerPtr member = fleet().find(key);

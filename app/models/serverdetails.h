@@ -69,7 +69,6 @@ class ServerDetails : public QObject, public QQmlParserStatus, public StoreListe
     Q_PROPERTY(QString receiver READ receiver NOTIFY changed)
     Q_PROPERTY(QString applier READ applier NOTIFY changed)
     Q_PROPERTY(QStringList replicas READ replicas NOTIFY changed)
-    Q_PROPERTY(QVariantList lagHistory READ lagHistory NOTIFY changed)
     Q_PROPERTY(QString findingKey READ findingKey NOTIFY changed)
     Q_PROPERTY(QString findingCode READ findingCode NOTIFY changed)
     Q_PROPERTY(QString findingSentence READ findingSentence NOTIFY changed)
@@ -151,7 +150,6 @@ public:
     QString receiver() const { return threadWord(instance().replication.ioThread); }
     QString applier() const { return threadWord(instance().replication.sqlThread); }
     QStringList replicas() const { return m_replicas; }
-    QVariantList lagHistory() const { return m_lagHistory; }
 
     QString findingKey() const { return m_finding.key.toString(); }
     QString findingCode() const { return m_finding.mainCode(); }
@@ -199,7 +197,7 @@ private:
     ServerFacts m_facts;
     KnownFinding m_finding;
     QStringList m_replicas;
-    QVariantList m_lagHistory, m_witnesses, m_recoveries;
+    QVariantList m_witnesses, m_recoveries;
 };
 
 } // namespace baton

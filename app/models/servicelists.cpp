@@ -142,15 +142,14 @@ PolledModel::Question JobsModel::question() const
 PolledModel::Rows JobsModel::read(const QJsonValue &told)
 {
     Rows rows;
-    QHash<QString, int> ended;
     for (const QJsonValue &job : told.toArray()) {
         const bool isOpen = QStringList{u"scheduled"_s, u"running"_s, u"paused"_s}.contains(job[u"state"].toString());
-        if (!isOpen && ++ended[subject() == u"*" ? job[u"cluster"].toString() : QString()] > 1)
-            continue;
         rows << job.toObject().toVariantMap();
         rows.last().insert({{u"id"_s, QString::number(job[u"id"].toInteger())},
                             {u"isOpen"_s, isOpen},
-                            {u"atMs"_s, timeOf(job[u"at"])}});
+                            {u"atMs"_s, timeOf(job[u"at"])},
+                            {u"beganMs"_s, timeOf(job[u"tasks"][0][u"began"])},
+                            {u"endedMs"_s, timeOf(isOpen ? QJsonValue() : job[u"changed"])}});
     }
     std::stable_partition(rows.begin(), rows.end(), [](const QVariantMap &row) { return row[u"isOpen"_s].toBool(); });
     return rows;

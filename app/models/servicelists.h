@@ -110,7 +110,7 @@ private:
     QVariant m_value = QVariant::fromValue(nullptr);
 };
 
-/// The open jobs of the cluster `subject`, and the one that has ended last. With `*`, those of each cluster.
+/// The jobs of the cluster `subject`, or with `*` of all clusters. The open ones come first.
 class JobsModel : public baton::PolledModel
 {
     Q_OBJECT

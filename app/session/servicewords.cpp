@@ -59,6 +59,7 @@ ServiceWords::ServiceWords(const QString &table, const QString &language)
         row.length += english.size() - done;
         row.pattern.setPattern(
             QRegularExpression::anchoredPattern(pattern + QRegularExpression::escape(english.mid(done))));
+        row.longestPart = std::ranges::max(english.split(placeForm()), {}, &QString::size);
         m_rows << row;
     }
     std::stable_sort(m_rows.begin(), m_rows.end(),
@@ -94,6 +95,8 @@ std::optional<QString> ServiceWords::sentence(const QString &english) const
     if (const auto parts = list(text))
         return parts;
     for (const Row &row : m_rows) {
+        if (!text.contains(row.longestPart))
+            continue;
         const QRegularExpressionMatch match = row.pattern.match(text);
         if (!match.hasMatch())
             continue;

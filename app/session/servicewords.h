@@ -26,6 +26,7 @@ private:
         QString text;               ///< in that language
         QRegularExpression pattern; ///< of the English sentence, a group for each place
         QList<int> places;          ///< the number of the placeholder that each group stands for, from 1
+        QString longestPart;        ///< of the fixed text; rules out most rows before their pattern is compiled
         qsizetype length = 0;       ///< length of the fixed text
     };
     std::optional<QString> sentence(const QString &english) const;

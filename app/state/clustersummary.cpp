@@ -107,10 +107,44 @@ Obstacle::Value obstacleOf(const FleetState &state, const ClusterSummary &summar
     if (std::none_of(members.begin(), members.end(), takesWrites)
         && std::none_of(members.begin(), members.end(), isFed))
         return Obstacle::NoWriter;
+    if (summary.readiness && !summary.readiness->ready)
+        return obstacleAmong(summary.readiness->blockers);
     if (summary.readiness)
-        return summary.readiness->ready ? Obstacle::None : obstacleAmong(summary.readiness->blockers);
+        return summary.readiness->lacksProtection ? Obstacle::Unprotected : Obstacle::None;
     // A replication group elects its own master.
     return isGroup ? Obstacle::None : Obstacle::NotTold;
+}
+
+/// Those of the policy; without one, the semi-sync replicas whose source waits for them.
+QStringList acknowledgersOf(const ClusterSummary &summary, const QHash<InstanceKey, ServerFacts> &members)
+{
+    if (summary.readiness && summary.readiness->acknowledgers)
+        return *summary.readiness->acknowledgers;
+    QStringList keys;
+    for (const ServerFacts &facts : members) {
+        if (facts.semiSyncReplica != ui::SemiSync::Active || facts.state >= ServerState::Refusing)
+            continue;
+        const auto source = members.constFind(InstanceKey::fromString(facts.master).valueOr({}));
+        if (source != members.cend() && source->semiSyncMaster == ui::SemiSync::Active)
+            keys << facts.key.toString();
+    }
+    keys.sort();
+    return keys;
+}
+
+/// A cluster takes the name of its new master before the recovery ends.
+bool isRecovering(const FleetState &state, const QString &cluster)
+{
+    return std::ranges::any_of(state.recoveries, [&cluster](const KnownRecovery &one) {
+        return one.state == RecoveryState::Running && (one.cluster == cluster || one.plannedSuccessor == cluster);
+    });
+}
+
+/// Blockers and remedies are for a cluster at rest, and would mislead while its servers are being moved.
+bool isReadinessOutdated(const ClusterSummary &summary)
+{
+    const bool saysSo = summary.readiness && summary.readiness->statement[u"outcome"].toString() == u"replacing";
+    return !saysSo && (summary.recovering || summary.obstacle == Obstacle::Switchover);
 }
 
 } // namespace
@@ -132,8 +166,6 @@ ClusterSummary summaryOf(const FleetState &state, const QString &cluster,
     summary.name = cluster;
     summary.alias = state.aliasOf(cluster);
     summary.domain = known.domain;
-    summary.recoversMaster = known.recoversMaster;
-    summary.recoversIntermediate = known.recoversIntermediate;
     if (const auto readiness = state.readiness.constFind(cluster); readiness != state.readiness.cend()) {
         summary.readiness = *readiness;
         if (const KnownServerPtr successor = state.find(readiness->successorKey))
@@ -154,12 +186,13 @@ ClusterSummary summaryOf(const FleetState &state, const QString &cluster,
         summary.masterKey = master->key.toString();
         summary.masterTitle = master->title;
     }
-    summary.recovering = std::any_of(state.recoveries.begin(), state.recoveries.end(), [&](const KnownRecovery &r) {
-        return r.state == RecoveryState::Running && r.cluster == cluster;
-    });
+    summary.recovering = isRecovering(state, cluster);
+    summary.acknowledgers = acknowledgersOf(summary, members);
     summary.obstacle = obstacleOf(state, summary, members);
-    if (summary.obstacle == Obstacle::Switchover)
-        summary.readiness.reset(); // its remedies are for a cluster at rest
+    if (isReadinessOutdated(summary))
+        summary.readiness.reset();
+    if (summary.readiness && summary.readiness->statement.value(u"level").toString() == u"critical")
+        summary.severity = Severity::Critical;
     if (std::any_of(members.begin(), members.end(), isSilentlyUnhealthy))
         summary.obstacle = std::max(summary.obstacle, Obstacle::Degraded);
     return summary;

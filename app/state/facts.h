@@ -71,9 +71,9 @@ struct ClusterSummary {
     ui::Gate::Value gate = ui::Gate::None;
     QString gateWhy;
     QVariantList gateWhySaid; ///< see KnownFinding
-    bool recoversMaster = false, recoversIntermediate = false;
     std::optional<KnownReadiness> readiness;
     QString successorTitle;
+    QStringList acknowledgers; ///< the keys of the replicas that acknowledge commits
     std::optional<qint64> worstLagSeconds;
     int problemCount = 0, downtimedCount = 0, unreachableCount = 0, notReplicatingCount = 0, laggingCount = 0;
     bool recovering = false;

@@ -7,6 +7,7 @@
 #include "model/topology/fleet.h"
 
 #include <QHash>
+#include <QJsonObject>
 #include <QList>
 #include <QMap>
 #include <QSet>
@@ -34,11 +35,9 @@ struct KnownServer {
     bool isFormerMaster = false; ///< only set for the past, which has no downtimes to tell that
     bool isBrief = false;        ///< healthy, and known only from a summary: its name, its source and its lag
     QList<ui::Problem::Value> problems;
-    QList<double> lagHistory; ///< of the latest answers, seconds, -1 for unknown; at most kLagSamples
 
     const InstanceKey &key() const { return server.key(); }
 };
-constexpr qsizetype kLagSamples = 60;
 using KnownServerPtr = std::shared_ptr<const KnownServer>;
 
 struct KnownCluster {
@@ -50,11 +49,15 @@ struct KnownCluster {
 /// What would happen if a cluster's master died now.
 struct KnownReadiness {
     QString successorKey;
-    bool ready = false, mayLose = false;
+    bool ready = false;
     qint64 expectedMs = 0, worstMs = 0;
-    QVariantList blockers; ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
-    QVariantList checks;   ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
-    bool isBrief = false;  ///< known only from a summary, without `checks`
+    QVariantList blockers;   ///< `{gate, why, remedy, whySaid, remedySaid}`, as told
+    QVariantList checks;     ///< the doctor's `{rule, severity, servers, consequence, remedy}`, worst first
+    bool isBrief = false;    ///< known only from a summary, without `checks`
+    QJsonObject statement{}; ///< see clusterStatement(); a service before 0.10.0 sends none
+    QString text{};          ///< the service's readiness line, which is shown if there is no statement
+    std::optional<QStringList> acknowledgers{}; ///< while a durability policy is in effect
+    bool lacksProtection = false;               ///< a policy is configured, and the cluster is not protected
     bool operator==(const KnownReadiness &) const = default;
 };
 

@@ -185,14 +185,20 @@ KnownCluster FeedReader::cluster(const QJsonObject &json) const
 
 KnownReadiness FeedReader::readiness(const QJsonObject &json) const
 {
+    const QJsonObject protection = json[u"protection"].toObject();
+    const auto isPolicy = [](const QJsonValue &name) { return name.isString() && name.toString() != u"unmanaged"; };
     return {keyText(json[u"successor"]),
             json[u"ready"].toBool(),
-            json[u"mayLoseWrites"].toBool(),
             json[u"expectedOutageMs"].toInteger(),
             json[u"worstOutageMs"].toInteger(),
             json[u"blockers"].toArray().toVariantList(),
             json[u"checks"].toArray().toVariantList(),
-            json.contains(u"briefChecks")};
+            json.contains(u"briefChecks"),
+            json[u"statement"].toObject(),
+            json[u"text"].toString(),
+            isPolicy(protection[u"policy"]) ? std::optional(protection[u"acknowledgers"].toVariant().toStringList())
+                                            : std::nullopt,
+            isPolicy(protection[u"configured"]) && protection[u"state"].toString() != u"protected"};
 }
 
 static void readEvidence(KnownFinding &finding, const QJsonObject &evidence, LocalMs now)
@@ -230,8 +236,12 @@ KnownFinding FeedReader::finding(const QJsonObject &json) const
     finding.actionable = analysis[u"IsActionableRecovery"].toBool();
     finding.downtimed = analysis[u"IsDowntimed"].toBool();
     readEvidence(finding, json[u"evidence"].toObject(), now);
-    if (finding.onlyStructure()) { // nothing has failed, so no recovery is blocked
+    if (finding.onlyStructure()) // nothing has failed, so no recovery is blocked
         finding.gate = ui::Gate::None;
+    // Every failover passes through analysis results that have no recovery of their own, such as UnreachableMaster.
+    // Whether the master is replaced is in the cluster's statement.
+    const QString reason = finding.gateWhySaid.value(0).toMap().value(QStringLiteral("code")).toString();
+    if (finding.onlyStructure() || reason == u"no-recovery") {
         finding.gateWhy.clear();
         finding.gateWhySaid.clear();
     }

@@ -2,24 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/state/statewriter.h"
 
-#include "app/state/facts.h"
 #include "model/json/wire.h"
 
 #include <QJsonArray>
 
 namespace baton {
-
-/// The server with its lag history, extended by the present lag.
-static KnownServerPtr withHistory(const KnownServerPtr &server, const KnownServerPtr &before)
-{
-    KnownServer known = *server;
-    if (before)
-        known.lagHistory = before->lagHistory;
-    known.lagHistory << double(lagBeyondDelay(known.server.instance).value_or(-1));
-    if (known.lagHistory.size() > kLagSamples)
-        known.lagHistory.removeFirst();
-    return std::make_shared<const KnownServer>(std::move(known));
-}
 
 void StateWriter::leave(const QString &cluster, const InstanceKey &key)
 {
@@ -38,7 +25,7 @@ void StateWriter::put(const KnownServerPtr &server)
     const QString home = m_state.clusterOf(*server);
     if (slot && m_state.clusterOf(*slot) != home)
         leave(m_state.clusterOf(*slot), server->key());
-    slot = withHistory(server, slot);
+    slot = server;
     m_state.members[home] << server->key();
     m_changes.servers << server->key();
     m_changes.clusters << home;

@@ -123,6 +123,7 @@ enum Value {
     None,
     Degraded,       ///< a server is not healthy and is no listed problem: it is in downtime, or was never reached
     NotTold,        ///< the service has not said which replica would take over
+    Unprotected,    ///< although a durability policy is configured
     Switchover,     ///< one is running
     NoSuccessor,    ///< no replica would take over
     Paused,         ///< by pause-failover

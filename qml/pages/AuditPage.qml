@@ -88,9 +88,8 @@ FocusScope {
         }
     }
 
-    /// A service without authentication calls every user "orchestrator".
     function actorOf(act) {
-        return act.by === "" && act.outcome !== "" ? "Baton" : act.by.replace(/^orchestrator(?=$| \(job )/, qsTr("an operator"))
+        return act.by === "" && act.outcome !== "" ? "Baton" : Words.actor(act.by)
     }
     function outcomeOf(act) {
         switch (act.outcome) {

@@ -12,17 +12,14 @@ Column {
 
     property string cluster
     readonly property QtObject facts: finder.current
-
-    function failoverText(isAutomatic) {
-        const gates = Array.from(facts.readiness?.blockers ?? []).map(blocker => blocker.gate)
-        return !isAutomatic ? qsTr("manual") : ServiceState.pauseOf(cluster) !== null ? qsTr("paused")
-             : gates.includes("failover-brake") ? qsTr("braked") : Session.recoveriesDisabled ? qsTr("disabled") : qsTr("automatic")
-    }
+    readonly property var readiness: facts?.readiness ?? null
+    readonly property bool isWatched: visible && Session.state === SessionState.Live
 
     objectName: "clusterInspector"
     spacing: Theme.wide
 
     ClusterFacts { id: finder; name: view.cluster }
+    CurvesModel { id: history; ofCluster: true; subject: view.cluster; active: view.isWatched }
 
     Column {
         width: parent.width
@@ -45,20 +42,12 @@ Column {
         text: qsTr("Show topology")
         onClicked: Navigation.openCluster(view.cluster)
     }
-    Flow {
+    ClusterStatement { width: parent.width; cluster: view.cluster }
+    GateNote {
         width: parent.width
-        spacing: Theme.gap
-        visible: Session.mayWrite
-        BButton { objectName: "rollingRestart"; small: true; text: qsTr("Rolling restart…"); onClicked: Navigation.dialog = "rolling-restart" }
-        BButton { objectName: "scheduleSwitchover"; small: true; text: qsTr("Schedule switchover…"); onClicked: Navigation.dialog = "schedule-switchover" }
-        BButton {
-            objectName: "pauseFailover"
-            small: true
-            text: ServiceState.pauseOf(view.cluster) === null ? qsTr("Pause failover…") : qsTr("Resume failover…")
-            onClicked: Navigation.dialog = "pause"
-        }
+        gate: view.facts === null || view.facts.recovering || Statements.has(view.facts.statement, view.facts.gateWhy) ? Gate.None : view.facts.gate
+        why: view.facts === null ? "" : Phrases.of(view.facts.gateWhySaid, view.facts.gateWhy)
     }
-    JobsPart { width: parent.width; jobs: JobsModel { subject: view.cluster; active: view.visible && Session.state === SessionState.Live } }
     InspectorPart {
         width: parent.width
         title: qsTr("Status")
@@ -74,56 +63,25 @@ Column {
         FactRow { width: parent.width; name: qsTr("Max lag"); value: view.facts === null ? "" : Format.lag(view.facts.worstLagSeconds); digits: true }
         FactRow {
             width: parent.width
-            name: qsTr("Master failover")
-            objectName: "masterFailover"
-            value: view.facts === null ? "" : view.failoverText(view.facts.recoversMaster)
-        }
-        FactRow {
-            width: parent.width
-            name: qsTr("Intermediate master failover")
-            value: view.facts === null ? "" : view.failoverText(view.facts.recoversIntermediate)
+            name: qsTr("Failover time")
+            value: view.readiness?.ready ? qsTr("%1, at worst %2").arg(Format.milliseconds(view.readiness.expectedMs)).arg(Format.milliseconds(view.readiness.worstMs)) : ""
         }
     }
-    InspectorPart {
-        id: readiness
-        readonly property var told: view.facts === null ? null : view.facts.readiness
-        objectName: "readiness"
+    Flow {
         width: parent.width
-        title: qsTr("If the master fails now")
-        visible: told !== null
-        LinkRow {
-            width: parent.width
-            name: qsTr("New master")
-            value: readiness.told === null ? "" : readiness.told.ready ? readiness.told.successorTitle : qsTr("none")
-            key: readiness.told === null || !readiness.told.ready ? "" : readiness.told.successorKey
-        }
-        FactRow {
-            width: parent.width
-            visible: readiness.told !== null && readiness.told.ready
-            name: qsTr("Write outage")
-            value: readiness.told === null ? "" : qsTr("%1, at worst %2").arg(Format.milliseconds(readiness.told.expectedMs)).arg(Format.milliseconds(readiness.told.worstMs))
-        }
-        FactRow {
-            width: parent.width
-            visible: readiness.told !== null && readiness.told.ready
-            name: qsTr("Latest commits")
-            value: readiness.told !== null && readiness.told.mayLose ? qsTr("may be lost") : qsTr("are on a replica")
-        }
-        Repeater {
-            model: readiness.told === null ? [] : readiness.told.blockers
-            delegate: BText {
-                required property var modelData
-                width: readiness.width
-                text: Format.unbroken(Phrases.blocker(modelData))
-                wrapMode: Text.Wrap
-            }
+        spacing: Theme.gap
+        visible: Session.mayWrite
+        BButton { objectName: "rollingRestart"; small: true; text: qsTr("Rolling restart…"); onClicked: Navigation.dialog = "rolling-restart" }
+        BButton { objectName: "scheduleSwitchover"; small: true; text: qsTr("Schedule switchover…"); onClicked: Navigation.dialog = "schedule-switchover" }
+        BButton {
+            objectName: "pauseFailover"
+            small: true
+            text: ServiceState.pauseOf(view.cluster) === null ? qsTr("Pause failover…") : qsTr("Resume failover…")
+            onClicked: Navigation.dialog = "pause"
         }
     }
-    GateNote {
-        width: parent.width
-        gate: view.facts === null ? Gate.None : view.facts.gate
-        why: view.facts === null ? "" : Phrases.of(view.facts.gateWhySaid, view.facts.gateWhy)
-    }
+    JobsPart { width: parent.width; jobs: JobsModel { subject: view.cluster; active: view.isWatched } }
+    CurvesPart { width: parent.width; curves: history; measure: "lagSeconds"; title: qsTr("Lag over time") }
     InspectorPart {
         width: parent.width
         title: qsTr("Problems")
@@ -148,7 +106,7 @@ Column {
             delegate: FindingRow { width: ListView.view.width }
         }
     }
-    CheckupPart { width: parent.width; checks: readiness.told?.checks ?? [] }
+    CheckupPart { width: parent.width; checks: view.readiness?.checks ?? [] }
     InspectorPart {
         width: parent.width
         title: qsTr("Recoveries")
@@ -159,6 +117,6 @@ Column {
             delegate: RecoveryLine { width: parent.width }
         }
     }
-    PoolsPart { width: parent.width; cluster: view.cluster; active: view.visible && Session.state === SessionState.Live }
-    CurvesPart { width: parent.width; ofCluster: true; subject: view.cluster; active: view.visible && Session.state === SessionState.Live }
+    PoolsPart { width: parent.width; cluster: view.cluster; active: view.isWatched }
+    CurvesPart { width: parent.width; curves: history; measure: "answerMs"; title: qsTr("Response time") }
 }

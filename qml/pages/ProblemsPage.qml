@@ -58,7 +58,7 @@ FocusScope {
                 required property var downtimeEndMs
                 width: list.width - Theme.gap
                 current: ListView.isCurrentItem && list.activeFocus
-                more: [dataCenter, gate === Gate.NotActionable ? "" : Words.gate(gate), downtimed ? downtimeOwner + ": " + downtimeReason : "",
+                more: [dataCenter, Words.gate(gate), downtimed ? downtimeOwner + ": " + downtimeReason : "",
                        downtimed && downtimeEndMs !== null ? qsTr("%1 left").arg(Format.left(downtimeEndMs)) : ""]
             }
         }

@@ -162,8 +162,8 @@ FocusScope {
                             required property var modelData
                             objectName: "step:" + modelData.kind
                             width: parts.width
-                            iconName: Plans.progressIcon(Plans.progressOf(modelData.state))
-                            ink: modelData.state === "failed" ? Theme.color.critical : Theme.color.text
+                            iconName: Plans.isExpectedFailure(modelData) ? "minus" : Plans.progressIcon(Plans.progressOf(modelData.state))
+                            ink: modelData.state === "failed" && !Plans.isExpectedFailure(modelData) ? Theme.color.critical : Theme.color.text
                             text: Plans.step(modelData.kind, modelData.targetKey, modelData.otherKey)
                             note: [qsTr("after %1").arg(Format.milliseconds(modelData.afterMs)), Format.milliseconds(modelData.tookMs), page.resultOf(modelData)]
                                 .filter(part => part !== "").join(" · ")
@@ -215,7 +215,8 @@ FocusScope {
         ].filter(fact => fact !== "")
     }
     function resultOf(step) {
-        return [step.state === "done" ? "" : Plans.progress(Plans.progressOf(step.state)), Phrases.said(step.outcome)].filter(part => part !== "").join(": ")
+        const result = Plans.isExpectedFailure(step) ? Plans.expectedFailure() : Plans.progress(Plans.progressOf(step.state))
+        return [step.state === "done" ? "" : result, Phrases.said(step.outcome)].filter(part => part !== "").join(": ")
     }
     function table() {
         return [[qsTr("Elapsed"), qsTr("Step"), qsTr("Result"), qsTr("Duration")]].concat(dossier.steps.map(step =>

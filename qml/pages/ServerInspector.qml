@@ -17,6 +17,7 @@ Column {
     spacing: Theme.wide
 
     ServerDetails { id: server; watched: view.visible && Session.state === SessionState.Live }
+    CurvesModel { id: history; subject: server.key; active: server.watched }
 
     Column {
         width: parent.width
@@ -80,10 +81,10 @@ Column {
         ActRow { width: parent.width; server: server; verbs: ["start-replica", "skip-query"] }
     }
     ServerMarksList { width: parent.width; server: server }
-    LagPart { width: parent.width; server: server }
+    LagPart { width: parent.width; server: server; curves: history }
     FindingPart { width: parent.width; server: server }
     WitnessPart { width: parent.width; witnesses: server.witnesses }
     RecoveriesPart { width: parent.width; recoveries: server.recoveries }
     FactsPart { width: parent.width; server: server }
-    CurvesPart { width: parent.width; subject: server.key; active: server.watched }
+    CurvesPart { width: parent.width; curves: history; measure: "answerMs"; title: qsTr("Response time") }
 }

@@ -15,6 +15,7 @@ FocusScope {
     property alias source: fleet.source ///< the store of a past, which is drawn instead of the present and cannot be changed
     readonly property TopologyModel topology: fleet
     property bool stale: false
+    property var acknowledgers: [] ///< the keys of the replicas that acknowledge commits
     property real shownMs: Session.staleSinceMs ?? Session.nowMs ///< the moment that it shows
     property PlannedChange change
     readonly property alias moves: mover
@@ -120,6 +121,7 @@ FocusScope {
             }
             delegate: ServerNode {
                 tokens: canvas.tokens
+                acknowledges: canvas.acknowledgers.includes(key)
                 shownTitle: canvas.titleOf(key, title)
                 look: canvas.density === TopologyCanvas.Cards ? card : chip
                 later: canvas.moving

@@ -5,7 +5,7 @@ import QtQuick.Layouts
 import Baton
 import Baton.Ui
 
-/// One cluster, drawn live: its summary, what is wrong with it, the drawing.
+/// One cluster, drawn live: its summary, its statement, the drawing.
 FocusScope {
     id: page
 
@@ -52,43 +52,15 @@ FocusScope {
             }
             ViewButton { id: view; canvas: past.item?.canvas ?? drawing }
         }
+        StatementLine {
+            Layout.fillWidth: true
+            Layout.leftMargin: Theme.gap + Theme.pad
+            Layout.rightMargin: Theme.wide
+            Layout.topMargin: -Theme.unit
+            Layout.preferredHeight: 7 * Theme.unit
+            cluster: Navigation.travels ? null : page.facts
+        }
         Rectangle { Layout.fillWidth: true; implicitHeight: 1; color: Theme.color.line }
-        BBanner {
-            objectName: "switchoverBanner"
-            Layout.fillWidth: true
-            visible: page.facts?.obstacle === Obstacle.Switchover && !Navigation.travels
-            severity: ""
-            iconName: "recovery"
-            text: qsTr("A switchover is running. Writes pause until the new master is ready; do not make a server writable.")
-        }
-        BBanner {
-            objectName: "clusterFinding"
-            Layout.fillWidth: true
-            visible: page.facts !== null && page.facts.sentence !== "" && !Navigation.travels
-            severity: page.facts === null || Findings.onlyStructure(page.facts.code) ? "warning" : Words.severityName(page.facts.severity)
-            text: page.facts === null ? "" : Findings.named(page.facts.findingKey, page.facts.code, page.facts.sentence)
-            note: page.facts === null || page.facts.gate === Gate.NotActionable ? "" : Words.gate(page.facts.gate)
-            noteIcon: page.facts !== null && (page.facts.gate === Gate.Open || page.facts.gate === Gate.RecoveryInProgress) ? "recovery" : "gate"
-            BButton {
-                readonly property string successor: page.facts?.readiness?.successorTitle ?? ""
-                objectName: "failOverDead"
-                visible: page.isDeadAndHeld()
-                enabled: Session.mayWrite && page.change.state !== ChangeState.Running
-                text: successor === "" ? qsTr("Fail over now…") : qsTr("Fail over to %1 now…").arg(successor)
-                onClicked: page.change.previewOn(page.facts.findingKey, "force-master-failover")
-            }
-        }
-        BBanner {
-            readonly property var pause: ServiceState.pauseOf(Navigation.cluster)
-            objectName: "pauseBanner"
-            Layout.fillWidth: true
-            visible: pause !== null && !Navigation.travels
-            iconName: "gate"
-            text: pause === null ? "" : qsTr("Automatic failover is paused (%1: %2).").arg(pause.owner).arg(pause.reason)
-                + (pause.end ? " " + qsTr("Ends %1.").arg(Format.moment(Date.parse(pause.end))) : "")
-            BButton { objectName: "resumeFailover"; text: qsTr("Resume…"); enabled: Session.mayWrite; onClicked: Navigation.dialog = "pause" }
-        }
-        ReturnedBanner { Layout.fillWidth: true; change: page.change; successorKey: page.facts?.masterKey ?? "" }
         SavedNote { Layout.fillWidth: true; Layout.margins: Theme.gap; files: view.files }
         Loader {
             id: past
@@ -111,6 +83,7 @@ FocusScope {
                 focus: true
                 cluster: Navigation.cluster
                 stale: page.stale
+                acknowledgers: Array.from(page.facts?.acknowledgers ?? [])
                 onClusterChanged: Navigation.cluster = cluster // it follows a cluster that a recovery renamed
                 onLeaving: Navigation.page = "clusters"
                 Keys.forwardTo: picking
@@ -128,11 +101,6 @@ FocusScope {
         title: qsTr("No cluster is open")
         text: qsTr("Choose one on the clusters page, or press Ctrl+K and type its name.")
     }
-    /// Whether the master is dead, and Baton is not about to replace it by itself.
-    function isDeadAndHeld() {
-        return facts !== null && /^Dead(Co)?Master(AndSomeReplicas)?$/.test(facts.code)
-            && ![Gate.Open, Gate.Confirming, Gate.RecoveryInProgress].includes(facts.gate)
-    }
     function summary() {
         if (facts === null)
             return ""
@@ -143,12 +111,6 @@ FocusScope {
             parts.push(qsTr("master %1").arg(facts.masterTitle))
         if (facts.worstLagSeconds !== null)
             parts.push(qsTr("max lag %1").arg(Format.lag(facts.worstLagSeconds)))
-        if (facts.readiness === null)
-            parts.push(facts.recoversMaster ? qsTr("automatic failover") : qsTr("manual failover"))
-        else if (facts.readiness.ready)
-            parts.push(qsTr("candidate %1").arg(facts.readiness.successorTitle))
-        else
-            parts.push(qsTr("not ready for failover"))
         return parts.join(", ")
     }
 }

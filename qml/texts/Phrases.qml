@@ -20,10 +20,6 @@ QtObject {
         const parts = phrases.map(phrase => text(phrase.code, phrase.args))
         return brief(parts.length === 0 || parts.includes(undefined) ? said(english) : parts.join(Languages.current.startsWith("zh") ? "" : " "))
     }
-    /// The obstacle to a cluster's next failover, and its remedy.
-    function blocker(told) {
-        return [of(told.whySaid ?? [], said(told.why)), of(told.remedySaid ?? [], said(told.remedy ?? ""))].filter(part => part !== "").join(" ")
-    }
     /// Undefined for a code that is not known.
     function text(code, args) {
         const words = gate(code) ?? remedy(code) ?? evidence(code)

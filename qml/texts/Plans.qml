@@ -166,6 +166,11 @@ QtObject {
     }
     /// The StepProgress of a step's `state` in the API.
     function progressOf(word) { return StepProgress[word.charAt(0).toUpperCase() + word.slice(1)] ?? StepProgress.Unknown }
+    /// A failover tries to make the old master read-only in case it is still up. Not reaching it is the usual result.
+    function isExpectedFailure(step) {
+        return step.kind === "fence" && /Can't connect|Lost connection|gone away|Unknown .*host|not respond|accepts no connection/.test(step.outcome)
+    }
+    function expectedFailure() { return qsTr("unreachable, as expected") }
     function progressIcon(value) {
         switch (value) {
         case StepProgress.Started: return "recovery"

@@ -19,6 +19,10 @@ QtObject {
     }
     /// Who signs a downtime or an acknowledgement: the signed-in user, else the name that was used last.
     function owner() { return Session.user !== "" && !Session.isDemo ? Session.user : Preferences.owner }
+    /// A service without authentication calls every user "orchestrator".
+    function actor(by) { return by.replace(/^orchestrator(?=$| \(job )/, qsTr("an operator")) }
+    /// The alias of a server's cluster. Reading the clock makes a binding follow it, because a failover moves the alias.
+    function clusterOf(key) { return key !== "" && Session.nowMs > 0 ? Session.aliasOf(Session.clusterOf(key)) : "" }
     function readOnly() { return qsTr("Your user or the service is read-only.") }
     /// The reason of a recovery: its analysis code, unless an operator asked for it.
     function occasion(recovery) { return recovery.planned ? qsTr("Switchover") : recovery.code }
@@ -64,14 +68,13 @@ QtObject {
     function spoken(server) {
         return [server.title, role(server.role), status(server), measure(server)].filter(part => part !== "").join(", ")
     }
-    /// The icon of a state; none for OK.
     /// The second line of a server's card.
     function about(server) {
-        return [Navigation.showsCenters ? server.dataCenter : "", server.version.replace(/-.*/, ""), server.binlogFormat, server.gtid ? "GTID" : ""]
+        return [server.dataCenter, server.version.replace(/-.*/, ""), server.binlogFormat, server.gtid ? "GTID" : ""]
             .filter(part => part !== "").join(" · ")
     }
     /// The third line: the most important thing about its state; empty for a replica that is well.
-    function standing(server) {
+    function standing(server, acknowledges) {
         const isTop = isTopRole(server.role)
         const isGone = server.state === ServerState.Unreachable || server.state === ServerState.Hanging
         if (isGone && server.lastSeenMs !== null)
@@ -79,7 +82,7 @@ QtObject {
         if (server.state !== ServerState.Ok)
             return status(server)
         if (server.downtimed)
-            return qsTr("in downtime")
+            return server.downtimeEndMs === null || server.lostInRecovery ? qsTr("in downtime") : qsTr("downtime, %1 left").arg(Format.left(server.downtimeEndMs))
         if (server.maintenance)
             return qsTr("maintenance")
         if (!isTop && !server.readOnly)
@@ -88,8 +91,14 @@ QtObject {
             return qsTr("delayed by %1").arg(Format.duration(server.delaySeconds))
         if (isTop && server.readOnly)
             return qsTr("read-only")
-        return server.role === ServerRole.Replica ? "" : role(server.role)
+        return acknowledges ? qsTr("acknowledges") : server.role === ServerRole.Replica ? "" : role(server.role)
     }
+    /// The severity that colours a server's card. A writable replica replicates well, but can diverge.
+    function cardSeverity(server) {
+        const isWritableReplica = [ServerRole.Replica, ServerRole.Intermediate].includes(server.role) && !server.readOnly && !server.downtimed
+        return Math.max(server.severity, isWritableReplica ? Severity.Warning : Severity.Ok)
+    }
+    /// The icon of a state; none for OK.
     function stateIcon(value) {
         switch (value) {
         case ServerState.Ok: return ""
@@ -121,6 +130,7 @@ QtObject {
         switch (value) {
         case Obstacle.Degraded: return qsTr("Not all servers are healthy")
         case Obstacle.Switchover: return qsTr("Switchover in progress")
+        case Obstacle.Unprotected: return qsTr("Not protected")
         case Obstacle.NotTold: return qsTr("Failover readiness unknown")
         case Obstacle.NoSuccessor: return qsTr("Not ready for failover")
         case Obstacle.Paused: return qsTr("Automatic failover is paused")
@@ -151,7 +161,6 @@ QtObject {
     function gate(value) {
         switch (value) {
         case Gate.Open: return qsTr("Recovery can start")
-        case Gate.NotActionable: return qsTr("No automatic recovery for this problem")
         case Gate.Downtimed: return qsTr("Blocked: in downtime")
         case Gate.InMaintenance: return qsTr("Blocked: in maintenance")
         case Gate.NotLeader: return qsTr("Blocked: this node is not the leader")

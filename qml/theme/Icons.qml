@@ -4,7 +4,7 @@ pragma Singleton
 import QtQml
 
 /// The icons, as paths on a grid of 16 × 16. `line` is stroked, `fill` is filled. Names of states are those of the
-/// legend in resources/docs/console.md; each has an outline of its own, so that none is told by its colour alone.
+/// legend (Legend.qml); each has an outline of its own, so that none is told by its colour alone.
 QtObject {
     readonly property var line: ({
         // States.
@@ -23,6 +23,8 @@ QtObject {
         "refusing": "M8 2 A6 6 0 1 1 7.99 2 Z M4.8 8 L11.2 8",
         "lost": "M8 1.8 A6 6 0 0 1 11.4 12.6 L11.4 14.2 L4.6 14.2 L4.6 12.6 A6 6 0 0 1 8 1.8 Z M5.8 8 L6.2 8 M9.8 8 L10.2 8",
         "delayed": "M8 2 A6 6 0 1 1 7.99 2 Z M8 4.8 L8 8 L10.4 9.6",
+        "shield": "M8 1.6 L13.4 3.6 L13.4 8 Q13.4 12.4 8 14.5 Q2.6 12.4 2.6 8 L2.6 3.6 Z M5.5 8 L7.3 9.8 L10.6 6",
+        "acknowledges": "M1 8.6 L4.2 12 L10.6 4.4 M8 11.4 L8.6 12 L15 4.4",
         // Pages and things.
         "clusters": "M2.5 2.5 L7 2.5 L7 7 L2.5 7 Z M9 2.5 L13.5 2.5 L13.5 7 L9 7 Z M2.5 9 L7 9 L7 13.5 L2.5 13.5 Z M9 9 L13.5 9 L13.5 13.5 L9 13.5 Z",
         "topology": "M1.8 6 L6 6 L6 10 L1.8 10 Z M10 1.8 L14.2 1.8 L14.2 5.8 L10 5.8 Z M10 10.2 L14.2 10.2 L14.2 14.2 L10 14.2 Z M6 8 L8 8 M8 3.8 L8 12.2 M8 3.8 L10 3.8 M8 12.2 L10 12.2",

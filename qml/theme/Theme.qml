@@ -123,7 +123,7 @@ QtObject {
     }
     /// Colours that only tell things apart. None is red or amber: those mean severity.
     function series(number) {
-        const hues = [0.6, 0.38, 0.78, 0.5]
+        const hues = [0.6, 0.82, 0.5, 0.33]
         return Qt.hsla(hues[number % 4], 0.65, (number % 8 < 4) === dark ? 0.7 : 0.38, 1)
     }
     /// The number of a name among all that have asked, so that each has a colour of its own.

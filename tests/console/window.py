@@ -144,7 +144,7 @@ class Window(OnScreen):
         self.appears("loss")
         self.assertEqual(console.seen["watched"]["loss"], "Transactions lost: unknown")
         console.tell("watch stepTime:")
-        console.wait(lambda seen: seen["watched"]["stepTime:fence"].startswith("failed")
+        console.wait(lambda seen: seen["watched"]["stepTime:fence"].startswith("unreachable, as expected")
                      and seen["watched"]["stepTime:set-writeable"].startswith("done"), 10, "the result of each step")
         console.shot("forced")
         self.settled()

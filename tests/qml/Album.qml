@@ -12,7 +12,7 @@ QtObject {
     property Workbench workbench
     readonly property var names: ["connect", "clusters", "topology", "trouble", "server", "chips", "dots", "pair", "wide", "move", "plan", "switch", "ring", "downtime", "tending", "unrecovered", "recoveries", "takeover",
                                   "problems", "audit", "nodes", "sessions", "purge", "travel", "promotion", "tags", "maintenance", "forget", "acknowledge", "recoverySwitch",
-                                  "rolling-restart", "pause"]
+                                  "rolling-restart", "pause", "protected", "jobs", "brake", "banners"]
     /// Shows the connect page although the demonstration is running.
     readonly property Binding connecting: Binding { property: "visible"; value: true; when: false }
     property real stands: -1 ///< the moment of the demonstration, in milliseconds from its beginning
@@ -21,7 +21,7 @@ QtObject {
     function part(name) { return Array.from(window.contentItem.children).find(item => item.objectName === name) }
     /// The moment for a picture: most is visible just after the master has died; recoveries need a later one.
     function standFor(name) {
-        const moment = ["recoveries", "takeover", "audit", "travel", "acknowledge"].includes(name) ? 20000 : 15950
+        const moment = ["recoveries", "takeover", "audit", "travel", "acknowledge", "banners"].includes(name) ? 20000 : 15950
         if (moment !== stands)
             Session.playDemoAt(moment)
         stands = moment
@@ -37,7 +37,14 @@ QtObject {
         workbench.change.close()
         Navigation.reset()
         workbench.canvas.fitted = true
+        workbench.banners.unfolded = false
+        ServiceState.brake.value = ["brake", "banners"].includes(name) ? { engaged: true, waiting: ["billing", "shop-main"] } : null
         switch (name) {
+        case "protected": return open("sessions", "", -1)
+        case "banners":
+            open("billing", "", -1)
+            workbench.banners.unfolded = true
+            return
         case "clusters": return workbench.focusPage()
         case "unrecovered":
         case "recoveries":
@@ -45,6 +52,7 @@ QtObject {
             return
         case "problems":
         case "audit":
+        case "jobs":
         case "nodes":
             Navigation.page = name
             return
@@ -77,6 +85,7 @@ QtObject {
         case "forget":
         case "recoverySwitch":
         case "rolling-restart":
+        case "brake":
         case "pause":
         case "sessions":
         case "purge":
@@ -96,7 +105,7 @@ QtObject {
     /// Density −1 chooses the one that fits.
     function open(alias, key, density) {
         clusters.name = alias
-        Navigation.openCluster(clusters.current.name)
+        Navigation.openCluster(Session.clusterOf(clusters.current.masterKey)) // the list may still be that of another moment
         const canvas = workbench.canvas
         canvas.fit()
         if (density >= 0)

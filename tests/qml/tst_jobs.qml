@@ -50,7 +50,17 @@ Item {
                 click("showJobs")
                 shows("jobsPage", "ssh: no route\n1. Restart db-07 · done\n2. Restart db-03 · paused")
                 report("done", "db-03 does not replicate.", { leftUndone: ["db-03 does not replicate."] })
-                shows("jobsPage", "partly done\ndb-03 does not replicate.")
+                shows("jobsPage", "partly done\n1 / 3\ndb-03 does not replicate.")
+            }
+            function test_aFinishedJobIsInTheTableAndLeavesTheInspector() {
+                serve(master)
+                report("running", "")
+                Navigation.select("")
+                shows("job:7", "running")
+                report("done", "", { by: "ann", at: "2027-01-15T12:00:00.000Z", changed: "2027-02-15T12:00:00.000Z" })
+                waitUntil(() => find("jobs") === null)
+                Navigation.page = "jobs"
+                waitUntil(() => /^shop-main\nRolling restart 7\nann\n2027-01-.*\n2027-02-.*\ndone\n1 \/ 3/.test(textOf("job:7")))
             }
             function run(words, name) {
                 const box = find("search")
@@ -82,7 +92,7 @@ Item {
                 click("pauseSure")
                 hasAsked("&owner=ann&reason=audit")
                 Bench.answerTo("v2/failover-pauses", JSON.stringify([{ cluster: master, owner: "ann", reason: "audit", end: null }]))
-                shows("masterFailover", "paused")
+                shows("pauseBanner", "shop-main\nAutomatic failover is paused")
                 click("resumeFailover")
                 shows("dialogTitle", "Resume the failover of shop-main?")
                 click("pauseSure")

@@ -42,7 +42,7 @@ Item {
                 openDemo()
                 if (page === "clusters")
                     return
-                if (["problemsPage", "audit", "nodes", "sessions", "purge", "travel"].includes(page)) {
+                if (["problemsPage", "audit", "jobs", "nodes", "sessions", "purge", "travel"].includes(page)) {
                     album.show(page.replace("Page", ""))
                     return waitUntil(() => find("readingNote") === null && (page !== "travel" || find("travelTitle") !== null))
                 }
@@ -109,7 +109,7 @@ Item {
                 for (const language of ["en", "zh_CN", "zh_TW", "pseudo"])
                     for (const page of ["connect", "clusters", "topology", "server", "problems", "legend", "stale", "menu", "downtime", "refused", "move", "plan", "ring",
                                         "promotion", "tags", "maintenance", "forget", "tending",
-                                        "acknowledge", "recoverySwitch", "takeover", "problemsPage", "audit", "nodes", "sessions", "purge", "travel",
+                                        "acknowledge", "recoverySwitch", "takeover", "problemsPage", "audit", "jobs", "nodes", "sessions", "purge", "travel",
                                         "rolling-restart", "schedule-switchover", "pause", "brake"])
                         for (const size of language === "pseudo" ? [[1024, 640], [2560, 1440]] : [[1024, 640]])
                             found.push({ tag: [language, page, size.join("x")].join(" "), language: language, page: page, size: size })

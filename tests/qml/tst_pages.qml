@@ -20,7 +20,7 @@ Item {
 
             function cleanup() {
                 Navigation.dialog = ""
-                Navigation.showsCenters = Navigation.hidesNames = false
+                Navigation.hidesNames = false
                 find("workbench")?.change.close()
                 Session.disconnectNow()
             }
@@ -162,8 +162,6 @@ Item {
                 click("viewButton")
                 click("view:names")
                 waitUntil(() => named("server:").length > 0 && named("server:").every(node => /^server \d+$/.test(node.shownTitle)))
-                compare(named("center:"), [])
-                Navigation.showsCenters = true
                 verify(!Qt.colorEqual(find("center:ams").color, find("center:fra").color))
             }
             /// Returns the name of the file.

@@ -55,13 +55,23 @@ Item {
                 const plan = planOf(["fence", "set-writeable"])
                 const change = carryOut(plan)
                 Bench.tell("plan-begun", { uid: "u", plan: plan })
-                Bench.tell("recovery-step", { step: stepOf(1, "fence", "failed", "cannot connect") })
+                Bench.tell("recovery-step", { step: stepOf(1, "fence", "failed", "Access denied") })
                 Bench.tell("recovery-planned", { uid: "u", plan: planOf(["set-writeable", "attach"]) })
                 Bench.tell("recovery-step", { step: stepOf(1, "set-writeable", "done") })
                 Bench.tell("plan-ended", { uid: "u", plan: plan, successful: true, errors: ["a replica is lost"] })
                 compare(change.steps.map(step => step.progress), [StepProgress.Failed, StepProgress.Done, StepProgress.Skipped])
-                shows("planStep:1", "cannot connect\nfailed · 7 ms")
+                shows("planStep:1", "Access denied\nfailed · 7 ms")
                 compare(find("planOutcome").text, "Partly done")
+            }
+            function test_notReachingADeadMasterIsNoError() {
+                const plan = planOf(["fence", "drain"])
+                carryOut(plan)
+                Bench.tell("plan-begun", { uid: "u", plan: plan })
+                Bench.tell("recovery-step", { step: stepOf(1, "fence", "failed", "Can't connect to server") })
+                Bench.tell("recovery-step", { step: stepOf(2, "drain", "failed", "Can't connect to server") })
+                shows("planStep:1", "Can't connect to server\nunreachable, as expected")
+                compare(find("planStep:1").ink, Theme.color.muted)
+                compare(find("planStep:2").ink, Theme.color.critical)
             }
             function test_stepsThatAnotherNodeRanComeFromTheRecord() {
                 const plan = planOf(["fence"])

@@ -12,7 +12,8 @@ Rectangle {
     required property Item cluster ///< the ClusterItem that this card belongs to
     property bool hovered: false
     readonly property Item row: cluster
-    readonly property bool narrow: width < 700
+    readonly property string gateText: row.recovering || Statements.has(row.statement, row.gateWhy) ? ""
+        : [Words.gate(row.gate), Phrases.of(row.gateWhySaid, row.gateWhy)].filter(part => part !== "").join("  ·  ")
 
     implicitHeight: content.implicitHeight + 2 * Theme.pad
     radius: Theme.radius
@@ -77,15 +78,6 @@ Rectangle {
                 value: Format.lag(card.row.worstLagSeconds)
                 digits: true
             }
-            RowFact {
-                Layout.minimumWidth: least
-                Layout.preferredWidth: 124
-                visible: !card.narrow
-                name: qsTr("Automatic failover")
-                value: card.row.recoversMaster && card.row.recoversIntermediate ? qsTr("on")
-                     : card.row.recoversMaster ? qsTr("masters only")
-                     : card.row.recoversIntermediate ? qsTr("intermediate only") : qsTr("off")
-            }
         }
         RowLayout {
             visible: card.row.told !== "" || card.row.recovering
@@ -133,14 +125,15 @@ Rectangle {
                 text: qsTr("%n in downtime", "", card.row.downtimedCount)
             }
         }
+        StatementLine { Layout.fillWidth: true; Layout.leftMargin: 18 + Theme.pad; visible: text !== ""; cluster: card.row; wraps: true }
         RowLayout {
-            visible: Words.gate(card.row.gate) !== ""
+            visible: card.gateText !== ""
             spacing: Theme.gap
             Layout.leftMargin: 18 + Theme.pad
             Icon { name: "gate"; size: 14; color: Theme.color.muted; Layout.alignment: Qt.AlignTop; Layout.topMargin: 2 }
             BText {
                 Layout.fillWidth: true
-                text: [Words.gate(card.row.gate), Phrases.of(card.row.gateWhySaid, card.row.gateWhy)].filter(part => part !== "").join("  ·  ")
+                text: card.gateText
                 color: Theme.color.muted
                 wrapMode: Text.Wrap
             }

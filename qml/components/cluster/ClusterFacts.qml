@@ -27,8 +27,8 @@ QtObject {
             required property int gate
             required property string gateWhy
             required property var gateWhySaid
-            required property bool recoversMaster
-            required property bool recoversIntermediate
+            required property var statement
+            required property var acknowledgers
             required property var readiness
             required property var worstLagSeconds
             required property int problemCount

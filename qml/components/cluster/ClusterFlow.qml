@@ -14,7 +14,7 @@ Flickable {
     readonly property int count: rows.count
     property int currentIndex: -1
     readonly property ClusterItem currentItem: currentIndex >= 0 && currentIndex < rows.count ? rows.itemAt(currentIndex) : null
-    readonly property int columns: Math.max(1, Math.floor((width + Theme.gap) / (52 * Theme.unit + Theme.gap)))
+    readonly property int columns: Math.max(1, Math.floor((width + Theme.gap) / (68 * Theme.unit + Theme.gap)))
     readonly property real tileWidth: Math.floor((width + Theme.gap) / columns) - Theme.gap
 
     /// Enter or a double click.

@@ -21,8 +21,7 @@ Item {
     required property int gate
     required property string gateWhy
     required property var gateWhySaid
-    required property bool recoversMaster
-    required property bool recoversIntermediate
+    required property var statement
     required property var worstLagSeconds
     required property int downtimedCount
     required property int unreachableCount
@@ -43,10 +42,10 @@ Item {
     signal opened
 
     objectName: "cluster:" + name
-    height: !bad ? 14 * Theme.unit : look.item !== null ? look.item.implicitHeight : usualHeight
+    height: !bad ? 17 * Theme.unit : look.item !== null ? look.item.implicitHeight : usualHeight
     onHeightChanged: if (bad && look.item !== null) usualHeight = height
     Accessible.role: Accessible.ListItem
-    Accessible.name: [alias, told].filter(part => part !== "").join(": ")
+    Accessible.name: [alias, told, inView ? Statements.summary(entry) : ""].filter(part => part !== "").join(": ")
     Accessible.selected: selected
 
     Loader {

@@ -23,12 +23,14 @@ ListView {
         required property string alias
         required property int obstacle
         required property var readiness
+        required property var statement
+        required property bool recovering
 
         objectName: "unready:" + name
         width: part.width
         padding: Theme.gap
         activeFocusOnTab: true
-        text: Words.obstacle(obstacle)
+        text: [Obstacle.Degraded, Obstacle.NoWriter].includes(obstacle) ? Words.obstacle(obstacle) : Statements.summary(row)
         Accessible.name: alias + ": " + text
         Keys.onReturnPressed: clicked()
         Keys.onEnterPressed: clicked()
@@ -51,7 +53,7 @@ ListView {
                 BText { width: parent.width; text: row.text; wrapMode: Text.Wrap }
                 BText {
                     width: parent.width
-                    text: [row.alias].concat((row.readiness?.blockers ?? []).map(blocker => Phrases.blocker(blocker))).join(" · ")
+                    text: [row.alias].concat(Statements.lines(row).filter(line => line.kind !== "outcome").map(line => Statements.joined([line.text, line.remedy]))).join(" · ")
                     font.pixelSize: Theme.small
                     color: Theme.color.muted
                     wrapMode: Text.Wrap

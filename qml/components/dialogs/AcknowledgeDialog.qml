@@ -22,6 +22,7 @@ ServerDialog {
         wrapMode: Text.Wrap
     }
     LabelledField { id: comment; objectName: "acknowledgeReason"; width: parent.width; label: qsTr("Reason"); onAccepted: dialog.go() }
+    ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? Session.clusterOf(Navigation.recovery.failedKey) : "" }
 
     buttons: BButton {
         objectName: "acknowledgeSure"

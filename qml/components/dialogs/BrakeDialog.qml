@@ -19,18 +19,26 @@ ServerDialog {
     BText {
         width: parent.width
         text: qsTr("Many masters failed within a short time, so the network may be the cause. Check it first.") + " "
-            + (dialog.waiting.length > 0 ? qsTr("These clusters have a failed master, and fail over as soon as they are released:")
-                                         : qsTr("No cluster has a failed master now."))
+            + (dialog.waiting.length > 0 ? qsTr("These clusters have a failed master. A released cluster fails over only if it has no other blocker.")
+                                         : qsTr("The brake holds no cluster with a failed master now."))
         wrapMode: Text.Wrap
     }
     Repeater {
-        model: dialog.waiting
-        delegate: BButton {
+        model: dialog.visible ? dialog.waiting : []
+        delegate: Column {
+            id: held
             required property string modelData
-            objectName: "release:" + modelData
-            text: qsTr("Release %1").arg(modelData)
-            enabled: Session.mayWrite && !requests.asking
-            onClicked: requests.request(["release-failover-brake", modelData], {})
+            objectName: "braked:" + modelData
+            width: dialog.availableWidth
+            spacing: Theme.gap
+            // Without an alias, a cluster goes by the name of its first master.
+            ClusterStatement { width: held.width; title: held.modelData; cluster: Session.clusterOf(held.modelData) || held.modelData }
+            BButton {
+                objectName: "release:" + held.modelData
+                text: qsTr("Release %1").arg(held.modelData)
+                enabled: Session.mayWrite && !requests.asking
+                onClicked: requests.request(["release-failover-brake", held.modelData], {})
+            }
         }
     }
     buttons: BButton {

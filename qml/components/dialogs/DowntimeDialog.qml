@@ -46,6 +46,7 @@ ServerDialog {
         SpanChoice { id: span; width: parent.width; indent: reason.indent; downtiming: downtiming; onAccepted: dialog.begin() }
     }
     SilencedPart { width: parent.width; downtiming: downtiming }
+    ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? Navigation.cluster : "" }
 
     buttons: [
         BButton {

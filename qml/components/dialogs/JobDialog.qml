@@ -81,6 +81,7 @@ ServerDialog {
             wrapMode: Text.Wrap
         }
     }
+    ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? dialog.cluster : "" }
     buttons: BButton {
         objectName: "submitJob"
         text: dialog.job?.at || !dialog.restarts ? qsTr("Schedule") : qsTr("Start now")

@@ -38,10 +38,11 @@ ServerDialog {
 
     BText {
         width: parent.width
-        text: dialog.resumes ? qsTr("A master that is down now may be failed over immediately.")
+        text: dialog.resumes ? qsTr("Resuming removes only the pause. If no other blocker is left, a master that is down now is replaced at once.")
                              : qsTr("Baton still detects and reports failures, but does not replace a dead master of this cluster until the pause ends.")
         wrapMode: Text.Wrap
     }
+    ClusterStatement { width: parent.width; title: qsTr("The cluster now"); cluster: dialog.visible ? dialog.cluster : "" }
     Column {
         width: parent.width
         spacing: Theme.gap

@@ -5,33 +5,27 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// Lag and time of answer over the last hours, of a server or of a cluster.
-Column {
+/// A plot with a title and, for a cluster, the names of its lines.
+InspectorPart {
     id: part
 
-    property alias subject: history.subject
-    property alias ofCluster: history.ofCluster
-    property alias active: history.active
+    required property CurvesModel curves
+    required property string measure
 
-    spacing: Theme.gap
-    visible: history.count > 0
+    visible: plot.peak >= 0
 
-    CurvesModel { id: history }
-
-    SectionTitle { width: parent.width; text: qsTr("Lag over time"); visible: lag.peak >= 0 }
-    Plot { id: lag; width: parent.width; curves: history; measure: "lagSeconds" }
-    SectionTitle { width: parent.width; text: qsTr("Response time"); visible: answer.peak >= 0 }
-    Plot { id: answer; width: parent.width; curves: history; measure: "answerMs" }
+    Plot { id: plot; width: parent.width; curves: part.curves; measure: part.measure }
     Flow {
         width: parent.width
-        spacing: Theme.gap
-        visible: part.ofCluster
+        visible: part.curves.count > 1
         Repeater {
-            model: history
+            model: part.curves
             delegate: Row {
                 id: key
                 required property int index
                 required property var row
+                visible: plot.lines[index]?.some(value => value >= 0) ?? false
+                rightPadding: Theme.gap
                 spacing: Theme.unit
                 Rectangle { anchors.verticalCenter: parent.verticalCenter; width: Theme.pad; height: 3; color: Theme.series(key.index) }
                 BText { width: Math.min(implicitWidth, 200); text: key.row.title; cuts: true; elide: Text.ElideMiddle; font.pixelSize: Theme.small }
@@ -40,7 +34,7 @@ Column {
     }
     Remark {
         width: parent.width
-        text: history.servers > history.count ? qsTr("The %1 of %2 servers with the highest lag.").arg(history.count).arg(history.servers) : ""
+        text: part.curves.servers > part.curves.count ? qsTr("The %1 of %2 servers with the highest lag.").arg(part.curves.count).arg(part.curves.servers) : ""
         font.pixelSize: Theme.small
     }
 }

@@ -10,7 +10,7 @@ InspectorPart {
     id: part
 
     required property ServerDetails server
-    readonly property bool held: server.gate !== Gate.None && server.gate !== Gate.Open && server.gate !== Gate.RecoveryInProgress
+    readonly property bool held: ![Gate.None, Gate.Open, Gate.RecoveryInProgress].includes(server.gate) && Words.gate(server.gate) + server.gateWhy !== ""
 
     title: held ? qsTr("Why no failover?") : qsTr("Analysis")
     visible: server.findingSentence !== "" || server.gate !== Gate.None

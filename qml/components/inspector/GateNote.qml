@@ -13,7 +13,7 @@ Rectangle {
     property string remedy
     readonly property bool holds: gate !== Gate.None && gate !== Gate.Open && gate !== Gate.RecoveryInProgress
 
-    visible: gate !== Gate.None
+    visible: gate !== Gate.None && Words.gate(gate) + why + remedy !== ""
     implicitHeight: visible ? words.implicitHeight + 2 * Theme.pad : 0
     radius: Theme.radius
     color: Theme.color.hover
@@ -28,8 +28,8 @@ Rectangle {
         id: words
         anchors { left: parent.left; right: parent.right; top: parent.top; margins: Theme.pad; leftMargin: Theme.pad + 16 + Theme.gap }
         spacing: Theme.unit
-        BText { width: parent.width; text: Words.gate(note.gate); font.weight: Font.DemiBold; wrapMode: Text.Wrap }
-        BText { width: parent.width; text: Format.unbroken(note.why); visible: text !== ""; wrapMode: Text.Wrap }
+        BText { width: parent.width; text: Words.gate(note.gate); visible: text !== ""; font.weight: Font.DemiBold; wrapMode: Text.Wrap }
+        BText { objectName: "gateText"; width: parent.width; text: Format.unbroken(note.why); visible: text !== ""; wrapMode: Text.Wrap }
         BText { width: parent.width; text: Format.unbroken(note.remedy); visible: text !== ""; color: Theme.color.muted; wrapMode: Text.Wrap }
     }
 }

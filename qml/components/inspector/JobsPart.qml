@@ -5,16 +5,18 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// Rolling restarts and scheduled switchovers, with their controls.
+/// The rolling restarts and scheduled switchovers that have not ended, with their controls.
 InspectorPart {
     id: part
 
     required property var jobs ///< a JobsModel
     property bool onlyPaused: false
 
+    function isListed(row: var): bool { return onlyPaused ? row.state === "paused" : row.isOpen }
+
     objectName: "jobs"
     title: qsTr("Maintenance jobs")
-    visible: onlyPaused ? ServiceState.pausedJobs.length > 0 : jobs.count > 0
+    visible: jobs.answered && Array.from(jobs.rows()).some(row => isListed(row))
 
     Repeater {
         model: part.jobs
@@ -25,7 +27,7 @@ InspectorPart {
             objectName: "job:" + row.id
             width: part.width
             spacing: Theme.unit
-            visible: !part.onlyPaused || row.state === "paused"
+            visible: part.isListed(row)
             BText {
                 width: job.width
                 text: [part.jobs.subject === "*" ? job.row.cluster : "", Jobs.title(job.row), Jobs.stateText(job.row),
@@ -33,42 +35,8 @@ InspectorPart {
                 font.bold: true
                 wrapMode: Text.Wrap
             }
-            BText {
-                width: job.width
-                visible: text !== ""
-                text: Jobs.statusText(job.row)
-                color: job.row.state === "running" ? Theme.color.muted : Theme.color.warning
-                wrapMode: Text.Wrap
-            }
-            BText {
-                width: job.width
-                visible: text !== ""
-                text: job.row.state === "paused" ? (job.row.hookOutput ?? "").trim() : ""
-                code: true
-                font.pixelSize: Theme.small
-                wrapMode: Text.Wrap
-            }
-            BText { width: job.width; text: Jobs.tasksText(job.row); color: Theme.color.muted; wrapMode: Text.Wrap }
-            Flow {
-                width: job.width
-                spacing: Theme.gap
-                visible: job.row.isOpen && Session.mayWrite
-                BButton {
-                    readonly property bool resumes: job.row.state === "paused" || job.row.stop !== ""
-                    objectName: "pauseOrResume:" + job.row.id
-                    visible: job.row.state !== "scheduled" && job.row.kind !== "switchover"
-                    small: true
-                    text: resumes ? qsTr("Resume") : qsTr("Pause")
-                    onClicked: part.jobs.control(resumes ? "resume-job" : "pause-job", job.row.id)
-                }
-                BButton {
-                    objectName: "abort:" + job.row.id
-                    enabled: job.row.stop !== "abort"
-                    small: true
-                    text: qsTr("Abort…")
-                    onClicked: Navigation.abort(job.row)
-                }
-            }
+            JobDetails { width: job.width; row: job.row }
+            JobButtons { row: job.row; jobs: part.jobs }
         }
     }
     BText { width: part.width; visible: text !== ""; text: part.jobs.controlError; color: Theme.color.critical; wrapMode: Text.Wrap }

@@ -4,26 +4,24 @@ import QtQuick
 import Baton
 import Baton.Ui
 
-/// The lag, now and over the last samples.
+/// The lag, now and over the last hours.
 InspectorPart {
     id: part
 
     required property ServerDetails server
+    required property CurvesModel curves
 
     title: qsTr("Lag")
-    visible: server.parentKey !== "" && (server.lagSeconds !== null || server.lagHistory.some(value => value >= 0))
+    visible: server.parentKey !== ""
     BText {
         objectName: "lagNow"
         width: parent.width
         wrapMode: Text.Wrap
-        text: part.server.lagSeconds === null ? qsTr("unknown: replication is not running") : Format.lag(part.server.lagSeconds)
+        text: part.server.lagSeconds !== null ? Format.lag(part.server.lagSeconds)
+            : part.server.state === ServerState.NotReplicating ? qsTr("unknown: replication is not running") : qsTr("unknown")
         digits: part.server.lagSeconds !== null
         font.pixelSize: part.server.lagSeconds === null ? Theme.body : Theme.title
         color: part.server.lagSeconds === null ? Theme.color.muted : Theme.color.text
     }
-    LagSparkline {
-        width: parent.width
-        visible: part.server.lagHistory.filter(value => value >= 0).length > 4
-        samples: part.server.lagHistory
-    }
+    Plot { width: parent.width; curves: part.curves; measure: "lagSeconds" }
 }

@@ -49,8 +49,7 @@ Column {
     BText {
         objectName: "silencesNothing"
         width: parent.width
-        text: part.downtiming.recoveries.length > 0 ? qsTr("No current problem is silenced.")
-                                                    : qsTr("No current problem is silenced, and automatic failover is not affected.")
+        text: qsTr("No current problem is silenced.")
         visible: problems.count === 0
         color: Theme.color.muted
         wrapMode: Text.Wrap

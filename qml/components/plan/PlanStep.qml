@@ -11,7 +11,8 @@ Column {
 
     required property int index
     required property var modelData
-    readonly property int progress: modelData.progress
+    readonly property bool isExpected: Plans.isExpectedFailure(modelData)
+    readonly property int progress: isExpected ? StepProgress.Skipped : modelData.progress
     readonly property color ink: progress === StepProgress.Failed ? Theme.color.critical : progress === StepProgress.Started ? Theme.color.accent
                                : progress === StepProgress.Done ? Theme.color.good : Theme.color.muted
 
@@ -75,7 +76,7 @@ Column {
             BText {
                 objectName: "stepReason"
                 width: parent.width
-                text: Format.unbroken(Phrases.said(step.progress === StepProgress.Failed ? step.modelData.outcome : step.modelData.why))
+                text: Format.unbroken(Phrases.said(step.modelData.progress === StepProgress.Failed ? step.modelData.outcome : step.modelData.why))
                 visible: text !== ""
                 wrapMode: Text.Wrap
                 font.pixelSize: Theme.small
@@ -85,7 +86,7 @@ Column {
                 objectName: "stepTime:" + step.modelData.kind
                 width: parent.width
                 text: [step.modelData.isNew ? qsTr("new") : "",
-                       step.progress === StepProgress.Planned ? "" : Plans.progress(step.progress),
+                       step.progress === StepProgress.Planned ? "" : step.isExpected ? Plans.expectedFailure() : Plans.progress(step.progress),
                        step.modelData.tookMs !== null ? Format.milliseconds(step.modelData.tookMs)
                        : step.modelData.budgetMs > 0 && step.progress <= StepProgress.Started ? qsTr("%1 at most").arg(Format.milliseconds(step.modelData.budgetMs)) : ""]
                       .filter(part => part !== "").join(" · ")

@@ -8,11 +8,13 @@ import Baton.Ui
 BBanner {
     id: guide
 
-    readonly property QtObject stage: finder.current
+    readonly property QtObject stage: finder.item?.current ?? null
     readonly property bool isDying: stage !== null && (stage.recovering || !Findings.onlyStructure(stage.code))
     readonly property bool isAfter: stage !== null && stage.downtimedCount > 0
 
     objectName: "demoGuide"
+    active: Session.teaches
+    urgency: 2
     severity: ""
     iconName: "note"
     text: stage === null ? ""
@@ -21,7 +23,7 @@ BBanner {
         : isAfter ? qsTr("%1 is the new master. If the old master returns, Baton makes it read-only. The Recoveries page lists each step.").arg(stage.masterTitle)
         : qsTr("These servers are simulated. Drag a replica onto another server, or kill a master and watch the failover.")
 
-    ClusterFacts { id: finder; name: "shop-main" }
+    Loader { id: finder; active: guide.active; visible: false; sourceComponent: ClusterFacts { name: "shop-main" } }
     BButton {
         objectName: "killMaster"
         visible: !guide.isDying && !guide.isAfter

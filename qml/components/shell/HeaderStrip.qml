@@ -47,7 +47,7 @@ Rectangle {
                 quiet: true
                 iconName: Session.recoveriesDisabled ? "gate" : "recovery"
                 text: Session.recoveriesDisabled ? qsTr("Enable failovers…") : qsTr("Disable failovers…")
-                tip: Session.recoveriesDisabled ? qsTr("Automatic failover is off") : qsTr("Automatic failover is on")
+                tip: qsTr("Applies to all clusters")
                 onClicked: Navigation.dialog = "recoverySwitch"
             }
             ThemeButton {}

@@ -13,7 +13,8 @@ BBanner {
     property string closed ///< the change whose banner the user has closed
 
     objectName: "foreignBanner"
-    visible: told !== null && told.uid !== closed && (told.running || Session.nowMs - told.atMs < 600000)
+    cluster: Words.clusterOf(told?.serverKey ?? "")
+    active: told !== null && told.uid !== closed && (told.running || Session.nowMs - told.atMs < 600000)
     severity: ""
     iconName: "note"
     text: told === null ? "" : sentence()

@@ -11,7 +11,8 @@ BButton {
     id: button
 
     readonly property var marks: [
-        ["master", qsTr("master")], ["lagging", qsTr("lagging")], ["connecting", qsTr("connecting to its master")],
+        ["master", qsTr("master")], ["acknowledges", qsTr("acknowledges commits")], ["edit", qsTr("writable replica")],
+        ["lagging", qsTr("lagging")], ["connecting", qsTr("connecting to its master")],
         ["notReplicating", qsTr("replication stopped, with the error number")], ["unreachable", qsTr("unreachable (hatched)")],
         ["hanging", qsTr("unresponsive: connects, but queries hang")], ["refusing", qsTr("up, but refuses Baton's login")],
         ["unknown", qsTr("never seen")], ["downtimed", qsTr("in downtime")], ["maintenance", qsTr("in maintenance")],

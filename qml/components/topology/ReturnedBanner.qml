@@ -10,11 +10,12 @@ BBanner {
 
     required property PlannedChange change
     required property string successorKey
+    required property bool isInView ///< its cluster is being drawn
     readonly property string oldTitle: Session.titleOf(returned.key)
     readonly property string newTitle: Session.titleOf(successorKey)
 
     objectName: "returnedBanner"
-    visible: returned.key !== ""
+    active: isInView && returned.key !== ""
     iconName: "lost"
     text: [(returned.wasSwitchover ? qsTr("The old master %1 does not replicate.") : qsTr("The old master %1 is back.")).arg(oldTitle),
            rejoin.possible ? qsTr("No errant transactions compared with %1.").arg(newTitle) : Phrases.said(rejoin.whyNot)]
@@ -22,7 +23,7 @@ BBanner {
     note: Phrases.said(rebuild.whyNot)
 
     ReturnedMaster { id: returned; cluster: Navigation.cluster }
-    PlanTrial { id: rejoin; verb: "rejoin"; key: banner.visible ? returned.key : "" }
+    PlanTrial { id: rejoin; verb: "rejoin"; key: banner.active ? returned.key : "" }
     PlanTrial { id: rebuild; verb: "rebuild"; key: rejoin.whyNot.includes("rebuild -i") ? rejoin.key : "" } // only where the service advises it
     BButton {
         objectName: "letFollow"

@@ -11,19 +11,19 @@ Rectangle {
     property Item node: parent.parent ///< the ServerNode that this card belongs to, whose Loader made it
     property real stroke: 1
     readonly property Tokens tokens: node.tokens
-    readonly property bool bad: node.severity >= Severity.Warning
-    readonly property color ink: Words.severityInk(node.severity, tokens)
+    readonly property bool bad: node.tone >= Severity.Warning
+    readonly property color ink: Words.severityInk(node.tone, tokens)
     readonly property string about: Words.about(node)
     /// The only thing to say about it is its configured delay.
     readonly property bool isDelayed: node.delaySeconds > 0 && node.readOnly && node.state === ServerState.Ok && !node.downtimed && !node.maintenance
-    readonly property string stateText: Words.standing(node)
+    readonly property string stateText: Words.standing(node, node.acknowledges)
 
     // The Loader clears `parent` before it deletes this: the assignment replaces the binding, so that `node` stays valid.
     Component.onCompleted: node = parent.parent
     Accessible.role: Accessible.StaticText
     Accessible.name: Words.spoken(node)
     radius: Theme.radius
-    color: Words.severityGround(node.severity, tokens)
+    color: Words.severityGround(node.tone, tokens)
     border.width: bad || node.isTop ? 1.5 * stroke : stroke
     border.color: bad ? ink : node.isTop ? tokens.crown : tokens.outline
 
@@ -57,8 +57,7 @@ Rectangle {
             id: marks
             anchors { right: parent.right; verticalCenter: name.verticalCenter }
             downtimed: card.node.downtimed
-            timeLeft: Format.left(card.node.downtimeEndMs)
-            isReader: !Navigation.travels && ServiceState.readers.has(card.node.key)
+            acknowledges: card.node.acknowledges
             maintenance: card.node.maintenance
             lostInRecovery: card.node.lostInRecovery
             errantCount: card.node.errantCount
@@ -67,7 +66,16 @@ Rectangle {
             tokens: card.tokens
         }
         BText {
-            anchors { left: parent.left; right: parent.right; verticalCenter: parent.verticalCenter }
+            id: reader
+            objectName: "readerMark"
+            anchors { right: parent.right; verticalCenter: parent.verticalCenter }
+            text: qsTr("reader")
+            visible: !Navigation.travels && ServiceState.readers.has(card.node.key)
+            font.pixelSize: Theme.small
+            color: card.tokens.muted
+        }
+        BText {
+            anchors { left: parent.left; right: reader.visible ? reader.left : parent.right; verticalCenter: parent.verticalCenter }
             text: card.about
             cuts: true
             font.pixelSize: Theme.small

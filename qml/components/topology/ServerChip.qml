@@ -11,16 +11,15 @@ Rectangle {
     property Item node: parent.parent ///< the ServerNode that this chip belongs to, whose Loader made it
     property real stroke: 1
     readonly property Tokens tokens: node.tokens
-    readonly property bool bad: node.severity >= Severity.Warning
-    readonly property color ink: Words.severityInk(node.severity, tokens)
+    readonly property bool bad: node.tone >= Severity.Warning
+    readonly property color ink: Words.severityInk(node.tone, tokens)
 
     // The Loader clears `parent` before it deletes this: the assignment replaces the binding, so that `node` stays valid.
     Component.onCompleted: node = parent.parent
     Accessible.role: Accessible.StaticText
     Accessible.name: Words.spoken(node)
     radius: Theme.unit
-    color: node.severity >= Severity.Critical ? tokens.criticalGround : node.severity === Severity.Warning ? tokens.warningGround
-         : tokens.surface
+    color: Words.severityGround(node.tone, tokens)
     border.width: bad || node.isTop ? 1.5 * stroke : stroke
     border.color: bad ? ink : node.isTop ? tokens.crown : tokens.outline
 
@@ -31,10 +30,10 @@ Rectangle {
     }
     Icon {
         id: picture
-        x: Theme.gap
+        x: Theme.gap + 2
         anchors.verticalCenter: parent.verticalCenter
         name: Words.stateIcon(chip.node.state) !== "" ? Words.stateIcon(chip.node.state) : chip.node.isTop ? "master" : chip.node.downtimed ? "downtimed"
-            : chip.node.maintenance ? "maintenance" : chip.node.delaySeconds > 0 ? "delayed" : ""
+            : chip.node.tone > chip.node.severity ? "edit" : chip.node.maintenance ? "maintenance" : chip.node.delaySeconds > 0 ? "delayed" : ""
         size: 12
         weight: 1.8
         color: chip.bad ? chip.ink : chip.node.isTop ? chip.tokens.crown : chip.tokens.muted
@@ -42,17 +41,25 @@ Rectangle {
     Icon {
         id: crown
         anchors { left: picture.right; leftMargin: name === "" ? 0 : Theme.unit; verticalCenter: parent.verticalCenter }
-        name: chip.node.isTop && picture.name !== "master" ? "master" : ""
+        name: chip.node.isTop && picture.name !== "master" ? "master" : chip.node.acknowledges ? "acknowledges" : ""
         size: 12
-        color: chip.tokens.crown
+        color: chip.node.isTop ? chip.tokens.crown : chip.tokens.good
     }
     BText {
-        anchors { left: crown.right; leftMargin: picture.name === "" ? 0 : Theme.unit + 2; right: measure.left; rightMargin: Theme.unit; verticalCenter: parent.verticalCenter }
+        id: label
+        anchors { left: crown.right; leftMargin: picture.name + crown.name === "" ? 0 : Theme.unit + 2; right: measure.left; rightMargin: Theme.unit; verticalCenter: parent.verticalCenter }
         text: chip.node.shownTitle
         cuts: true
         elide: Text.ElideMiddle
         opacity: chip.node.downtimed ? 0.72 : 1
         color: chip.tokens.text
+    }
+    BText {
+        anchors { right: label.right; rightMargin: Theme.unit; baseline: measure.baseline }
+        text: chip.node.dataCenter
+        visible: label.implicitWidth + implicitWidth + Theme.gap < label.width
+        font.pixelSize: Theme.small
+        color: chip.tokens.muted
     }
     BText {
         id: measure

@@ -15,12 +15,11 @@ Row {
     required property bool readOnly
     required property int role
     required property Tokens tokens
-    property string timeLeft ///< of the downtime; left out where there is no room
-    property bool isReader: false ///< it is a published reader
+    required property bool acknowledges
     property int size: 13
 
     spacing: Theme.unit
-    BText { objectName: "readerMark"; text: qsTr("reader"); visible: marks.isReader; font.pixelSize: Theme.small; color: marks.tokens.muted }
+    Icon { name: marks.acknowledges ? "acknowledges" : ""; size: marks.size; weight: 1.8; color: marks.tokens.good; visible: name !== "" }
     Icon { name: marks.errantCount > 0 ? "errant" : ""; size: marks.size; weight: 1.8; color: marks.tokens.warning; visible: name !== "" }
     Icon {
         name: marks.readOnly && Words.isTopRole(marks.role) ? "readOnly" : ""
@@ -30,11 +29,5 @@ Row {
     }
     Icon { name: marks.maintenance ? "maintenance" : ""; size: marks.size; color: marks.tokens.muted; visible: name !== "" }
     Icon { name: marks.lostInRecovery ? "lost" : ""; size: marks.size; color: marks.tokens.muted; visible: name !== "" }
-    BText {
-        text: marks.downtimed ? marks.timeLeft : ""
-        visible: text !== ""
-        font.pixelSize: Theme.small
-        color: marks.tokens.muted
-    }
     Icon { name: marks.downtimed ? "downtimed" : ""; size: marks.size; color: marks.tokens.muted; visible: name !== "" }
 }

@@ -35,6 +35,8 @@ Item {
     required y
 
     property string shownTitle: title
+    property bool acknowledges: false
+    readonly property int tone: Words.cardSeverity(server)
     property Tokens tokens: Theme.color
     property Component look ///< ServerCard or ServerChip
     property bool later: false ///< may be made in a later frame

@@ -11,14 +11,22 @@ BBanner {
 
     required property PlannedChange change
     property string closed ///< the planned switch whose banner the user has closed
+    property int formerRank: -1
 
     objectName: "takeoverBanner"
-    visible: latest.uid !== "" && latest.uid !== closed
+    cluster: Words.clusterOf(latest.successorKey)
+    active: latest.uid !== "" && latest.uid !== closed
     severity: latest.heldKey !== "" ? "critical" : latest.acknowledged ? "" : "warning"
     iconName: latest.heldKey !== "" ? "problem" : "recovery"
     text: (latest.acknowledged ? qsTr("Switchover: %1 took over from %2 %3.") : qsTr("%1 took over from %2 %3."))
         .arg(Session.titleOf(latest.successorKey)).arg(Session.titleOf(latest.failedKey)).arg(Format.ago(latest.endedMs))
     note: latest.heldKey === "" ? "" : qsTr("%1 is down too. Its failover is blocked until this one is acknowledged.").arg(Session.titleOf(latest.heldKey))
+
+    onRankChanged: {
+        if (rank >= 0 && rank < formerRank) // it has moved under the pointer
+            pause.restart()
+        formerRank = rank
+    }
 
     LatestTakeover { id: latest }
     MarkRequests {
@@ -32,7 +40,7 @@ BBanner {
         objectName: "moreTakeovers"
         quiet: true
         visible: latest.others > 0
-        text: qsTr("%n more", "", latest.others)
+        text: qsTr("Other recoveries: %1").arg(latest.others)
         onClicked: Navigation.page = "recoveries"
     }
     BButton {

@@ -39,16 +39,17 @@ BButton {
         whole.destroy()
     }
     function cardOf(server) {
-        const isBad = server.severity >= Severity.Warning
+        const tone = Words.cardSeverity(server)
+        const isBad = tone >= Severity.Warning
         const isTop = Words.isTopRole(server.role)
         return {
             key: server.key,
             title: canvas.titleOf(server.key, server.title),
             about: Words.about(server),
-            state: Words.standing(server),
+            state: Words.standing(server, canvas.acknowledgers.includes(server.key)),
             measure: Words.measure(server),
-            frame: isBad ? Words.severityInk(server.severity, Theme.day) : isTop ? Theme.day.crown : Theme.day.outline,
-            ground: Words.severityGround(server.severity, Theme.day),
+            frame: isBad ? Words.severityInk(tone, Theme.day) : isTop ? Theme.day.crown : Theme.day.outline,
+            ground: Words.severityGround(tone, Theme.day),
             isStrong: isBad || isTop,
             center: Navigation.showsCenters && server.dataCenter !== "" ? Theme.series(Theme.numberOf(server.dataCenter)) : null
         }

@@ -51,7 +51,8 @@ void Screenshots::start()
     m_album->setParent(this);
     // The pointer must not hover over anything.
     QCursor::setPos(m_window.screen()->geometry().bottomRight());
-    const QStringList names = m_album->property("names").toStringList();
+    const QStringList chosen = qEnvironmentVariable("BATON_ALBUM").split(u',', Qt::SkipEmptyParts);
+    const QStringList names = chosen.isEmpty() ? m_album->property("names").toStringList() : chosen;
     for (const QVariant &language : m_console.languages.available()) {
         for (const char *theme : {"dark", "light"}) {
             for (const QString &name : names)

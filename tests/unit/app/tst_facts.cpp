@@ -226,7 +226,6 @@ void TstFacts::wantedDelayIsNoLag()
     const KnownServerPtr known = state.find(words("d:3306"));
     QCOMPARE(factsOf(state, *known).delaySeconds, 3600);
     QCOMPARE(factsOf(state, *known).lagSeconds, std::optional<qint64>(5));
-    QCOMPARE(known->lagHistory, QList<double>{5});
 }
 
 void TstFacts::structureIsANotice()

@@ -22,7 +22,6 @@ private Q_SLOTS:
     void recoveryIsFollowed();
     void lostServerIsShownWithItsSuccessor();
     void timesAreThisMachines();
-    void lagIsRemembered();
     void marksOfPeople();
     void changesByHandAreFollowed();
     void theSwitchOfAllRecoveries();
@@ -271,20 +270,6 @@ void TstReducer::timesAreThisMachines()
                  changeOf(2, "downtime-changed", {{words("key"), keyJson(words("a"))}, {words("downtime"), downtime}}),
                  kNow);
     QCOMPARE(state.find(words("a:3306"))->downtimeEnd, MaybeMs(kNow + 60500));
-}
-
-void TstReducer::lagIsRemembered()
-{
-    FleetState state = small();
-    for (int i = 1; i <= int(kLagSamples) + 5; ++i) {
-        const QJsonObject lag{{words("Int64"), i}, {words("Valid"), i != 3}};
-        const QJsonObject a = serverJson(words("a"), words("m"), words("m"), {{words("ReplicationLagSeconds"), lag}});
-        QCOMPARE(applyMessage(state, serverChange(i, a), kNow).reading, Reading::Applied);
-        if (i == 3)
-            QCOMPARE(state.find(words("a:3306"))->lagHistory, (QList<double>{0, 1, 2, -1}));
-    }
-    QCOMPARE(state.find(words("a:3306"))->lagHistory.size(), kLagSamples);
-    QCOMPARE(state.find(words("a:3306"))->lagHistory.last(), double(kLagSamples + 5));
 }
 
 void TstReducer::theSwitchOfAllRecoveries()

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+pragma Singleton
+import QtQuick
+import Baton
+
+/// Translates the service's statement about a cluster. `cluster` is a row of ClustersModel.
+QtObject {
+    function severity(statement: var): int {
+        return ({ critical: Severity.Critical, warning: Severity.Warning })[statement?.level] ?? Severity.Ok
+    }
+    function iconName(statement: var): string {
+        return statement?.level === "ok" ? "shield" : Words.severityIcon(severity(statement)) || "note"
+    }
+    function ink(statement: var): color {
+        return statement?.level === "ok" && Session.state === SessionState.Live ? Theme.color.good : Words.severityInk(severity(statement), Theme.color)
+    }
+    function joined(sentences: var): string {
+        return sentences.filter(sentence => sentence).join(Languages.current.startsWith("zh") ? "" : " ")
+    }
+    /// The short form, with servers named as in the tree. Without a statement, only what is known for certain.
+    function summary(cluster: var): string {
+        if (!cluster?.statement)
+            return !cluster ? "" : cluster.recovering && cluster.obstacle !== Obstacle.Switchover ? Words.gate(Gate.RecoveryInProgress) : Words.obstacle(cluster.obstacle)
+        return joined(cluster.statement.summary.map(sentence => Phrases.said(sentence))).replace(/[\w.-]+:\d+/g, key => Session.titleOf(key))
+    }
+    function lineText(line: var): string {
+        const text = Phrases.of(line.said ?? [], line.text)
+        if (line.kind !== "blocker" && line.kind !== "warning")
+            return text
+        return (line.kind === "blocker" ? qsTr("Blocker: %1.") : qsTr("Warning: %1.")).arg(text.replace(/[.。]$/, ""))
+    }
+    function has(statement: var, english: string): bool { return (statement?.lines ?? []).some(line => line.text === english) }
+    /// Every blocker and warning.
+    function reasons(statement: var): var {
+        return (statement?.lines ?? []).filter(line => line.kind === "blocker" || line.kind === "warning").map(line => lineText(line))
+    }
+    /// The whole statement as `{kind, text, remedy}`. Of a service that makes none, its blockers, or else its readiness line.
+    function lines(cluster: var): var {
+        const blockers = Array.from(cluster?.readiness?.blockers ?? [])
+        const older = blockers.length > 0 ? blockers.map(blocker => ({ kind: "blocker", text: blocker.why, said: blocker.whySaid }))
+                                          : [{ kind: "outcome", text: cluster?.readiness?.text || summary(cluster) }]
+        return (cluster?.statement?.lines ?? older).filter(line => line.text).map(line => {
+            const blocker = blockers.find(one => one.why === line.text)
+            return { kind: line.kind, text: lineText(line), remedy: Phrases.of(blocker?.remedySaid ?? [], blocker?.remedy ?? "") }
+        })
+    }
+}
