@@ -27,6 +27,7 @@ bool DemoScript::mark(const QStringList &operation)
         return false;
     }
     tell(*server);
+    tellReadiness();
     return true;
 }
 
