@@ -42,7 +42,7 @@ Column {
         text: qsTr("Show topology")
         onClicked: Navigation.openCluster(view.cluster)
     }
-    ClusterStatement { width: parent.width; cluster: view.cluster }
+    ClusterStatement { width: parent.width; facts: view.facts }
     GateNote {
         width: parent.width
         gate: view.facts === null || view.facts.recovering || Statements.has(view.facts.statement, view.facts.gateWhy) ? Gate.None : view.facts.gate

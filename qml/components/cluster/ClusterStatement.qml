@@ -9,9 +9,9 @@ import Baton.Ui
 Rectangle {
     id: box
 
-    property string cluster ///< its name or alias
+    property string cluster ///< its name or alias; whoever has its `facts` sets those instead
     property string title
-    readonly property var facts: (finder.object as ClusterFacts)?.current ?? null
+    property var facts: (finder.object as ClusterFacts)?.current ?? null
     readonly property var statement: facts?.statement ?? null
     readonly property var lines: Statements.lines(facts)
     readonly property string text: lines.map(line => line.text).join("\n")
