@@ -110,6 +110,11 @@ Status runBinlogProgram(const ServerJobs::Line &server, const BinlogRun &run)
                      u"%1 did not end within %2, or Baton is being stopped"_s.arg(run.program, toHumanText(run.limit))};
     QStringList said = QString::fromUtf8(exit.output).split(u'\n', Qt::SkipEmptyParts);
     said.removeIf([](const QString &line) { return line.contains(u"loose-"); });
+    if (!said.filter(u"unrecognized MariaDB version"_s).isEmpty())
+        return Error{
+            ErrorCode::Refused,
+            u"%1 is too old for %2; install the mariadb-binlog of that server's version first in Baton's PATH"_s.arg(
+                run.program, server.key.toString())};
     if (*exit.code != 0 || !said.filter(u"ERROR: "_s).isEmpty()) // some errors leave the exit code at 0
         return Error{
             ErrorCode::Refused,

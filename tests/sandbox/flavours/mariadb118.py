@@ -16,6 +16,12 @@ _SYSTEM_TABLES = ("mariadb_system_tables.sql", "mariadb_performance_tables.sql",
                   "maria_add_gis_sp_bootstrap.sql", "mariadb_sys_schema.sql")
 
 
+def _with_own_libraries(root: pathlib.Path, program: str) -> list[str]:
+    folders = [*root.glob("usr/lib/*-linux-gnu"), *root.glob("lib/*-linux-gnu")]
+    loader = next(one for folder in folders for one in folder.glob("ld-linux*.so*"))
+    return [str(loader), "--library-path", ":".join(map(str, folders)), f"{root}/{program}"]
+
+
 class MariaDb118(MariaDb):
     name, suite, package = "mariadb118", "trixie", "mariadb-server-core"
     prefix, scripts = "mariadb", _SYSTEM_TABLES  # the folder in /usr/share, and the files there
@@ -34,9 +40,13 @@ class MariaDb118(MariaDb):
     def server_argv(self) -> list[str]:
         if not self.installed():
             raise SandboxError(f"{self.name} is not there yet: sandbox fetch {self.name}")
-        folders = [*self._root.glob("usr/lib/*-linux-gnu"), *self._root.glob("lib/*-linux-gnu")]
-        loader = next(one for folder in folders for one in folder.glob("ld-linux*.so*"))
-        return [str(loader), "--library-path", ":".join(map(str, folders)), f"{self._root}/usr/sbin/mariadbd"]
+        return _with_own_libraries(self._root, "usr/sbin/mariadbd")
+
+    def binlog_program_argv(self) -> list[str]:
+        """The system's mariadb-binlog refuses a server of a later major version."""
+        folder = cache_root() / f"{self.name}-client"
+        fetch_debian.fetch(folder, self.suite, ["mariadb-client"], lambda _: None)
+        return _with_own_libraries(folder / "root", "usr/bin/mariadb-binlog")
 
     def base_options(self) -> list[str]:
         usr = self._root / "usr"

@@ -6,6 +6,7 @@ import json
 import os
 import pathlib
 import re
+import shlex
 import subprocess
 
 import pymysql
@@ -46,6 +47,10 @@ class Advised(WithJobs, NewUser):
         self.gtid = flavour(self.flavor or OPTIONS.flavor).family == "mariadb"
         super().setUp()
         programs = pathlib.Path(self.kind.server_argv()[0]).parent if self.kind.name == "mysql57" else "/usr/bin"
+        if self.kind.name == "mariadb118":
+            programs, program = self.sb.folder, self.sb.folder / "mariadb-binlog"
+            program.write_text(f'#!/bin/sh\nexec {shlex.join(self.kind.binlog_program_argv())} "$@"\n', encoding="utf-8")
+            program.chmod(0o755)
         self.with_path, plain = ["env", f"PATH={programs}:{os.environ['PATH']}"], self.baton.command_line
         self.baton.command_line = lambda arguments: self.with_path + plain(arguments)
         for node in reversed(self.sb.nodes):
