@@ -260,7 +260,9 @@ bool saysTheSame(const Readiness &a, const Readiness &b)
                 list << phrase.code;
             return list;
         };
-        return one.gate == other.gate && codes(one) == codes(other) && (!one.whySaid.isEmpty() || one.why == other.why);
+        const bool countsDown =
+            !one.whySaid.isEmpty() && (one.gate == Gate::AntiFlapping || one.gate == Gate::Confirming);
+        return one.gate == other.gate && codes(one) == codes(other) && (countsDown || one.why == other.why);
     };
     return a.master == b.master && a.successor == b.successor && a.mayLose == b.mayLose && a.whyMayLose == b.whyMayLose
         && a.silentWait == b.silentWait && a.nobodyWrites == b.nobodyWrites && a.clusterAlias == b.clusterAlias

@@ -69,6 +69,16 @@ private Q_SLOTS:
         QCOMPARE(lines[4][u"text"], u"semi-sync is off"_s);
     }
 
+    void aLongerDowntimeIsNews()
+    {
+        Day day;
+        std::optional<Downtime> &downtime = day.fleet.find(m).server().marks.downtime;
+        downtime.emplace().end = Wall(1h);
+        const Readiness before = day.readiness().value();
+        downtime->end += 1h;
+        QVERIFY(!saysTheSame(before, day.readiness().value()));
+    }
+
     void theStatementFollowsAFailure()
     {
         Day day;
