@@ -154,23 +154,23 @@ QString eventPath(const QJsonObject &data)
 static QString problemRunbook(const QString &code)
 {
     if (code == u"TwoWriteableMasters" || code == u"WriteableReplica")
-        return u"split-brain"_s;
+        return u"split-brain.md"_s;
     if (code.contains(u"SemiSync") || code == u"UnwritableMaster" || code.startsWith(u"NoWriteable"))
-        return code.contains(u"TooMany") ? u"not-protected"_s : u"commits-hang"_s;
+        return code.contains(u"TooMany") ? u"not-protected.md"_s : u"commits-hang.md"_s;
     if (!code.startsWith(u"Dead") && !code.startsWith(u"Unreachable"))
-        return code.endsWith(u"Dead") ? u"replica-down"_s : u"broken-replica"_s;
-    return code.contains(u"Intermediate") || !code.contains(u"Master") ? u"replica-down"_s : u"master-down"_s;
+        return code.endsWith(u"Dead") ? u"replica-down.md"_s : u"broken-replica.md"_s;
+    return code.contains(u"Intermediate") || !code.contains(u"Master") ? u"replica-down.md"_s : u"master-down.md"_s;
 }
 
 QString runbookOf(const QString &type, const QJsonObject &data)
 {
     const QHash<QString, QString> pages{
         {u"alert.problem"_s, problemRunbook(data[u"code"].toString())},
-        {u"alert.replica"_s, data[u"reason"] == u"unreachable"_s ? u"replica-down"_s : u"broken-replica"_s},
-        {u"alert.recovery"_s, u"after-a-failover"_s},
-        {u"alert.durability"_s, u"not-protected"_s},
-        {u"alert.brake"_s, u"master-down"_s}};
-    return u"/usr/share/doc/baton/manual/runbooks/%1.md"_s.arg(pages.value(type, u"baton-down"_s));
+        {u"alert.replica"_s, data[u"reason"] == u"unreachable"_s ? u"replica-down.md"_s : u"broken-replica.md"_s},
+        {u"alert.recovery"_s, u"after-a-failover.md"_s},
+        {u"alert.durability"_s, u"not-protected.md"_s},
+        {u"alert.brake"_s, u"master-down.md"_s}};
+    return u"/usr/share/doc/baton/manual/runbooks/%1"_s.arg(pages.value(type, u"baton-down.md"_s));
 }
 
 } // namespace baton

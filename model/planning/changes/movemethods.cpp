@@ -89,7 +89,7 @@ QString coordinatesObstacle(const FleetSnapshot &fleet, const Server &replica, c
                             const Policy &policy)
 {
     if (replica.instance.usesGtid())
-        return QStringLiteral("%1 replicates by GTID, and would have to give that up").arg(nameOf(replica));
+        return QStringLiteral("%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
     const ServerPtr present = masterOf(fleet, replica.key());
     if (!present)
         return QStringLiteral("the master of %1 is not known").arg(nameOf(replica));
@@ -110,7 +110,7 @@ QString pseudoGtidObstacle(const Server &replica, const Server &master, const Po
     if (!policy.pseudoGtid)
         return QStringLiteral("PseudoGTIDPattern is not set");
     if (replica.instance.usesGtid())
-        return QStringLiteral("%1 replicates by GTID, and would have to give that up").arg(nameOf(replica));
+        return QStringLiteral("%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
     if (master.instance.isBinlogServer())
         return QStringLiteral("a binlog server cannot be searched");
     if (master.instance.isMultiSource())
@@ -124,7 +124,7 @@ QString pseudoGtidObstacle(const Server &replica, const Server &master, const Po
 QString sameLogObstacle(const FleetSnapshot &fleet, const Server &replica, const Server &master, MethodsAllowed allowed)
 {
     if (replica.instance.usesGtid())
-        return QStringLiteral("%1 replicates by GTID, and would have to give that up").arg(nameOf(replica));
+        return QStringLiteral("%1 replicates by GTID, which this method would switch off").arg(nameOf(replica));
     const ServerPtr present = masterOf(fleet, replica.key());
     const bool stays = present && present->key() == master.key();
     if (stays || allowed == MethodsAllowed::SameLogToo)

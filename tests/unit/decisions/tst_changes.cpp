@@ -393,7 +393,7 @@ private Q_SLOTS:
         fleet.find(b).with([](Server &s) { s.instance.otherChannels = {Replication()}; });
         refuses(planOf(fleet, u"match a1 b"_s, policy), u"holds what its other masters wrote, too"_s);
         fleet.find(u"a1"_s).with([](Server &s) { s.instance.replication.gtidUse = GtidUse::MySql; });
-        refuses(planOf(fleet, u"match a1 b"_s, policy), u"replicates by GTID, and would have to give that up"_s);
+        refuses(planOf(fleet, u"match a1 b"_s, policy), u"replicates by GTID, which this method would switch off"_s);
     }
 
     /// Transactions that it applies after its position was read would be applied a second time.

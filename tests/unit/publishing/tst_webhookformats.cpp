@@ -181,18 +181,18 @@ void TstWebhookFormats::usersTextMentionsNobodyAndFitsTheLimits()
 
 void TstWebhookFormats::anAlertNamesItsRunbookHoweverLongItIs()
 {
-    for (const auto &[code, page] : {std::pair(u"DeadMasterAndSomeReplicas"_s, u"master-down"_s),
-                                     {u"DeadIntermediateMaster"_s, u"replica-down"_s},
-                                     {u"AllMasterReplicasNotReplicating"_s, u"broken-replica"_s},
-                                     {u"LockedSemiSyncMaster"_s, u"commits-hang"_s},
-                                     {u"TwoWriteableMasters"_s, u"split-brain"_s}}) {
+    for (const auto &[code, page] : {std::pair(u"DeadMasterAndSomeReplicas"_s, u"master-down.md"_s),
+                                     {u"DeadIntermediateMaster"_s, u"replica-down.md"_s},
+                                     {u"AllMasterReplicasNotReplicating"_s, u"broken-replica.md"_s},
+                                     {u"LockedSemiSyncMaster"_s, u"commits-hang.md"_s},
+                                     {u"TwoWriteableMasters"_s, u"split-brain.md"_s}}) {
         QJsonObject event = alert(u"firing"_s), data = event.value(u"data").toObject();
         data.insert(u"summary", QString(1000, u'x'));
         data.insert(u"runbook", runbookOf(u"alert.problem"_s, {{u"code"_s, code}}));
         event.insert(u"data", data);
         const QString text =
             requestFor(R"("Format": "pagerduty", "Secret": "k")", event).body[u"payload"][u"summary"].toString();
-        QVERIFY2(text.size() <= 1024 && text.endsWith(u"/runbooks/%1.md)"_s.arg(page)), qPrintable(text));
+        QVERIFY2(text.size() <= 1024 && text.endsWith(u"/runbooks/%1)"_s.arg(page)), qPrintable(text));
     }
 }
 
