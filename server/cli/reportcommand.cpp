@@ -10,6 +10,7 @@
 #include "server/cli/storedfleet.h"
 #include "server/config/keys/settingstext.h"
 #include "server/config/settings.h"
+#include "server/recovery/failedhooks.h"
 #include "server/recovery/hooks.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/store/recoveries/plantable.h"
@@ -62,18 +63,6 @@ QString lossText(const Recovery &recovery, const Result<Plan> &plan)
     for (const InstanceKey &replica : recovery.lostReplicas)
         lines << u"Lost replica: "_s + replica.toString();
     return lines.isEmpty() ? u"Nothing is recorded."_s : lines.join(u'\n');
-}
-
-/// A step is recorded as done although a hook failed, unless that failure stops the recovery. Only the log tells.
-QList<QRegularExpressionMatch> failedHooks(const QList<RecoveryAuditLine> &log)
-{
-    static const QRegularExpression failedHook(uR"(^(\w+Processes): failed after [^:]*(?:: (exit code \d+))?)"_s);
-    QList<QRegularExpressionMatch> hooks;
-    for (const RecoveryAuditLine &line : log) {
-        if (const QRegularExpressionMatch hook = failedHook.match(line.message); hook.hasMatch())
-            hooks << hook;
-    }
-    return hooks;
 }
 
 QString successorLine(const Recovery &recovery)
@@ -142,9 +131,8 @@ QString summaryText(const Recovery &recovery, const QList<StepRecord> &steps, co
         if (!error.isEmpty())
             lines << u"Error: "_s + error.simplified();
     }
-    for (const QRegularExpressionMatch &hook : failedHooks(log))
-        lines << u"A hook failed (%1): %2"_s.arg(hook.hasCaptured(2) ? hook.captured(2) : u"see the log"_s,
-                                                 hook.captured(1));
+    for (const FailedHook &hook : failedHooks(log))
+        lines << hook.text;
     return lines.join(u'\n');
 }
 
@@ -161,8 +149,8 @@ Result<QString> recoveryText(Database &database, const Recovery &recovery)
             evidence << line.message;
     }
     QStringList failedLists;
-    for (const QRegularExpressionMatch &hook : failedHooks(log))
-        failedLists << hook.captured(1);
+    for (const FailedHook &hook : failedHooks(log))
+        failedLists << hook.list;
     for (const StepRecord &one : std::as_const(steps)) {
         const bool isHook = one.step.kind == StepKind::RunHooks;
         const StepState state = isHook && failedLists.contains(one.step.hooks) ? StepState::Failed : one.state;

@@ -241,8 +241,12 @@ QList<Notice> AlertTracker::update(const Alerts &current, Mono now, Wall wall, A
         if (isSameAlert(current.value(key), open.value(key)))
             continue;
         const Mono since = m_differsSince.value(key, now);
-        if ((alertType(key) == kProblemAlert || alertType(key) == kDurabilityAlert) && now - since < kProblemDelay)
-            waiting.insert(key, since);
+        const bool isDelayed = alertType(key) == kProblemAlert || alertType(key) == kDurabilityAlert
+            || (alertType(key) == kReplicaAlert && open.contains(key) && current.contains(key));
+        // A failover passes through states that last only a moment, so a reason has to be seen twice.
+        const QString withReason = key + u' ' + current.value(key).value(u"reason").toString();
+        if (isDelayed && now - since < (m_differsSince.contains(withReason) ? 1 : 2) * kProblemDelay)
+            waiting.insert({{key, since}, {withReason, since}});
         else
             notices << changeAlert(key, current.value(key), wall, open);
     }

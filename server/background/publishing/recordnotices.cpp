@@ -3,6 +3,7 @@
 #include "server/background/publishing/recordnotices.h"
 
 #include "model/analysis/codes.h"
+#include "server/recovery/failedhooks.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/recoveries/recoverytable.h"
 
@@ -89,8 +90,13 @@ static Result<QList<Notice>> noticesOf(Database &database, const Recovery &recov
     const bool isSwitch = plan.ok() && plan->isSwitch();
     if (isNew)
         notices << recoveryNotice(recovery, isSwitch, false);
-    if (hasEnded)
-        notices << recoveryNotice(recovery, isSwitch, true);
+    if (hasEnded) {
+        Recovery ended = recovery;
+        BATON_TRY(log, RecoveryTable(database).auditLines(recovery.uid));
+        for (const FailedHook &hook : recovery.successful ? failedHooks(log) : QList<FailedHook>())
+            ended.errors << hook.text;
+        notices << recoveryNotice(ended, isSwitch, true);
+    }
     if (hasEnded && recovery.successful && plan.ok() && plan->unknownLoss) {
         notices.last().data.insert(u"lostTransactions", plan->knownLoss);
         notices.last().data.insert(u"unknownLoss", *plan->unknownLoss);

@@ -102,6 +102,13 @@ class NotifiedOfFailover(Notified, Failover):
         for kind in ("recovery.begun", "recovery.ended"):
             self.assertEqual(len(self.events(kind, uid=recovery["UID"])), 1, kind)
 
+    def test_a_failed_hook_is_reported_without_its_command(self):
+        self.baton.restart(PostMasterFailoverProcesses=["exit 7 # secret"])
+        self.baton.wait_discovered("n1", self.nodes)
+        self.sb.fault("n1", "kill9")
+        self.told("recovery.ended", successful=True, errors=["A hook failed (exit code 7): PostMasterFailoverProcesses"])
+        self.assertRegex(self.told("alert.recovery")["data"]["runbook"], "runbooks/after-a-failover.md$")
+
     @only_when_named
     def test_an_old_master_that_is_back_is_to_be_taken_out(self):
         self.sb.fault("n1", "kill9")

@@ -110,6 +110,19 @@ class TstNotifier : public QObject
     };
 
 private Q_SLOTS:
+    void aReasonThatLastsOneRoundIsNotSent()
+    {
+        AlertTracker tracker;
+        Alerts open;
+        const auto sent = [&](Duration time, const QString &reason) {
+            const Alerts current{{u"alert.problem/a"_s, alertData({{u"reason"_s, reason}}, true, u"dead"_s, {})}};
+            return tracker.update(current, Mono(time), {}, open).size();
+        };
+        QCOMPARE(sent(1s, u"recovery-in-progress"_s), 0);
+        QCOMPARE(sent(11s, u"filtered-out"_s), 0);
+        QCOMPARE(sent(12s, u"filtered-out"_s), 1);
+    }
+
     void anAlertThatWasResolvedFromMemoryIsRecordedAfterTheLeaseHasLapsed()
     {
         const QString key = u"alert.problem/b:3306"_s;
