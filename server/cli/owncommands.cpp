@@ -95,7 +95,9 @@ int runConfig(const Arguments &arguments, const Streams &streams, const CliPorts
         return show(value.isEmpty() ? explainAll() : explain(value), streams);
     if (what == u"check") {
         const QStringList asked = arguments.config.isEmpty() ? QStringList{} : QStringList{arguments.config};
-        const QStringList named = QStringList{value} + arguments.positional.mid(3);
+        QStringList named = QStringList{value} + arguments.positional.mid(3);
+        if (named.size() > 1 && (value == u"-config" || value == u"--config"))
+            named.removeFirst();
         const QStringList &files = value.isEmpty() ? asked : named;
         const SlowReadingNotice notice(files);
         return showCheck(checkFiles(files, QProcessEnvironment::systemEnvironment(), ports.supports),

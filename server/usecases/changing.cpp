@@ -31,6 +31,12 @@ QString failureText(const QStringList &errors, bool undone)
     return why + (undone ? QStringLiteral(". Everything was rolled back") : QString());
 }
 
+/// A rollback does not stop the threads again, which go on trying to connect.
+bool staysStarted(const Plan &plan)
+{
+    return plan.order.command == u"start-replica";
+}
+
 /// Clients compute the hash themselves, and those of version 0.9.0 leave out the moves.
 bool hasHash(const Plan &plan, const QString &hash)
 {
@@ -70,7 +76,9 @@ ChangeEnd endOf(const RequestedChange &change)
     const bool movedNobody = change.plan.moves.isEmpty() && !change.errors.isEmpty() && !change.plan.successor.isValid()
         && !change.isForGood;
     if (change.state != PlanState::Done || movedNobody || hasHangingCommits(change.recovery))
-        end.status = Error{ErrorCode::Conflict, failureText(change.errors, change.state == PlanState::Undone), 0};
+        end.status =
+            Error{ErrorCode::Conflict,
+                  failureText(change.errors, change.state == PlanState::Undone && !staysStarted(change.plan)), 0};
     return end;
 }
 
@@ -429,7 +437,8 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
             Error{ErrorCode::Conflict,
                   (execution.errors + QStringList{QStringLiteral("another process goes on with it")}).join(u"; "), 0};
     else if (movesOnly ? end.moved.isEmpty() : !execution.successful)
-        end.status = Error{ErrorCode::Conflict, failureText(execution.errors, execution.undone), 0};
+        end.status =
+            Error{ErrorCode::Conflict, failureText(execution.errors, execution.undone && !staysStarted(plan)), 0};
     else if (hasHangingCommits(ended.recovery))
         end.status = Error{ErrorCode::Conflict, failureText(execution.errors, false), 0};
     // Undo takes back what was done, not what was planned.

@@ -29,7 +29,7 @@ struct Overview {
     QJsonArray clusters;
     QHash<QString, QJsonValue> readiness, published; ///< the latter by alias
     QHash<QString, QStringList> failures, warnings, jobs;
-    QSet<QString> oldMasters;
+    QSet<QString> oldMasters, withPausedJob;
     QHash<QString, QStringList> oldMastersOf; ///< each as HOST/PORT
 };
 
@@ -83,6 +83,8 @@ Result<Overview> readOverview(Service &service)
     for (const QJsonValue job : service.get(u"v2/jobs"_s).valueOr({}).toArray()) {
         if (QStringList{u"running"_s, u"paused"_s, u"scheduled"_s}.contains(job[u"state"].toString()))
             all.jobs[job[u"cluster"].toString()] << job[u"line"].toString();
+        if (job[u"state"] == u"paused"_s)
+            all.withPausedJob << job[u"cluster"].toString();
     }
     BATON_CHECK(readProblems(service, all));
     return all;
@@ -109,7 +111,7 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info)
     const QStringList failures = all.failures.value(name);
     const QString level = statement[u"level"].toString();
     const QList<bool> applies{!failures.isEmpty() || level == u"critical", !readiness[u"ready"].toBool(true),
-                              !warnings.isEmpty() || level == u"warning", true};
+                              !warnings.isEmpty() || level == u"warning" || all.withPausedJob.contains(alias), true};
     return {{u"cluster"_s, alias.isEmpty() ? name : alias},
             {u"state"_s, stateNames().at(applies.indexOf(true))},
             {u"master"_s, readiness.isObject() ? nameOf(readiness[u"master"]) : name},
