@@ -1924,8 +1924,8 @@
             <translation>请在该服务器上将 rpl_semi_sync_master_enabled（rpl_semi_sync_source_enabled）设为 0；主库需要它，从库不需要。</translation>
         </message>
         <message>
-            <source>To use it as the master again, make the new master read-only, then end the old master's downtime.</source>
-            <translation>如需让它重新成为主库，请先将新主库设为只读，再结束旧主库的维护窗口。</translation>
+            <source>Make it read-only. It lacks the new master's writes, so rejoin it before you switch back.</source>
+            <translation>请将其设为只读。它缺少新主库的写入，切换回去之前请先让它重新加入。</translation>
         </message>
         <message>
             <source>To make it the master again, run a switchover: graceful-master-takeover-auto -i %1 -d %1</source>
@@ -1960,8 +1960,8 @@
             <translation>rejoin -i %1 可将其移到新主库之下。</translation>
         </message>
         <message>
-            <source>set-writeable -i %1 makes it writable.</source>
-            <translation>set-writeable -i %1 可将其设为可写。</translation>
+            <source>set-writeable -i %1 makes it writable. After a fence, use unfence instead.</source>
+            <translation>set-writeable -i %1 可将其设为可写。若执行过 fence，请改用 unfence。</translation>
         </message>
         <message>
             <source>Kill the blocking sessions, or stop the server.</source>

@@ -1924,8 +1924,8 @@
             <translation>請在該伺服器上將 rpl_semi_sync_master_enabled（rpl_semi_sync_source_enabled）設為 0；主節點需要它，副本不需要。</translation>
         </message>
         <message>
-            <source>To use it as the master again, make the new master read-only, then end the old master's downtime.</source>
-            <translation>如需讓它重新成為主節點，請先將新主節點設為唯讀，再結束舊主節點的維護時段。</translation>
+            <source>Make it read-only. It lacks the new master's writes, so rejoin it before you switch back.</source>
+            <translation>請將其設為唯讀。它缺少新主節點的寫入，切換回去之前請先讓它重新加入。</translation>
         </message>
         <message>
             <source>To make it the master again, run a switchover: graceful-master-takeover-auto -i %1 -d %1</source>
@@ -1960,8 +1960,8 @@
             <translation>rejoin -i %1 可將其移到新主節點之下。</translation>
         </message>
         <message>
-            <source>set-writeable -i %1 makes it writable.</source>
-            <translation>set-writeable -i %1 可將其設為可寫。</translation>
+            <source>set-writeable -i %1 makes it writable. After a fence, use unfence instead.</source>
+            <translation>set-writeable -i %1 可將其設為可寫。若執行過 fence，請改用 unfence。</translation>
         </message>
         <message>
             <source>Kill the blocking sessions, or stop the server.</source>

@@ -48,6 +48,10 @@ Finding judge(const Cluster &cluster, const Server &server, Facts facts, const A
     finding.facts = std::move(facts);
     finding.description =
         contacted ? describe(finding.code, finding.facts) : QStringLiteral("The server has not been contacted yet.");
+    if (finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites && isFenced(server.marks))
+        finding.description =
+            QStringLiteral("The cluster is fenced, so no server is writable; unfence -i %1 ends that.")
+                .arg(server.key().toString());
     classify(finding);
     return finding;
 }

@@ -72,7 +72,7 @@ GateVerdict noRecovery(const Question &q)
         return closed(Gate::NotActionable, say("not-fenced", {key}), say("restore-backend"));
     if (q.finding.code == AnalysisCode::TwoWriteableMasters)
         return closed(Gate::NotActionable, say("make-read-only", {key}),
-                      q.finding.facts.hasHandedOver ? say("switch-back", {key}) : say("office"));
+                      q.finding.facts.hasHandedOver ? say("switch-back", {key}) : say("office", {key}));
     if (q.finding.code == AnalysisCode::NoProblem && q.finding.facts.nobodyWrites)
         return closed(Gate::NotActionable,
                       q.policy.recoverNonWriteableMaster || q.finding.facts.isCoMaster

@@ -79,7 +79,8 @@ constexpr std::array kRows{
     Row{u"acknowledge", u"acknowledge that recovery, or force this one"},
     Row{u"stop-waiting",
         u"set rpl_semi_sync_master_enabled (rpl_semi_sync_source_enabled) to 0 there; a master needs it, a replica does not"},
-    Row{u"office", u"if it is to be the master again, make the new master read-only and end its downtime"},
+    Row{u"office",
+        u"set-read-only -i %1 ends that; it lacks the new master's writes, so rejoin it before you switch back"},
     Row{u"switch-back",
         u"if it is to be the master again, switch over to it: graceful-master-takeover-auto -i %1 -d %1"},
     Row{u"close-it", u"set-read-only -i %1 ends that; if it is on purpose, a downtime silences this"},
@@ -90,7 +91,7 @@ constexpr std::array kRows{
     Row{u"choose-master",
         u"make one of them read-only (set-read-only); if they are separate on purpose, give each cluster its own alias"},
     Row{u"rejoin-replica", u"rejoin -i %1 moves it to the new master"},
-    Row{u"allow-writes", u"set-writeable -i %1 makes it writable"},
+    Row{u"allow-writes", u"set-writeable -i %1 makes it writable; after a fence, use unfence instead"},
     // What the evidence says.
     Row{u"answers", u"%1 responds"},
     Row{u"refuses", u"%1 is up, but refuses Baton: %2"},

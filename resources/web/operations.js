@@ -123,7 +123,7 @@ export const clusterAction = (kind, cluster) => ({ kind, subject: clusterTitle(c
  * @type {Record<string, string>}
  */
 const REMEDIES = {
-  'in-downtime': 'end-downtime', 'in-maintenance': 'end-maintenance', 'close-it': 'set-read-only', 'allow-writes': 'set-writeable',
+  'in-downtime': 'end-downtime', 'in-maintenance': 'end-maintenance', 'close-it': 'set-read-only', 'office': 'set-read-only',
   'take-back': 'rejoin', 'rejoin-replica': 'rejoin',
 };
 

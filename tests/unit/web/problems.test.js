@@ -56,9 +56,9 @@ test('an ended job is a problem if it failed lately, and no newer one follows', 
 });
 
 test('there is no button where the operator has to check or choose first', () => {
-  const kinds = [['close-it'], ['choose-master'], ['verify-restored', 'allow-writes']]
+  const kinds = [['close-it'], ['choose-master'], ['allow-writes'], ['office']]
     .map(codes => remedyOf({ why: '', remedy: '', remedySaid: codes.map(code => ({ code, args: [] })) }, key('a'), cluster('a'))?.kind);
-  assert.deepEqual(kinds, ['set-read-only', undefined, undefined]);
+  assert.deepEqual(kinds, ['set-read-only', undefined, undefined, 'set-read-only']);
 });
 
 test('the dialog of the brake has the statements of the clusters whose master is down', async () => {
