@@ -52,7 +52,8 @@ QJsonObject blockerLine(const GateVerdict &blocker, const Protection &protection
     // The planner's refusal repeats the first line, and has advice that suits only a dead master.
     const QString unproven = u"the durability policy %1 allows no failover without proof that nothing is lost"_s.arg(
         toString(protection.policy));
-    const bool isRepeated = protection.blocksFailover && blocker.why.contains(protection.why);
+    const bool isRepeated = !protection.why.isEmpty() && blocker.why.contains(protection.why)
+        && (protection.blocksFailover || blocker.why.startsWith(unproven));
     QJsonObject line = statementLine(u"blocker", isRepeated ? unproven : blocker.why);
     line.insert(u"gate", toString(blocker.gate));
     line.insert(u"said", said);
@@ -69,7 +70,7 @@ QStringList statementWarnings(const Readiness &readiness)
     if (readiness.mayLose && readiness.whyMayLose != readiness.protection.why)
         warnings << (readiness.lossRule == u"semi-sync" ? u"semi-sync is off"_s : readiness.whyMayLose);
     for (const QString &warning : readiness.warnings) {
-        if (warning != kMasterIsDown)
+        if (warning != kMasterIsDown && warning != readiness.protection.why)
             warnings << warning;
     }
     return warnings;
@@ -77,7 +78,8 @@ QStringList statementWarnings(const Readiness &readiness)
 
 QString statementLevel(const Readiness &readiness, const FailureOutcome &outcome)
 {
-    if (outcome.code.startsWith(u"down") || readiness.nobodyWrites || readiness.protection.commitsWait)
+    if (outcome.code.startsWith(u"down") || readiness.nobodyWrites || readiness.protection.commitsWait
+        || readiness.protection.reason == u"split-brain")
         return u"critical"_s;
     if (!readiness.ready() || !readiness.warnings.isEmpty())
         return u"warning"_s;

@@ -9,6 +9,7 @@
 #include "model/isolation.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/singlemaster.h"
+#include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
 
@@ -110,6 +111,10 @@ Readiness stateOfMaster(const Cluster &cluster, const Server &master, const Poli
         readiness.mayLose = true;
         readiness.whyMayLose = QStringLiteral("a delayed replica acknowledges");
     }
+    for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
+        if (hasSkipped(*replica))
+            readiness.warnings << skippedText(*replica);
+    }
     readiness.nobodyWrites = countFacts(cluster, master, policy).nobodyWrites && checkNotReplaced(cluster, master).ok();
     readiness.lacksTransactions = readiness.nobodyWrites && !checkHasSentTransactions(cluster, master).ok();
     return readiness;
@@ -149,7 +154,7 @@ std::optional<Readiness> readinessOf(const Cluster &known, const GateContext &co
     if (!master || master->instance.group.isMember() || isLostInRecovery(master->marks))
         return std::nullopt;
     Readiness readiness = stateOfMaster(cluster, *master, policy);
-    readiness.warnings = outageWarnings(cluster, *master, attempts);
+    readiness.warnings << outageWarnings(cluster, *master, attempts);
     if (const DurabilityRecord *record = durabilityOf(*master); record && record->successor.isValid()) {
         readiness.nobodyWrites = false; // the advice for that would interfere
         readiness.blockers << nobodyCan(

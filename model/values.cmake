@@ -16,6 +16,7 @@ set(BATON_MODEL_VALUES
   topology/identity.cpp
   topology/lastseen.cpp
   topology/lineage.cpp
+  topology/otherwriters.cpp
   topology/instance.cpp
   topology/instancekey.cpp
   gtid/mariadbgtid.cpp

@@ -7,6 +7,7 @@
 #include "model/durability/lastcommit.h"
 #include "model/text/printable.h"
 #include "model/topology/lineage.h"
+#include "model/topology/skippedtransactions.h"
 
 #include <QJsonArray>
 
@@ -97,6 +98,9 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
         return {u"no-replica"_s, u"no working replica acknowledges for %1"_s.arg(master.key().toString()),
                 u"Start replication on a replica, or add one."_s};
     for (const InstanceKey &key : last.intact) {
+        if (hasSkipped(*cluster.find(key)))
+            return {u"skipped"_s, skippedText(*cluster.find(key)),
+                    u"Rebuild it, or compare its data and remove its tag baton-skipped."_s};
         if (hasServerFilters(*cluster.find(key)))
             return {
                 u"filtered"_s,
@@ -131,7 +135,7 @@ QString lossOfServer(const Protection &protection, const LastCommit &last, qsize
         return u"Each master lacks the writes of the other."_s;
     if (protection.blocksFailover)
         return u"If the master fails, writes stop until it is back or you accept a possible loss."_s;
-    if (usable == 0 || protection.reason == u"filtered")
+    if (usable == 0 || protection.reason == u"filtered" || protection.reason == u"skipped")
         return u"If the master fails, there may be no replica that can take over."_s;
     const QString master = u"If the master fails, a failover loses nothing."_s;
     return usable > 1 ? master + u" If a replica fails, another one acknowledges."_s

@@ -6,6 +6,7 @@
 #include "model/durability/lastcommit.h"
 #include "model/planning/claims.h"
 #include "model/topology/fleetquestions.h"
+#include "model/topology/skippedtransactions.h"
 
 namespace baton {
 
@@ -120,7 +121,8 @@ private:
             return kRestartingRank;
         const bool isLocal = m_record.acrossDataCenters && !isRemote(replica, m_view.master);
         // Such filters are often on all servers, so they must not leave the master without replicas.
-        const bool isHealthy = keepsUp(replica, m_view.policy.reasonableLagSeconds) && !hasServerFilters(replica);
+        const bool isHealthy =
+            keepsUp(replica, m_view.policy.reasonableLagSeconds) && !hasServerFilters(replica) && !hasSkipped(replica);
         return (isLocal ? kLocalRank : 0) + (isHealthy ? 0 : 1);
     }
 

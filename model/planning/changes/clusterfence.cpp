@@ -5,6 +5,7 @@
 #include "model/planning/singlemaster.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
+#include "model/topology/otherwriters.h"
 #include "model/topology/restoredservers.h"
 
 namespace baton {
@@ -24,18 +25,6 @@ QString namesOf(const QList<ServerPtr> &servers)
     return names.join(QStringLiteral(", "));
 }
 
-/// A replaced master is a cluster of its own, but applications may still write to it.
-QList<ServerPtr> writableOldMasters(const FleetSnapshot &fleet, const Cluster &cluster)
-{
-    QList<ServerPtr> found;
-    for (const QString &name : cluster.formerNames) {
-        const ServerPtr old = fleet.find(InstanceKey::parse(name).valueOr({}));
-        if (old && !cluster.find(old->key()) && isLostInRecovery(old->marks) && !old->instance.readOnly)
-            found << old;
-    }
-    return found;
-}
-
 /// They get no tag, so that `unfence` leaves them read-only. Returns those that the plan makes read-only.
 QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
 {
@@ -51,10 +40,9 @@ QList<ServerPtr> fenceOldMasters(const Change &change, const Cluster &cluster)
                                     OnFailure::Abort);
         fenced << old;
     }
-    for (const OtherMaster &other : cluster.otherMasters) {
-        if (other.isWritable && !other.isNamedApart && !others.contains(other.key)
-            && !fenced.contains(change.fleet.find(other.key)))
-            others << other.key;
+    for (const InstanceKey &key : otherWriters(change.fleet, cluster)) {
+        if (!others.contains(key) && !fenced.contains(change.fleet.find(key)))
+            others << key;
     }
     for (const InstanceKey &key : std::as_const(others))
         change.writer.plan().warnings

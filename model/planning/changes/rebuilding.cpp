@@ -10,6 +10,7 @@
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
 
@@ -73,8 +74,9 @@ Result<ServerPtr> chooseDonor(const Change &change, const ServerPtr &master)
         return named;
     }
     QList<ServerPtr> replicas = change.fleet.replicasOf(master->key());
-    replicas.removeIf(
-        [&](const ServerPtr &one) { return !isAtLeisure(*one, change.policy) || !mayGive(change, *one).ok(); });
+    replicas.removeIf([&](const ServerPtr &one) {
+        return !isAtLeisure(*one, change.policy) || hasSkipped(*one) || !mayGive(change, *one).ok();
+    });
     const QString here = change.server->instance.dataCenter;
     const auto near = std::find_if(replicas.cbegin(), replicas.cend(),
                                    [&](const ServerPtr &one) { return one->instance.dataCenter == here; });
@@ -172,6 +174,19 @@ void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost
     }
 }
 
+/// The copy lacks what its donor has skipped, and nothing else.
+void copySkippedTag(const Change &change, const Server &donor)
+{
+    const bool inherits = hasSkipped(donor) && donor.instance.isReplica();
+    if (inherits == hasSkipped(*change.server))
+        return;
+    change.writer.stages().stage(QStringLiteral("Remember it"));
+    change.writer.stages()
+        .step(inherits ? StepKind::PutTag : StepKind::DeleteTag, change.server->key(),
+              inherits ? skippedText(donor) : QStringLiteral("It can take over again."), OnFailure::Abort)
+        .text = kSkippedTag.toString();
+}
+
 } // namespace
 
 Status canClone(const Instance &server, const Instance &donor)
@@ -215,6 +230,7 @@ Status rebuild(const Change &change)
                     QStringLiteral("It must have no transaction that its master lacks."), OnFailure::Abort, kReturn);
     check.other = master->key();
     check.text = serverIdsToText(serverIdsOf(*change.server)); // the copy may get a new server_uuid
+    copySkippedTag(change, *donor);
     // After the restart it may be a semi-sync master again, if its configuration says so.
     Server restarted = *change.server;
     restarted.instance.semiSync.masterEnabled = restarted.instance.semiSync.available;

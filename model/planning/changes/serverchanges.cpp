@@ -16,7 +16,9 @@
 #include "model/planning/topologywalk.h"
 #include "model/text/simpleduration.h"
 #include "model/topology/groups.h"
+#include "model/topology/otherwriters.h"
 #include "model/topology/restoredservers.h"
+#include "model/topology/skippedtransactions.h"
 
 namespace baton {
 
@@ -279,6 +281,9 @@ Status skipQuery(const Change &change)
             QStringLiteral("the SQL thread of %1 has not stopped by an error, so there is nothing to skip")
                 .arg(change.name()));
     BATON_CHECK(checkCanReceiveAgain(change));
+    only(change, QStringLiteral("Remember it"), StepKind::PutTag,
+         QStringLiteral("A failover avoids it until it is rebuilt, or you remove this tag."))
+        .text = QStringLiteral("%1=%2").arg(kSkippedTag, change.order.by);
     only(change, QStringLiteral("Skip"), StepKind::SkipTransaction,
          QStringLiteral("Its SQL thread stopped there: %1").arg(link.lastSqlError));
     change.writer.plan().warnings
@@ -457,7 +462,7 @@ void endDoubt(const Change &change)
                    .arg(other->key().toString(), change.name());
 }
 
-Status makeWriteable(const Change &change)
+static Status checkMayBeWritable(const Change &change)
 {
     BATON_CHECK(notFenced(*change.server));
     if (isLostInRecovery(change.server->marks) && hasOwnDowntime(change.server->marks))
@@ -483,6 +488,12 @@ Status makeWriteable(const Change &change)
                 "master again, switch over to it: graceful-master-takeover-auto -i %2 -d %1; to use it apart, "
                 "reset its replication first: reset-replica -i %1")
                 .arg(change.name(), successor->key().toString()));
+    return Done{};
+}
+
+Status makeWriteable(const Change &change)
+{
+    BATON_CHECK(checkMayBeWritable(change));
     const Cluster cluster = clusterAround(change.fleet, change.server->key());
     const Status isOnlyMaster = checkNotReplaced(cluster, *change.server);
     if (change.order.orderer != Orderer::Person) {
@@ -490,6 +501,11 @@ Status makeWriteable(const Change &change)
         change.writer.plan().peers = peersBelow(cluster, change.server->key());
     } else if (!isOnlyMaster.ok()) {
         change.writer.plan().warnings << isOnlyMaster.error().message;
+    } else {
+        for (const InstanceKey &other : otherWriters(change.fleet, cluster))
+            change.writer.plan().warnings
+                << QStringLiteral("%1 accepts writes too, so there will be two masters (split brain)")
+                       .arg(other.toString());
     }
     if (const Status complete = checkHasSentTransactions(cluster, *change.server); !complete.ok()) {
         if (change.order.orderer != Orderer::Person)

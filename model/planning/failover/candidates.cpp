@@ -6,6 +6,7 @@
 #include "model/planning/failover/donors.h"
 #include "model/topology/groups.h"
 #include "model/topology/multisource.h"
+#include "model/topology/skippedtransactions.h"
 #include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
@@ -225,7 +226,7 @@ auto orderOf(const Standing &standing, const Server *failed, const Policy &polic
     const Rank rank{
         .isVetoed = !standing.veto.isEmpty(),
         .lacksGtid = standing.received.counting == GtidUse::None,
-        .mayHaveGap = standing.mayHaveGap,
+        .mayHaveGap = standing.mayHaveGap || hasSkipped(server),
         .lostTransactions = standing.lost,
         .replicasAhead = standing.ahead,
         .isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty(),

@@ -26,6 +26,7 @@
 #include "model/topology/groups.h"
 #include "model/topology/replicationfilters.h"
 #include "model/topology/restoredservers.h"
+#include "model/topology/skippedtransactions.h"
 
 namespace baton {
 
@@ -448,6 +449,8 @@ Plan writePlan(const FailoverCase &c, PlanPhase phase)
         plan.unknownLoss = c.last.isManaged ? whyUnproven(c) : c.last.doubt;
     if (plan.unknownLoss == QString() || !checkKeepsGtids(*c.failed).ok())
         plan.unknownLoss = whyLossIsHidden(c.cluster, *c.failed);
+    if (hasSkipped(*c.successor))
+        plan.unknownLoss = skippedText(*c.successor);
     if (hasOtherFiltersThanMaster(c.cluster, *c.successor))
         plan.unknownLoss = QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
                                .arg(c.successor->key().toString(), c.successor->instance.replication.filters);

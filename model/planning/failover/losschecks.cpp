@@ -4,6 +4,7 @@
 
 #include "model/durability/serverrecord.h"
 #include "model/planning/completehistory.h"
+#include "model/topology/skippedtransactions.h"
 
 namespace baton {
 
@@ -91,6 +92,10 @@ QString whyUnproven(const FailoverCase &c)
 {
     if (!c.last.doubt.isEmpty())
         return c.last.doubt;
+    for (const ServerPtr &server : {c.successor, c.donor}) {
+        if (server && hasSkipped(*server))
+            return skippedText(*server);
+    }
     const QString successor = c.successor->key().toString();
     if (c.received.counting != c.last.needed.counting)
         return u"%1 does not replicate by GTID"_s.arg(successor);

@@ -12,6 +12,7 @@
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
 #include "model/topology/replicationfilters.h"
+#include "model/topology/skippedtransactions.h"
 #include "model/topology/stalledreplicas.h"
 
 #include <algorithm>
@@ -440,6 +441,28 @@ Status acceptIncomplete(Plan &plan, const Handover &h, const QString &lacks)
     return Done{};
 }
 
+Status checkHasAllData(Plan &plan, const Handover &h, const FleetSnapshot &fleet, const QList<Candidate> &ranked)
+{
+    const ServerPtr &master = h.master, &successor = h.successor;
+    if (hasOtherFiltersThanMaster(clusterAround(fleet, master->key()), *successor))
+        BATON_CHECK(acceptIncomplete(plan, h,
+                                     QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
+                                         .arg(successor->key().toString(), successor->instance.replication.filters)));
+    if (filtersOutWrites(*successor, *master, ranked))
+        BATON_CHECK(
+            acceptIncomplete(plan, h, successor->key().toString() + QStringLiteral(": ") + filterText(*successor)));
+    if (hasSkipped(*successor) && durabilityOf(*master))
+        BATON_CHECK(acceptIncomplete(plan, h, skippedText(*successor)));
+    else if (hasSkipped(*successor))
+        plan.unknownLoss = skippedText(*successor);
+    if (hasResumedWithoutOwn(*successor, master->instance))
+        BATON_CHECK(acceptIncomplete(
+            plan, h,
+            QStringLiteral("%1 may have come back from an older copy: its binlog lacks transactions that it once wrote")
+                .arg(successor->key().toString())));
+    return Done{};
+}
+
 void describeSwitch(Plan &plan, const Handover &h)
 {
     if (h.forced && !h.successor->instance.gtidErrant.isEmpty() && !h.successor->instance.version.isMariaDb())
@@ -521,18 +544,7 @@ Status writeSwitch(ChangeWriter &writer, const FleetSnapshot &fleet, const Chang
     plan.outage = expectedOutage(h);
     plan.unknownLoss = QString(); // the candidate catches up with a read-only master
     plan.peers = peersBelow(clusterAround(fleet, master->key()), master->key());
-    if (hasOtherFiltersThanMaster(clusterAround(fleet, master->key()), *successor))
-        BATON_CHECK(acceptIncomplete(plan, h,
-                                     QStringLiteral("%1 lacks the data that its replication filters leave out (%2)")
-                                         .arg(successor->key().toString(), successor->instance.replication.filters)));
-    if (filtersOutWrites(*successor, *master, ranked))
-        BATON_CHECK(
-            acceptIncomplete(plan, h, successor->key().toString() + QStringLiteral(": ") + filterText(*successor)));
-    if (hasResumedWithoutOwn(*successor, master->instance))
-        BATON_CHECK(acceptIncomplete(
-            plan, h,
-            QStringLiteral("%1 may have come back from an older copy: its binlog lacks transactions that it once wrote")
-                .arg(successor->key().toString())));
+    BATON_CHECK(checkHasAllData(plan, h, fleet, ranked));
     if (plan.order.command == order.command)
         writer.chooseDestination(successor->key());
 

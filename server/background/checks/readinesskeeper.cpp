@@ -4,6 +4,7 @@
 
 #include "model/doctor/doctor.h"
 #include "model/topology/fedmasters.h"
+#include "model/topology/otherwriters.h"
 
 namespace baton {
 
@@ -36,6 +37,22 @@ GateContext ReadinessKeeper::contextFor(const Cluster &cluster, const NodeFacts 
     return context;
 }
 
+/// readinessOf() sees only the cluster, which an old master has left.
+static void noteOtherWriter(Readiness &readiness, const InstanceKey &writer)
+{
+    Protection &protection = readiness.protection;
+    readiness.nobodyWrites = false;
+    if (protection.reason == u"replaced" || protection.reason == u"restored")
+        return;
+    if (protection.state == ProtectionState::Protected)
+        protection.state = ProtectionState::NotProtected;
+    protection.survivesDataCenter = false;
+    protection.reason = QStringLiteral("split-brain");
+    protection.why = QStringLiteral("the old master %1 accepts writes").arg(writer.toString());
+    protection.remedy = QStringLiteral("Make it read-only.");
+    protection.ifServerFails = QStringLiteral("Each master lacks the writes of the other.");
+}
+
 std::optional<Readiness> ReadinessKeeper::judge(const Cluster &cluster, const GateContext &context,
                                                 const Rehearsal &rehearsal)
 {
@@ -47,6 +64,10 @@ std::optional<Readiness> ReadinessKeeper::judge(const Cluster &cluster, const Ga
     if (readiness) {
         const auto problems = problemsWithoutMarks(cluster, *m_policy.get(), rehearsal, &readiness->problems);
         readiness->checks = withoutRepeats(m_sources.checks(cluster, problems), *readiness);
+        for (const ServerPtr &old : writableOldMasters(*m_sources.fleet(), cluster)) {
+            if (old->observation.valid())
+                noteOtherWriter(*readiness, old->key());
+        }
     }
     return readiness;
 }

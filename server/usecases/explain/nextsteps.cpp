@@ -3,6 +3,7 @@
 #include "server/usecases/explain/nextsteps.h"
 
 #include "model/text/quotedtext.h"
+#include "model/topology/skippedtransactions.h"
 #include "server/usecases/explain/replicationtrouble.h"
 
 #include <QRegularExpression>
@@ -169,7 +170,9 @@ QList<NextStep> findingSteps(const Explanation &told)
     for (const FindingView &view : told.findings) {
         const Finding &finding = view.finding;
         const QString name = finding.key().toString();
-        if (finding.code == AnalysisCode::NoProblem)
+        if (finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites)
+            steps.append({finding.description, u"First make sure that no other server has become the master."_s});
+        else if (finding.code == AnalysisCode::NoProblem)
             steps.append({u"%1: %2."_s.arg(name, finding.codesText()), u"`baton doctor` has the details."_s});
         else if (finding.code == AnalysisCode::TwoWriteableMasters && finding.facts.otherMaster.isValid())
             steps << splitBrainStep(finding);
@@ -214,6 +217,11 @@ QList<NextStep> replicaSteps(const Explanation &told)
         if (server->observation.valid() && !server->instance.gtidErrant.isEmpty())
             steps.append({u"%1 has transactions that its source lacks: %2."_s.arg(name, server->instance.gtidErrant),
                           u"`baton doctor` has the remedies."_s});
+        if (hasSkipped(*server))
+            steps.append(
+                {asSentence(skippedText(*server)),
+                 u"Rebuild it. Or make sure that its data equals the master's, and then run `%1 -tag %2`."_s.arg(
+                     clientCommand(u"untag"_s, *server), kSkippedTag)});
         if (server->observation.past.startsWritable && told.protection && told.protection->isWanted())
             steps.append({u"%1 was seen to start writable, so as the master it would not be protected."_s.arg(name),
                           u"Make sure that its my.cnf has read_only=ON, and restart it while it is a replica."_s});

@@ -257,6 +257,20 @@ class FollowingAdvice(WithVerbs):
         self.verb(0, "rejoin", lone.address, "--to", self.sb.master.address, "--yes")
         self.await_ok()
 
+    def test_an_old_master_that_is_made_writable(self):
+        self.await_ok()
+        self.sb.fault("n1", "kill9")
+        master = self.baton.wait_recovered("n1")["SuccessorKey"]
+        self.sb.fault("n1", "start")
+        self.wait(lambda: "is back" in self.baton.log_text(), LIMIT, "it is not fenced")
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        self.await_output("(?s)^FAILED.*not protected: the old master", "status", "shop")
+        plan = self.baton.get(f"set-writeable/{master['Hostname']}/{master['Port']}?plan=1")["Details"]
+        self.assertIn("two masters", str(plan["warnings"]))
+        self.follow_advice("is still writable")
+        self.follow_advice("does not replicate yet")
+        self.await_ok()
+
     def test_a_detached_replica_is_not_first_advised_to_take_writes(self):
         lone = self.sb.node("n3")
         lone.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL")
@@ -277,6 +291,38 @@ class FollowingAdvice(WithVerbs):
         self.assertEqual(self.settled().name, "n2")
 
 
+class SkippedTransactions(WithVerbs):
+    def skip_on(self, *names: str) -> None:
+        """These replicas then lack the row -2."""
+        self.await_ok()
+        for node in map(self.sb.node, names):
+            node.sql("SET GLOBAL read_only = 0; SET sql_log_bin = 0; INSERT INTO test_baton.acknowledged VALUES (-1, 0); "
+                     "SET sql_log_bin = 1; SET GLOBAL read_only = 1")
+        self.sb.master.sql("INSERT INTO test_baton.acknowledged VALUES (-1, 0), (-2, 0)")
+        for node in map(self.sb.node, names):
+            self.wait(lambda node=node: node.replica_status().sql == "No", LIMIT, "its SQL thread does not fail")
+            self.baton.get(f"skip-query/{node.host}/{node.port}", timeout=LIMIT)
+            self.await_output(f"{node.address} has skipped a transaction", "status", "shop")
+
+    def test_the_replica_with_all_rows_takes_over(self):
+        self.skip_on("n2")
+        self.await_set("n1", "n3")
+        self.assertIn("has skipped", self.verb(1, "switchover", "shop", "--to", self.sb.node("n2").address, "--yes"))
+        self.sb.fault("n1", "kill9")
+        self.baton.wait_recovered("n1")
+        self.assertTrue(self.settled().sql("SELECT 1 FROM test_baton.acknowledged WHERE id = -2"))
+
+    def test_nobody_takes_over_until_the_data_is_vouched_for(self):
+        self.skip_on("n2", "n3")
+        self.await_output("not protected: .* has skipped.*\n.*does not replace it", "status", "shop")
+        self.sb.fault("n1", "kill9")
+        self.await_refusal("has skipped")
+        for command in re.findall("`orchestrator-client (-c untag .*)`", self.verb(1, "explain", "shop")):
+            subprocess.run([self.baton.binary, "--api", self.baton.settings["ListenAddress"], *shlex.split(command)], check=True,
+                           timeout=LIMIT, stdout=subprocess.DEVNULL)
+        self.assertTrue(self.baton.wait_recovered("n1")["IsSuccessful"])
+
+
 class RebuildingAsAdvised(WithVerbs):
     flavors = ("mariadb",)
 
@@ -290,6 +336,7 @@ class RebuildingAsAdvised(WithVerbs):
         self.baton.wait_recovered("n1")
         old.fault("start")
         old.sql("INSERT INTO test_baton.acknowledged VALUES (-1, 0)")
+        self.baton.get(f"tag/{old.host}/{old.port}/baton-skipped/me")  # the status is OK only once the rebuild has removed it
         self.await_output("cannot rejoin.*\n.*\n  Otherwise: baton rebuild", "explain", old.address)
         self.assertNotRegex(self.verb(1, "explain", old.address, "--evidence"), "add the cluster|rejoin -i|baton rejoin")
         old.sql("FLUSH LOCAL BINARY LOGS")

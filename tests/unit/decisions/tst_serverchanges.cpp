@@ -76,7 +76,7 @@ private Q_SLOTS:
         row("stop-replica-nice", a, u"stop-receiver a, drain a, stop-replication a"_s);
         row("restart-replica", a, u"stop-replication a, start-replication a"_s);
         row("reset-replica", a, u"stop-receiver a, drain a, reset-replication a"_s);
-        row("skip-query", a, u"skip-transaction a, start-replication a"_s, {}, with(a, stopByError));
+        row("skip-query", a, u"put-tag a, skip-transaction a, start-replication a"_s, {}, with(a, stopByError));
         row("disable-gtid", a,
             u"stop-receiver a, drain a, stop-replication a, change-gtid-use a, start-replication a"_s);
         row("delay-replication", a, u"stop-replication a, set-delay a, start-replication a"_s, u"600"_s);
