@@ -105,7 +105,7 @@ private Q_SLOTS:
         one.withGtids(kSource + u":1-7"_s).stoppedByAnError();
         one.session->then({events({u"SET @@SESSION.GTID_NEXT= '%1:7'"_s.arg(kSource)})});
         QVERIFY(!skipTransaction(one.job).status.ok());
-        QCOMPARE(one.session->asked().size(), 1);
+        QCOMPARE(one.session->asked().filter(u"SHOW RELAYLOG EVENTS"), one.session->asked());
     }
 
     /// A process died after it had erased the logs.
