@@ -259,7 +259,8 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
     steps << findingSteps(explanation);
     steps << blockerSteps(explanation, history) << replicaSteps(explanation);
     const Protection protection = explanation.protection.value_or(Protection());
-    if (protection.isWanted() && protection.state != ProtectionState::Protected
+    const bool hasOwnStep = protection.reason == u"split-brain" || protection.reason == u"skipped";
+    if (protection.isWanted() && protection.state != ProtectionState::Protected && !hasOwnStep
         && explanation.server->observation.valid())
         steps << protectionStep(explanation, protection);
     for (const QString &route : explanation.wrongRoutes)
