@@ -149,6 +149,8 @@ class Protected(OnLaptop, policies.Managed):
             page.press(button)
             self.carry_out(button, name)
             self.close()
+        page.see(".statement", f"{replica.address} has skipped a transaction")
+        self.baton.get(f"untag/{replica.host}/{replica.port}/baton-skipped")
         self.see_count(0)
         self.assertEqual((servers.writeable(replica), replica.replica_status().sql), (False, "Yes"))
 

@@ -70,6 +70,7 @@ class Jobs(InBrowser):
 
     def test_a_rolling_restart_is_started_resumed_and_aborted(self):
         self.open(f"cluster/instance/{self.key('n1')}")
+        self.page.see("h1", "shop")  # the alias arrives after the discovery
         self.page.press("Rolling restart")
         self.page.see("dialog ol", f"Restart {self.baton.address('n2')}", "Switchover to")
         self.page.type("shop", Keys.ENTER)
