@@ -114,12 +114,12 @@ class RaftGroup:
     def others(self, *nodes: Baton) -> list[Baton]:
         return [node for node in self.nodes if node not in nodes]
 
-    def assert_alike(self, seconds: float = process.HANG_LIMIT) -> None:
+    def assert_alike(self, seconds: float = process.HANG_LIMIT, comparable=lambda row: row) -> None:
         """Waits until the SQLite stores of all that run hold the same decisions, records and servers."""
         def differing() -> list[str]:
             running = [node for node in self.nodes if node.alive]
             questions = [f"SELECT * FROM {table}" for table in ALIKE] + ["SELECT hostname, port FROM database_instance"]
-            return [sql for sql in questions if len({frozenset(stored(node, sql)) for node in running}) > 1]
+            return [sql for sql in questions if len({frozenset(map(comparable, stored(node, sql))) for node in running}) > 1]
         try:
             process.wait_until(lambda: not differing(), seconds, "", 0.1)
         except TooLate as error:

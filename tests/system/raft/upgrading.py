@@ -5,6 +5,7 @@
 import concurrent.futures
 import contextlib
 import pathlib
+import re
 import sqlite3
 
 from harness import Baton
@@ -20,6 +21,12 @@ TRAILING_ENTRIES = 8192
 EXPIRED_KEY = "baton/pauses/gone:3306"
 REPLICATED_RECORDS = ("SELECT * FROM kv_store WHERE store_key LIKE 'baton/jobs/%' OR store_key LIKE 'baton/former-names/%' "
                       f"OR store_key LIKE 'baton/pauses/%' AND store_key <> '{EXPIRED_KEY}'")
+
+
+def without_plan_hash(row: tuple) -> str:
+    """Each node computes it when it stores a plan, and version 0.9.0 leaves out the moves."""
+    found = re.search(r'"hash": ?"([0-9a-f]{64})"', str(row))
+    return str(row).replace(found[1], "") if found else str(row)
 
 
 class Upgrading(Grouped):
@@ -51,7 +58,7 @@ class Upgrading(Grouped):
             list(pool.map(self.baton.api, [path] * (TRAILING_ENTRIES + 100)))
 
     def assert_alike(self) -> None:
-        self.group.assert_alike()
+        self.group.assert_alike(comparable=without_plan_hash)
         self.wait(lambda: len({frozenset(stored(node, REPLICATED_RECORDS)) for node in self.group.nodes}) == 1, process.HANG_LIMIT,
                   "the nodes have different records")
 
