@@ -112,6 +112,7 @@ class SplitBrain(OnMySql):
         self.fail_over()
         self.start_old_master()
         self.wait(lambda: "is back: made read-only" in self.baton.log_text(), process.HANG_LIMIT, "db1 is not fenced")
+        self.wait(lambda: (seen := self.baton.instance("n1"))["ReadOnly"] and seen["Uptime"] > 4, process.HANG_LIMIT, "no new probe")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.show_state("explain", "is still writable", code=1)
         self.show("set-read-only")

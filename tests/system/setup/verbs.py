@@ -263,6 +263,8 @@ class FollowingAdvice(WithVerbs):
         master = self.baton.wait_recovered("n1")["SuccessorKey"]
         self.sb.fault("n1", "start")
         self.wait(lambda: "is back" in self.baton.log_text(), LIMIT, "it is not fenced")
+        # Baton fences it again unless it has seen it read-only clearly after its start, which it knows only to the second.
+        self.wait(lambda: (seen := self.baton.instance("n1"))["ReadOnly"] and seen["Uptime"] > 4, LIMIT, "it is not seen again")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.await_output("(?s)^FAILED.*not protected: the old master", "status", "shop")
         plan = self.baton.get(f"set-writeable/{master['Hostname']}/{master['Port']}?plan=1")["Details"]
