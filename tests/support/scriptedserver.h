@@ -31,6 +31,7 @@ public:
         Then then = Then::Waits;
         bool isDenied = false;     ///< the login is refused (1045)
         bool isTurnedAway = false; ///< the connection ends before the login
+        bool countsAll = false;    ///< SET and DO count as questions too
     };
     static constexpr int kAll = 1'000'000;
     /// The columns of an answer, of one row; none for an answer without rows.
@@ -132,7 +133,8 @@ private:
             return false;
         QList<QByteArray> statements = said.mid(1).split(';');
         statements.removeIf([](const QByteArray &one) { return one.trimmed().isEmpty(); });
-        const bool isQuestion = std::any_of(statements.cbegin(), statements.cend(), isAnsweredByARow);
+        const bool isQuestion =
+            client.visit.countsAll || std::any_of(statements.cbegin(), statements.cend(), isAnsweredByARow);
         const bool isAnswered = !isQuestion || client.visit.answers-- > 0;
         if (isAnswered || client.visit.then == Then::BreaksOff) {
             constexpr qsizetype kEnd = 9; // the packet that ends a result

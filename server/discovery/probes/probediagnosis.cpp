@@ -8,14 +8,15 @@ namespace baton {
 
 static const QString kCheapest = QStringLiteral("SELECT 1");
 
-static LinkOptions withoutLifetime(LinkOptions options)
+static LinkOptions forSpare(LinkOptions options)
 {
     options.lifetimeSeconds = 0;
+    options.limitsSetup = true;
     return options;
 }
 
 SpareLink::SpareLink(ProbeNetwork &network, const InstanceKey &key, LinkOptions options)
-    : m_session(network.session(key, withoutLifetime(std::move(options))))
+    : m_session(network.session(key, forSpare(std::move(options))))
 {
 }
 
@@ -30,7 +31,9 @@ void SpareLink::keepOpen(Mono now)
     if (!isWanted(now))
         return;
     m_tried = now;
-    (void)m_session->execute(QStringLiteral("SET SESSION wait_timeout = 31536000")); // a year, the most there is
+    // The probe has no deadline meanwhile, so a server that hangs now must not hold it for the whole read timeout.
+    if (m_session->open().ok())
+        m_session->answersWithin(QStringLiteral("SET SESSION wait_timeout = 31536000"), 1s); // a year, the maximum
 }
 
 bool SpareLink::answers()

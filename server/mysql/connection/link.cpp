@@ -271,8 +271,14 @@ Result<ServerIdentity> Link::dial(const QString &host, bool readsIdentity)
         QString::fromLatin1(kUsualSession) + QLatin1StringView(readsIdentity ? kIdentityQuery : "");
     ResultSet last;
     // A binlog server may refuse this, which does no harm: it has no transactions.
-    const auto fault =
-        breakable([&] { return m_server.ask(statements, [&last](ServerRows &rows) { last = readSet(rows); }); });
+    const auto fault = breakable([&]() -> std::optional<ServerFault> {
+        const auto read = [&last](ServerRows &rows) { last = readSet(rows); };
+        if (!m_options.limitsSetup)
+            return m_server.ask(statements, read);
+        if (!m_server.send(statements) || !m_server.isRestHere(1000 * m_options.connectTimeoutSeconds))
+            return ServerFault{CR_SERVER_LOST, QStringLiteral("No response after the login")};
+        return m_server.readSent(read, std::numeric_limits<qsizetype>::max());
+    });
     if (fault && (isConnectionError(fault->number) || host != m_key.host)) {
         close();
         return failure(*fault, QStringLiteral("connecting"));

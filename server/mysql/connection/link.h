@@ -36,8 +36,9 @@ struct LinkOptions {
     std::shared_ptr<AccountResolver> accountResolver{}; ///< chooses among them; null: they are not used
     int connectTimeoutSeconds = 2;
     int readTimeoutSeconds = 10;
-    int lifetimeSeconds = 0; ///< an older idle connection is replaced; 0: none is too old
-    bool patient = false;    ///< see WaitingConnect
+    bool limitsSetup = false; ///< the statements that follow the login have the connect timeout too
+    int lifetimeSeconds = 0;  ///< an older idle connection is replaced; 0: none is too old
+    bool patient = false;     ///< see WaitingConnect
     TlsUse tlsUse = TlsUse::Never;
     ServerTls tls;
     std::shared_ptr<TlsRequirements> tlsRequirements; ///< for WhereRequired: shared by all links; may be null

@@ -150,6 +150,19 @@ private Q_SLOTS:
         }
     }
 
+    void aServerThatHangsAfterTheSecondLoginDoesNotBlockItsProbe()
+    {
+        for (const int answers : {0, 1}) {
+            const ScriptedServer server({ScriptedServer::Visit{.answers = answers, .countsAll = true}});
+            LinkOptions options;
+            options.readTimeoutSeconds = 86'400; // beyond the test's own limit
+            SpareLink spare(*socketNetwork({}), server.key(), options);
+            spare.keepOpen(at(0s));
+            QCOMPARE(server.visits(), 1);
+            QVERIFY(spare.isWanted(at(10s)));
+        }
+    }
+
     void aSecondConnectionThatEndsIsNoAnswer()
     {
         const ScriptedServer server({{0, Then::HangsUp}});
