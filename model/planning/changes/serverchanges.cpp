@@ -272,6 +272,24 @@ Status resetReplica(const Change &change)
     return Done{};
 }
 
+/// The servers below do not get the skipped transaction either. In a ring, that ends before the server's own source.
+static void tagAsSkipped(const Change &change)
+{
+    const InstanceKey source = change.fleet.keyOf(change.server->instance.replication.master);
+    change.writer.stages().stage(QStringLiteral("Remember it"));
+    for (QList<InstanceKey> left{change.server->key()}; !left.isEmpty();) {
+        const InstanceKey key = left.takeFirst();
+        change.writer.stages()
+            .step(StepKind::PutTag, key,
+                  QStringLiteral("A failover avoids it until it is rebuilt, or you remove this tag."), OnFailure::Abort)
+            .text = QStringLiteral("%1=%2").arg(kSkippedTag, change.order.by);
+        for (const ServerPtr &replica : change.fleet.replicasOf(key)) {
+            if (replica->key() != source && replica->key() != change.server->key())
+                left << replica->key();
+        }
+    }
+}
+
 Status skipQuery(const Change &change)
 {
     BATON_CHECK(checkReplicates(change));
@@ -281,9 +299,7 @@ Status skipQuery(const Change &change)
             QStringLiteral("the SQL thread of %1 has not stopped by an error, so there is nothing to skip")
                 .arg(change.name()));
     BATON_CHECK(checkCanReceiveAgain(change));
-    only(change, QStringLiteral("Remember it"), StepKind::PutTag,
-         QStringLiteral("A failover avoids it until it is rebuilt, or you remove this tag."))
-        .text = QStringLiteral("%1=%2").arg(kSkippedTag, change.order.by);
+    tagAsSkipped(change);
     only(change, QStringLiteral("Skip"), StepKind::SkipTransaction,
          QStringLiteral("Its SQL thread stopped there: %1").arg(link.lastSqlError));
     change.writer.plan().warnings

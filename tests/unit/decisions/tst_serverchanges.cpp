@@ -197,6 +197,22 @@ private Q_SLOTS:
         scenario::refuses(planned(make, command, of, value), says);
     }
 
+    void skippingTagsTheServersBelowButNotACoMaster()
+    {
+        const Untidy chain = [](FleetBuilder &fleet) {
+            fleet.find(a).with(stopByError);
+            fleet.find(m).below(a);
+            fleet.replica(u"c"_s, a);
+            fleet.replica(u"d"_s, u"c"_s);
+        };
+        const Result<Plan> plan = planned(chain, u"skip-query"_s, a, {});
+        QVERIFY(plan.ok());
+        QStringList tagged;
+        for (const Step &step : plan->stages.first().steps)
+            tagged << step.target.host;
+        QCOMPARE(tagged, (QStringList{a, u"c"_s, u"d"_s}));
+    }
+
     void skippingLosesAnUnknownAmount()
     {
         const Untidy broken = [](FleetBuilder &fleet) { fleet.find(a).with(stopByError); };
