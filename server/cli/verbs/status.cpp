@@ -125,13 +125,14 @@ QJsonObject clusterStatus(const Overview &all, const QJsonValue &info)
             {u"problems"_s, QJsonArray::fromStringList(failures + reasons + warnings)}};
 }
 
-QString roleOf(const QJsonValue &server, const QString &master)
+QString roleOf(const QJsonValue &server, const QString &master, bool isOldMaster)
 {
     const QString source = nameOf(server[u"MasterKey"]);
     const bool isMaster = nameOf(server[u"Key"]) == master;
     const bool isMember = !server[u"ReplicationGroupName"].toString().isEmpty();
+    const QString withoutSource = isOldMaster ? u"old master"_s : isMember ? u"member"_s : u"no source"_s;
     QStringList words{isMaster               ? u"master"_s
-                          : source.isEmpty() ? (isMember ? u"member"_s : u"old master"_s)
+                          : source.isEmpty() ? withoutSource
                           : source == master ? u"replica"_s
                                              : u"replica of "_s + source};
     if (!server[u"IsLastCheckValid"].toBool())
@@ -147,7 +148,7 @@ QString roleOf(const QJsonValue &server, const QString &master)
     return words.join(u", ");
 }
 
-QJsonObject serverStatus(const QJsonValue &server, const QString &master, const QJsonArray &readers)
+QJsonObject serverStatus(const QJsonValue &server, const QString &master, const QJsonArray &readers, bool isOldMaster)
 {
     const QString name = nameOf(server[u"Key"]);
     const bool isUp = server[u"IsLastCheckValid"].toBool();
@@ -156,7 +157,7 @@ QJsonObject serverStatus(const QJsonValue &server, const QString &master, const 
         : server[u"SemiSyncReplicaStatus"].toBool() && server[u"Slave_IO_Running"].toBool() ? u"acknowledges"_s
                                                                                             : u"off"_s;
     return {{u"server"_s, name},
-            {u"role"_s, roleOf(server, master)},
+            {u"role"_s, roleOf(server, master, isOldMaster)},
             {u"lagSeconds"_s, isUp && lag[u"Valid"].toBool() ? lag[u"Int64"] : QJsonValue()},
             {u"semiSync"_s, isUp ? semiSync : QString()},
             {u"version"_s, server[u"Version"].toString().section(u'-', 0, 0)},
@@ -177,10 +178,10 @@ Result<QJsonObject> readCluster(Service &service, const QString &name)
     QJsonArray servers, problems;
     for (const QJsonValue instance : instances.toArray())
         servers.insert(nameOf(instance[u"Key"]) == master ? 0 : servers.size(),
-                       serverStatus(instance, master, readers));
+                       serverStatus(instance, master, readers, all.oldMasters.contains(nameOf(instance[u"Key"]))));
     for (const QString &old : all.oldMastersOf.value(explanation[u"cluster"][u"ClusterName"].toString())) {
         if (const auto instance = service.get(u"instance/"_s + old))
-            servers << serverStatus(*instance, master, readers);
+            servers << serverStatus(*instance, master, readers, true);
     }
     status.insert(u"servers", servers);
     for (const QJsonValue step : explanation[u"nextSteps"].toArray())

@@ -49,6 +49,7 @@ struct StandingHistory {
     std::optional<BlockingRecovery> blocking; ///< what would hold up a recovery of the explanation's server now
     QString
         knownLoss{}; ///< a sentence, if an unacknowledged failover to the explanation's server has lost transactions
+    QStringList failedHooks{};  ///< of that failover, likewise
     Wall appliedNothingSince{}; ///< of a replica that does not replicate; Wall{}: not known
 };
 

@@ -77,6 +77,11 @@ NextStep refusalStep(const Explanation &told, NextStep step)
     return step;
 }
 
+QString acknowledgeCommand(const Explanation &told)
+{
+    return u"orchestrator-client -c ack-cluster-recoveries -alias %1 -reason checked"_s.arg(clusterWord(told));
+}
+
 NextStep flappingStep(const Explanation &told, const StandingHistory &history, const QString &lead, NextStep step)
 {
     if (!history.blocking) {
@@ -86,7 +91,7 @@ NextStep flappingStep(const Explanation &told, const StandingHistory &history, c
     step.problem =
         u"%1the cluster's recent failovers block another one for %2."_s.arg(lead, toHumanText(history.blocking->left));
     step.action = u"Find out why its masters fail, then acknowledge those failovers."_s;
-    step.command = u"orchestrator-client -c ack-cluster-recoveries -alias %1 -reason checked"_s.arg(clusterWord(told));
+    step.command = acknowledgeCommand(told);
     return step;
 }
 
@@ -269,6 +274,10 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
         steps << oldMasterStep(old);
     if (!history.knownLoss.isEmpty())
         steps.append({history.knownLoss});
+    for (const QString &hook : history.failedHooks)
+        steps.append({hook + u", in the last recovery."_s,
+                      u"Baton does not run it again. Do its work by hand, then acknowledge the recovery."_s,
+                      acknowledgeCommand(explanation)});
     return steps;
 }
 

@@ -3,6 +3,7 @@
 #include "server/usecases/history/records.h"
 
 #include "model/gtid/transactions.h"
+#include "server/recovery/failedhooks.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/tables/coordinatestable.h"
 #include "server/store/tables/nametable.h"
@@ -38,17 +39,19 @@ Result<QList<AnalysisHistory>> Records::analysisChangelog() const
     return AnalysisTable(m_database).history();
 }
 
-/// See StandingHistory::knownLoss.
-static QString knownLossOf(Database &database, const QList<Recovery> &recoveries, const InstanceKey &master)
+/// Adds what went wrong in the last failover to `master`, unless somebody has acknowledged it.
+static Status addLastFailover(Database &database, const InstanceKey &master, StandingHistory &history)
 {
-    const auto last = std::ranges::find(recoveries, true, &Recovery::successful);
-    if (last == recoveries.cend() || last->acknowledged || last->successor != master)
-        return {};
-    const Result<Plan> plan = PlanTable(database).plan(last->uid);
-    if (!plan.ok() || plan->knownLoss == 0)
-        return {};
-    return QStringLiteral("WARNING: the failover from %1 has lost %2, and nobody has acknowledged it.")
-        .arg(last->oldMaster.toString(), transactionsText(plan->knownLoss));
+    const auto last = std::ranges::find(std::as_const(history.recoveries), true, &Recovery::successful);
+    if (last == history.recoveries.cend() || last->acknowledged || last->successor != master)
+        return Done{};
+    if (const Result<Plan> plan = PlanTable(database).plan(last->uid); plan.ok() && plan->knownLoss != 0)
+        history.knownLoss = QStringLiteral("WARNING: the failover from %1 has lost %2, and nobody has acknowledged it.")
+                                .arg(last->oldMaster.toString(), transactionsText(plan->knownLoss));
+    BATON_TRY(log, RecoveryTable(database).auditLines(last->uid));
+    for (const FailedHook &hook : failedHooks(log))
+        history.failedHooks << hook.text;
+    return Done{};
 }
 
 Result<StandingHistory> Records::historyOf(const Explanation &told, const RecoveryBlock &block) const
@@ -59,7 +62,7 @@ Result<StandingHistory> Records::historyOf(const Explanation &told, const Recove
                   RecoveryTable(m_database)
                       .blocking(told.server->key(), told.cluster->name, recoveryMeant(told), block, m_clock.wall()));
         history.blocking = blocking;
-        history.knownLoss = knownLossOf(m_database, history.recoveries, told.server->key());
+        BATON_CHECK(addLastFailover(m_database, told.server->key(), history));
         if (!replicationTrouble(*told.server).isEmpty()) {
             const Coordinates &applied = told.server->instance.replication.relayLog;
             BATON_TRY(since, CoordinatesTable(m_database).stoodSince(told.server->key(), applied));

@@ -208,6 +208,34 @@ class FollowingAdvice(WithVerbs):
         self.follow_advice("does not act: the cluster's recent failovers")
         self.assertTrue(self.baton.wait_recovered(second.name)["IsSuccessful"])
 
+    def test_a_failed_hook_is_shown_until_its_failover_is_acknowledged(self):
+        self.baton.restart(PostMasterFailoverProcesses=["exit 7 # secret"])
+        self.await_ok()
+        self.sb.fault("n1", "kill9")
+        self.baton.wait_recovered("n1")
+        shown = self.await_output(r"A hook failed \(exit code 7\): PostMasterFailoverProcesses", "status", "shop")
+        self.assertNotIn("secret", shown.string)
+        self.follow_advice("A hook failed")
+
+    def test_a_paused_job(self):
+        fixed = self.baton.folder / "fixed"
+        with Restarter(self.sb) as restarter:
+            self.baton.restart(RestartServerProcesses=[f"test -e {fixed}", restarter.hook])
+            self.await_ok()
+            self.verb(1, "restart", "shop", "--yes")
+            self.assertRegex(self.verb(1, "status", "shop"), "(?s)^WARNING.*Job 1, .*paused")
+            fixed.touch()
+            self.follow_advice("Job 1")
+        self.await_ok()
+
+    def test_a_fence(self):
+        self.await_ok()
+        master = self.sb.master
+        self.baton.get(f"fence/{master.host}/{master.port}", timeout=LIMIT)
+        self.await_output(f"The cluster is fenced.*unfence -i {master.address}", "explain", "shop")
+        self.baton.get(f"unfence/{master.host}/{master.port}", timeout=LIMIT)
+        self.await_ok()
+
     def test_shadow_mode(self):
         self.baton.stop()
         self.baton.start(arguments=["--noop"])
@@ -313,6 +341,22 @@ class SkippedTransactions(WithVerbs):
         self.sb.fault("n1", "kill9")
         self.baton.wait_recovered("n1")
         self.assertTrue(self.settled().sql("SELECT 1 FROM test_baton.acknowledged WHERE id = -2"))
+
+    def test_a_server_that_was_below_the_skipping_one_does_not_take_over(self):
+        n1, n2, n3 = self.sb.nodes
+        self.await_ok()
+        self.baton.get(f"relocate/{n3.host}/{n3.port}/{n2.host}/{n2.port}", timeout=LIMIT)
+        self.await_set("n1", "n2")
+        self.skip_on("n2")
+        n1.sql("INSERT INTO test_baton.acknowledged VALUES (-3, 0)")
+        self.wait(lambda: n3.sql("SELECT 1 FROM test_baton.acknowledged WHERE id = -3"), LIMIT, "it does not replicate")
+        self.assertFalse(n3.sql("SELECT 1 FROM test_baton.acknowledged WHERE id = -2"))
+        self.baton.get(f"relocate/{n3.host}/{n3.port}/{n1.host}/{n1.port}", timeout=LIMIT)
+        self.await_output(f"{n3.address} has skipped", "status", "shop")
+        n1.fault("kill9")
+        self.await_refusal("has skipped")
+        n1.fault("start")
+        self.assertIs(self.settled(), n1)
 
     def test_nobody_takes_over_until_the_data_is_vouched_for(self):
         self.skip_on("n2", "n3")
