@@ -124,7 +124,7 @@ class MovingIn(Grouped):
         for node in self.group.nodes:
             leave_behind(node, self.seen() + everywhere + audit + (leaders_own if node is former else []))
             node.settings |= self.backend_of(node, 0)
-            check = subprocess.run([node.binary, "config", "--check", node.write_config()],
+            check = subprocess.run([node.binary, "config", "--check", "--config", node.write_config()],
                                    capture_output=True, text=True, timeout=60, check=False)
             self.assertEqual(check.returncode, 0, check.stdout + check.stderr)
         for node in self.group.nodes:

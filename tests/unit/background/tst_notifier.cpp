@@ -110,6 +110,19 @@ class TstNotifier : public QObject
     };
 
 private Q_SLOTS:
+    void anOpenAlertOfAReplicaChangesItsReasonOnlyAfterADelay()
+    {
+        AlertTracker tracker;
+        Alerts open;
+        const auto sent = [&](Duration time, const QString &reason) {
+            const Alerts current{{u"alert.replica/a"_s, alertData({{u"reason"_s, reason}}, true, u"broken"_s, {})}};
+            return tracker.update(current, Mono(time), {}, open).size();
+        };
+        QCOMPARE(sent(1s, u"stopped"_s), 1);
+        QCOMPARE(sent(2s, u"lagging"_s), 0);
+        QCOMPARE(sent(12s, u"lagging"_s), 1);
+    }
+
     void aReasonThatLastsOneRoundIsNotSent()
     {
         AlertTracker tracker;

@@ -96,6 +96,12 @@ private Q_SLOTS:
         QVERIFY(!Saving({3, 4, 5}, "echo 'ERROR: Error reading packet' >&2").save().ok());
     }
 
+    void aProgramThatIsTooOldIsNamed()
+    {
+        const auto saved = Saving({}, "echo 'ERROR: Master reported unrecognized MariaDB version' >&2; exit 1").save();
+        QVERIFY(!saved.ok() && saved.error().message.contains(u"is too old for a:3306"));
+    }
+
     void thePreviewTriesTheProgram()
     {
         const auto check = [](const QByteArray &ending) {
