@@ -45,7 +45,7 @@ class Drawing(unittest.TestCase):
             self.assertEqual(circumstances(seed, "mariadb", raft=True), circumstances(seed, "mariadb")._replace(raft=True, over_http=True))
 
     def test_every_row_comes_up(self) -> None:
-        drawn = [step for seed in range(30) for step in draw(seed, 500, 4, acts_of(raft=True))]
+        drawn = [step for seed in range(30) for step in draw(seed, 500, 4, acts_of(raft=True, policy="lossless"))]
         self.assertEqual({step.act for step in drawn}, set(BY_NAME))
         self.assertEqual({step.joint for step in drawn}, {joint.sign for joint in JOINTS})
         for act in BY_NAME.values():

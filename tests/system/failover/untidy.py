@@ -134,9 +134,9 @@ def busy(test, node, _until) -> None:
 
 
 def locked(test, node, _until) -> None:
-    """A session holds a lock for as long as the test lasts."""
-    session = test.enterContext(servers.root_session(node))
-    session("LOCK TABLES test_baton.acknowledged READ")
+    """An application holds a lock for as long as the test lasts. To kill a session of root, Baton would need SYSTEM_USER."""
+    [connection] = test.enterContext(servers.crowd(node, 1))
+    connection.query("LOCK TABLES test_baton.acknowledged READ")
 
 
 def behind(test, node, until) -> None:
