@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/testmain.h"
+#include "tests/support/virtualtime.h"
 #include "tests/unit/durability/checker.h"
 
 using namespace baton;
@@ -39,7 +40,10 @@ private Q_SLOTS:
     void theGuaranteeHolds_data()
     {
         QTest::addColumn<Bounds>("bounds");
-        const QString small = u"2 3 1,3 2 1,3 1 1 switchover,3 1 2 strict across,3 1 2 keeps-relay-logs,4 1 1 across"_s;
+        // Under a sanitizer, the usual bounds take more than half an hour.
+        const QString small = test::kIsSanitized
+            ? u"2 1 1 switchover,3 1 2 strict across"_s
+            : u"2 3 1,3 2 1,3 1 1 switchover,3 1 2 strict across,3 1 2 keeps-relay-logs,4 1 1 across"_s;
         for (const QString &text : qEnvironmentVariable("BATON_CHECKER_BOUNDS", small).split(u','))
             QTest::newRow(qPrintable(text)) << boundsFrom(text);
     }
@@ -56,6 +60,9 @@ private Q_SLOTS:
     {
         using enum Safeguard;
         QTest::addColumn<Bounds>("bounds");
+        QTest::newRow("successor in record") << boundsFrom(u"2 1 1"_s, SuccessorInRecord);
+        if (test::kIsSanitized)
+            return;
         QTest::newRow("record before alone") << boundsFrom(u"2 2 1"_s, RecordBeforeAlone);
         QTest::newRow("record before enabling") << boundsFrom(u"3 2 1 across"_s, RecordBeforeEnabling);
         QTest::newRow("server lock") << boundsFrom(u"2 3 1"_s, ServerLock);
@@ -68,7 +75,6 @@ private Q_SLOTS:
         QTest::newRow("semi-sync before writes") << boundsFrom(u"2 2 1"_s, SemiSyncBeforeWrites);
         QTest::newRow("caught-up replica") << boundsFrom(u"2 2 1"_s, CaughtUpReplica);
         QTest::newRow("disconnected before leaving") << boundsFrom(u"3 2 1"_s, DisconnectedBeforeLeaving);
-        QTest::newRow("successor in record") << boundsFrom(u"2 1 1"_s, SuccessorInRecord);
         QTest::newRow("no rollback after promotion") << boundsFrom(u"3 2 1"_s, NoRollbackAfterPromotion);
     }
     void eachSafeguardIsNeeded()
