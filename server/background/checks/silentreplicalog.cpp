@@ -15,7 +15,8 @@ void SilentReplicaLog::tick(const FleetSnapshot &fleet, Mono now)
     for (const ServerPtr &server : fleet.servers) {
         const Observation &seen = server->observation;
         const InstanceKey &key = server->key();
-        if (seen.valid() && m_told.remove(key))
+        // After a fault of this machine, such as a failed name lookup, the observation from before the silence is restored.
+        if (seen.valid() && seen.lastAnswered > now - kSilentFor && m_told.remove(key))
             logWarning(QStringLiteral("The replica %1 is reachable again.").arg(key.toString()));
         const bool isSilent = (seen.contact == Contact::Unreachable || seen.contact == Contact::Hanging)
             && now - seen.failingSince >= kSilentFor;

@@ -28,6 +28,9 @@ private Q_SLOTS:
         for (const Duration later : {6s, 7s})
             replicas.tick(snapshotOf(servers.cluster()), at(later));
         leaf.server().observation.contact = Contact::Answered;
+        replicas.tick(snapshotOf(servers.cluster()), at(7s));
+        QCOMPARE(log.all().size(), 1); // it has not responded since
+        leaf.server().observation.lastAnswered = at(8s);
         for (const Duration later : {8s, 9s})
             replicas.tick(snapshotOf(servers.cluster()), at(later));
         QCOMPARE(log.all(),
