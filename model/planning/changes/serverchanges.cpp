@@ -8,6 +8,7 @@
 #include "model/gtid/transactions.h"
 #include "model/planning/changes/clusterfence.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/changes/skippedtags.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/donors.h"
 #include "model/planning/failover/masterrepair.h"
@@ -18,7 +19,6 @@
 #include "model/topology/groups.h"
 #include "model/topology/otherwriters.h"
 #include "model/topology/restoredservers.h"
-#include "model/topology/skippedtransactions.h"
 
 namespace baton {
 
@@ -270,24 +270,6 @@ Status resetReplica(const Change &change)
                           "so this cannot be undone")
                .arg(change.server->instance.replication.master.toString());
     return Done{};
-}
-
-/// The servers below do not get the skipped transaction either. In a ring, that ends before the server's own source.
-static void tagAsSkipped(const Change &change)
-{
-    const InstanceKey source = change.fleet.keyOf(change.server->instance.replication.master);
-    change.writer.stages().stage(QStringLiteral("Remember it"));
-    for (QList<InstanceKey> left{change.server->key()}; !left.isEmpty();) {
-        const InstanceKey key = left.takeFirst();
-        change.writer.stages()
-            .step(StepKind::PutTag, key,
-                  QStringLiteral("A failover avoids it until it is rebuilt, or you remove this tag."), OnFailure::Abort)
-            .text = QStringLiteral("%1=%2").arg(kSkippedTag, change.order.by);
-        for (const ServerPtr &replica : change.fleet.replicasOf(key)) {
-            if (replica->key() != source && replica->key() != change.server->key())
-                left << replica->key();
-        }
-    }
 }
 
 Status skipQuery(const Change &change)
