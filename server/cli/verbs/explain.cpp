@@ -51,8 +51,11 @@ Result<int> explain(Call &call)
     BATON_TRY(service, Service::find(call));
     BATON_TRY(explanation, explanationOf(service, call.operand()));
     QJsonArray steps = explanation[u"nextSteps"].toArray();
+    const bool hasOtherProblems = !steps.isEmpty();
     addPausedJobs(service, explanation[u"cluster"][u"ClusterAlias"], steps);
     call.json = call.arguments.evidence ? explanation.toObject() : QJsonObject{{u"summary"_s, explanation[u"summary"]}};
+    if (!hasOtherProblems && !steps.isEmpty())
+        call.json.insert(u"summary", steps.at(0)[u"problem"]);
     call.json.insert(u"nextSteps", steps);
     QStringList lines;
     for (const QJsonValue step : steps)

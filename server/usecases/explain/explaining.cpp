@@ -256,10 +256,14 @@ Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &nod
 
 QString summaryWithRecord(const Explanation &explanation, const StandingHistory &history)
 {
-    if (history.knownLoss.isEmpty())
-        return explanation.summary;
-    return explanation.summary.startsWith(kNothingWrong) ? history.knownLoss
-                                                         : history.knownLoss + u' ' + explanation.summary;
+    QStringList sentences;
+    if (!history.knownLoss.isEmpty())
+        sentences << history.knownLoss;
+    if (!explanation.summary.startsWith(kNothingWrong))
+        sentences << explanation.summary;
+    for (const QString &hook : history.failedHooks)
+        sentences << hook + u'.';
+    return sentences.isEmpty() ? explanation.summary : sentences.join(u' ');
 }
 
 GateVerdict nobodyLeads()

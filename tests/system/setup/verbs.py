@@ -224,6 +224,7 @@ class FollowingAdvice(WithVerbs):
             self.await_ok()
             self.verb(1, "restart", "shop", "--yes")
             self.assertRegex(self.verb(1, "status", "shop"), "(?s)^WARNING.*Job 1, .*paused")
+            self.assertNotIn("Nothing is wrong", self.verb(1, "explain", "shop", "--json"))
             fixed.touch()
             self.follow_advice("Job 1")
         self.await_ok()

@@ -83,6 +83,9 @@ private Q_SLOTS:
         StandingHistory history;
         history.knownLoss = QStringLiteral("WARNING");
         QCOMPARE(summaryWithRecord(told(), history), history.knownLoss);
+        history = {};
+        history.failedHooks << QStringLiteral("A hook failed");
+        QCOMPARE(summaryWithRecord(told(), history), u"A hook failed.");
         readiness.protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Alone};
         QVERIFY(told().summary.startsWith(u"The cluster is alone (lossless)"));
         QVERIFY(explanationText(told(), {}, m_clock.now()).contains(u"\nDurability\n  The cluster is alone"));
