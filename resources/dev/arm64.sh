@@ -30,7 +30,7 @@ PKG_CONFIG=aarch64-linux-gnu-pkg-config cmake --preset dev -B build/arm64 -DBATO
   -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 -DCMAKE_CROSSCOMPILING_EMULATOR=qemu-aarch64 \
   -DCMAKE_C_COMPILER=aarch64-linux-gnu-gcc -DCMAKE_CXX_COMPILER=aarch64-linux-gnu-g++
 cmake --build build/arm64 -j "$(nproc)" --target baton tests_unit
-# Emulation is about ten times slower, so the model checker and the simulation explore less than on the host.
+# Emulation is up to twenty times slower, so the model checker and the simulation explore less than on the host.
 export BATON_CHECKER_BOUNDS='2 1 1 switchover,3 1 2 strict across' BATON_LIVES=1 BATON_EVERY_NTH=400
 # The summary of ./dev test takes the skipped tests from the verbose output.
 QTEST_FUNCTION_TIMEOUT=1200000 QT_QPA_PLATFORM=offscreen ctest --test-dir build/arm64 -L '^unit$' --verbose -j "$(nproc)"
