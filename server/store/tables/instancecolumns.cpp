@@ -107,6 +107,8 @@ bool hasOnlyMoved(const Server &older, const Server &newer)
     Instance still = older.instance;
     const Instance &now = newer.instance;
     still.uptimeSeconds = now.uptimeSeconds;
+    still.startedAt = now.startedAt;
+    still.commits = now.commits;
     still.binlog = now.binlog;
     still.gtidExecuted = now.gtidExecuted;
     still.gtidBinlogPos = now.gtidBinlogPos;

@@ -99,6 +99,8 @@ void TstWriteBehind::aLargeFleetWritesMerePositionsLessOften()
         others << seen(qPrintable(QStringLiteral("other%1").arg(i)), at(0));
     QCOMPARE(rowsWritten(others), 1999);
     QCOMPARE(rowsWritten(later(500ms)), 0);
+    QCOMPARE(rowsWritten(later(600ms, [](Server &one) { one.instance.commits = {1, 2, 3}; })), 0);
+    QCOMPARE(rowsWritten(later(700ms, [](Server &one) { ++one.instance.startedAt; })), 0);
     QCOMPARE(rowsWritten(later(1001ms)), 1);
     QCOMPARE(rowsWritten(later(1002ms, [](Server &one) { one.observation.contact = Contact::Hanging; })), 1);
     QCOMPARE(rowsWritten(later(1003ms)), 1);
