@@ -23,6 +23,7 @@ POLL = 5  # InstancePollSeconds
 SILENT_EVERY = 10  # of the clusters
 # Each placeholder is as long as its value, so that replacing it keeps the lengths of cells and packets.
 NETWORK, NUMBER, MEMBER, COUNTER, NOW = "\1network..\1", "\2num\2", "\3m\3", "\4counter\4", "\5now..........\5"
+UNIX_NOW = "\6unix....\6"
 MASTER_MEMBER = 100
 GTID = re.compile(r"\d+-\d+-\d+")
 COM_QUIT, COM_QUERY = b"\x01", b"\x03"
@@ -67,7 +68,7 @@ class Recorder:
         self.values = {"server_id": NUMBER + MEMBER, "hostname": host, "report_host": host, "report_port": port, "listen_port": port,
                        "local_now": NOW, "Master_Host": master, "Master_Port": port, "Master_Server_Id": f"{NUMBER}{MASTER_MEMBER}",
                        "Read_Master_Log_Pos": COUNTER, "Exec_Master_Log_Pos": COUNTER, "Binlog_snapshot_position": COUNTER,
-                       "Uptime": COUNTER}
+                       "Uptime": COUNTER, "unix_now": UNIX_NOW}
         self.responses = {}
 
     def response(self, query):
@@ -138,13 +139,15 @@ class Loop:
         self.last_probes = {}
         self.intervals = []
         self.is_silent = False
+        self.boot_time = int(time.time() - time.monotonic())  # Baton takes a change of the time minus the uptime for a restart
 
     def run(self):
         self.epoll.register(self.listener, select.EPOLLIN)
         self.epoll.register(self.control, select.EPOLLIN)
         while True:
             events = self.epoll.poll()
-            clock = [(COUNTER.encode(), b"%d" % (10**8 + int(time.monotonic()))),
+            seconds = int(time.monotonic())
+            clock = [(COUNTER.encode(), b"%d" % (10**8 + seconds)), (UNIX_NOW.encode(), b"%d" % (self.boot_time + seconds)),
                      (NOW.encode(), time.strftime("%y%m%d %H:%M:%S").encode())]
             for descriptor, _ in events:
                 if descriptor == self.listener.fileno():
