@@ -32,30 +32,12 @@ static QStringList linesOfStep(const QJsonValue &step, const Service &service)
     return lines;
 }
 
-/// Adds nothing while the backend, which holds the jobs, is down.
-static void addPausedJobs(Service &service, const QJsonValue &alias, QJsonArray &steps)
-{
-    for (const QJsonValue job : service.get(u"v2/jobs"_s).valueOr({}).toArray()) {
-        if (job[u"state"] == u"paused"_s && job[u"cluster"] == alias)
-            steps.prepend(
-                QJsonObject{{u"problem"_s, job[u"line"]},
-                            {u"action"_s, u"Fix the cause, or make sure that nobody has paused it on purpose."_s},
-                            {u"command"_s, u"orchestrator-client -c resume-job -job %1"_s.arg(job[u"id"].toInteger())},
-                            {u"riskyCommand"_s, QString()},
-                            {u"price"_s, QString()}});
-    }
-}
-
 Result<int> explain(Call &call)
 {
     BATON_TRY(service, Service::find(call));
     BATON_TRY(explanation, explanationOf(service, call.operand()));
-    QJsonArray steps = explanation[u"nextSteps"].toArray();
-    const bool hasOtherProblems = !steps.isEmpty();
-    addPausedJobs(service, explanation[u"cluster"][u"ClusterAlias"], steps);
+    const QJsonArray steps = explanation[u"nextSteps"].toArray();
     call.json = call.arguments.evidence ? explanation.toObject() : QJsonObject{{u"summary"_s, explanation[u"summary"]}};
-    if (!hasOtherProblems && !steps.isEmpty())
-        call.json.insert(u"summary", steps.at(0)[u"problem"]);
     call.json.insert(u"nextSteps", steps);
     QStringList lines;
     for (const QJsonValue step : steps)

@@ -184,8 +184,10 @@ Result<QJsonObject> readCluster(Service &service, const QString &name)
             servers << serverStatus(*instance, master, readers, true);
     }
     status.insert(u"servers", servers);
-    for (const QJsonValue step : explanation[u"nextSteps"].toArray())
-        problems << step[u"problem"];
+    for (const QJsonValue step : explanation[u"nextSteps"].toArray()) {
+        if (!status.value(u"jobs").toArray().contains(step[u"problem"]))
+            problems << step[u"problem"];
+    }
     if (!problems.isEmpty())
         status.insert(u"problems", problems);
     if (!problems.isEmpty() && status.value(u"state") == u"OK"_s)

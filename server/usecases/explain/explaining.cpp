@@ -263,6 +263,7 @@ QString summaryWithRecord(const Explanation &explanation, const StandingHistory 
         sentences << explanation.summary;
     for (const QString &hook : history.failedHooks)
         sentences << hook + u'.';
+    sentences << history.pausedJobs.values();
     return sentences.isEmpty() ? explanation.summary : sentences.join(u' ');
 }
 

@@ -49,8 +49,9 @@ struct StandingHistory {
     std::optional<BlockingRecovery> blocking; ///< what would hold up a recovery of the explanation's server now
     QString
         knownLoss{}; ///< a sentence, if an unacknowledged failover to the explanation's server has lost transactions
-    QStringList failedHooks{};  ///< of that failover, likewise
-    Wall appliedNothingSince{}; ///< of a replica that does not replicate; Wall{}: not known
+    QStringList failedHooks{};          ///< of that failover, likewise
+    Wall appliedNothingSince{};         ///< of a replica that does not replicate; Wall{}: not known
+    QMap<qint64, QString> pausedJobs{}; ///< of the cluster: a line for each id
 };
 
 /// The gate that is closed while no node leads.
@@ -60,7 +61,7 @@ AnalysisCode recoveryMeant(const Explanation &explanation);
 /// The gates, with those that only the record knows of.
 QList<GateState> gatesWithRecord(const Explanation &explanation, const StandingHistory &history);
 
-/// The summary, with a loss that only the record knows of.
+/// The summary, with the problems that only the record knows of.
 QString summaryWithRecord(const Explanation &explanation, const StandingHistory &history);
 
 /// `DeadMaster, promoted db2:3306, 1 lost` and what went wrong.

@@ -278,6 +278,9 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
         steps.append({hook + u", in the last recovery."_s,
                       u"Baton does not run it again. Do its work by hand, then acknowledge the recovery."_s,
                       acknowledgeCommand(explanation)});
+    for (const auto &[id, line] : history.pausedJobs.asKeyValueRange())
+        steps.append({line, u"Fix the cause, or make sure that nobody has paused it on purpose."_s,
+                      u"orchestrator-client -c resume-job -job %1"_s.arg(id)});
     return steps;
 }
 

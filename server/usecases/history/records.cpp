@@ -3,10 +3,14 @@
 #include "server/usecases/history/records.h"
 
 #include "model/gtid/transactions.h"
+#include "model/jobs/job.h"
+#include "model/json/jsontext.h"
 #include "server/recovery/failedhooks.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/tables/coordinatestable.h"
+#include "server/store/tables/keyvaluetable.h"
 #include "server/store/tables/nametable.h"
+#include "server/store/tables/recordkinds.h"
 #include "server/usecases/explain/replicationtrouble.h"
 
 namespace baton {
@@ -54,9 +58,21 @@ static Status addLastFailover(Database &database, const InstanceKey &master, Sta
     return Done{};
 }
 
+static Status addPausedJobs(Database &database, const Cluster &cluster, StandingHistory &history)
+{
+    BATON_TRY(rows, KeyValueTable(database).valuesUnder(kJobsUnder.toString()));
+    for (const QString &row : std::as_const(rows)) {
+        const Job job = jobFrom(jsonFrom(row));
+        if (job.state == JobState::Paused && (job.order.cluster == cluster.alias || cluster.find(job.plan.master)))
+            history.pausedJobs.insert(job.id, publicJson(job).value(u"line").toString());
+    }
+    return Done{};
+}
+
 Result<StandingHistory> Records::historyOf(const Explanation &told, const RecoveryBlock &block) const
 {
     BATON_TRY(history, told.ofCluster ? ofCluster(told) : ofServer(told.server->key()));
+    BATON_CHECK(addPausedJobs(m_database, *told.cluster, history));
     if (told.server) {
         BATON_TRY(blocking,
                   RecoveryTable(m_database)
