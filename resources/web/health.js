@@ -83,10 +83,10 @@ export function errorText(quoted) {
 /** @param {Instance} server */
 export const hasSqlError = server => server.ReplicationSQLThreadState === THREAD.stopped && errorText(server.LastSQLError) !== '';
 
-/** @param {Recovery} recovery @returns {Verdict} */
-export function recoveryVerdict(recovery) {
+/** @param {Recovery} recovery @param {boolean} hasFailedHook @returns {Verdict} */
+export function recoveryVerdict(recovery, hasFailedHook) {
   if (!recovery.RecoveryEndTimestamp) return verdict('warning', t('Running'));
   if (!recovery.IsSuccessful) return verdict('critical', t('Failed'));
-  return recovery.LostReplicas.length || recovery.AllErrors?.some(Boolean)
+  return hasFailedHook || recovery.LostReplicas.length || recovery.AllErrors?.some(Boolean)
     ? verdict('warning', t('Succeeded with problems')) : verdict('info', t('Succeeded'));
 }

@@ -24,9 +24,21 @@ function isSwitchover({ read }, recovery) {
   return Boolean(read(path('v2/recovery', recovery.UID)).value?.plan?.command?.startsWith('graceful-'));
 }
 
+/**
+ * It takes a request for each recovery, so lists look only at the unacknowledged ones.
+ * @param {Context} context @param {Recovery} recovery @returns {Dossier['steps']}
+ */
+function failedHooks({ read, route }, recovery) {
+  if (recovery.Acknowledged && route.view !== 'recovery') return [];
+  /** @type {Resource<Dossier>} */
+  const dossier = read(path('v2/recovery', recovery.UID));
+  return dossier.value?.steps.filter(step => step.hooks && step.state === 'failed') ?? [];
+}
+
 /** @param {Context} context @param {Recovery} recovery @param {Cluster} [cluster] */
 function recoveryCard(context, recovery, cluster = recovery.AnalysisEntry.ClusterDetails) {
-  const judged = recoveryVerdict(recovery);
+  const hooks = recovery.IsSuccessful ? failedHooks(context, recovery) : [];
+  const judged = recoveryVerdict(recovery, hooks.length > 0);
   const title = titleOf(recovery, isSwitchover(context, recovery) ? t('Switchover') : undefined);
   const successor = recovery.IsSuccessful && recovery.SuccessorKey?.Hostname ? [' → ', serverLink(recovery.SuccessorKey)] : [];
   return h(`div.card.${judged.level}`, [
@@ -34,7 +46,7 @@ function recoveryCard(context, recovery, cluster = recovery.AnalysisEntry.Cluste
     h('p', [serverLink(recovery.AnalysisEntry.AnalyzedInstanceKey), ...successor]),
     note(timeText(recovery.RecoveryStartTimestamp)),
     recovery.LostReplicas.length > 0 && h('p', t('Lost replicas: %1', recovery.LostReplicas.map(address).join(', '))),
-    h('div', recovery.AllErrors?.map(error => error && h('code', serviceText(error)))),
+    h('div', [...recovery.AllErrors ?? [], ...hooks.map(step => step.outcome)].map(error => error && h('code', serviceText(error)))),
     recovery.Acknowledged ? note(t('Acknowledged by %1: %2', recovery.AcknowledgedBy, recovery.AcknowledgedComment))
       : recovery.RecoveryEndTimestamp && actionButton(context, { kind: 'acknowledge', subject: title, target: [recovery.UID], cluster }),
   ]);

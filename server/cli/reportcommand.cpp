@@ -148,16 +148,12 @@ Result<QString> recoveryText(Database &database, const Recovery &recovery)
         if (isAnalysis || line.message.startsWith(u"Evidence from "))
             evidence << line.message;
     }
-    QStringList failedLists;
-    for (const FailedHook &hook : failedHooks(log))
-        failedLists << hook.list;
-    for (const StepRecord &one : std::as_const(steps)) {
+    for (const StepRecord &one : withFailedHooks(steps, log)) {
         const bool isHook = one.step.kind == StepKind::RunHooks;
-        const StepState state = isHook && failedLists.contains(one.step.hooks) ? StepState::Failed : one.state;
-        timings << u"%1  %2  %3 %4 (%5): %6"_s.arg(toIsoText(one.started), toHumanText(one.took).rightJustified(9),
-                                                   toString(one.step.kind),
-                                                   one.step.target.isValid() ? one.step.target.toString() : QString(),
-                                                   toString(state), isHook ? one.step.hooks : one.outcome.simplified());
+        timings << u"%1  %2  %3 %4 (%5): %6"_s.arg(
+            toIsoText(one.started), toHumanText(one.took).rightJustified(9), toString(one.step.kind),
+            one.step.target.isValid() ? one.step.target.toString() : QString(), toString(one.state),
+            isHook ? one.step.hooks : one.outcome.simplified());
     }
     const Result<Plan> plan = plans.plan(recovery.uid);
     const auto part = [](const QString &title, const QString &text) {

@@ -21,4 +21,17 @@ QList<FailedHook> failedHooks(const QList<RecoveryAuditLine> &log)
     return hooks;
 }
 
+QList<StepRecord> withFailedHooks(QList<StepRecord> steps, const QList<RecoveryAuditLine> &log)
+{
+    for (const FailedHook &hook : failedHooks(log)) {
+        for (StepRecord &one : steps) {
+            if (one.step.kind == StepKind::RunHooks && one.step.hooks == hook.list && one.state == StepState::Done) {
+                one.state = StepState::Failed;
+                one.outcome = hook.text;
+            }
+        }
+    }
+    return steps;
+}
+
 } // namespace baton

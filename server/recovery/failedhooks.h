@@ -13,5 +13,7 @@ struct FailedHook {
 
 /// A step is recorded as done although a hook failed, unless that failure stops the recovery. Only the log shows it.
 QList<FailedHook> failedHooks(const QList<RecoveryAuditLine> &log);
+/// The steps as a person should see them: those with such a hook have failed.
+QList<StepRecord> withFailedHooks(QList<StepRecord> steps, const QList<RecoveryAuditLine> &log);
 
 } // namespace baton

@@ -123,6 +123,18 @@ class Page(InBrowser):
         page.see("main", "Acknowledged by", HTML)
         self.follow_links(old, recovery)
 
+    def test_a_hook_that_fails_after_the_promotion(self):
+        self.baton.restart(PostMasterFailoverProcesses=["exit 7"], PostFailoverProcesses=["true"])
+        self.open("cluster/alias/shop")
+        self.page.see(".statement", "takes over")
+        self.sb.fault("n1", "kill9")
+        self.baton.wait_recovered("n1")
+        self.page.see(".card", "Succeeded with problems", "A hook failed (exit code 7)")
+        self.page.screenshot("failed-hook")
+        self.page.press("shop · DeadMaster")
+        self.page.see(".step", "PostMasterFailoverProcesses", "Failed")
+        self.page.see(".step", "PostFailoverProcesses", "Done")
+
     def follow_links(self, old, recovery):
         new = self.settled().address
         self.baton.api(f"submit-pool-instances/readers?instances={new}")

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/storehistory.h"
 
+#include "server/recovery/failedhooks.h"
+
 namespace baton {
 
 Result<RecoveryDossier> StoreRecoveryHistory::dossier(const QString &uid)
@@ -19,7 +21,7 @@ Result<RecoveryDossier> StoreRecoveryHistory::dossier(const QString &uid)
         return plan.error();
     BATON_TRY(steps, m_plans.steps(uid));
     BATON_TRY(lines, m_recoveries.auditLines(uid));
-    dossier.steps = std::move(steps);
+    dossier.steps = withFailedHooks(std::move(steps), lines);
     dossier.audit = std::move(lines);
     return dossier;
 }
