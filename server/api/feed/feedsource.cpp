@@ -43,8 +43,10 @@ static bool isPlainlyHealthy(const Server &server, const WireContext &context)
     const bool hasUsualRole = is.isReplica() ? is.readOnly && is.replicaRunning() && is.replication.sqlDelay == 0
                                              : !is.readOnly && is.replication.master.host.isEmpty();
     const Freshness freshness = freshnessOf(server.observation, context.policy, context.now, context.wall);
+    Marks shown = server.marks;
+    shown.record = {}; // the feed does not have it
     return hasUsualRole && server.observation.contact == Contact::Answered && !server.observation.partial
-        && server.marks == Marks() && !server.isCoMaster && !is.belongsToGroup() && !is.isMultiSource()
+        && shown == Marks() && !server.isCoMaster && !is.belongsToGroup() && !is.isMultiSource()
         && problemsOf(is, context.policy, freshness).isEmpty();
 }
 

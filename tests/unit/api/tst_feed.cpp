@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/serverrecord.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/servicefixture.h"
 
@@ -158,6 +159,7 @@ private Q_SLOTS:
         const auto healthy = [&](int port, int source) {
             Server server = *makeServer(fixture.clock, port, source);
             server.instance.readOnly = source != 0;
+            server.marks.record = SharedRecord(ServerRecord{DurabilityRecord()});
             server.instance.replication.ioThread = server.instance.replication.sqlThread =
                 source != 0 ? ThreadState::Running : ThreadState::None;
             return server;
