@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Remembered until the file changes, because the doctor asks for every cluster.
+/// Remembered until the file changes, because the doctor asks every second.
 QString helpTextOf(const QFileInfo &program)
 {
     static std::mutex mutex;

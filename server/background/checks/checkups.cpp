@@ -37,6 +37,8 @@ void Checkups::tick(const FleetSnapshot &fleet, bool probes)
     constexpr Duration kPerServer = 600ms;
     constexpr Duration kSyncInterval = 10s;
     m_interval = std::max<Duration>(kShortestInterval, fleet.servers.size() * kPerServer);
+    if (probes)
+        m_policyWithPrograms = withBinlogPrograms(*m_policy.get());
     if (probes == m_probes && m_clock.now() < m_nextSync)
         return;
     if (!probes || !m_probes) {
@@ -80,8 +82,8 @@ QList<Check> Checkups::of(const Cluster &cluster, const QList<ServerProblem> &pr
         if (const auto reading = m_readings.constFind(server->key()); reading != m_readings.cend())
             configs.insert(server->key(), reading->config);
     }
-    const Policy policy = withBinlogPrograms(*m_policy.get());
-    QList<Check> checks = checkCluster({cluster, configs, policy, *m_silenced.get(), m_fleetSize, problems, proxies});
+    QList<Check> checks =
+        checkCluster({cluster, configs, m_policyWithPrograms, *m_silenced.get(), m_fleetSize, problems, proxies});
     // Just after a master has failed, its failover needs the backend.
     if (master->observation.valid() || master->observation.failingSince < m_clock.now() - 5s)
         note(cluster.name, checks);

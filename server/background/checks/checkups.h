@@ -41,6 +41,7 @@ private:
     const Clock &m_clock;
     const FailoverTrials::Connect m_connect;
     Published<Policy> m_policy;
+    Policy m_policyWithPrograms; ///< of this tick: searching the PATH takes longer than checking a cluster
     Published<QStringList> m_silenced;
     bool m_probes = false;
     Duration m_interval = Duration::zero(); ///< between two reads of one server

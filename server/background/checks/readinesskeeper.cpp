@@ -140,7 +140,7 @@ static bool looksTheSame(const Cluster &before, const Cluster &now)
     const auto outline = [](const ServerPtr &server) {
         const Instance &is = server->instance;
         return std::tuple(std::tie(is.key, is.readOnly, is.replication.master, is.replication.ioThread,
-                                   is.replication.sqlThread, is.semiSync.masterStatus, is.gtidErrant, server->marks),
+                                   is.replication.sqlThread, is.semiSync, is.gtidErrant, server->marks),
                           server->observation.valid());
     };
     return std::ranges::equal(before.servers, now.servers, [&outline](const ServerPtr &one, const ServerPtr &other) {
@@ -150,26 +150,84 @@ static bool looksTheSame(const Cluster &before, const Cluster &now)
 
 /// Judging compares each replica with each other one. So a cluster that looks the same pauses by the square of its size, or by the size of
 /// the fleet if that is longer.
-bool ReadinessKeeper::isDue(const ClusterPtr &cluster, qsizetype fleetSize)
+static Duration pauseOf(const Cluster &cluster, qsizetype fleetSize)
 {
     constexpr Duration kEachPair = 500us, kLongest = 20s, kEachServer = 5ms, kLongestByFleet = 5s;
-    const qsizetype size = cluster->servers.size();
+    const qsizetype size = cluster.servers.size();
     const Duration pause = std::max(std::min<Duration>(size * size * kEachPair, kLongest),
                                     std::min<Duration>(fleetSize * kEachServer, kLongestByFleet));
-    if (pause < 1s)
-        return true;
-    Judged &last = m_judged[cluster->name];
-    const ClusterPtr before = std::exchange(last.cluster, cluster);
-    if (before && m_clock.now() < last.until && (before == cluster || looksTheSame(*before, *cluster)))
-        return false;
-    last.until = m_clock.now() + pause;
-    return true;
+    return pause < 1s ? Duration::zero() : pause;
 }
 
-/// Forgets the clusters that are gone.
-void ReadinessKeeper::beginRound(const FleetSnapshot &fleet, bool leads)
+/// The clusters that do not wait for their turn: first those that have changed, then new ones and those whose master is down.
+QList<ClusterPtr> ReadinessKeeper::urgentClusters(const FleetSnapshot &fleet)
 {
-    m_waiting = fleet.clusters.keys();
+    const Mono now = m_clock.now();
+    QList<ClusterPtr> urgent;
+    for (const ClusterPtr &cluster : fleet.clusters) {
+        const auto last = m_judged.find(cluster->name);
+        if (last == m_judged.end()) {
+            urgent.append(cluster);
+        } else if (!looksTheSame(*last->cluster, *cluster) || last->otherWriters != otherWriters(fleet, *cluster)) {
+            urgent.prepend(cluster);
+        } else {
+            last->cluster = cluster; // frees the older probes
+            if (const ServerPtr master = cluster->master();
+                master && !master->observation.valid() && now >= last->until)
+                urgent.append(cluster);
+        }
+    }
+    return urgent;
+}
+
+/// Any change ends all pauses. One that is certain to affect every cluster also starts an urgent round.
+void ReadinessKeeper::noteCircumstances(const Circumstances &now)
+{
+    const auto forAll = [](const Circumstances &one) {
+        return std::tie(one.leads, one.globallyDisabled, one.policy, one.rehearsal.hooks, one.brake);
+    };
+    const Circumstances before = std::exchange(m_circumstances, now);
+    if (m_wasWithoutBackend.exchange(false) || forAll(before) != forAll(now)) {
+        m_isRoundUrgent = true;
+        m_waiting.clear();
+    } else if (before == now) {
+        return;
+    }
+    for (Judged &one : m_judged)
+        one.until = kNever;
+}
+
+void ReadinessKeeper::forEachDue(const FleetSnapshot &fleet, bool leads,
+                                 const std::function<void(const ClusterPtr &)> &update)
+{
+    constexpr Duration kRoutineTime = 20ms, kUrgentTime = 200ms;
+    const auto take = [&](const ClusterPtr &cluster) {
+        const Mono until = m_clock.now() + pauseOf(*cluster, fleet.servers.size());
+        m_judged.insert(cluster->name, {cluster, otherWriters(fleet, *cluster), until});
+        update(cluster);
+    };
+    QList<ClusterPtr> urgent = urgentClusters(fleet);
+    if (m_waiting.isEmpty() || !urgent.isEmpty())
+        forgetWhatIsGone(fleet, leads);
+    if (m_waiting.isEmpty())
+        m_waiting = fleet.clusters.keys();
+    const Mono urgentEnd = m_clock.now() + kUrgentTime;
+    while (!urgent.isEmpty() && m_clock.now() < urgentEnd) {
+        m_waiting.removeOne(urgent.first()->name);
+        take(urgent.takeFirst());
+    }
+    const Mono routineEnd = m_clock.now() + kRoutineTime;
+    const Mono end = m_isRoundUrgent ? std::max(urgentEnd, routineEnd) : routineEnd;
+    for (Mono now = m_clock.now(); !m_waiting.isEmpty() && now < end; now = m_clock.now()) {
+        const ClusterPtr cluster = fleet.clusters.value(m_waiting.takeFirst());
+        if (cluster && now >= m_judged.value(cluster->name).until)
+            take(cluster);
+    }
+    m_isRoundUrgent = m_isRoundUrgent && !m_waiting.isEmpty();
+}
+
+void ReadinessKeeper::forgetWhatIsGone(const FleetSnapshot &fleet, bool leads)
+{
     QSet<QString> names;
     for (const ClusterPtr &cluster : fleet.clusters) {
         for (const ClusterPtr &tree : withFedTrees(cluster))
@@ -198,12 +256,9 @@ void ReadinessKeeper::noteBackendUnavailable()
 
 void ReadinessKeeper::tick(bool leads)
 {
-    constexpr Duration kMoment = 20ms;
     const FleetPtr fleet = m_sources.fleet();
     if (!leads || !m_circumstances.leads) // another node may have written since
         m_protections.reset();
-    if (m_waiting.isEmpty())
-        beginRound(*fleet, leads);
     const auto standing = m_recoveries.standing();
     if (!standing.ok())
         return noteBackendUnavailable();
@@ -212,17 +267,10 @@ void ReadinessKeeper::tick(bool leads)
     note(rehearsal, leads);
     if (leads)
         m_trials.tryHooks();
-    const Circumstances circumstances{leads,     node.globallyDisabled, standing->size(), m_policy.get(), rehearsal,
-                                      node.brake};
-    if (std::exchange(m_circumstances, circumstances) != circumstances || m_wasWithoutBackend.exchange(false))
-        m_judged.clear();
+    noteCircumstances({leads, node.globallyDisabled, standing->size(), m_policy.get(), rehearsal, node.brake});
     // A node that has handed over because it was refused goes on trying, so that it can get the lead again.
     const bool triesServers = leads || !m_trials.refusing().isEmpty();
-    const Mono began = m_clock.now();
-    while (!m_waiting.isEmpty() && m_clock.now() - began < kMoment) {
-        const ClusterPtr cluster = fleet->clusters.value(m_waiting.takeFirst());
-        if (!cluster || !isDue(cluster, fleet->servers.size()))
-            continue;
+    forEachDue(*fleet, leads, [&](const ClusterPtr &cluster) {
         for (const ClusterPtr &tree : withFedTrees(cluster)) {
             auto readiness = judge(*tree, contextFor(*tree, node, *standing), rehearsal);
             shareProtection(*tree, readiness, leads);
@@ -230,7 +278,7 @@ void ReadinessKeeper::tick(bool leads)
                 tryOut(tree, *readiness);
             keep(tree->name, readiness);
         }
-    }
+    });
     const std::lock_guard lock(m_mutex);
     m_metrics.clustersNotReady =
         std::count_if(m_known.cbegin(), m_known.cend(), [](const Readiness &one) { return !one.ready(); });

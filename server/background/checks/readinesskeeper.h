@@ -30,8 +30,8 @@ public:
                     const Policy &policy, EventSink &events, Metrics &metrics);
 
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
-    /// Every second: judges as many clusters as a moment allows, the others next time. In a large cluster or
-    /// fleet, a cluster in which nothing has happened is judged less often. `leads`: this node would make the failovers, so it tries
+    /// Every second: judges the clusters that have changed, and then the others in turn, for a limited time.
+    /// `leads`: this node would make the failovers, so it tries
     /// beforehand what they need, and stores for commands what is wrong with it.
     void tick(bool leads);
     /// Adds that blocker to every cluster, until tick() judges it again. Any thread, since tick() may hang then.
@@ -49,12 +49,15 @@ private:
         FailoverBrake brake;
         bool operator==(const Circumstances &) const = default;
     };
-    /// A cluster that pauses, as it was seen last.
+    /// What a cluster looked like when it was judged.
     struct Judged {
         ClusterPtr cluster;
-        Mono until;
+        QList<InstanceKey> otherWriters;
+        Mono until = kNever; ///< the end of its pause
     };
-    bool isDue(const ClusterPtr &cluster, qsizetype fleetSize);
+    QList<ClusterPtr> urgentClusters(const FleetSnapshot &fleet);
+    void noteCircumstances(const Circumstances &now);
+    void forEachDue(const FleetSnapshot &fleet, bool leads, const std::function<void(const ClusterPtr &)> &update);
     GateContext contextFor(const Cluster &cluster, const NodeFacts &node, const QList<Recovery> &standing) const;
     std::optional<Readiness> judge(const Cluster &cluster, const GateContext &context, const Rehearsal &rehearsal);
     void tryOut(const ClusterPtr &cluster, const Readiness &readiness);
@@ -62,7 +65,7 @@ private:
     void shareProtection(const Cluster &cluster, std::optional<Readiness> &readiness, bool leads);
     void noteProtection(const QString &cluster, const std::optional<Protection> &protection);
     NotedProtection::ByCluster *notedProtection();
-    void beginRound(const FleetSnapshot &fleet, bool leads);
+    void forgetWhatIsGone(const FleetSnapshot &fleet, bool leads);
     void keep(const QString &cluster, const std::optional<Readiness> &now);
 
     RecoveryTable m_recoveries;
@@ -79,7 +82,8 @@ private:
     std::optional<Rehearsal> m_noted;                        ///< nothing while it does not lead
     std::optional<NotedProtection::ByCluster> m_protections; ///< what the backend has; nothing until that is needed
     Circumstances m_circumstances;
-    QHash<QString, Judged> m_judged; ///< by cluster name; emptied when m_circumstances change
+    QHash<QString, Judged> m_judged; ///< by cluster name
+    bool m_isRoundUrgent = false;    ///< something has changed for all clusters
     std::atomic<bool> m_wasWithoutBackend = false;
     mutable std::mutex m_mutex;
     QMap<QString, Readiness> m_known; ///< guarded by m_mutex

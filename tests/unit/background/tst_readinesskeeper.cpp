@@ -90,6 +90,14 @@ struct Room {
     QList<event::ReadinessChanged> told() const { return events.of<event::ReadinessChanged>(); }
 };
 
+QStringList manyMasters()
+{
+    QStringList names;
+    for (int number = 10; number < 40; ++number)
+        names << u"m%1"_s.arg(number);
+    return names;
+}
+
 } // namespace
 
 class TstReadinessKeeper : public QObject
@@ -441,11 +449,54 @@ private Q_SLOTS:
         QVERIFY(room.keeper.all().first().ready());
     }
 
-    /// The store's thread must not be kept from its other work.
+    void aClusterThatChangesDoesNotWaitForItsTurn()
+    {
+        Room room(manyMasters());
+        room.keeper.tick(false);
+        room.clock.stride(5ms);
+        for (const QString &master : manyMasters()) {
+            FleetBuilder builder;
+            builder.master(master);
+            builder.replica(master + u'r').fails();
+            room.add(builder);
+            const qint64 before = room.metrics.clustersNotReady;
+            room.keeper.tick(false);
+            QCOMPARE(room.metrics.clustersNotReady.load(), before + 1);
+        }
+    }
+
+    void aSwitchoverReplacesTheStatementInTheMiddleOfARound()
+    {
+        Room room(manyMasters());
+        room.keeper.tick(false);
+        room.clock.stride(5ms);
+        room.keeper.tick(false);
+        FleetBuilder builder;
+        builder.master(u"m10r"_s);
+        builder.replica(u"m10"_s);
+        QVERIFY(room.fleet.clusters.remove(u"m10:3306"_s));
+        room.add(builder);
+        room.keeper.tick(false);
+        QCOMPARE(room.keeper.all().first().master.host, u"m10r"_s);
+        QCOMPARE(room.keeper.all().size(), manyMasters().size());
+    }
+
+    void aSwitchForAllClustersGetsMoreTime()
+    {
+        Room room(manyMasters());
+        room.keeper.tick(false);
+        room.clock.stride(1ms);
+        room.keeper.tick(false);
+        room.node.globallyDisabled = true;
+        room.keeper.tick(false);
+        QCOMPARE(room.metrics.clustersNotReady.load(), manyMasters().size());
+    }
+
+    /// Probes and failovers need the processors.
     void aLargeFleetIsLookedAtBitByBit()
     {
         Room room({u"a"_s, u"b"_s, u"c"_s, u"d"_s, u"e"_s, u"f"_s});
-        room.clock.stride(5ms);
+        room.clock.stride(50ms);
         room.keeper.tick(false);
         const qsizetype first = room.keeper.all().size();
         QVERIFY(first > 0 && first < 6);
