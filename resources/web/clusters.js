@@ -83,7 +83,7 @@ export function problemsView(context, { clusters, states, failed }) {
  * @param {Context} context
  * @returns {{servers: Resource<Instance[]>, former?: string}}
  */
-function readServers(context) {
+export function readServers(context) {
   const { cluster, alias, host, port } = context.route.args;
   const asked = host ? `${host}:${port}` : cluster;
   const replaced = oldMasters(context).find(one => address(one.key) === asked);

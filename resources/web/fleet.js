@@ -40,12 +40,12 @@ const isJobOf = (job, cluster) => job.cluster === clusterTitle(cluster)
 export function readFleet(context) {
   const { read, trusted, fromStandby } = context;
   const clusters = /** @type {Resource<Cluster[]>} */ (read('clusters-info?lag=1'));
-  const readiness = /** @type {Resource<Readiness[]>} */ (read('v2/readiness?summary=1'));
   const problems = /** @type {Resource<Instance[]>} */ (read('problems'));
   const downtimed = /** @type {Resource<Instance[]>} */ (read('downtimed'));
   const findings = /** @type {Resource<Finding[]>} */ (read('v2/findings'));
   const pauses = /** @type {Resource<Pause[]>} */ (read('v2/failover-pauses'));
   const jobs = /** @type {Resource<Job[]>} */ (read('v2/jobs'));
+  const readiness = /** @type {Resource<Readiness[]>} */ (read('v2/readiness?summary=1')); // the largest, so the others do not wait for it
   const sources = [problems, downtimed, findings, readiness, pauses, jobs];
   const complete = trusted && clusters.fresh && sources.every(source => source.fresh);
   const paused = new Map(pauses.value?.map(pause => [pause.cluster, pause]));

@@ -30,9 +30,11 @@ function drawSoon() {
   }, 50);
 }
 
+const currentRoute = () => parseRoute(location.pathname.slice(base.length), location.search);
+
 function draw() {
   try {
-    const route = parseRoute(location.pathname.slice(base.length), location.search);
+    const route = currentRoute();
     const page = renderPage(poller, route, showAll, dragged);
     Object.assign(dialog, { user: page.user, mayAct: page.mayAct, states: page.states });
     const restoreFocus = rememberFocus();
@@ -149,3 +151,6 @@ languages.addEventListener('change', () => applyLanguage(languages.value));
 window.addEventListener('popstate', draw);
 window.setInterval(drawSoon, 1_000);
 applyLanguage();
+// Requests what the first view reads while the language's files load.
+renderPage(poller, currentRoute(), showAll);
+poller.poll();

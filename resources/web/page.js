@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Computes the whole page from the route and the responses so far.
-import { clusterView, clustersView, poolsView, problemsView, searchView } from './clusters.js';
+import { clusterView, clustersView, poolsView, problemsView, readServers, searchView } from './clusters.js';
 import { h } from './dom.js';
 import { readFleet } from './fleet.js';
 import { verdict, worstFirst } from './health.js';
@@ -63,6 +63,7 @@ export function renderPage(poller, route, showAll, dragged) {
   const mayAct = mayWrite && trusted && poller.isCurrent();
   /** @type {Context} */
   const context = { route, read: path => poller.read(path), now: poller.now(), trusted, fromStandby, mayWrite, mayAct, showAll, dragged };
+  if (route.view === 'cluster') readServers(context); // requests are sent in this order, and those of the fleet take longer
   const fleet = readFleet(context);
   const main = VIEWS[route.view](context, fleet);
   const banners = serviceProblems(context);
