@@ -53,17 +53,21 @@ Item {
         width: entry.width
         height: entry.height
         active: entry.inView
-        sourceComponent: entry.bad ? card : tile
+        sourceComponent: Item {
+            implicitHeight: face.item?.implicitHeight ?? 0
+
+            Loader { id: face; anchors.fill: parent; sourceComponent: entry.bad ? card : tile }
+            FocusRing { shown: entry.selected && entry.focused; margin: 0 }
+            MouseArea {
+                id: mouse
+                anchors.fill: parent
+                hoverEnabled: true
+                onClicked: entry.picked()
+                onDoubleClicked: entry.opened()
+            }
+            // Not called item: inside of a Loader that is the Loader's own.
+            Component { id: card; ClusterCard { cluster: entry; hovered: mouse.containsMouse } }
+            Component { id: tile; ClusterTile { cluster: entry; hovered: mouse.containsMouse } }
+        }
     }
-    FocusRing { shown: entry.selected && entry.focused; margin: 0 }
-    MouseArea {
-        id: mouse
-        anchors.fill: parent
-        hoverEnabled: true
-        onClicked: entry.picked()
-        onDoubleClicked: entry.opened()
-    }
-    // Not called item: inside of a Loader that is the Loader's own.
-    Component { id: card; ClusterCard { cluster: entry; hovered: mouse.containsMouse } }
-    Component { id: tile; ClusterTile { cluster: entry; hovered: mouse.containsMouse } }
 }
