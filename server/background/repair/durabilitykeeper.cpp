@@ -20,6 +20,8 @@ namespace {
 constexpr int kPoliciesAtOnce = 32;
 constexpr Duration kStatementBudget = 3s;
 constexpr Duration kRetryReplicaAfter = 20s;
+/// While commits wait, a plan that works on the master gets this long. One that takes longer may be waiting for those commits.
+constexpr Duration kTimeForPlan = 500ms;
 
 /// Runs `work` with the server's lock, after a new look at the server.
 Status withLock(ServerJobs &jobs, const InstanceKey &key, const std::function<Status(ServerJob &)> &work)
@@ -73,8 +75,18 @@ struct DurabilityKeeper::Round {
     QSet<InstanceKey> silent{}; ///< replicas that have not responded in time once, and are not waited for again
     /// opened() of the connection that had the master's lock when the record was read.
     std::optional<std::chrono::steady_clock::time_point> locked{};
+    Mono masterBusySince = kNever; ///< when a plan was first seen to work on the master; kNever while none does
 
-    /// Runs `work` on that connection, or not at all.
+    bool waitsForPlan(bool isMasterBusy, Mono now)
+    {
+        if (!isMasterBusy)
+            masterBusySince = kNever;
+        else if (masterBusySince == kNever)
+            masterBusySince = now;
+        return isMasterBusy && now - masterBusySince < kTimeForPlan;
+    }
+
+    /// Runs `work` on the connection that has the master's lock, or not at all.
     Status onMaster(const std::function<Status(ServerJob &)> &work, Duration budget = kStatementBudget) const
     {
         return jobs.with<Done>(master, budget, [work, connection = locked](ServerJob &job) -> Status {
@@ -333,6 +345,8 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
     const ServerPtr known = m_parts.watch.fleet()->find(round.master);
     if (!known || !wasBusy || (wasBusy->contains(round.master) && known->observation.unacknowledgedSince == kNever))
         return DurabilityAction::None;
+    if (round.waitsForPlan(wasBusy->contains(round.master), m_parts.clock.now()))
+        return DurabilityAction::Look;
     QSet<quint32> connected;
     BATON_TRY(cluster, look(round, connected));
     // A plan changes the record before it changes a replica, so its replicas are either busy here, or the record is not stored.

@@ -9,6 +9,40 @@ using namespace baton;
 using namespace baton::test;
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Takes a while for each change, and is killed if another session takes the lock baton-change meanwhile.
+class SlowLockHolder final : public Session
+{
+public:
+    SlowLockHolder(std::unique_ptr<Session> session, std::atomic<const Session *> &holder)
+        : m_session(std::move(session))
+        , m_holder(holder)
+    {
+    }
+    Answer ask(const QString &statements) override
+    {
+        if (statements.startsWith(u"SELECT GET_LOCK('baton-change'"))
+            m_holder = this;
+        return m_session->ask(statements);
+    }
+    Status execute(const QString &statement) override
+    {
+        const bool hadLock = m_holder == this;
+        VirtualTime::pass(300ms);
+        if (hadLock && m_holder != this)
+            return Error{ErrorCode::Refused, u"the session was killed"_s};
+        return m_session->execute(statement);
+    }
+    std::optional<std::chrono::steady_clock::time_point> opened() const override { return m_session->opened(); }
+
+private:
+    const std::unique_ptr<Session> m_session;
+    std::atomic<const Session *> &m_holder;
+};
+
+} // namespace
+
 /// The whole service under a durability policy, with the servers a, b and c in memory.
 class TstPoliciesInMemory : public QObject
 {
@@ -70,6 +104,27 @@ private Q_SLOTS:
         site.servers.start(u"b"_s);
         QCOMPARE(site.becomes(u"a"_s, u"protected b"_s), u"protected b"_s);
         QCOMPARE(site.servers.write(u"a"_s), 1);
+    }
+
+    void aShortChangeOfTheMasterSucceedsWhileCommitsWait()
+    {
+        std::atomic<const Session *> holder = nullptr;
+        Site site(DurabilityPolicy::Strict);
+        QCOMPARE(site.becomes(u"a"_s, kBoth), kBoth);
+        site.servers.kill(u"b"_s);
+        site.servers.kill(u"c"_s);
+        site.world.equip = [&holder](Environment &environment, const KilledFlag &) {
+            environment.connect = [&holder, direct = environment.connect](const InstanceKey &key,
+                                                                          const LinkOptions &options) {
+                return std::make_unique<SlowLockHolder>(direct(key, options), holder);
+            };
+        };
+        site.start(DurabilityPolicy::Strict);
+        QVERIFY(site.service->until([&holder] { return holder != nullptr; }));
+        for (int attempt = 0; attempt < 5; ++attempt) {
+            VirtualTime::pass(2s);
+            QCOMPARE(site.service->make(u"flush-binary-logs"_s, u"a"_s), QString());
+        }
     }
 
     void aDeadReplicaLeavesSoThatTheMasterCanBeReplaced()
