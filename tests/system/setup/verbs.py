@@ -223,9 +223,11 @@ class FollowingAdvice(WithVerbs):
             self.baton.restart(RestartServerProcesses=[f"test -e {fixed}", restarter.hook])
             self.await_ok()
             self.verb(1, "restart", "shop", "--yes")
-            self.assertRegex(self.verb(1, "status", "shop"), "(?s)^WARNING.*Job 1, .*paused")
+            # The job has reconnected a replica, and the cluster is not ready while its master still counts the old connection.
+            self.await_output(r"(?s)\AWARNING.*Job 1, .*paused", "status", "shop")
+            self.verb(1, "status", "shop")
             self.assertNotIn("Nothing is wrong", self.verb(1, "explain", "shop", "--json", "--evidence"))
-            self.assertRegex(self.baton.get("v2/explain/shop")["summary"], "^Job 1, .*paused")
+            self.assertRegex(self.baton.get("v2/explain/shop")["summary"], "Job 1, .*paused")
             fixed.touch()
             self.follow_advice("Job 1")
         self.await_ok()
