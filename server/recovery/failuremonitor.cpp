@@ -254,6 +254,7 @@ bool FailureMonitor::isCausedByPlan(const FindingView &view, Mono now) const
                                 UnreachableMaster,
                                 MasterSingleReplicaNotReplicating,
                                 AllMasterReplicasNotReplicating,
+                                AllIntermediateMasterReplicasNotReplicating,
                                 FirstTierReplicaFailingToConnectToMaster,
                                 ReplicaOfReplacedMaster,
                                 SeparatedServer};
