@@ -492,6 +492,25 @@ private Q_SLOTS:
         QCOMPARE(room.metrics.clustersNotReady.load(), manyMasters().size());
     }
 
+    void clustersThatLookTheSameTakeTurns()
+    {
+        Room room(manyMasters());
+        room.keeper.tick(false);
+        for (const QString &master : manyMasters()) {
+            FleetBuilder builder;
+            builder.master(master);
+            builder.replica(master + u'r').with([](Server &one) { one.instance.logBin = false; });
+            room.add(builder);
+        }
+        room.clock.stride(1ms);
+        room.keeper.tick(false);
+        const qint64 first = room.metrics.clustersNotReady;
+        QVERIFY(first > 0 && first < manyMasters().size());
+        for (qsizetype tick = 0; tick < manyMasters().size(); ++tick)
+            room.keeper.tick(false);
+        QCOMPARE(room.metrics.clustersNotReady.load(), manyMasters().size());
+    }
+
     /// Probes and failovers need the processors.
     void aLargeFleetIsLookedAtBitByBit()
     {
