@@ -19,6 +19,7 @@ const QList<AdmissionRow> &admissionTable()
         {AutoAction::IsolationUnfencing, u"unfencing after isolation", kNode | Maintenance},
         {AutoAction::Rejoin, u"rejoin", kNode | kOperator},
         {AutoAction::Rebuild, u"rebuild", kNode | kOperator},
+        {AutoAction::Repair, u"repair", kNode | kOperator},
         {AutoAction::IoThreadRestart, u"IO thread restart", kNode | Maintenance},
         {AutoAction::SemiSyncRepair, u"semi-sync repair", kNode | Maintenance | LostInRecovery},
         {AutoAction::LoopRepair, u"replication loop repair", kNode | kOperator | LostInRecovery},

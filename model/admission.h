@@ -17,6 +17,7 @@ enum class AutoAction {
     IsolationUnfencing,
     Rejoin,
     Rebuild,
+    Repair,
     IoThreadRestart,
     SemiSyncRepair,
     LoopRepair,

@@ -28,7 +28,9 @@ set(BATON_MODEL_DECISIONS
   durability/eligibility.cpp
   durability/lastcommit.cpp
   durability/masterchange.cpp
+  durability/pendingrepair.cpp
   durability/protection.cpp
+  durability/runningplans.cpp
   durability/serverrecord.cpp
   durability/upkeep.cpp
   admission.cpp
@@ -68,6 +70,7 @@ set(BATON_MODEL_DECISIONS
   planning/failover/orderedrecovery.cpp
   planning/failover/masterrepair.cpp
   planning/failover/lossestimate.cpp
+  planning/changes/lastacknowledger.cpp
   planning/changes/movemethods.cpp
   planning/plan/plan.cpp
   planning/failover/planners.cpp
@@ -78,6 +81,9 @@ set(BATON_MODEL_DECISIONS
   planning/failover/restartingreplicas.cpp
   planning/changes/serverchanges.cpp
   planning/failover/stragglers.cpp
+  planning/repair/leftovers.cpp
+  planning/repair/repairneeds.cpp
+  planning/repair/repairplan.cpp
   planning/failover/strayreplicas.cpp
   gtid/transactions.cpp
   doctor/policyrules.cpp

@@ -32,6 +32,20 @@ constexpr bool isLostConnection(int number)
     return number == 2006 || number == 2013;
 }
 
+/// Errors with which an IO thread stops for good if its connection breaks after the login, before it has begun to read the binary log.
+constexpr bool isHandshakeError(int number)
+{
+    constexpr std::array kNumbers{1158, 1159, 1160, 1161, 1593, 1597, 13117, 13120};
+    return std::find(kNumbers.begin(), kNumbers.end(), number) != kNumbers.end();
+}
+
+/// Errors of a relay log that cannot be opened or read, or whose parallel workers have left gaps. Only RESET REPLICA ends them.
+constexpr bool isRelayLogError(int number)
+{
+    constexpr std::array kNumbers{1201, 1380, 1594, 1802, 1872, 13121, 13124};
+    return std::find(kNumbers.begin(), kNumbers.end(), number) != kNumbers.end();
+}
+
 /// The plugin that logs a receiver in has failed, after the master had asked for its account (CR_AUTH_PLUGIN_ERR).
 constexpr int kAuthenticationFailed = 2061;
 

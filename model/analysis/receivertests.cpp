@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/testimony.h"
+#include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/failover/deadmaster.h"
 
@@ -21,11 +22,12 @@ int countAcknowledging(const QList<Word> &words, const Server &master)
 }
 
 /// Whether the master would be short of semi-sync acknowledgements without this replica: then its receiver is not restarted. (Besides,
-/// stopping such a receiver takes seconds when the master hangs.)
+/// stopping such a receiver takes seconds when the master hangs.) Under a policy, a living master waits until it has reconnected, and does
+/// not fall back to asynchronous replication.
 bool isNeededForSemiSync(const Server &replica, const Server &master, int acknowledging)
 {
     const int wanted = std::max(1, master.instance.semiSync.waitForReplicaCount);
-    return replica.instance.semiSync.replicaStatus && acknowledging - 1 < wanted;
+    return replica.instance.semiSync.replicaStatus && acknowledging - 1 < wanted && !durabilityOf(master);
 }
 
 /// Binlog servers have other statements for a restart, and on a replica with several masters it would affect all of its receivers.

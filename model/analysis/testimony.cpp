@@ -3,6 +3,7 @@
 #include "model/analysis/testimony.h"
 
 #include "model/analysis/receivererror.h"
+#include "model/durability/serverrecord.h"
 #include "model/gtid/transactions.h"
 
 #include <algorithm>
@@ -204,6 +205,9 @@ Word wordOfStopped(Word word, const Loss &loss)
     const Mono stopped = word.replica->observation.ioStoppedSeen;
     if (stopped != kNever && loss.now - stopped < loss.policy.testPatience)
         return say(std::move(word), Testimony::NotFresh, text + QStringLiteral(" a moment ago"));
+    if (const PendingRepair *repair = threadRepairOf(*word.replica); repair && repair->startsIoThread)
+        return silent(std::move(word), Silence::Mute,
+                      text + QStringLiteral(": Baton stopped it, and has yet to start it"));
     return silent(std::move(word), Silence::Mute, text + QStringLiteral(": somebody stopped it"));
 }
 

@@ -5,6 +5,7 @@
 #include <QMap>
 #include <QStringList>
 
+#include <chrono>
 #include <optional>
 
 namespace baton {
@@ -15,12 +16,15 @@ enum class DurabilityPolicy { Unmanaged, Lossless, Strict };
 QString toString(DurabilityPolicy policy);
 std::optional<DurabilityPolicy> parseDurabilityPolicy(const QString &text);
 
-/// The keys Durability and DurabilityAcrossDataCenters. A value for all clusters has the filter `*`.
+/// The keys whose names begin with Durability. A value for all clusters has the filter `*`.
 struct DurabilitySettings {
     QMap<QString, DurabilityPolicy> byFilter; ///< see clusterMatches()
     QStringList acrossDataCenters;            ///< cluster filters
 
-    /// Differs whenever one of the two keys does. Stored.
+    /// DurabilityAloneAfterSeconds. After this long without an acknowledgement, other replicas take over, or the master goes on alone.
+    std::chrono::seconds aloneAfter{3};
+
+    /// Differs whenever one of the first two keys does. Stored.
     QString digest() const;
 };
 

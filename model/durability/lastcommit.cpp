@@ -16,25 +16,25 @@ namespace {
 // ---- Under a policy: the record names the holders.
 
 /// Whether a reachable replica of the record still has everything that it has acknowledged, or the record requires that anyway.
-bool isIntact(const Server &replica, const AckReplica &recorded, const InstanceKey &master)
+bool isIntact(const Server &replica, const DurabilityRecord &record, const InstanceKey &master)
 {
     const Instance &instance = replica.instance;
+    const AckReplica recorded = record.replicas.value(replica.key());
     const bool keptAtRestart = recorded.startedAt != 0 && instance.crashSafety.keepsRelayLog;
     if (instance.serverId != recorded.serverId || !(isSameRun(recorded.startedAt, instance.startedAt) || keptAtRestart))
         return false;
-    return recorded.mayHaveMoved
-        || (instance.replication.master == master && replica.observation.discardedGtids.isEmpty());
+    return instance.replication.master == master ? !hasDiscardedCommits(replica, record) : recorded.mayHaveMoved;
 }
 
 /// Sorts the recorded replicas, and the reachable ones that can acknowledge although they are not recorded yet.
 void sortRecordedHolders(const Cluster &cluster, const Server &master, const DurabilityRecord &record, LastCommit &last)
 {
-    for (const auto &[key, recorded] : record.replicas.asKeyValueRange()) {
+    for (const InstanceKey &key : record.replicas.keys()) {
         const ServerPtr replica = cluster.find(key);
         if (!replica || !replica->observation.valid())
             last.unreachable << key;
         else
-            (isIntact(*replica, recorded, master.key()) ? last.intact : last.discarded) << key;
+            (isIntact(*replica, record, master.key()) ? last.intact : last.discarded) << key;
     }
     for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
         const SemiSync &semiSync = replica->instance.semiSync;
@@ -67,9 +67,9 @@ LossReason masterDoubt(const Server &master, const DurabilityRecord &record, qsi
     if (master.observation.past.startsWritable)
         return {u"starts-writable",
                 u"%1 has no read_only in its configuration, so it commits alone after a restart"_s.arg(name)};
-    // A row of the backend lacks the counters, and so has no startedAt.
+    // A row of the backend lacks the counters, and so has no startedAt. A candidate with read_only=0 is no master while it has a source.
     const Instance &instance = master.instance;
-    if (instance.startedAt == 0 || instance.readOnly || record.masterStartedAt == 0
+    if (instance.startedAt == 0 || instance.readOnly || instance.replication.master.isValid()
         || master.observation.lastSeenWall <= record.confirmed)
         return {};
     if (!hasPolicySettings(instance.semiSync) || instance.commits.unacknowledged > record.unacknowledgedCommits)
@@ -274,6 +274,15 @@ LastCommit lastCommitOf(const Cluster &cluster, const Server &master, const Clus
     const DurabilityRecord *record = durabilityOf(master);
     return record ? recordedLastCommit(cluster, master, *record)
                   : observedLastCommit(cluster, master, before ? *before : cluster);
+}
+
+bool hasDiscardedCommits(const Server &replica, const DurabilityRecord &record)
+{
+    const QString &discarded = replica.observation.discardedGtids;
+    if (discarded.isEmpty() || !record.replicas.value(replica.key()).mayHaveMoved)
+        return !discarded.isEmpty();
+    const GtidUse form = gtidFormOf(replica.instance);
+    return countMissing(receivedFromText(record.required, form), receivedFromText(discarded, form)) > 0;
 }
 
 GtidUse gtidFormOf(const Instance &server)

@@ -6,6 +6,8 @@
 
 namespace baton {
 
+struct DurabilityRecord;
+
 /// With a shorter semi-sync timeout, a master may fall back to asynchronous replication unnoticed.
 constexpr quint64 kLosslessTimeoutMs = 3'600'000;
 
@@ -44,6 +46,9 @@ struct LastCommit {
 
 /// The one rule behind every statement about lost writes. `before`: the cluster before a failover stopped any IO thread.
 LastCommit lastCommitOf(const Cluster &cluster, const Server &master, const Cluster *before = nullptr);
+
+/// Whether a recorded replica was seen to lose transactions with its relay log, other than those that a plan had put into the record.
+bool hasDiscardedCommits(const Server &replica, const DurabilityRecord &record);
 
 /// The form of this server's GTIDs.
 GtidUse gtidFormOf(const Instance &server);

@@ -4,6 +4,7 @@
 
 #include "model/durability/lastcommit.h"
 #include "model/durability/upkeep.h"
+#include "model/planning/repair/repairplan.h"
 
 namespace baton {
 
@@ -18,11 +19,15 @@ void require(DurabilityRecord &record, const Received &received)
         record.required = toGtidText(united(required, received));
 }
 
-bool mayDiscardRelayLog(const Step &step, const Instance &target)
+bool mayDiscardRelayLog(const Plan &plan, const Step &step, const Instance &target)
 {
     const Replication &link = target.replication;
-    const bool onlyStarts =
-        step.kind == StepKind::StartReplication || (step.kind == StepKind::PointTo && step.other == link.master);
+    // A repair keeps the relay log, or applies it first.
+    if (plan.order.command == kRepairCommand
+        && (step.text == kKeepsRelayLog || step.kind == StepKind::ChangeGtidUse || step.kind == StepKind::SetDelay))
+        return false;
+    const bool onlyStarts = (step.kind == StepKind::StartReplication && step.text != kResetsDamagedRelayLog)
+        || (step.kind == StepKind::PointTo && step.other == link.master);
     if (onlyStarts || step.kind == StepKind::ChangeSemiSync)
         return forgetsOnRestart(target);
     return step.kind != StepKind::Attach && step.kind != StepKind::SetWriteable;
@@ -51,6 +56,16 @@ void accountFor(DurabilityRecord &record, const InstanceKey &key, const Instance
     else
         require(record, *received);
     entry.mayHaveMoved = true;
+}
+
+/// For a change that takes the last acknowledging replica away.
+Result<DurabilityRecord> recordBeforeAlone(DurabilityRecord record, const InstanceKey &master)
+{
+    if (record.policy != DurabilityPolicy::Lossless || record.successor.isValid() || record.isRestored)
+        return Error{ErrorCode::Refused, u"%1 may not commit without a replica"_s.arg(master.toString())};
+    if (record.phase != DurabilityPhase::Ending)
+        record.phase = DurabilityPhase::Alone;
+    return record;
 }
 
 Result<DurabilityRecord> recordBeforeWrites(DurabilityRecord record, const Plan &plan, const Instance &master)
@@ -103,6 +118,7 @@ DurabilityRecord recordForSuccessor(const DurabilityRecord &former, const Server
                                                                                      : DurabilityPhase::Protected;
     for (const ServerPtr &replica : replicas)
         record.replicas.insert(replica->key(), confirmedEntry(replica->instance))->mayHaveMoved = true;
+    record.confirmed = successor.observation.lastSeenWall;
     record.unacknowledgedCommits = successor.instance.commits.unacknowledged;
     record.formerSettings = former.formerSettings;
     record.formerReplicas = former.formerReplicas;
@@ -133,20 +149,7 @@ Result<DurabilityRecord> recordOfReplaced(const std::optional<DurabilityRecord> 
 DurabilityRecord recordAfterRollback(DurabilityRecord record)
 {
     record.successor = {};
-    record.isRolledBack = true;
     return record;
-}
-
-ServerPtr masterToReattachTo(const FleetSnapshot &fleet, const Server &replica)
-{
-    const InstanceKey &source = replica.instance.replication.master;
-    if (!source.isDetached() || !replica.observation.valid() || !replica.instance.readOnly)
-        return nullptr;
-    const ServerPtr master = fleet.find({source.host.mid(2), source.port});
-    const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;
-    const bool isLeftOver =
-        record && record->isRolledBack && !record->successor.isValid() && record->replicas.contains(replica.key());
-    return isLeftOver ? master : nullptr;
 }
 
 bool concernsDurability(StepKind kind)
@@ -181,11 +184,22 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
         record.masterStartedAt = 0;
     if (stopsWrites)
         return record;
+    if (step.target == master && step.text == u"master off" && !step.other.isValid() && !target.isReplica())
+        return recordBeforeAlone(record, master);
     if (step.target == master)
         return step.kind == StepKind::SetWriteable ? recordBeforeWrites(record, plan, target) : record;
+    const bool isDirect = target.replication.master == master;
+    const bool connects = connectsTo(master, plan, step);
+    if (record.successor.isValid() && isRepairPlan(plan)
+        && (connects || (isDirect && step.kind == StepKind::StartReplication)))
+        return Error{ErrorCode::Refused,
+                     u"%1 has been replaced by %2"_s.arg(master.toString(), record.successor.toString())};
     const DurabilityRecord before = record;
     const bool isIncoming = master == plan.successor && master != plan.oldMaster;
-    if (record.replicas.contains(step.target) && !isIncoming && mayDiscardRelayLog(step, target))
+    // The plan that took it from this master has accounted for it.
+    const bool isComingBack =
+        plan.order.command == kRepairCommand && !isDirect && record.replicas.value(step.target).mayHaveMoved;
+    if (record.replicas.contains(step.target) && !isIncoming && !isComingBack && mayDiscardRelayLog(plan, step, target))
         accountFor(record, step.target, target);
     if (record.successor.isValid()) {
         if (record != before && plan.masterChange[u"needsProof"].toBool())
@@ -194,8 +208,10 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
                              step.target.toString(), master.toString())};
         return before;
     }
-    if (!record.replicas.contains(step.target) && target.semiSync.replicaEnabled && connectsTo(master, plan, step))
+    if (!record.replicas.contains(step.target) && target.semiSync.replicaEnabled && connects)
         record.replicas.insert(step.target, confirmedEntry(target))->mayHaveMoved = true;
+    if (!record.replicas.contains(step.target) && isDirect && step.text == u"replica on" && plan.masterChange.isEmpty())
+        record.replicas.insert(step.target, confirmedEntry(target));
     return record;
 }
 

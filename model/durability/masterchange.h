@@ -38,7 +38,4 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
 /// The record of a master whose failover or switchover is being rolled back.
 DurabilityRecord recordAfterRollback(DurabilityRecord record);
 
-/// The master of a replica that such a rollback could not reattach. Null for all other servers.
-ServerPtr masterToReattachTo(const FleetSnapshot &fleet, const Server &replica);
-
 } // namespace baton

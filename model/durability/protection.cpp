@@ -5,6 +5,7 @@
 #include "model/analysis/phrase.h"
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
+#include "model/durability/upkeep.h"
 #include "model/text/printable.h"
 #include "model/topology/lineage.h"
 #include "model/topology/skippedtransactions.h"
@@ -21,6 +22,22 @@ struct Shortfall {
     QString reason, why, remedy;
 };
 
+QString remedyForDoubt(QStringView reason, const Instance &master)
+{
+    if (reason == u"starts-writable")
+        return u"Set read_only=ON in my.cnf. Then switch over, and restart it while it is a replica."_s;
+    if (reason == u"alone")
+        return u"Start replication on a replica, or add one."_s;
+    if (reason == u"unknown-client")
+        return u"Discover that replica, or switch its semi-sync off."_s;
+    if (reason != u"restored")
+        return {};
+    return u"Make sure that no other server was promoted, then "_s
+        + (master.readOnly ? u"run set-writeable -i %1."_s
+                           : u"start a semi-sync replica, or switch semi-sync off on %1."_s)
+              .arg(master.key.toString());
+}
+
 Shortfall withoutPolicy(const Cluster &cluster, const Server &master, const Policy &policy,
                         const ConfiguredDurability &configured)
 {
@@ -31,6 +48,10 @@ Shortfall withoutPolicy(const Cluster &cluster, const Server &master, const Poli
     if (!why.isEmpty())
         return {u"unsupported"_s, u"it stays unmanaged, because %1"_s.arg(why),
                 u"Change that, or set Durability to unmanaged for this cluster."_s};
+    // Its record is lost, as with a restore of an older backup. It may be a replaced master, whose timeout is its fence.
+    if (hasWaitingCommits(master) && hasPolicySettings(master.instance.semiSync))
+        return {u"not-begun"_s, u"commits wait for a replica, and Baton has no record of this master"_s,
+                remedyForDoubt(u"restored", master.instance)};
     const DurabilityRecord record{configured.policy, configured.acrossDataCenters};
     const auto canAcknowledge = [&](const ServerPtr &replica) {
         return replica->observation.valid() && replica->instance.isReplicating()
@@ -56,22 +77,6 @@ Shortfall crashRisk(const Instance &master)
                 u"%1 can remove acknowledged commits from its binary log when it restarts"_s.arg(name),
                 u"Remove init_rpl_role from my.cnf, and restart the server."_s};
     return {};
-}
-
-QString remedyForDoubt(QStringView reason, const Instance &master)
-{
-    if (reason == u"starts-writable")
-        return u"Set read_only=ON in my.cnf."_s;
-    if (reason == u"alone")
-        return u"Start replication on a replica, or add one."_s;
-    if (reason == u"unknown-client")
-        return u"Discover that replica, or switch its semi-sync off."_s;
-    if (reason != u"restored")
-        return {};
-    return u"Make sure that no other server was promoted, then "_s
-        + (master.readOnly ? u"run set-writeable -i %1."_s
-                           : u"start a semi-sync replica, or switch semi-sync off on %1."_s)
-              .arg(master.key.toString());
 }
 
 Shortfall underPolicy(const Cluster &cluster, const Server &master, const DurabilityRecord &record,
@@ -109,14 +114,6 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
                 u"Remove binlog_do_db, binlog_ignore_db and replicate_events_marked_for_skip from its my.cnf, and restart it."_s};
     }
     return crashRisk(master.instance);
-}
-
-/// Two probes in a row have found waiting commits, and none was acknowledged between them.
-bool hasWaitingCommits(const Server &master)
-{
-    const Observation &seen = master.observation;
-    return seen.valid() && master.instance.commits.waiting > 0 && seen.unacknowledgedSince != kNever
-        && seen.lastAnswered - seen.unacknowledgedSince >= 1s;
 }
 
 /// What happens to commits once no replica is left to acknowledge them.
@@ -166,6 +163,21 @@ qsizetype countUsable(const Cluster &cluster, const Server &master, const Durabi
 }
 
 } // namespace
+
+bool hasWaitingCommits(const Server &master)
+{
+    return master.observation.valid() && master.instance.commits.waiting > 0 && unacknowledgedFor(master) >= 1s;
+}
+
+QString warningOfForget(const Server &server)
+{
+    const DurabilityRecord *record = server.marks.record->durability ? &*server.marks.record->durability : nullptr;
+    if (!record || record->successor.isValid() || server.instance.replication.master.isValid())
+        return {};
+    return u"Baton no longer keeps the durability policy of %1, so its commits wait without a time limit when no replica "
+           "acknowledges them. If it is the current master, run there: SET GLOBAL rpl_semi_sync_%2_enabled = OFF"_s.arg(
+               server.key().toString(), server.instance.semiSync.sourceWords ? u"source"_s : u"master"_s);
+}
 
 QString toString(ProtectionState state)
 {

@@ -53,4 +53,10 @@ QStringList protectionLines(const Protection &protection);
 QJsonObject toJson(const Protection &protection);
 Protection protectionFrom(const QJsonObject &json);
 
+/// Two probes in a row have found waiting commits, and none was acknowledged between them.
+bool hasWaitingCommits(const Server &master);
+
+/// What an operator must know who forgets a master whose policy stays in effect; empty for all other servers.
+QString warningOfForget(const Server &server);
+
 } // namespace baton

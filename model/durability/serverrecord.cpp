@@ -99,7 +99,6 @@ QJsonObject toJson(const DurabilityRecord &record)
             {u"unacknowledgedCommits"_s, record.unacknowledgedCommits},
             {u"former"_s, formerSettingsJson(record)},
             {u"revision"_s, record.revision},
-            {u"rolledBack"_s, record.isRolledBack},
             {u"restored"_s, record.isRestored}};
 }
 
@@ -122,7 +121,6 @@ DurabilityRecord durabilityRecordFrom(const QJsonObject &json)
     record.unacknowledgedCommits = json[u"unacknowledgedCommits"].toInteger();
     readFormerSettings(json[u"former"], record);
     record.revision = json[u"revision"].toInteger();
-    record.isRolledBack = json[u"rolledBack"].toBool();
     record.isRestored = json[u"restored"].toBool();
     return record;
 }
@@ -136,6 +134,8 @@ QJsonObject toJson(const ServerRecord &record)
         json.insert(u"past", toJson(facts.past));
     if (const LastingFacts &facts = record.facts; !facts.discardedGtids.isEmpty())
         json.insert(u"discarded", withServer(facts.discardedFrom, {{u"gtids"_s, facts.discardedGtids}}));
+    if (record.repair)
+        json.insert(u"repair", toJson(*record.repair));
     return json;
 }
 
@@ -146,6 +146,8 @@ ServerRecord serverRecordFrom(const QJsonObject &json)
         record.durability = durabilityRecordFrom(json[u"durability"].toObject());
     record.facts = {serverPastFrom(json[u"past"].toObject()), json[u"discarded"][u"gtids"].toString(),
                     serverIn(json[u"discarded"])};
+    if (json.contains(u"repair"))
+        record.repair = pendingRepairFrom(json[u"repair"].toObject());
     return record;
 }
 
@@ -190,6 +192,14 @@ const DurabilityRecord *durabilityOf(const Server &master)
 {
     const std::optional<DurabilityRecord> &record = master.marks.record->durability;
     return record && record->phase != DurabilityPhase::Ending ? &*record : nullptr;
+}
+
+const PendingRepair *threadRepairOf(const Server &replica)
+{
+    const std::optional<PendingRepair> &repair = replica.marks.record->repair;
+    const InstanceKey &source = replica.instance.replication.master;
+    return repair && repair->source && (repair->source == source || repair->interimSources.contains(source)) ? &*repair
+                                                                                                             : nullptr;
 }
 
 bool isSameRun(qint64 startedAt, qint64 other)

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "model/durability/durabilitypolicy.h"
+#include "model/durability/pendingrepair.h"
 #include "model/topology/fleet.h"
 
 #include <QJsonObject>
@@ -55,7 +56,8 @@ struct DurabilityRecord {
     QString required{};      ///< GTIDs that any new master must have
     InstanceKey successor{}; ///< set before another server is promoted; from then on this one never goes on alone
 
-    /// When the master was seen writable with the next two values. Older responses of the master say nothing against the record.
+    /// When the master was seen writable with the next two values, or last seen before its promotion. Older responses of the master say
+    /// nothing against the record.
     Wall confirmed{};
     qint64 masterStartedAt = 0;       ///< 0 until Baton has seen it writable
     qint64 unacknowledgedCommits = 0; ///< Rpl_semi_sync_master_no_tx
@@ -64,7 +66,6 @@ struct DurabilityRecord {
     QMap<InstanceKey, bool> formerReplicas{}; ///< whether the replica side was enabled then
     qint64 revision = 0;                      ///< grows with each change, except those of a failover or switchover
 
-    bool isRolledBack = false; ///< a failover was, and may have left one of `replicas` detached
     /// It comes from a backup or a former raft group, so the master may have been replaced since. Baton does not help that master
     /// to commit until it does so by itself, or a person makes it writable.
     bool isRestored = false;
@@ -85,6 +86,7 @@ struct LastingFacts {
 struct ServerRecord {
     std::optional<DurabilityRecord> durability{}; ///< for a master under a policy
     LastingFacts facts{};
+    std::optional<PendingRepair> repair{};
 
     bool operator==(const ServerRecord &) const = default;
 };
@@ -103,6 +105,9 @@ Observation withRecordedFacts(const Server &server, const LastingFacts &former);
 
 /// The record of a master whose policy is in effect; otherwise null. It lives as long as `master`.
 const DurabilityRecord *durabilityOf(const Server &master);
+
+/// The repair that is pending for the threads of its present link; otherwise null. It lives as long as `replica`.
+const PendingRepair *threadRepairOf(const Server &replica);
 
 /// Whether two values of Instance::startedAt are known, and belong to the same run of a server.
 bool isSameRun(qint64 startedAt, qint64 other);

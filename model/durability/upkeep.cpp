@@ -33,6 +33,8 @@ public:
 
     DurabilityStep next() const
     {
+        if (m_view.isBeforePromotion)
+            return m_record.isRestored ? DurabilityStep() : endStall();
         if (m_record.isRestored)
             return verifyRestored();
         DurabilityStep waiting;
@@ -252,8 +254,11 @@ private:
         record.settingsDigest = digest;
         record.policy = isKeyChanged || wanted.isNamed ? wanted.policy : m_record.policy;
         record.acrossDataCenters = wanted.acrossDataCenters || (!isKeyChanged && m_record.acrossDataCenters);
-        if (record.policy == DurabilityPolicy::Unmanaged || m_view.master.isCoMaster)
+        const bool isUnmanaged = record.policy == DurabilityPolicy::Unmanaged;
+        if ((isUnmanaged && m_view.mayEnd) || m_view.master.isCoMaster || m_view.isForgotten)
             return store(inPhase(Phase::Ending), u"The durability policy of %1 ends"_s.arg(m_name));
+        if (isUnmanaged)
+            return {};
         if (record.policy == DurabilityPolicy::Strict && record.phase == Phase::Alone)
             record.phase = Phase::Unconfirmed;
         return record == m_record ? DurabilityStep() : store(record);
@@ -285,27 +290,44 @@ private:
         return {};
     }
 
+    /// A replica's read position moves only when an event is complete.
+    bool isAnyReceiving() const
+    {
+        const Duration lately = Duration(m_view.policy.durability.aloneAfter) / 2;
+        const auto isReceiving = [&](const ServerPtr &one) {
+            return isAcknowledging(*one) && one->observation.readUnchangedSince != kNever
+                && m_view.now - one->observation.readUnchangedSince < lately;
+        };
+        return m_master.semiSync.clients > 0
+            && (m_view.lastTransfer > m_view.now - lately || std::ranges::any_of(m_replicas, isReceiving));
+    }
+
     DurabilityStep endStall() const
     {
-        const Observation &seen = m_view.master.observation;
-        if (seen.unacknowledgedSince == kNever || seen.lastAnswered <= seen.unacknowledgedSince)
+        const Duration stalled = unacknowledgedFor(m_view.master);
+        if (stalled == Duration::zero())
             return {};
-        const Duration stalled = seen.lastAnswered - seen.unacknowledgedSince;
-        // A replica does not acknowledge what it received before its semi-sync was enabled.
-        const bool isUnreleased =
-            m_master.commits.waiting > 0 && stalled >= 1s && m_view.now - m_view.lastHelp >= kAloneAfter;
-        if (isUnreleased && std::ranges::any_of(m_replicas, [this](const ServerPtr &one) { return isCaughtUp(*one); }))
-            return {Action::ReleaseCommits};
-        const auto isReceiving = [this](const ServerPtr &one) {
-            return isAcknowledging(*one) && one->observation.readUnchangedSince != kNever
-                && m_view.now - one->observation.readUnchangedSince < kAloneAfter / 2;
+        const Duration limit = m_view.policy.durability.aloneAfter;
+        const auto any = [this](auto holds) {
+            return std::ranges::any_of(m_replicas, [&](const ServerPtr &one) { return holds(*one); });
         };
-        if (stalled < kAloneAfter || (m_master.semiSync.clients > 0 && std::ranges::any_of(m_replicas, isReceiving)))
+        // A replica does not acknowledge what it received before its semi-sync was enabled, or before it reconnected.
+        const bool mayRelease =
+            m_master.commits.waiting > 0 && stalled >= 1s && m_view.lastHelp <= m_view.now - kReleaseInterval;
+        if (mayRelease && (isStrict() || stalled < limit + 1s)
+            && any([this](const Server &one) { return isCaughtUp(one); }))
+            return {Action::ReleaseCommits};
+        if (stalled < limit || isAnyReceiving())
             return {Action::Look};
-        const bool hasTimeLeft = stalled < kAloneAfter + 1s;
+        const bool hasTimeLeft = stalled < limit + 1s;
         if (const ServerPtr spare = spareReplica(); spare && (hasTimeLeft || isStrict()))
             return enable(*spare);
-        if (isStrict() || (hasTimeLeft && m_view.lastHelp > seen.unacknowledgedSince + kAloneAfter))
+        // Waiting commits can keep MariaDB from sending its binary log to a replica that has reconnected.
+        if (isStrict() && mayRelease && m_master.version.isMariaDb() && any(isAcknowledging))
+            return {Action::ReleaseCommits};
+        if (isStrict())
+            return {any(isAcknowledging) ? Action::Look : Action::None};
+        if (hasTimeLeft && m_view.lastHelp > m_view.master.observation.unacknowledgedSince + limit)
             return {Action::Look};
         return goAlone();
     }
@@ -318,7 +340,6 @@ private:
         DurabilityStep step = store(withOutsiders());
         DurabilityRecord &record = *step.record;
         record.phase = Phase::Protected;
-        record.isRolledBack = false;
         for (const InstanceKey &key : record.replicas.keys()) {
             const ServerPtr replica = m_view.cluster.find(key);
             const bool isReachable = replica && replica->observation.valid();
@@ -446,6 +467,7 @@ private:
         return {hasChanged || std::ranges::any_of(m_replicas, hasJustStarted) ? Action::Look : Action::None};
     }
 
+    static constexpr Duration kReleaseInterval = 3s;
     static constexpr int kLocalRank = 2;
     static constexpr int kRestartingRank = 4; ///< a job is about to restart it, or has just done so
     static constexpr int kNoRank = 5;
@@ -461,8 +483,9 @@ private:
 DurabilityStep beginPolicy(const DurabilityView &view)
 {
     const ConfiguredDurability wanted = configuredDurability(view.cluster, view.policy);
-    if (wanted.policy == DurabilityPolicy::Unmanaged || !view.mayBegin || view.master.instance.readOnly
-        || isLostInRecovery(view.master.marks) || !whyNoPolicy(view.cluster, view.master, view.policy).isEmpty())
+    if (wanted.policy == DurabilityPolicy::Unmanaged || !view.mayBegin || view.isForgotten || view.isBeforePromotion
+        || view.master.instance.readOnly || isLostInRecovery(view.master.marks)
+        || !whyNoPolicy(view.cluster, view.master, view.policy).isEmpty())
         return {};
     DurabilityRecord record{wanted.policy, wanted.acrossDataCenters, view.policy.durability.digest()};
     const auto canAcknowledge = [&](const ServerPtr &replica) {
@@ -488,9 +511,17 @@ DurabilityStep nextDurabilityStep(const DurabilityView &view)
     const std::optional<DurabilityRecord> &record = view.master.marks.record->durability;
     if (!record)
         return beginPolicy(view);
-    if (record->successor.isValid())
+    if (record->successor.isValid() || (view.isBeforePromotion && record->phase == Phase::Ending))
         return {};
     return record->phase == Phase::Ending ? DurabilityStep{Action::Restore} : Upkeep(view, *record).next();
+}
+
+Duration unacknowledgedFor(const Server &master)
+{
+    const Observation &seen = master.observation;
+    return seen.unacknowledgedSince == kNever || seen.lastAnswered <= seen.unacknowledgedSince
+        ? Duration::zero()
+        : seen.lastAnswered - seen.unacknowledgedSince;
 }
 
 std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, const DurabilityRecord &record)
@@ -498,7 +529,7 @@ std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, c
     DurabilityRecord changed = record;
     for (auto entry = changed.replicas.begin(); entry != changed.replicas.end(); ++entry) {
         const ServerPtr replica = cluster.find(entry.key());
-        if (replica && !entry->mayHaveMoved && !replica->observation.discardedGtids.isEmpty())
+        if (replica && hasDiscardedCommits(*replica, record))
             entry->startedAt = 0;
     }
     return changed == record ? std::nullopt : std::optional(changed);

@@ -11,8 +11,6 @@ namespace baton {
 
 // What Baton does to keep a durability policy while the master is reachable, one step at a time.
 
-/// After this long without an acknowledgement, other replicas take over, or the master goes on alone.
-constexpr Duration kAloneAfter = 3s;
 /// How long a replica that does not respond stays in the record, at least.
 constexpr Duration kLeavesAfter = 5s;
 
@@ -33,7 +31,11 @@ struct DurabilityView {
     QSet<InstanceKey> triedLately{};  ///< replicas that Baton could not change, or has just disconnected
     QSet<InstanceKey> reconnecting{}; ///< those of the last kReconnectsWithin
     Mono lastHelp = kNever;           ///< of the last EnableReplica or ReleaseCommits
+    Mono lastTransfer = kNever;       ///< when a replica was last seen to receive a part of a large event
     bool mayBegin = true;             ///< every node obeys the record
+    bool mayEnd = true;               ///< every node has the same value of Durability
+    bool isForgotten = false;         ///< an operator forgets the cluster, which ends its policy
+    bool isBeforePromotion = false; ///< a plan is about to replace the master, so only waiting commits are attended to
 };
 
 enum class DurabilityAction {
@@ -44,7 +46,7 @@ enum class DurabilityAction {
     SwitchOn, ///< set kPolicySemiSync on the master
     EnableReplica,
     DisableReplica,
-    ReleaseCommits, ///< write an event whose acknowledgement covers the commits that wait
+    ReleaseCommits, ///< end the wait of commits whose acknowledgement was lost, while semi-sync stays on
     Disconnect,     ///< end the replica's dump thread on the master
     Restore,        ///< set the former settings, and then delete the record
 };
@@ -58,8 +60,11 @@ struct DurabilityStep {
     QString why{};                 ///< for the log; empty for routine changes
 };
 
-/// The master must be reachable, and no failover or switchover may be under way.
+/// The master must be reachable.
 DurabilityStep nextDurabilityStep(const DurabilityView &view);
+
+/// For how long probes have shown that no commit of this master is acknowledged, or could be.
+Duration unacknowledgedFor(const Server &master);
 
 /// The record after this node has seen one of its replicas lose a relay log; nothing if that changes nothing. For a master that is down.
 std::optional<DurabilityRecord> withDiscardedRelayLogs(const Cluster &cluster, const DurabilityRecord &record);

@@ -55,7 +55,8 @@ QList<InstanceKey> foundAgain(const FleetSnapshot &fleet, const Policy &policy, 
     QList<InstanceKey> found;
     const QHash<QString, int> roots = rootsPerAlias(fleet);
     for (const ServerPtr &server : fleet.servers) {
-        if (!server->marks.downtime || !isLostInRecovery(server->marks)
+        // A plan that holds the server in maintenance may still be rolled back.
+        if (!server->marks.downtime || !isLostInRecovery(server->marks) || server->marks.inMaintenance
             || (wallNow - server->marks.downtime->begin < kLostAtLeast && !isProbedSinceLost(fleet, *server))
             || !freshnessOf(server->observation, policy, now, wallNow).valid)
             continue;

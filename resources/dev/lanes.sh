@@ -15,12 +15,11 @@ lanes_full="$lanes_quick minimal system-mariadb system-asan system-mysql97 syste
 # Run only when named: a MySQL 5.6 that is had only as a stranger's package; a server that speaks as its neighbours do.
 lanes_all="$lanes_default${lanes_full#"$lanes_quick"} system-mysql56 system-mysql80"
 readonly cannot_be_had=69
-# The release that raft-upgrade upgrades from, the one that the benchmarks compare with, and where their programs are kept between runs.
-readonly previous_commit=13cf6ad55e2b31f4f5abb12dd44dec065d531b28
+# The releases that raft-upgrade upgrades from, the one that the benchmarks compare with, and where their programs are kept between runs.
+readonly previous_commits=(13cf6ad55e2b31f4f5abb12dd44dec065d531b28 65679c3eb52c20a0c0cf0f5883351752855f0b52)
 # shellcheck disable=SC2034 # ./dev reads it
 readonly baseline_commit=0b127aa4efeadfa21d896680d2eb6ef3dc979ffa
 readonly kept_releases=${XDG_CACHE_HOME:-$HOME/.cache}/baton/releases
-readonly previous_baton=$kept_releases/$previous_commit/baton
 
 cmd_test() {
   local wanted=() chosen=$lanes_default require=no lane
@@ -125,12 +124,13 @@ lacks_clang() { [[ $1 =~ (asan|tsan|fuzz)$ ]] && ! command -v clang++ >/dev/null
 
 # Builds everything before the first test, so that no test competes with a compiler.
 build_lanes() {
-  local lane needs
+  local lane needs commit
   build dev
   for lane in $1; do
     read -ra needs <<<"$(needs_of "$lane")"
     [ ${#needs[@]} -eq 0 ] || lacks_clang "$lane" || build "${needs[@]}"
-    [ "$lane" != raft-upgrade ] || build_release dev "$previous_baton" "$previous_commit"
+    [ "$lane" = raft-upgrade ] || continue
+    for commit in "${previous_commits[@]}"; do build_release dev "$kept_releases/$commit/baton" "$commit"; done
   done
 }
 
@@ -264,11 +264,15 @@ lane_arm64() { platform_lane packages.platforms.Arm64 demo; }
 lane_docker() { container_lane packages.compose; }
 lane_kubernetes() { container_lane packages.kubernetes kubernetes; }
 lane_raft_upgrade() {
-  if [ ! -x "$previous_baton" ]; then
-    why="this clone lacks commit ${previous_commit:0:7}: git fetch --unshallow"
-    return
-  fi
-  python_lane system --previous "$previous_baton"
+  local commit programs=()
+  for commit in "${previous_commits[@]}"; do
+    if [ ! -x "$kept_releases/$commit/baton" ]; then
+      why="this clone lacks commit ${commit:0:7}: git fetch --unshallow"
+      return
+    fi
+    programs+=("$kept_releases/$commit/baton")
+  done
+  python_lane system --previous "${programs[@]}"
 }
 lane_chaos() {
   if ! unshare --user --map-root-user --net true 2>/dev/null && ! unshare --net true 2>/dev/null; then

@@ -25,7 +25,7 @@ export const moveTo = (action, { operation: [kind, ...target] }) => ({ kind, tar
 function isGrave({ kind, isCoMaster }, preview) {
   if ('tasks' in preview) return preview.tasks.some(task => task.newMaster);
   return operationOf(kind).isDangerous || preview.outageMicroseconds !== undefined || (kind === 'set-read-only' && isCoMaster)
-    || preview.warnings.some(warning => /^commits .*will wait/.test(warning))
+    || preview.warnings.some(warning => /^commits .*will wait| will commit alone /.test(warning))
     || preview.stages.some(stage => stage.steps.some(step => ['set-writeable', 'skip-transaction'].includes(step.kind)));
 }
 

@@ -75,6 +75,7 @@ struct HttpPorts {
     const Settings *settings = nullptr; ///< as `policy`
     std::function<std::optional<bool>(const QString &cluster, const InstanceKey &)> isReader{};
     JobBook *jobs = nullptr;
+    std::function<bool(const InstanceKey &master)> endPolicy{}; ///< see DurabilityKeeper::endPolicy(); blocks
 };
 
 /// The HTTP API and the feed on one port. Lives in the main thread and never blocks it; stops when destroyed.

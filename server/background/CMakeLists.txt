@@ -28,12 +28,10 @@ baton_add_library(baton_background
     publishing/recordnotices.cpp
     publishing/recoverycount.cpp
     repair/recoverydispatcher.cpp
-    repair/refusedreceivers.cpp
-    repair/rejoiner.cpp
+    repair/repairer.cpp
     repair/semisynckeeper.cpp
     checks/silentreplicalog.cpp
     repair/sourcelistrepair.cpp
-    repair/stragglers.cpp
     housekeeping/tlsmemory.cpp
     housekeeping/topologyrecorder.cpp
     taskscheduler.cpp

@@ -1,11 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/protection.h"
 #include "model/text/topologytext.h"
 #include "model/topology/fleetquestions.h"
 #include "server/cli/climarks.h"
 #include "server/cli/command.h"
 #include "server/cli/jsonoutput.h"
 #include "server/config/settings.h"
+#include "server/core/log.h"
 #include "server/store/tables/instancetable.h"
 #include "server/store/tables/nametable.h"
 
@@ -39,6 +41,9 @@ Status forget(const CommandContext &context)
     const Status forgotten = CliMarks(context)->forget(context.originator, key);
     if (!forgotten.ok())
         return forgotten.error().code == ErrorCode::NotFound ? notKnown(context, key) : forgotten.error();
+    const ServerPtr server = context.fleet().find(key);
+    if (const QString warning = server ? warningOfForget(*server) : QString(); !warning.isEmpty())
+        logWarning(warning);
     print(context, key);
     return Done{};
 }

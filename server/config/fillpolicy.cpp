@@ -105,7 +105,7 @@ void fillPolicy(Settings &s)
     p.recoverMasterFilters = s.recoverMasterClusterFilters;
     p.recoverIntermediateMasterFilters = s.recoverIntermediateMasterClusterFilters;
     p.clusterNameToAlias = s.clusterNameToAlias;
-    p.durability = {{}, s.durabilityAcrossDataCenters};
+    p.durability = {{}, s.durabilityAcrossDataCenters, std::chrono::seconds(s.durabilityAloneAfterSeconds)};
     for (const auto &[filter, value] : s.durability.asKeyValueRange())
         p.durability.byFilter.insert(filter, parseDurabilityPolicy(value).value_or(DurabilityPolicy::Unmanaged));
     p.hasSemiSyncPriorities = !s.detectSemiSyncEnforcedQuery.isEmpty();

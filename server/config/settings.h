@@ -223,6 +223,7 @@ struct Settings {
     qint64 maxLostTransactions = -1;
     QMap<QString, QString> durability; ///< by cluster filter
     QStringList durabilityAcrossDataCenters;
+    qint64 durabilityAloneAfterSeconds = 3;
     bool detectUnwritableMaster = false;
     qint64 recoverUnwritableMasterAfterSeconds = 0;
     bool coMasterRecoveryMustPromoteOtherCoMaster = true;

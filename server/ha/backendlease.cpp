@@ -26,7 +26,7 @@ Status BackendLease::renew()
     if (done.ok())
         done = compareWith(state.available);
     state.leadsUntil = m_leadsUntil;
-    state.nodesWithoutRecords = nodesWithoutRecords(state.available);
+    noteOtherNodes(state);
     state.leader = m_nodes.active().valueOr(std::nullopt);
     m_state.set(std::make_shared<const LeaderState>(std::move(state)));
     noticeChange(m_clock.now());
@@ -34,17 +34,19 @@ Status BackendLease::renew()
 }
 
 /// Commands and nodes without discovery never lead, and report nothing. They count as well, unless they have this node's version.
-QStringList BackendLease::nodesWithoutRecords(const QList<Node> &available)
+void BackendLease::noteOtherNodes(LeaderState &state)
 {
-    QStringList hosts;
-    const auto stored = available.size() > 1 ? m_nodes.reports().valueOr({}) : QHash<QString, QString>();
-    for (const Node &node : available) {
-        const bool obeys = stored.contains(node.token) ? obeysRecords(nodeReportFrom(jsonFrom(stored[node.token])))
-                                                       : node.version == m_self.version;
-        if (node.token != m_self.token && !obeys)
-            hosts << node.host;
+    const auto stored = state.available.size() > 1 ? m_nodes.reports().valueOr({}) : QHash<QString, QString>();
+    for (const Node &node : std::as_const(state.available)) {
+        if (node.token == m_self.token)
+            continue;
+        const bool hasReport = stored.contains(node.token);
+        const NodeReport report = nodeReportFrom(jsonFrom(stored.value(node.token)));
+        if (hasReport ? !obeysRecords(report) : node.version != m_self.version)
+            state.nodesWithoutRecords << node.host;
+        state.allKnowRepairs = state.allKnowRepairs && (!hasReport || report.knowsRepairs);
+        state.agreeOnDurability = state.agreeOnDurability && (!m_report || hasSameDurability(*m_report, report));
     }
-    return hosts;
 }
 
 /// Whether `node` ran on the host of `self`, and has not been seen since `self` started. It stays listed for some seconds.

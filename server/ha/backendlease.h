@@ -37,7 +37,7 @@ private:
     Status elect();
     Status takePart();
     Status compareWith(const QList<Node> &available);
-    QStringList nodesWithoutRecords(const QList<Node> &available);
+    void noteOtherNodes(LeaderState &state);
     Wall sharedNow() const;
 
     NodeTable m_nodes;

@@ -25,6 +25,8 @@ struct LeaderState {
     QString unfit{};               ///< why this node is not healthy even if its backend works; empty otherwise
     /// The other nodes that are not known to obey the records of servers: those of version 0.9.0 and earlier, and unreachable raft nodes.
     QStringList nodesWithoutRecords{};
+    bool allKnowRepairs = true;    ///< no node that responds is of version 0.10.0 or earlier
+    bool agreeOnDurability = true; ///< every node is known to have this node's value of Durability
 
     bool leads(Mono now) const { return now < leadsUntil; }
 };

@@ -60,17 +60,16 @@ QJsonObject toJson(const NodeReport &report)
     QJsonObject settings;
     for (const auto &[key, digest] : report.settings.asKeyValueRange())
         settings.insert(key, digest);
-    return {{u"healthy"_s, report.isHealthy},
-            {u"reachable"_s, report.view.reachable},
-            {u"orphans"_s, report.view.orphans},
-            {u"blindClusters"_s, report.view.blindClusters},
-            {u"settings"_s, settings}};
+    return {{u"healthy"_s, report.isHealthy},    {u"reachable"_s, report.view.reachable},
+            {u"orphans"_s, report.view.orphans}, {u"blindClusters"_s, report.view.blindClusters},
+            {u"settings"_s, settings},           {u"knowsRepairs"_s, report.knowsRepairs}};
 }
 
 NodeReport nodeReportFrom(const QJsonObject &json)
 {
     NodeReport report{json[u"healthy"].toBool(true),
                       {json[u"reachable"].toInt(), json[u"orphans"].toInt(), json[u"blindClusters"].toInt()}};
+    report.knowsRepairs = json[u"knowsRepairs"].toBool();
     const QJsonObject settings = json[u"settings"].toObject();
     for (const QString &key : settings.keys())
         report.settings.insert(key, settings[key].toString());
@@ -80,6 +79,11 @@ NodeReport nodeReportFrom(const QJsonObject &json)
 bool obeysRecords(const NodeReport &report)
 {
     return report.settings.contains(u"Durability"_s); // both came with the same version
+}
+
+bool hasSameDurability(const NodeReport &one, const NodeReport &other)
+{
+    return !obeysRecords(other) || one.settings.value(u"Durability"_s) == other.settings.value(u"Durability"_s);
 }
 
 QStringList settingsDifferences(const NodeReport &own, const NodeReports &others)

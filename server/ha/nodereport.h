@@ -25,6 +25,7 @@ struct NodeReport {
     bool isHealthy = true;
     ServerView view{};
     QMap<QString, QString> settings{}; ///< a digest for each key that must be equal on all nodes
+    bool knowsRepairs = true;          ///< see PendingRepair
 };
 /// By the node's name.
 using NodeReports = QMap<QString, NodeReport>;
@@ -35,6 +36,7 @@ NodeReport nodeReportFrom(const QJsonObject &json);
 
 /// Whether the node's version obeys the records of servers.
 bool obeysRecords(const NodeReport &report);
+bool hasSameDurability(const NodeReport &one, const NodeReport &other);
 
 /// One sentence for each node whose settings differ. Keys that only one side knows are not compared.
 QStringList settingsDifferences(const NodeReport &own, const NodeReports &others);

@@ -155,10 +155,14 @@ LeaderState RaftLeadership::state() const
     for (const Greeting &member : now->answering) {
         if (member.name == now->name || obeysRecords(member.report))
             state.nodesWithoutRecords.removeAll(member.name);
+        state.allKnowRepairs = state.allKnowRepairs && member.report.knowsRepairs;
+        state.agreeOnDurability =
+            state.agreeOnDurability && hasSameDurability(now->answering.first().report, member.report);
         state.available << member.process;
         if (member.name == now->leader)
             state.leader = member.process;
     }
+    state.agreeOnDurability = state.agreeOnDurability && state.available.size() >= now->members.size();
     std::sort(state.available.begin(), state.available.end(), [](const Node &one, const Node &other) {
         return std::tie(one.host, one.token) < std::tie(other.host, other.token);
     });

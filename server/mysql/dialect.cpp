@@ -148,6 +148,11 @@ QString ReplicationWords::resetReplication() const
     return named(words({"RESET", m_dialect.replica, "ALL"}));
 }
 
+QString ReplicationWords::resetRelayLog() const
+{
+    return named(words({"RESET", m_dialect.replica}));
+}
+
 QString ReplicationWords::option(const char *name, const QString &value) const
 {
     return QStringLiteral("%1_%2=%3").arg(QString::fromLatin1(m_dialect.change.side), QString::fromLatin1(name), value);

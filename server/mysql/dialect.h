@@ -160,6 +160,8 @@ public:
     QString startApplier() const;
     /// Forgets the master and everything received (RESET … ALL).
     QString resetReplication() const;
+    /// Deletes the relay log and the delay, and keeps the source and its account (RESET REPLICA).
+    QString resetRelayLog() const;
     /// Points a GTID replica to a master. `usingGtid` is MariaDB's current Using_Gtid: `replica_pos` stays, anything else becomes
     /// `slave_pos`, because a replica that once was a master must not use `current_pos` (MariaDB manual, "Global Transaction ID"). `delay`:
     /// MASTER_DELAY in seconds; empty: as it is.

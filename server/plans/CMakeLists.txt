@@ -2,5 +2,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 baton_add_library(baton_plans
   SOURCES doubtfulpromotion.cpp durabilityrecords.cpp managedplans.cpp plandelegate.cpp planningagain.cpp planownership.cpp planrunner.cpp recordsteps.cpp
-    serverclaims.cpp
+    repairrecords.cpp rollback.cpp serverclaims.cpp
   LINK baton_steps baton_store)

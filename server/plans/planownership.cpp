@@ -1,21 +1,24 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How a runner makes sure that its plan has not been taken over by another process.
+#include "model/planning/repair/repairplan.h"
 #include "server/core/log.h"
 #include "server/plans/planrunner.h"
 
 namespace baton {
 
 /// With raft, a step that has begun is broken off when this node has ceased to lead, also if it was suspended meanwhile: the next leader
-/// may have finished the plan by then.
+/// may have finished the plan by then. A repair is broken off when a failover has closed it, which can happen at any moment.
 void PlanRunner::permitStatements()
 {
-    if (!m_records.plans.isReplicated())
+    constexpr Duration kProven = 700ms; // less than an election timeout
+    const bool isRepair = isRepairPlan(m_result.plan);
+    if (!m_records.plans.isReplicated() && !isRepair)
         return;
-    m_jobs.permitBy([&plans = m_records.plans, &clock = m_records.clock, uid = m_uid, ownership = m_ownership] {
-        constexpr Duration kProven = 700ms; // less than an election timeout
+    m_jobs.permitBy([&plans = m_records.plans, &clock = m_records.clock, uid = m_uid, ownership = m_ownership,
+                     proven = isRepair ? Duration::zero() : kProven] {
         const Mono asked = clock.now();
-        if (asked < ownership->recorded.load() + kProven)
+        if (asked < ownership->recorded.load() + proven)
             return Status(Done{});
         const Status ours = plans.stillOurs(uid);
         if (ours.ok())
@@ -30,7 +33,10 @@ void PlanRunner::permitStatements()
 void PlanRunner::noticeRefusal()
 {
     if (m_ownership->isRefused)
-        isTakenOver(Error{ErrorCode::Forbidden, QStringLiteral("no majority has confirmed this raft leader in time")});
+        isTakenOver(Error{ErrorCode::Forbidden,
+                          m_records.plans.isReplicated() && !isRepairPlan(m_result.plan)
+                              ? QStringLiteral("no majority has confirmed this raft leader in time")
+                              : QStringLiteral("a recovery needs its servers, or the backend is unavailable")});
 }
 
 /// A failed plan whose end cannot be recorded stays open. The node that takes it over runs its hooks, so this one must not.

@@ -96,6 +96,8 @@ Execution PlanRunner::concluded(bool successful)
     noticeRefusal();
     if (!successful && m_result.plan.successor.isValid())
         confirmOwnership();
+    if (!m_handedOver)
+        recordLeftovers(successful);
     m_result.handedOver = m_handedOver;
     m_result.successful = successful && !m_handedOver;
     m_result.outage = outageOf(m_done);
@@ -138,6 +140,7 @@ Execution PlanRunner::undo(const UnfinishedPlan &left)
     m_result = {};
     m_result.plan = left.plan;
     m_result.errors.append(QStringLiteral("the former process ended before the point of no return"));
+    m_former = left.steps;
     const Heartbeat heartbeat(m_records.plans, left.uid);
     permitStatements();
     takeBack(left.steps);
@@ -456,6 +459,9 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
         m_done.append(one.record);
         if (!one.status.ok())
             resumeOthers(one.record);
+        // These stop the IO thread for a moment, and no rollback may follow.
+        if (one.silent.isValid() && (step.kind == StepKind::StartReplication || step.kind == StepKind::ChangeSemiSync))
+            m_unrestored.append(one.record);
         if (step.kind == StepKind::FetchFromLogs)
             m_lessons.askedForLogs.insert(step.target, one.status.ok());
         const QString subject = step.target.toString();
@@ -492,97 +498,15 @@ bool PlanRunner::absorb(const QList<Ended> &ended)
     return good;
 }
 
-/// Tries once more to let a new master forget its old one. It would go on replicating from there, which only an operator can end then.
+/// Tries once more to let a new master forget its old one. It would go on replicating from there.
 void PlanRunner::forgetAgain(const StepRecord &failed)
 {
     const Ended again = runOne(failed.stage, failed.step);
     m_done.append(again.record);
     if (!again.status.ok())
-        m_result.errors.append(QStringLiteral("%1 still has a master: %2. End that: reset-replica -i %1")
-                                   .arg(failed.step.target.toString(), again.record.outcome));
-}
-
-/// For a target whose step failed: undoes what was done to it, and leaves it out of the rest of the plan.
-void PlanRunner::leave(const Ended &failed)
-{
-    const InstanceKey &key = failed.record.step.target;
-    m_result.left.append(key);
-    m_result.errors.append(QStringLiteral("%1 is left where it was: %2").arg(key.toString(), failed.record.outcome));
-    bool complete = true;
-    for (auto record = m_done.rbegin(); record != m_done.rend(); ++record) {
-        if (record->step.target == key)
-            takeBackOne(*record, complete);
-    }
-    m_done.removeIf([&key](const StepRecord &record) { return record.step.target == key; });
-}
-
-/// Takes back what was done, newest first. An old master whose successor did not take over may take writes again.
-void PlanRunner::takeBack(QList<StepRecord> done)
-{
-    if (!mayTakeBack() || !withdrawMasterChange(done))
-        return;
-    if (!m_result.pastNoReturn && std::exchange(m_isAnnounced, false))
-        m_delegate.notPassed();
-    bool complete = true;
-    for (auto it = done.rbegin(); it != done.rend() && !m_handedOver; ++it)
-        takeBackOne(*it, complete);
-    m_result.undone = complete && !m_handedOver;
-}
-
-void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
-{
-    const StepState was = record.state;
-    // An interrupted step changed nothing if it was on Baton's own records, or if its server was not reached.
-    if (was == StepState::Started && (!isServerStep(record.step.kind) || record.prior.isEmpty())) {
-        record.state = StepState::Skipped;
-        record.outcome = QStringLiteral("interrupted when the process ended");
-        record.ended = m_records.clock.wall();
-        (void)isTakenOver(m_records.plans.endStep(record));
-    }
-    const bool begun = was == StepState::Done || was == StepState::Started || was == StepState::Failed;
-    if (begun && record.step.kind == StepKind::HoldTraffic)
-        note(QStringLiteral("Undo hold-traffic: %1").arg(m_delegate.releaseTraffic(record.step.target).text));
-    if (!begun || !isServerStep(record.step.kind) || record.prior.isEmpty())
-        return;
-    const bool hasUndo = canBeTakenBack(record.step.kind);
-    // An interrupted step may have been carried out.
-    if (didForGood(record) || (!hasUndo && was != StepState::Failed)) {
-        complete = false;
-        m_result.errors.append(describeLasting(record.step));
-    }
-    if (!hasUndo)
-        return;
-    // An undo is not recorded before it is made, and the plan may have become another process's since the last record.
-    if (m_handedOver || isTakenOver(m_records.plans.stillOurs(m_uid))) {
-        complete = false;
-        return;
-    }
-    const StepOutcome outcome =
-        undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo());
-    if (was == StepState::Started)
-        resumeOthers(record);
-    note(QStringLiteral("Undo %1 %2: %3").arg(toString(record.step.kind), record.step.target.toString(), outcome.text));
-    if (!outcome.status.ok()) {
-        complete = false;
-        const QString server = record.step.target.toString();
-        // WriteGate names the remedy itself.
-        const bool isBlocked = outcome.status.error().code == ErrorCode::Refused && outcome.status.error().native == 0;
-        const bool isClosed = record.step.kind == StepKind::SetReadOnly || record.step.kind == StepKind::EndWriting;
         m_result.errors.append(
-            QStringLiteral("could not roll back %1 of %2: %3").arg(toString(record.step.kind), server, outcome.text)
-            + (isClosed && !isBlocked
-                   ? QStringLiteral(". It is read-only until somebody makes it writable: set-writeable -i %1")
-                         .arg(server)
-                   : QString()));
-        return;
-    }
-    if (didForGood(record))
-        return;
-    record.state = StepState::Undone;
-    record.outcome = outcome.text;
-    if (const Status recorded = m_records.plans.endStep(record); !recorded.ok() && !isTakenOver(recorded))
-        logError(QStringLiteral("Cannot record an undo: %1").arg(recorded.error().message));
-    m_records.events.publish(event::RecoveryStep{record});
+            QStringLiteral("%1 still has a master: %2. Baton ends that when it can, as does reset-replica -i %1")
+                .arg(failed.step.target.toString(), again.record.outcome));
 }
 
 } // namespace baton

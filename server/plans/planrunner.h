@@ -165,6 +165,7 @@ private:
     bool promotesAnother(const QList<Ended> &ended);
     bool isMasterAllTheSame(int index, const QList<Ended> &ended);
     void takeBack(QList<StepRecord> done);
+    void recordLeftovers(bool isSuccessful);
     void note(const QString &message) { m_delegate.note(message); }
 
     const PlanRecords m_records;
@@ -180,12 +181,13 @@ private:
         std::atomic<bool> isRefused{false}; ///< a statement was not permitted
     };
     const std::shared_ptr<Ownership> m_ownership = std::make_shared<Ownership>();
-    QList<StepRecord> m_former;   ///< of the process that began the plan
-    QList<StepRecord> m_done;     ///< of this execution
-    int m_passedAt = -1;          ///< the stage at which this execution passed the point of no return
-    bool m_isAnnounced = false;   ///< the delegate takes that point for passed
-    QSet<int> m_alreadyDone;      ///< ids of the newest revision that need not be repeated
-    Mailbox<Decision> m_unstored; ///< see Execution::unstored
+    QList<StepRecord> m_former;     ///< of the process that began the plan
+    QList<StepRecord> m_done;       ///< of this execution
+    QList<StepRecord> m_unrestored; ///< see PlanEnd
+    int m_passedAt = -1;            ///< the stage at which this execution passed the point of no return
+    bool m_isAnnounced = false;     ///< the delegate takes that point for passed
+    QSet<int> m_alreadyDone;        ///< ids of the newest revision that need not be repeated
+    Mailbox<Decision> m_unstored;   ///< see Execution::unstored
     Lessons m_lessons;
     QList<InstanceKey> m_unprepared; ///< servers that get no new master, because a step before that failed
 };

@@ -11,6 +11,7 @@
 #include "server/core/log.h"
 #include "server/mysql/dialect.h"
 #include "server/mysql/logs/errantlogs.h"
+#include "server/plans/repairrecords.h"
 #include "server/recovery/recoverer.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/steps/clientsessions.h"
@@ -263,13 +264,15 @@ void Recoverer::reopen(const InstanceKey &key) const
             return Done{};
         });
     if (done.ok())
-        logWarning(
+        return logWarning(
             QStringLiteral("%1 accepts writes again: no other server has taken over from it").arg(key.toString()));
-    else
-        logError(
-            QStringLiteral(
-                "%1 stays read-only after its failover was rolled back: %2. If it is the master: set-writeable -i %1")
-                .arg(key.toString(), done.error().message));
+    logError(QStringLiteral(
+                 "%1 stays read-only after its failover was rolled back: %2. If it is the master: set-writeable -i %1")
+                 .arg(key.toString(), done.error().message));
+    PendingRepair repair{.since = m_parts.clock.wall(), .master = key, .isWritable = true};
+    for (const Peer &peer : std::as_const(peers))
+        repair.mustRespond << peer.key;
+    (void)RepairRecords{m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost}.add({{key, repair}});
 }
 
 /// The newest recovery that replaced or promoted it.

@@ -327,7 +327,11 @@ RecoveryEnd Recoverer::recoverAsForecast(const FindingView &view, Forecast &know
     Recovery recovery = newRecovery(finding, tree);
     const PlanClaim claim(m_parts.claims, recovery.uid);
     recovery.detectionId = *detection;
-    if (const RecoveryEnd begun = begin(finding, *known.plan, order.has_value(), recovery); !begun.begun)
+    RecoveryEnd begun = begin(finding, *known.plan, order.has_value(), recovery);
+    if (!begun.begun && begun.verdict.gate != Gate::AntiFlapping && begun.verdict.gate != Gate::NotLeader
+        && m_parts.plans.interruptRepairs(serversOf(*known.plan), m_parts.clock.wall()).valueOr(false))
+        begun = begin(finding, *known.plan, order.has_value(), recovery);
+    if (!begun.begun)
         return begun;
 
     const std::shared_ptr<ServerJobs> jobs = serverJobs();
@@ -406,22 +410,6 @@ Status Recoverer::closeBefore(const InstanceKey &master,
     if (!closed.ok())
         demoted(master, false);
     return closed;
-}
-
-void Recoverer::noteAsMaster(const InstanceKey &successor) const
-{
-    const FleetPtr fleet = m_parts.watch.fleet();
-    const ServerPtr known = fleet->find(successor);
-    if (!known || !known->instance.isReplica())
-        return;
-    ProbeResult last;
-    last.answered = last.complete = true;
-    last.instance = known->instance;
-    last.instance.replication = {};
-    last.instance.readOnly = last.instance.superReadOnly = false;
-    const Observation &seen = known->observation;
-    m_parts.watch.adopt(successor, last, {seen.lastComplete, seen.lastAnswered, kNever, seen.lastSeenWall});
-    m_parts.watch.probeSoon({successor});
 }
 
 /// The cluster with new answers of all servers whose state decides, asked in parallel.

@@ -136,6 +136,25 @@ void releaseOldMaster(ServerJobs &jobs, const InstanceKey &master, bool isReplac
 
 } // namespace
 
+void Recoverer::noteAsMaster(const InstanceKey &successor) const
+{
+    const FleetPtr fleet = m_parts.watch.fleet();
+    const ServerPtr known = fleet->find(successor);
+    if (!known || !known->instance.isReplica())
+        return;
+    ProbeResult last;
+    last.answered = last.complete = true;
+    last.instance = known->instance;
+    last.instance.replication = {};
+    // Its semi-sync is from before the promotion. Without a start time, this response counts as no evidence about that.
+    if (last.instance.readOnly)
+        last.instance.startedAt = 0;
+    last.instance.readOnly = last.instance.superReadOnly = false;
+    const Observation &seen = known->observation;
+    m_parts.watch.adopt(successor, last, {seen.lastComplete, seen.lastAnswered, kNever, seen.lastSeenWall});
+    m_parts.watch.probeSoon({successor});
+}
+
 void Recoverer::noteMissedPromotions() const
 {
     constexpr Duration kRecent = 1h; // later, operators may have changed more than the records tell

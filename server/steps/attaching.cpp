@@ -281,7 +281,7 @@ StepOutcome attach(ServerJob &job, const Entrance &to, Threads starts, const Clo
         return failed(withoutSecret(linked.error(), to.secret));
     if (starts == Threads::None)
         return {Done{}, QStringLiteral("points to %1, and is not started").arg(to.master.toString())};
-    const StepOutcome done = pointTo(job, {to.master}, clock, deadline);
+    const StepOutcome done = pointTo(job, {.master = to.master, .mayResetRelayLog = true}, clock, deadline);
     // Compared by text, because MySQL 8.0 and later report error 1236 (binary logs are missing) under a number of their own.
     if (done.status.ok() || !done.status.error().message.contains(u"fatal error 1236"))
         return done;

@@ -46,11 +46,6 @@ constexpr auto kPrivileges = "SELECT GRANTEE AS account, MAX(PRIVILEGE_TYPE IN (
 constexpr auto kSupers = "SELECT CONCAT('''', User, '''@''', Host, '''') AS account, Super_priv = 'Y' AS ignores"
                          " FROM mysql.user";
 
-bool awaitsAcknowledgement(const ServerSession &one)
-{
-    return one.state.startsWith(u"Waiting for semi-sync", Qt::CaseInsensitive);
-}
-
 /// `session 12 of app@10.0.0.3:4711`
 QString titleOf(const ServerSession &one)
 {
@@ -139,14 +134,6 @@ const AccountRights *ignoringAccount(const ServerSession &one, const QList<Accou
     return account && account->ignoresReadOnly ? account : nullptr;
 }
 
-/// A session that has ended by itself meanwhile counts as ended.
-Status endSession(Session &session, qint64 id)
-{
-    constexpr int kNoSuchThread = 1094;
-    const Status killed = session.execute(QStringLiteral("KILL %1").arg(id));
-    return !killed.ok() && killed.error().native == kNoSuchThread ? Status(Done{}) : killed;
-}
-
 /// Sessions that hold a lock for which read_only waits; empty where the server does not tell.
 QSet<qint64> lockHolders(Session &session, const ServerVersion &version)
 {
@@ -162,6 +149,18 @@ QSet<qint64> lockHolders(Session &session, const ServerVersion &version)
 }
 
 } // namespace
+
+Status killSession(Session &session, qint64 id)
+{
+    constexpr int kNoSuchThread = 1094;
+    const Status killed = session.execute(QStringLiteral("KILL %1").arg(id));
+    return !killed.ok() && killed.error().native == kNoSuchThread ? Status(Done{}) : killed;
+}
+
+bool awaitsAcknowledgement(const ServerSession &one)
+{
+    return one.state.startsWith(u"Waiting for semi-sync", Qt::CaseInsensitive);
+}
 
 bool ServerSession::isServersOwn() const
 {
@@ -206,7 +205,7 @@ Status endListedSession(Session &session, const ServerSession &one)
             ErrorCode::Refused,
             QStringLiteral("%1 waits for a semi-sync acknowledgement: ending it could commit what no replica has")
                 .arg(titleOf(one))};
-    return endSession(session, one.id);
+    return killSession(session, one.id);
 }
 
 Status endClientSession(Session &session, qint64 id)
@@ -216,7 +215,7 @@ Status endClientSession(Session &session, qint64 id)
         if (one.id == id)
             return endListedSession(session, one);
     }
-    return endSession(session, id);
+    return killSession(session, id);
 }
 
 Status checkAwaitsNoAcknowledgement(Session &session, qint64 id)
@@ -250,7 +249,7 @@ Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &v
             result.complete = false;
             continue;
         }
-        if (endSession(session, one.id).ok()) {
+        if (killSession(session, one.id).ok()) {
             ++result.ended;
             continue;
         }
@@ -268,8 +267,34 @@ Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &v
     return result;
 }
 
+Status checkNoXProtocolClient(Session &session, const ServerVersion &version)
+{
+    if (version.isMariaDb())
+        return Done{};
+    // Not by the list of sessions, from which a killed one vanishes.
+    const QString counter = QStringLiteral("Mysqlx_worker_threads_active");
+    const Answer answer = session.ask(QStringLiteral("SHOW GLOBAL STATUS LIKE '%1'").arg(counter));
+    if (answer.error)
+        return *answer.error;
+    const ResultSet status = answer.sets.value(0);
+    if (status.isEmpty() || status.text(u"Variable_name") != counter || status.number(u"Value") == 0)
+        return Done{};
+    return Error{ErrorCode::Conflict,
+                 QStringLiteral("clients of the X Protocol, which KILL does not disconnect. If semi-sync were switched "
+                                "off, they would be told that their commits succeeded; end mysqld with kill -9")};
+}
+
+static bool hasWaitingSessions(Session &session)
+{
+    const Answer answer = session.ask(QStringLiteral("SHOW GLOBAL STATUS LIKE 'Rpl_semi_sync_%_wait_sessions'"));
+    const ResultSet status = answer.sets.value(0);
+    return answer.error || (status.text(u"Variable_name").endsWith(u"_wait_sessions") && status.number(u"Value") > 0);
+}
+
 Status endUnacknowledgedCommits(Session &session, const ServerVersion &version)
 {
+    if (const Status unheard = checkNoXProtocolClient(session, version); !unheard.ok() && hasWaitingSessions(session))
+        return unheard.error().within(QStringLiteral("commits wait for semi-sync"));
     BATON_TRY(sessions, sessionsOf(session));
     const auto clients = clientsAmong(sessions);
     if (std::none_of(clients.cbegin(), clients.cend(), awaitsAcknowledgement))
@@ -287,7 +312,7 @@ Result<QStringList> endWaitingWriters(Session &session)
     BATON_TRY(sessions, sessionsOf(session));
     QStringList ended;
     for (const ServerSession &one : clientsAmong(sessions)) {
-        if (one.waitsForLock() && endSession(session, one.id).ok())
+        if (one.waitsForLock() && killSession(session, one.id).ok())
             ended << titleOf(one);
     }
     return ended;
@@ -324,7 +349,7 @@ Result<QStringList> endIdleWriters(Session &session, const ServerVersion &versio
     QStringList ended;
     for (const ServerSession &one : clientsAmong(sessions)) {
         const bool isIdle = one.command == u"Sleep" && !spared.contains(one.id);
-        if (isIdle && ignoringAccount(one, accounts) && endSession(session, one.id).ok())
+        if (isIdle && ignoringAccount(one, accounts) && killSession(session, one.id).ok())
             ended << titleOf(one);
     }
     return ended;
@@ -337,7 +362,7 @@ Status endEventBodies(Session &session)
     for (const ServerSession &one : clientsAmong(sessions)) {
         if (one.command != u"Connect")
             continue;
-        if (const Status ended = endSession(session, one.id); !ended.ok())
+        if (const Status ended = killSession(session, one.id); !ended.ok())
             done = ended;
     }
     return done;
@@ -354,7 +379,7 @@ Result<int> endOpenTransactions(Session &session)
     for (const ServerSession &one : std::as_const(sessions.list)) {
         for (qsizetype row = 0; row < list.size(); ++row) {
             if (list.number(u"id", row) == one.id && !one.isServersOwn())
-                ended += endSession(session, one.id).ok() ? 1 : 0;
+                ended += killSession(session, one.id).ok() ? 1 : 0;
         }
     }
     return ended;

@@ -18,6 +18,11 @@ struct ServerSession {
     bool waitsForLock() const;
 };
 
+bool awaitsAcknowledgement(const ServerSession &one);
+
+/// Sends KILL without any check. A session that has ended by itself meanwhile counts as ended.
+Status killSession(Session &session, qint64 id);
+
 /// All sessions except the one that asks.
 struct ServerSessions {
     QString account; ///< the user that asks
@@ -44,6 +49,9 @@ enum class Unacknowledged { SparedUntilClosed, Ended };
 /// Baton's own account. Of the sessions that may not be ended, only those that hold a lock are
 /// named, where the server tells that (MySQL 8.0 and later). Their statements are never named.
 Result<EndedSessions> endClientSessions(Session &session, const ServerVersion &version, Unacknowledged commits);
+
+/// An error if a client of the X Protocol is connected. It would still get the result of a commit after its session was killed.
+Status checkNoXProtocolClient(Session &session, const ServerVersion &version);
 
 /// Ends all client sessions if one of them waits for a semi-sync acknowledgement; an error if any remains.
 Status endUnacknowledgedCommits(Session &session, const ServerVersion &version);

@@ -198,7 +198,7 @@ Status restoreLink(ServerJob &job, const QJsonObject &prior)
     return job.look();
 }
 
-StepOutcome restartThreads(ServerJob &job, const QJsonObject &prior)
+static StepOutcome startThreadsOf(ServerJob &job, const QJsonObject &prior)
 {
     if (!job.instance.threadsExist())
         return {Done{}, QStringLiteral("it does not replicate any more")};
@@ -228,10 +228,37 @@ StepOutcome restartThreads(ServerJob &job, const QJsonObject &prior)
     if (!prior.value(u"receiver").toBool())
         return {Done{}, QStringLiteral("its IO thread was stopped before")};
     return ended(executeEither(job, words.startReceiverBriefly(), words.startReceiver()),
-                 byCoordinates ? QStringLiteral(
-                     "its threads run as before, by coordinates: started with GTID it would have lost what "
-                     "is not applied yet. Use GTID again once that is done")
-                               : QStringLiteral("its threads run as before"));
+                 QStringLiteral("its threads run as before"));
+}
+
+StepOutcome restartThreads(ServerJob &job, const QJsonObject &prior)
+{
+    const bool losesGtid = job.instance.threadsExist() && discardsOnStart(job.instance);
+    StepOutcome outcome = startThreadsOf(job, prior);
+    outcome.isIncomplete = losesGtid;
+    if (losesGtid && outcome.status.ok())
+        outcome.text += QStringLiteral(
+            "; by coordinates until it has applied its relay log, which a start with GTID would discard");
+    return outcome;
+}
+
+StepOutcome whileApplied(ServerJob &job, SqlThreadWatch &watch, const std::function<StepOutcome()> &change)
+{
+    if (runningThreads(job.instance.replication) == Threads::None)
+        return change();
+    const QJsonObject before = linkState(job.instance);
+    const auto stopAndChange = [&]() -> StepOutcome {
+        Status ready = job.link.execute(wordsFor(job.instance).stopReceiver());
+        ready = ready.ok() ? job.look() : ready;
+        ready = ready.ok() ? drain(job, job.instance.replication.retrievedGtid, watch).status : ready;
+        ready = ready.ok() ? stopThreads(job) : ready;
+        ready = ready.ok() ? job.look() : ready;
+        return ready.ok() ? change() : failed(ready.error());
+    };
+    const StepOutcome changed = stopAndChange();
+    const Status looked = job.look();
+    const StepOutcome started = looked.ok() ? restartThreads(job, before) : failed(looked.error());
+    return changed.status.ok() && !started.status.ok() ? started : changed;
 }
 
 StepOutcome withoutAcknowledgements(ServerJob &job, const std::function<StepOutcome()> &work)
@@ -287,7 +314,9 @@ StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior)
     if (changed && !hasAppliedAll(job.instance))
         return {Done{},
                 QStringLiteral("it goes on applying what it has received, by coordinates and without its delay of %1 s")
-                    .arg(prior.value(u"delay").toInteger())};
+                    .arg(prior.value(u"delay").toInteger()),
+                {},
+                true};
     return ended(restoreLink(job, prior), QStringLiteral("its replication settings are restored"));
 }
 

@@ -13,6 +13,9 @@ namespace baton {
 ///
 /// A transaction that was received only in part is never applied. It is left out once nothing moves any more and every worker is idle.
 StepOutcome drain(ServerJob &job, const QString &received, SqlThreadWatch &watch);
+/// Makes a change that discards the relay log. If a thread runs, the replica first applies what it has received and stops, and its
+/// threads are started again afterwards.
+StepOutcome whileApplied(ServerJob &job, SqlThreadWatch &watch, const std::function<StepOutcome()> &change);
 /// Undoes a drain that failed or was interrupted: delay, GTID use and semi-sync are as before.
 StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior);
 

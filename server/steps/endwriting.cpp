@@ -5,6 +5,7 @@
 #include "server/mysql/dialect.h"
 #include "server/steps/clientsessions.h"
 #include "server/steps/disabledevents.h"
+#include "server/steps/waitingcommits.h"
 
 #include <future>
 
@@ -34,14 +35,17 @@ QString readOnlyIf(const Instance &demoted, bool withSuper, int patienceSeconds)
         + (super ? set(QStringLiteral("super_read_only")) : QString()) + set(QStringLiteral("read_only"));
 }
 
-/// Switches semi-sync off for a moment, because a session that was ended goes on waiting for its
-/// acknowledgement inside MySQL, and holds up read_only. No client hears of that commit any more.
-void liftSemiSync(ServerJob &job, const std::future<Status> &pending)
+/// Switches semi-sync off for a moment, because a session that was ended goes on waiting for its acknowledgement inside MySQL, and holds
+/// up read_only. It does so only if no client can hear of such a commit any more.
+void liftSemiSync(ServerJob &job, const std::future<Status> &pending, const InTheWay &inTheWay)
 {
     const SemiSync &semiSync = job.instance.semiSync;
     if (!job.look().ok() || !dialectFor(job.instance.version).semiSyncHoldsReadOnly || !semiSync.masterEnabled
-        || pending.wait_for(200ms) == std::future_status::ready
-        || !job.link.execute(ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, false)).ok())
+        || pending.wait_for(200ms) == std::future_status::ready)
+        return;
+    if (const Status unheard = disconnectCommittingClients(job.link, job.instance.version); !unheard.ok())
+        return inTheWay(unheard.error().message);
+    if (!job.link.execute(ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, false)).ok())
         return;
     pending.wait_for(1s);
     (void)job.link.execute(ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, true));
@@ -63,7 +67,7 @@ int clearTheWay(ServerJob &job, const std::future<Status> &pending, const InTheW
         if (!sessions->remaining.isEmpty())
             inTheWay(nameSessions(sessions->remaining));
         else if (sessions->complete)
-            liftSemiSync(job, pending);
+            liftSemiSync(job, pending, inTheWay);
     }
     return ended;
 }

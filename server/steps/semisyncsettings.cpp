@@ -58,9 +58,12 @@ Status endDumpThreads(ServerJob &job, const InstanceKey &key, const ServerPtr &r
 {
     BATON_TRY(sessions, sessionsOf(job.link));
     QList<ServerSession> threads = sessions.list;
-    const QString user = replica ? replica->instance.replication.user : QString();
-    threads.removeIf([&user](const ServerSession &one) {
-        return !one.command.startsWith(u"Binlog Dump") || (!user.isEmpty() && one.user != user);
+    QStringList users;
+    for (const ServerPtr &one : replica ? QList{replica} : others)
+        users << one->instance.replication.user;
+    users.removeAll(QString());
+    threads.removeIf([&users](const ServerSession &one) {
+        return !one.command.startsWith(u"Binlog Dump") || (!users.isEmpty() && !users.contains(one.user));
     });
     const auto isOwn = [&](const ServerSession &one) { return comesFrom(one, key, replica); };
     const auto isOfOther = [&others](const ServerSession &one) {
@@ -68,13 +71,11 @@ Status endDumpThreads(ServerJob &job, const InstanceKey &key, const ServerPtr &r
                                    [&one](const ServerPtr &other) { return comesFrom(one, other->key(), other); });
     };
     const bool isRecognised = std::ranges::any_of(threads, isOwn);
+    // Any other program may read the binary log too. Only a known replica has a known account.
+    const bool mayGuess = !isRecognised && replica && !users.isEmpty();
     for (const ServerSession &thread : std::as_const(threads)) {
-        constexpr int kNoSuchThread = 1094;
-        Status ended = (isRecognised ? isOwn(thread) : !isOfOther(thread))
-            ? job.link.execute(u"KILL %1"_s.arg(thread.id))
-            : Status(Done{});
-        if (!ended.ok() && ended.error().native != kNoSuchThread)
-            return ended;
+        if (mayGuess ? !isOfOther(thread) : isOwn(thread))
+            BATON_CHECK(killSession(job.link, thread.id));
     }
     return Done{};
 }

@@ -17,7 +17,7 @@ Status PermittedSession::execute(const QString &statement)
     return m_session->execute(statement);
 }
 
-Status PermittedSession::beginExclusive()
+Status PermittedSession::beginExclusive(const std::function<bool()> &mayEndHolder)
 {
     constexpr int kNoSuchThread = 1094;
     const auto take = [this](int seconds) {
@@ -31,6 +31,8 @@ Status PermittedSession::beginExclusive()
         && isConnectionError(answer.error->native)) // an idle connection may have been closed meanwhile
         answer = take(0);
     if (!answer.error && !answer.sets.first().flag(u"is_taken")) {
+        if (mayEndHolder && !mayEndHolder())
+            return Error{ErrorCode::Forbidden, QStringLiteral("a plan holds the lock baton-change"), 0};
         const Status ended = execute(QStringLiteral("KILL %1").arg(answer.sets.first().number(u"holder")));
         if (!ended.ok() && ended.error().native != kNoSuchThread)
             return ended.error().within(QStringLiteral("another session holds the lock baton-change"));

@@ -24,8 +24,8 @@ public:
     void permitBy(Permit permit) { m_permit = std::move(permit); }
     /// Takes the user lock that a session needs to change a server under a durability policy, and ends the session that has it. A
     /// statement of a former leader, or one that was given up, can then no longer arrive. Until endExclusive(), statements are sent on
-    /// this connection or not at all.
-    Status beginExclusive();
+    /// this connection or not at all. If `mayEndHolder` says no, the error is Forbidden.
+    Status beginExclusive(const std::function<bool()> &mayEndHolder = {});
     /// The same for a connection that has taken the lock in earlier work; `connection` is its opened().
     void continueExclusive(std::optional<std::chrono::steady_clock::time_point> connection)
     {

@@ -23,6 +23,7 @@
 #include "server/steps/stopping.h"
 #include "server/steps/tending.h"
 #include "server/steps/unfinishedtransaction.h"
+#include "server/steps/waitingcommits.h"
 #include "server/steps/waitingsteps.h"
 
 namespace baton {
@@ -266,7 +267,10 @@ constexpr std::array kServerSteps{
     StepRow{StepKind::SkipTransaction, [](ServerJob &job, const Task &) { return skipTransaction(job); },
             [](ServerJob &job, const Undoing &u) { return startAfterSkip(job, u.prior); }},
     StepRow{StepKind::ChangeGtidUse,
-            [](ServerJob &job, const Task &t) { return changeGtidUse(job, t.step.text == u"on"); }, takeBackLink},
+            [](ServerJob &job, const Task &t) {
+                return whileApplied(job, *t.watch, [&] { return changeGtidUse(job, t.step.text == u"on"); });
+            },
+            takeBackLink},
     StepRow{StepKind::EraseErrant, [](ServerJob &job, const Task &t) { return eraseErrant(job, t.step.text); },
             [](ServerJob &job, const Undoing &u) { return knowAgain(job, u.prior, u.step.text); }},
     StepRow{StepKind::InjectEmpty,
@@ -277,7 +281,10 @@ constexpr std::array kServerSteps{
                 return age ? purgeOldLogs(job, *age) : purgeLogs(job, t.step.text, t.clock);
             },
             stays},
-    StepRow{StepKind::SetDelay, [](ServerJob &job, const Task &t) { return setDelay(job, t.step.text.toLongLong()); },
+    StepRow{StepKind::SetDelay,
+            [](ServerJob &job, const Task &t) {
+                return whileApplied(job, *t.watch, [&] { return setDelay(job, t.step.text.toLongLong()); });
+            },
             takeBackLink},
     StepRow{StepKind::ChangeSemiSync,
             [](ServerJob &job, const Task &t) { return changeSemiSyncRole(job, t.step.text, t.step.other.isValid()); },
@@ -318,10 +325,7 @@ constexpr std::array kServerSteps{
             },
             [](ServerJob &job, const Undoing &) { return resetReplication(job); }},
     StepRow{StepKind::StartReplication,
-            [](ServerJob &job, const Task &t) {
-                return startReplication(job, t.step.text == kUntilItApplies, t.clock, t.deadline);
-            },
-            stays},
+            [](ServerJob &job, const Task &t) { return startReplication(job, t.step, t.clock, t.deadline); }, stays},
     StepRow{StepKind::AwaitReceived, nullptr, nullptr},
     StepRow{StepKind::Align,
             [](ServerJob &job, const Task &t) { return align(job, t.place, t.step.text == kThatFar, *t.watch); },
@@ -385,7 +389,8 @@ StepOutcome carryOut(ServerJob &job, const Task &task)
 {
     const StepRow &row = *rowOf(task.step.kind);
     job.channel = task.step.channel;
-    if (const Status looked = lookBeforeStep(job, row.reads, task.options.guard); !looked.ok())
+    const DurabilityGuard guard = waitsBehindCommits(task.step.kind) ? DurabilityGuard() : task.options.guard;
+    if (const Status looked = lookBeforeStep(job, row.reads, guard); !looked.ok())
         return failed(looked.error());
     // The caller has timed out: do not change the server now.
     if (task.deadline.passed(task.clock.now()))
@@ -421,7 +426,8 @@ StepOutcome takeBack(ServerJob &job, const Undoing &undoing, const DurabilityGua
     if (const Status works = undone.status.ok() && startsIoThread ? checkLogsIn(job, undoing.clock) : Status(Done{});
         !works.ok())
         return failed(works.error());
-    return undone.status.ok() ? ended(restoreSourceList(job, undoing.prior), undone.text) : undone;
+    const Status listed = undone.status.ok() ? restoreSourceList(job, undoing.prior) : Status(Done{});
+    return listed.ok() ? undone : failed(listed.error());
 }
 
 /// Whether that says that the connection to the server broke, or that it was broken because no answer came.

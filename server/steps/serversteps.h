@@ -14,8 +14,9 @@ namespace baton {
 /// What a step on a server found and did.
 struct StepOutcome {
     Status status = Done{};
-    QString text;         ///< in words, for the record
-    InstanceKey silent{}; ///< the server that did not answer, or hung up; not set where all did
+    QString text;              ///< in words, for the record
+    InstanceKey silent{};      ///< the server that did not answer, or hung up; not set where all did
+    bool isIncomplete = false; ///< of a rollback that has succeeded, and must leave a setting for later
 };
 
 /// How far a successor had applied its master's binlog when it was made writable.

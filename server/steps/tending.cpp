@@ -5,7 +5,9 @@
 #include "model/gtid/gtidset.h"
 #include "model/gtid/mariadbgtid.h"
 #include "model/gtid/transactions.h"
+#include "model/planning/repair/repairplan.h"
 #include "server/steps/clientsessions.h"
+#include "server/steps/draining.h"
 #include "server/steps/waitingsteps.h"
 
 #include <QRegularExpression>
@@ -247,11 +249,12 @@ StepOutcome changeSemiSync(ServerJob &job, const QString &what)
     const QString set = ofMaster ? ReplicationWords::setSemiSyncMaster(semiSync.sourceWords, on)
                                  : ReplicationWords::setSemiSyncReplica(semiSync.sourceWords, on);
     const ReplicationWords words = wordsFor(job.instance);
+    // One request, so that the server starts the thread again even if Baton dies.
     const Status done =
-        runAll(job, receives ? QStringList{set, words.stopReceiver(), words.startReceiver()} : QStringList{set});
+        job.link.execute(receives ? QStringList{set, words.stopReceiver(), words.startReceiver()}.join(u"; ") : set);
     // MariaDB 10.5 asks for no acknowledgement of a commit that is under way at this moment, and waits for one.
     const Instance &server = job.instance;
-    const bool mayHang = server.version.isMariaDb() && !server.version.isAtLeast(10, 11);
+    const bool mayHang = server.version.isMariaDb() && !server.version.isAtLeast(10, 11) && !job.link.isExclusive();
     if (done.ok() && ofMaster && on && mayHang && !server.readOnly && !server.isReplica() && semiSync.clients > 0)
         (void)releaseCommits(job);
     return ended(done, text);
@@ -274,15 +277,22 @@ StepOutcome endStatement(ServerJob &job, qint64 session)
                  QStringLiteral("the statement of session %1 is ended").arg(session));
 }
 
-StepOutcome startReplication(ServerJob &job, bool watches, const Clock &clock, Deadline deadline)
+StepOutcome startReplication(ServerJob &job, const Step &step, const Clock &clock, Deadline deadline)
 {
     if (!job.instance.threadsExist())
         return {Done{}, QStringLiteral("it does not replicate")};
+    if (step.text == kKeepsRelayLog)
+        return restartThreads(job,
+                              {{QStringLiteral("receiver"), step.starts != Threads::Applier},
+                               {QStringLiteral("applier"), step.starts != Threads::Receiver}});
+    const bool resets = step.text == kResetsDamagedRelayLog;
+    const bool watches = resets || step.text == kUntilItApplies;
     // START does nothing to an IO thread that waits for its next attempt.
     if (job.instance.replication.ioThread == ThreadState::Other
         && job.instance.replication.sqlThread == ThreadState::Running && hasAppliedAll(job.instance))
         (void)job.link.execute(wordsFor(job.instance).stopReceiver());
-    const StepOutcome started = pointTo(job, {job.instance.replication.master}, clock, deadline);
+    const StepOutcome started =
+        pointTo(job, {.master = job.instance.replication.master, .mayResetRelayLog = resets}, clock, deadline);
     constexpr Duration kSoon = 500ms;
     const Deadline soon{clock.now() + kSoon};
     const Replication &link = job.instance.replication;
@@ -298,6 +308,18 @@ StepOutcome startReplication(ServerJob &job, bool watches, const Clock &clock, D
             return failed(looked.error());
     }
     return started;
+}
+
+Result<bool> hasDamagedRelayLog(ServerJob &job)
+{
+    constexpr int kFirstEvent = 4;
+    BATON_CHECK(job.look());
+    const Replication &link = job.instance.replication;
+    if (!mayHaveDamagedRelayLog(job.instance) || link.lastSqlErrno != 0)
+        return mayHaveDamagedRelayLog(job.instance);
+    // Every relay log begins with a format description. A server that could not open its relay log shows no event.
+    const Answer events = job.link.ask(wordsFor(job.instance).relayLogEvents({link.relayLog.file, kFirstEvent}, 1));
+    return !events.error && !link.relayLog.file.isEmpty() && events.sets.last().isEmpty();
 }
 
 StepOutcome startAfterSkip(ServerJob &job, const QJsonObject &prior)

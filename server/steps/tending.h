@@ -31,8 +31,10 @@ StepOutcome changeSemiSync(ServerJob &job, const QString &what);
 StepOutcome releaseCommits(ServerJob &job);
 StepOutcome endStatement(ServerJob &job, qint64 session);
 
-/// `watches`: see kUntilItApplies.
-StepOutcome startReplication(ServerJob &job, bool watches, const Clock &clock, Deadline deadline);
+/// Step::text may be kUntilItApplies, kKeepsRelayLog or kResetsDamagedRelayLog.
+StepOutcome startReplication(ServerJob &job, const Step &step, const Clock &clock, Deadline deadline);
+/// Tells a replica that cannot read its relay log from one that somebody has stopped. It changes nothing.
+Result<bool> hasDamagedRelayLog(ServerJob &job);
 
 /// Starts replication again, whether the transaction was skipped or not: if not, the applier
 /// stops there again. Relay logs that were discarded are received again.

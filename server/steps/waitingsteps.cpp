@@ -190,17 +190,41 @@ Status changeMaster(ServerJob &job, const NewMaster &to)
     return runAll(job, {words.stopReceiver(), words.changeMaster(to.master)});
 }
 
-StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline)
+/// For a replica that uses GTID and cannot read its relay log, as after a crash. RESET REPLICA also clears its delay.
+static Status resetRelayLogAndStart(ServerJob &job, const NewMaster &to)
+{
+    const Replication &link = job.instance.replication;
+    const ReplicationWords words = changeWordsFor(job);
+    const QString delay = to.delay.isEmpty() ? QString::number(link.sqlDelay) : to.delay;
+    return runAll(
+        job,
+        QStringList{words.stopReplication(), words.resetRelayLog(), words.pointTo(to.master, link.usingGtid, delay)}
+            + wordsFor(job.instance).start(to.starts));
+}
+
+static Status changeAndStart(ServerJob &job, const NewMaster &to)
 {
     const Replication &link = job.instance.replication;
     const bool moves = link.master != to.master || (to.isVirtual && runningThreads(link) == Threads::None);
-    if (const Status moved = moves ? changeMaster(job, to) : Status(Done{}); !moved.ok())
-        return failed(moved.error());
+    const bool mayReset = (moves || to.mayResetRelayLog) && job.instance.usesGtid() && to.place.isEmpty();
+    if (mayReset && isRelayLogError(link.lastSqlErrno))
+        return resetRelayLogAndStart(job, to);
+    const Status moved = moves ? changeMaster(job, to) : Status(Done{});
+    Status started = moved.ok() ? runAll(job, wordsFor(job.instance).start(to.starts)) : moved;
+    if (!started.ok() && mayReset && isRelayLogError(started.error().native))
+        return resetRelayLogAndStart(job, to);
+    if (started.ok() || !moves || !moved.ok())
+        return started;
+    return started.error().within(QStringLiteral("%1 points to %2, but did not start (start-replica -i %1 tries again)")
+                                      .arg(job.instance.key.toString(), to.master.toString()));
+}
+
+StepOutcome pointTo(ServerJob &job, const NewMaster &to, const Clock &clock, Deadline deadline)
+{
+    const Replication &link = job.instance.replication;
+    if (const Status started = changeAndStart(job, to); !started.ok())
+        return failed(started.error());
     const QString name = to.master.toString();
-    if (const Status started = runAll(job, wordsFor(job.instance).start(to.starts)); !started.ok()) {
-        const QString stands = QStringLiteral("%1 points to %2, but did not start (start-replica -i %1 tries again)");
-        return failed(moves ? started.error().within(stands.arg(job.instance.key.toString(), name)) : started.error());
-    }
     if (to.starts == Threads::Applier || to.starts == Threads::None)
         return {Done{}, QStringLiteral("points to %1; its IO thread was stopped by somebody and stays so").arg(name)};
     const Status connected = awaitConnected(job, clock, deadline);

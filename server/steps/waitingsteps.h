@@ -42,6 +42,8 @@ struct NewMaster {
     Coordinates place{};        ///< where it goes on in the master's log; empty: by GTID
     bool isVirtual = false;     ///< its former master may have had the same name
     bool keepsApplying = false; ///< its SQL thread cannot stop now
+    bool mayResetRelayLog =
+        false; ///< also if it has that master already; a change of the master discards the relay log anyway
 };
 /// Waits until the SQL thread can stop. A failover does not wait long for a MySQL, which can be repointed while that thread runs: it sets
 /// `to.keepsApplying`.

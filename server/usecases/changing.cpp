@@ -5,11 +5,14 @@
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/planning/repair/repairplan.h"
 #include "model/planning/switchover/heldtraffic.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
 #include "model/readonlyrights.h"
 #include "server/core/log.h"
+#include "server/plans/repairrecords.h"
+#include "server/recovery/recoveryrecord.h"
 #include "server/recovery/traffichold.h"
 #include "server/steps/attaching.h"
 #include "server/steps/clientsessions.h"
@@ -190,6 +193,13 @@ void TopologyChanges::reconfigure(const Policy &policy)
 Result<Plan> TopologyChanges::planFor(const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy)
 {
     const auto planned = [&]() -> Result<Plan> {
+        const bool isAutomatic = order.orderer != Orderer::Person;
+        if (isAutomatic && order.command == kReconnectCommand)
+            return planReconnect(fleet, order, policy);
+        if (isAutomatic && order.command == kRepairCommand) {
+            BATON_TRY(repair, pendingRepairOf(m_parts.plans, order.server));
+            return planRepair(fleet, order, policy, repair);
+        }
         if (order.command != kUndoCommand)
             return planChange(fleet, order, policy);
         BATON_TRY(last, m_parts.plans.lastMoveOf(fleet.keyOf(order.server)));
@@ -211,7 +221,9 @@ Result<Plan> TopologyChanges::planNow(ServerJobs &jobs, const ChangeOrder &order
     const ServerPtr stored = fleet.find(order.server);
     QSet<InstanceKey> asked;
     const ChangeCommand *command = changeCommand(order.command);
-    const bool withNeighbours = !command || command->scope != ChangeCommand::Scope::Server; // undo may be about any
+    // undo may be about any server. A repair does not wait for those that are down.
+    const bool withNeighbours =
+        command ? command->scope != ChangeCommand::Scope::Server : order.orderer == Orderer::Person;
     Result<Plan> plan = planFor(fleet, order, policy);
     while (true) {
         QList<InstanceKey> concerned = plan.ok() ? serversOf(*plan) + plan->stays : QList<InstanceKey>();
@@ -365,6 +377,8 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
             return {Done{}, *plan};
         if (const Status free = m_parts.serverClaims.check(*plan); !free.ok())
             return {nothingDone(free.error())};
+        if (plan->successor.isValid() && !plan->isSwitch())
+            (void)m_parts.plans.interruptRepairs(serversOf(*plan), m_parts.clock.wall()); // if not, savePlan() refuses
         const QString uid = plan->successor.isValid()
             ? newRecoveryUid(m_parts.clock.wall())
             : QStringLiteral("change:%1").arg(QUuid::createUuid().toString(QUuid::WithoutBraces));
@@ -402,6 +416,8 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
 {
     m_parts.events.publish(event::ChangeBegun{uid, plan});
     logInfo(QStringLiteral("%1 asks for \"%2\": %3").arg(plan.order.by, plan.order.toString(), plan.summary));
+    const ServerPtr subject = m_parts.fleet()->find(plan.order.server);
+    const bool wasLost = plan.order.command == kRejoinCommand && subject && isLostInRecovery(subject->marks);
     TakeoverEnd ended;
     QString saving;
     if (plan.successor.isValid()) {
@@ -449,6 +465,9 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
             logError(QStringLiteral("Cannot record which servers were moved by \"%1\": %2")
                          .arg(plan.summary, kept.error().message));
     }
+    // Its downtime may have ended while it seemed to replicate.
+    if (wasLost && execution.undone && !plan.moves.isEmpty())
+        markLost(plan.order.server, policy, m_parts.nodeHost, m_parts.decisions, m_parts.clock.wall());
     if (!execution.handedOver)
         close(uid, ended);
     record(end);

@@ -2,8 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/wiring/services.h"
 
-#include "model/planning/changes/rebuilding.h"
-#include "model/planning/changes/rejoining.h"
 #include "server/background/housekeeping/historyimport.h"
 #include "server/config/accountresolver.h"
 #include "server/core/log.h"
@@ -47,13 +45,6 @@ JobRules jobRules(const Settings &settings)
     return {settings.policy, !settings.restartServerProcesses.isEmpty(), settings.publishReaders,
             std::chrono::seconds(settings.rollingRestartDrainSeconds),
             std::chrono::seconds(settings.rollingRestartTimeoutSeconds)};
-}
-
-/// Also true while the jobs are not known.
-bool isInActiveJob(const JobBook &book, const InstanceKey &server)
-{
-    const auto jobs = book.held();
-    return !jobs || otherActiveJob(*jobs, {0, {}, {server}}) != 0;
 }
 
 Notifier::Options notifierOptions(const Settings &settings, const Environment *environment, const Clock *clock)
@@ -217,33 +208,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
                &publisher,
                [this](const Notice &notice) { notifier.tell(notice); }},
               settings.of(changes, operationLink, tlsRequirements), settings.of(changes, &Settings::policy))
-    , rejoiner(
-          clock, [this] { return watch.fleet(); },
-          [this](const InstanceKey &former) {
-              return changes.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRejoinCommand.toString(), former))
-                  .status;
-          },
-          [this](const InstanceKey &former) -> std::optional<Status> {
-              // In an upgrade, the old master cannot rejoin until its job has restarted it.
-              if (!hooks.hasHooks(kRebuildHooks.toString()) || isInActiveJob(jobBook, former)
-                  || plans.hasUnfinishedRebuild(former).valueOr(true)
-                  || wasLostByOrchestrator(database, former).valueOr(true))
-                  return std::nullopt;
-              const ChangeEnd end =
-                  changes.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), former));
-              return end.plan.stages.isEmpty() ? std::nullopt : std::optional(end.status);
-          })
-    , stragglers(clock, [this] { return watch.fleet(); },
-                 {[this](const QString &command, const InstanceKey &replica, const InstanceKey &master) {
-                      const Orderer orderer = stragglers.isOn() ? Orderer::RejoinOldMaster : Orderer::Baton;
-                      return changes.carryOut(automaticOrder(orderer, command, replica, master)).status;
-                  },
-                  [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); }})
-    , refusedReceivers(
-          clock, [this] { return watch.fleet(); },
-          [this](const QString &command, const InstanceKey &replica) {
-              return changes.carryOut(automaticOrder(Orderer::Baton, command, replica)).status;
-          })
+    , repairer(repairParts(self.host), settings.of(repairer, &Settings::policy))
     , semiSync(
           clock, [this] { return watch.fleet(); },
           {[this](const QString &server) {
@@ -266,7 +231,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
           settings.of(semiSync, &Settings::policy))
     , durability({clock, serverWork, watch, plans, decisionLog, self.host,
                   [this] { return leadership.state().nodesWithoutRecords.isEmpty(); },
-                  [this] { (void)backendSync.catchUp({}); }},
+                  [this] { return leadership.state().agreeOnDurability; }, [this] { (void)backendSync.catchUp({}); }},
                  settings.of(durability, repairing, tlsRequirements, environment.connect),
                  settings.of(durability, &Settings::policy))
     , isolationFence(isolationParts(), settings.of(isolationFence, &Settings::policy))
@@ -326,7 +291,8 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
             &curves,
             &settings.now(),
             [this](const QString &cluster, const InstanceKey &server) { return publisher.isReader(cluster, server); },
-            &jobBook},
+            &jobBook,
+            [this](const InstanceKey &master) { return !isShadow && durability.endPolicy(master); }},
            serviceOptions(settings.of(http, httpOptions), database, marking))
     , agents({database, clock, marking, watched, watched, [this] { return raft && !raft->leads(); }},
              settings.of(agents, agentOptions))
@@ -335,6 +301,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
     , tasks(clock, backgroundTasks(), metrics.rounds.jobs)
 {
     database.countInto(metrics.counters);
+    plans.storeRepairsIf([this] { return leadership.state().allKnowRepairs; });
     settings.follow([this](const Settings &now) {
         database.setAuditOutputs(auditOutputs(now));
         configureMetrics(now, metrics);
@@ -342,8 +309,6 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
             now.accountResolver->useFleet([this] { return watch.fleet(); });
             now.accountResolver->check(now.serverAccounts);
         }
-        rejoiner.switchOn(now.policy.rejoinOldMaster);
-        stragglers.switchOn(now.policy.rejoinOldMaster);
     });
     leadership.onChange([this](bool) {
         jobRunner.noteLeaderChange();
@@ -505,9 +470,7 @@ void Services::stop()
     jobRunner.beginStopping();
     changes.stop();
     jobRunner.stop();
-    rejoiner.stop();
-    stragglers.stop();
-    refusedReceivers.stop();
+    repairer.stop();
     sourceLists.stop();
     semiSync.stop();
     durability.stop();

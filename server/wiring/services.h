@@ -26,11 +26,9 @@
 #include "server/background/repair/eventmover.h"
 #include "server/background/repair/isolationfence.h"
 #include "server/background/repair/recoverydispatcher.h"
-#include "server/background/repair/refusedreceivers.h"
-#include "server/background/repair/rejoiner.h"
+#include "server/background/repair/repairer.h"
 #include "server/background/repair/semisynckeeper.h"
 #include "server/background/repair/sourcelistrepair.h"
-#include "server/background/repair/stragglers.h"
 #include "server/background/taskscheduler.h"
 #include "server/background/watchedfleet.h"
 #include "server/core/eventbus.h"
@@ -130,9 +128,7 @@ struct Services final : public ConfigurationReload {
     MarkFollower follower;
     Marking marking;
     TopologyChanges changes;
-    Rejoiner rejoiner;
-    Stragglers stragglers;
-    RefusedReceivers refusedReceivers;
+    Repairer repairer;
     SemiSyncKeeper semiSync;
     DurabilityKeeper durability;
     IsolationFence isolationFence;
@@ -168,6 +164,7 @@ private:
     std::unique_ptr<Session> routineLink(const InstanceKey &key) const;
     bool admits(AutoAction action, const InstanceKey &key) const;
     IsolationFence::Parts isolationParts();
+    Repairer::Parts repairParts(const QString &nodeHost);
     MasterPublisher::Parts publisherParts(const QString &nodeHost);
     JobRunner::Parts jobParts(const QString &nodeHost);
     QList<BackgroundTask> backgroundTasks();

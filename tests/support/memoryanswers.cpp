@@ -23,6 +23,7 @@ constexpr int kNotOwner = 1095;
 constexpr int kNoTable = 1146;
 constexpr int kUnknownVariable = 1193;
 constexpr int kNoSource = 1200;
+constexpr int kDamagedRelayLog = 1201;
 constexpr int kLockWaitTimeout = 1205;
 constexpr qint64 kLockHolder = 7777; ///< the session that has locked all tables
 const QString kCoordinator = u"6"_s; ///< the session of a parallel applier
@@ -165,7 +166,7 @@ Cells linkStatus(const MemoryServer &server, const MemoryServer *source)
     Cells cells{{u"Source_Host"_s, link.source.host},
                 {u"Source_Port"_s, QString::number(link.source.port)},
                 {u"Source_User"_s, u"repl"_s},
-                {u"Connect_Retry"_s, u"1"_s},
+                {u"Connect_Retry"_s, QString::number(std::max<qint64>(1, server.connectRetry / 1s))},
                 {u"Source_Log_File"_s, u"binlog.000001"_s},
                 {u"Read_Source_Log_Pos"_s, placeAfter(passedIn(theirs, received, server) + int(link.lacksRest))},
                 {u"Relay_Source_Log_File"_s, u"binlog.000001"_s},
@@ -390,6 +391,8 @@ Answer changeLink(MemoryServer &server, const QString &options)
         values.insert(option.section(u'=', 0, 0).trimmed().toUpper(), unquoted(option.section(u'=', 1).trimmed()));
     if (const int number = memoryWords(server).refusesChange(link, values.keys()); number != 0)
         return refused(number, u"This operation cannot be performed with a running replica thread"_s);
+    if (link.isDamaged && server.isMariaDb())
+        return refused(kDamagedRelayLog, u"Could not initialize master info structure"_s);
     if (link.stands() && !values.contains(u"RELAY_LOG_FILE"_s))
         server.dropRelayLog();
     const InstanceKey before = link.source;
@@ -413,6 +416,8 @@ Answer startOrStop(MemoryServer &server, const Neighbours &others, bool starts, 
 {
     if (starts && !server.link.exists())
         return refused(kNoSource, inWordsOf(server, u"The server is not configured as replica"_s));
+    if (starts && server.link.isDamaged)
+        return refused(kDamagedRelayLog, u"Could not initialize master info structure"_s);
     const bool receiver = thread.toUpper() != u"SQL_THREAD";
     const bool applier = thread.toUpper() != u"IO_THREAD";
     if (starts) {
@@ -435,7 +440,8 @@ ResultSet globalStatus(const MemoryServer &server, const Neighbours &others)
     if (server.variables.contains(u"rpl_semi_sync_%1_enabled"_s.arg(side)))
         values << Cells{
             {u"Rpl_semi_sync_%1_status"_s.arg(side), server.awaitsReplicas() ? u"ON"_s : u"OFF"_s},
-            {u"Rpl_semi_sync_%1_clients"_s.arg(side), QString::number(others.acknowledging)},
+            {u"Rpl_semi_sync_%1_clients"_s.arg(side), QString::number(others.acknowledging + others.unheard)},
+            {u"Rpl_semi_sync_%1_wait_sessions"_s.arg(side), QString::number(server.waitingCommits)},
             {inWordsOf(server, u"Rpl_semi_sync_replica_status"_s), server.link.acknowledges ? u"ON"_s : u"OFF"_s}};
     if (server.isMariaDb())
         values << Cells{{u"Binlog_snapshot_file"_s, u"binlog.000001"_s},
@@ -450,7 +456,9 @@ ResultSet globalStatus(const MemoryServer &server, const Neighbours &others)
 /// Of each transaction that is not applied yet the event that names it.
 ResultSet relayLogEvents(const MemoryServer &server)
 {
-    QList<ResultSet::Row> rows;
+    if (server.link.isDamaged)
+        return ResultSet({u"Info"_s}, {});
+    QList<ResultSet::Row> rows{{u"Binlog ver: 4"_s}};
     for (const QString &gtid : server.link.relayLog)
         rows << ResultSet::Row{server.isMariaDb() ? u"BEGIN GTID "_s + toMariaDb(gtid)
                                                   : u"SET @@SESSION.GTID_NEXT= '%1'"_s.arg(gtid)};
@@ -535,10 +543,11 @@ Answer answerTo(MemoryServer &server, const Neighbours &others, const QString &s
     }
     if (const auto m = matched(with("^%1 (.*)$", words.change), statement); m.hasMatch())
         return changeLink(server, m.captured(1));
-    if (statement == with("RESET %1 ALL", words.replica)) {
+    if (statement.startsWith(with("RESET %1", words.replica))) {
         if (!server.link.stands())
             return refused(words.mustStand, u"This operation cannot be performed with running replication threads"_s);
-        server.link = {};
+        const InstanceKey source = std::exchange(server.link, {}).source;
+        server.link.source = statement.endsWith(u" ALL") ? InstanceKey() : source;
         return done();
     }
     if (const auto m = matched(

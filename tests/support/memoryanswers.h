@@ -16,6 +16,7 @@ struct Neighbours {
     QList<const MemoryServer *> replicas; ///< those that read its binary log
     int acknowledging = 0;                ///< how many of them acknowledge its commits
     Mono now = kNever;
+    int unheard = 0; ///< how many replicas are listed as acknowledging, but whose acknowledgements are lost
 };
 
 /// Cells with the names of their columns; nothing = NULL.

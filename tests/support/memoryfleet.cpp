@@ -7,7 +7,6 @@
 #include <QHash>
 #include <QRegularExpression>
 #include <algorithm>
-#include <condition_variable>
 #include <iterator>
 #include <thread>
 
@@ -59,75 +58,6 @@ const QStringList &knownStatements(const QString &text)
                                  : *found;
 }
 
-/// A connection to a server of the fleet.
-class MemorySession final : public Session
-{
-public:
-    MemorySession(MemoryFleet &fleet, InstanceKey key, bool isFar)
-        : m_fleet(fleet)
-        , m_key(std::move(key))
-        , m_connection{.isFar = isFar}
-    {
-    }
-    ~MemorySession() override
-    {
-        if (m_connection.locksTables)
-            m_fleet.end(m_key, m_connection);
-    }
-    MemorySession(const MemorySession &) = delete;
-    MemorySession &operator=(const MemorySession &) = delete;
-    Answer ask(const QString &statements) override
-    {
-        Answer answer = m_fleet.ask(m_key, statements, m_connection);
-        if (!answer.error && statements.startsWith(u"SELECT GET_LOCK('baton-promotion'"))
-            takePromotionLock();
-        if (!answer.error && statements.startsWith(u"SELECT RELEASE_LOCK('baton-promotion'"))
-            releasePromotionLock();
-        return answer;
-    }
-    Status execute(const QString &statement) override
-    {
-        const Answer answer = ask(statement);
-        return answer.error ? Status(*answer.error) : Status(Done{});
-    }
-    std::optional<std::chrono::steady_clock::time_point> opened() const override
-    {
-        return std::chrono::steady_clock::time_point();
-    }
-    bool isReachable(Duration /*patience*/) override
-    {
-        bool runs = false;
-        m_fleet.with(m_key.host, [&runs](const MemoryServer &server) { runs = server.runs; });
-        return runs;
-    }
-
-private:
-    void takePromotionLock()
-    {
-        std::unique_lock lock(lockMutex);
-        lockReleased.wait_for(lock, 3s, [this] {
-            m_fleet.with(m_key.host, [this](MemoryServer &server) {
-                if (server.promotionLock.expired())
-                    server.promotionLock = m_promotionLock = std::make_shared<bool>();
-            });
-            return m_promotionLock != nullptr;
-        });
-    }
-    void releasePromotionLock()
-    {
-        const std::lock_guard lock(lockMutex);
-        m_promotionLock = nullptr;
-        lockReleased.notify_all();
-    }
-
-    static inline std::mutex lockMutex;
-    static inline std::condition_variable lockReleased;
-    std::shared_ptr<void> m_promotionLock;
-    MemoryFleet &m_fleet;
-    const InstanceKey m_key;
-    MemoryFleet::Connection m_connection;
-};
-
 } // namespace
 
 void MemoryFleet::add(const QString &host, const QString &source)
@@ -172,7 +102,10 @@ int MemoryFleet::write(const QString &host, int transactions, bool byAdmin)
     for (int i = 0; i < transactions && commits; ++i) {
         server.commit();
         flow();
-        acknowledged += int(neighboursOf(server).acknowledging >= server.awaitedReplicas());
+        const Neighbours others = neighboursOf(server);
+        const bool isAcknowledged = others.acknowledging >= server.awaitedReplicas();
+        acknowledged += int(isAcknowledged);
+        server.waitingCommits = isAcknowledged ? 0 : server.waitingCommits + int(others.unheard > 0);
     }
     return acknowledged;
 }
@@ -248,6 +181,20 @@ void MemoryFleet::interrupt(int statement, const Interruption &what)
     m_interruption = what;
 }
 
+void MemoryFleet::cutOffBatonAt(int statement, Duration time)
+{
+    interrupt(statement, [this, time](MemoryServer &) -> std::optional<Error> {
+        m_cutOffUntil = now() + time;
+        return std::nullopt;
+    });
+}
+
+bool MemoryFleet::isBatonCutOff()
+{
+    const std::lock_guard lock(m_mutex);
+    return now() < m_cutOffUntil;
+}
+
 void MemoryFleet::refuse(const QString &beginning, int times)
 {
     const std::lock_guard lock(m_mutex);
@@ -282,11 +229,6 @@ void MemoryFleet::observe(const void *owner, std::function<void(const MemoryServ
     if (observer)
         m_observers.emplace_back(owner, std::move(observer));
     flow();
-}
-
-std::unique_ptr<Session> MemoryFleet::connect(const InstanceKey &key, bool isFar)
-{
-    return std::make_unique<MemorySession>(*this, key, isFar);
 }
 
 Result<QString> MemoryFleet::lookUp(const InstanceKey &key)
@@ -324,7 +266,7 @@ Neighbours MemoryFleet::neighboursOf(const MemoryServer &server)
         if (!replica.runs || link.source != server.key || link.receiver != Thread::Running)
             continue;
         others.replicas << &replica;
-        others.acknowledging +=
+        (replica.losesAcknowledgements ? others.unheard : others.acknowledging) +=
             int(link.acknowledges && !replica.hangs && !replica.isCutOff && !replica.isSeparatedFrom(server));
     }
     return others;
@@ -338,6 +280,10 @@ void MemoryFleet::flow()
         moved = false;
         for (auto &[key, server] : m_servers)
             moved = (server.runs && !server.hangs && (int(receive(server)) | int(apply(server))) != 0) || moved;
+    }
+    for (auto &[key, server] : m_servers) {
+        server.waitingCommits = server.runs && server.awaitsReplicas() ? server.waitingCommits : 0;
+        server.isChangeLockStuck = server.isChangeLockStuck && server.waitingCommits > 0;
     }
     const auto isWritable = [](const auto &one) { return one.second.runs && !one.second.isOn(u"read_only"_s); };
     m_mostWriters =
@@ -355,20 +301,36 @@ void MemoryFleet::flowWhenDue()
         flow();
 }
 
-/// Returns whether a transaction was received.
-bool MemoryFleet::receive(MemoryServer &replica)
+/// Lets its IO thread try to connect when that is due. Returns whether the source can send to it.
+bool MemoryFleet::isConnected(MemoryServer &replica, const MemoryServer *source)
 {
     MemoryServer::Link &link = replica.link;
-    if (link.receiver == Thread::Stopped)
-        return false;
-    const MemoryServer *source = find(link.source);
     if (!source || !source->runs) {
         link.receiver = Thread::Connecting;
         link.receiverError = kUnreachable;
+        if (replica.connectRetry > Duration::zero() && link.connectsAt <= now())
+            link.connectsAt = now() + replica.connectRetry;
         return false;
     }
     // Its receivers notice nothing, and new ones wait.
     if (source->hangs || replica.isCutOff || replica.isSeparatedFrom(*source))
+        return false;
+    if (link.receiver == Thread::Connecting && link.connectsAt == kNever && replica.handshake > Duration::zero())
+        link.connectsAt = now() + replica.handshake;
+    if (now() < link.connectsAt) {
+        m_due = std::min(m_due, link.connectsAt);
+        return false;
+    }
+    link.connectsAt = kNever;
+    return true;
+}
+
+/// Returns whether a transaction was received.
+bool MemoryFleet::receive(MemoryServer &replica)
+{
+    MemoryServer::Link &link = replica.link;
+    const MemoryServer *source = find(link.source);
+    if (link.receiver == Thread::Stopped || !isConnected(replica, source))
         return false;
     if (!source->isMariaDb() && !source->knowsReplicas && !link.fetchesKey && link.receiver != Thread::Running) {
         link.receiver = Thread::Connecting;
@@ -520,7 +482,7 @@ Answer MemoryFleet::ask(const InstanceKey &key, const QString &statements, Conne
         }
         if (!server || !server->runs)
             return {{}, errorOf(kRefused, u"%1: Can't connect to MySQL server"_s.arg(key.toString()))};
-        if (server->hangs || server->isFar != connection.isFar)
+        if (server->hangs || server->isFar != connection.isFar || now() < m_cutOffUntil)
             return {{}, Error{ErrorCode::Timeout, u"%1 does not respond"_s.arg(key.toString()), 2013}};
         if (!m_unanswered.isEmpty() && statement.startsWith(m_unanswered)) {
             m_unanswered.clear();
@@ -537,7 +499,10 @@ Answer MemoryFleet::ask(const InstanceKey &key, const QString &statements, Conne
             all.error = errorOf(kDenied, u"Access denied; you need other privileges for this operation"_s);
             return all;
         }
-        const Answer one = hasSeveral ? answerOfSeveral(*server, statement, connection) : answer(*server, statement);
+        const std::optional<Answer> behind = answerBehindCommits(*server, statement, connection);
+        const Answer one = behind ? *behind
+            : hasSeveral          ? answerOfSeveral(*server, statement, connection)
+                                  : answer(*server, statement);
         if (one.error) {
             all.error = one.error;
             return all;

@@ -44,6 +44,9 @@ public:
     /// answer to the statement.
     using Interruption = std::function<std::optional<Error>(MemoryServer &)>;
     void interrupt(int statement, const Interruption &what);
+    /// From that statement on, counted in the same way, no server responds to Baton for this long. They go on replicating.
+    void cutOffBatonAt(int statement, Duration time);
+    bool isBatonCutOff();
     /// Refuses the next so many statements that begin like that.
     void refuse(const QString &beginning, int times);
     /// The next statement that begins like that gets no answer in time. `happens`: the server carries it out all the same.
@@ -67,6 +70,7 @@ public:
         bool locksTables = false; ///< it has locked all tables
         QString link{};           ///< default_master_connection
         bool isFar = false;       ///< see MemoryServer::isFar
+        bool hasChangeLock = false;
     };
     /// A statement on one connection. The error is the server's, or the connector's when the server is gone.
     Answer ask(const InstanceKey &key, const QString &statements, Connection &connection);
@@ -77,8 +81,10 @@ private:
     MemoryServer *find(const InstanceKey &key);
     Answer answer(MemoryServer &server, const QString &statement);
     Answer answerOfSeveral(MemoryServer &server, const QString &statement, Connection &connection);
+    std::optional<Answer> answerBehindCommits(MemoryServer &server, const QString &statement, Connection &connection);
     void flow();
     void flowWhenDue();
+    bool isConnected(MemoryServer &replica, const MemoryServer *source);
     bool receive(MemoryServer &replica);
     bool apply(MemoryServer &replica);
     Neighbours neighboursOf(const MemoryServer &server);
@@ -91,6 +97,7 @@ private:
     std::map<InstanceKey, MemoryServer> m_servers;               ///< guarded by m_mutex, as all below
     std::map<std::pair<InstanceKey, QString>, Answer> m_answers; ///< to questions since the last change
     Mono m_due = Mono::max();                                    ///< then a replica applies more
+    Mono m_cutOffUntil = kNever;
     int m_statements = 0, m_interruptedAt = 0;
     QList<std::pair<const void *, std::function<void(const MemoryServer &)>>> m_observers;
     Interruption m_interruption;

@@ -171,6 +171,8 @@ bool MemoryServer::waitsForLock() const
 
 void MemoryServer::startReplication(bool receiver, bool applier, qsizetype until)
 {
+    if (link.isDamaged)
+        return;
     // A MariaDB forgets what was received, and begins anew where its applier stands.
     if (isMariaDb() && link.usesGtid && link.stands()) {
         dropRelayLog();
@@ -192,6 +194,7 @@ void MemoryServer::stopReplication(bool receiver, bool applier)
     if (receiver) {
         link.receiver = Thread::Stopped;
         link.acknowledges = false;
+        link.connectsAt = kNever;
     }
     if (applier)
         link.applier = Thread::Stopped;

@@ -40,7 +40,9 @@ struct MemoryServer {
         bool receiverStops = false; ///< then, too
         /// Its source was lost within a transaction: a MySQL applier does not stop before it hears from another one.
         bool lacksRest = false;
-        QString sourceUuid; ///< known from the first connection on
+        QString sourceUuid;       ///< known from the first connection on
+        Mono connectsAt = kNever; ///< the end of its pause after a failed attempt, or of its handshake
+        bool isDamaged = false;   ///< its relay log cannot be opened until RESET REPLICA
 
         bool exists() const { return !source.host.isEmpty(); }
         QString next() const { return relayLog.isEmpty() ? QStringLiteral("none") : relayLog.first(); }
@@ -60,7 +62,11 @@ struct MemoryServer {
     bool isCutOff = false;       ///< its receiver runs, and gets nothing from its source
     bool isFar = false;          ///< a partition separates it from Baton, and from the servers that are not far too
     bool reachesFarSide = false; ///< it replicates across the partition all the same
-    Duration lag{};              ///< what it has received it applies only after that
+    bool losesAcknowledgements = false; ///< it receives, and its acknowledgements do not arrive
+    int waitingCommits = 0;             ///< those whose acknowledgement was lost that way
+    bool isChangeLockStuck = false; ///< the session with the lock baton-change waits behind them, and cannot be killed
+    Duration connectRetry{}, handshake{};
+    Duration lag{}; ///< what it has received it applies only after that
     Mono appliesAt = kNever;
     bool knowsReplicas = true; ///< their account has logged in since it started; else a link without TLS needs its key
     bool isForbidden = false;  ///< the account of the connections may change nothing

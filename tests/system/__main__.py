@@ -40,7 +40,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
         "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "quietlog")
-CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability")
+CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
               "drilling")
 PUBLISHING_SLOWLY = ("findingslowly",)
@@ -197,6 +197,16 @@ def run(tests: list[unittest.TestCase], jobs: int) -> Counts:
     return Counts(len(tests) - late - failed - skipped, late, failed, skipped)
 
 
+def run_upgrades(programs: list[str], names: list[str], jobs: int) -> Counts:
+    """Runs the upgrade tests that apply to the version of each earlier program."""
+    counts = []
+    for program in programs:
+        stage.OPTIONS.previous = program
+        release = subprocess.run([program, "--version"], capture_output=True, text=True, check=True).stdout.split()[0]
+        counts.append(run([test for test in tests_of(("upgrading",), names, True) if release in test.releases], jobs))
+    return Counts(*map(sum, zip(*counts, strict=True)))
+
+
 def conclude(counts: Counts) -> int:
     """Prints a lane's last lines; returns its exit code."""
     if counts.late:
@@ -241,7 +251,7 @@ def main() -> int:
     parser.add_argument("--long", action="store_true", help="with --chaos: each scenario on all servers")
     parser.add_argument("--fleet", action="store_true", help="the table of untidy replicas (a spread of it; --whole: all)")
     parser.add_argument("--publishing", action="store_true", help="masters in real stores and proxies (--whole: the slow ones, too)")
-    parser.add_argument("--previous", metavar="BIN", help="only the upgrade of a raft group, from this earlier Baton")
+    parser.add_argument("--previous", metavar="BIN", nargs="+", help="only the upgrade of a raft group, from each of these earlier Batons")
     parser.add_argument("--baton", default=os.environ.get("BATON_BIN"))
     parser.add_argument("-k", dest="names", action="append", default=[], metavar="NAME")
     parser.add_argument("--whole", action="store_true", help="every scenario, where a flavour runs fewer")
@@ -252,7 +262,7 @@ def main() -> int:
         parser.error("-k chooses among all scenarios: leave out --core")
     if not options.baton:
         parser.error("which Baton? Give --baton, or set BATON_BIN")
-    stage.OPTIONS.flavor, stage.OPTIONS.baton, stage.OPTIONS.previous = options.flavor, options.baton, options.previous
+    stage.OPTIONS.flavor, stage.OPTIONS.baton = options.flavor, options.baton
     try:
         for name in (USUAL if options.long else ("mariadb", "mysql97")) if options.chaos else (options.flavor,):
             available(name)
@@ -264,7 +274,7 @@ def main() -> int:
         return 1
     everything = options.whole or bool(options.names)
     if options.previous:
-        return conclude(run(tests_of(("upgrading",), options.names, True), options.jobs))
+        return conclude(run_upgrades(options.previous, options.names, options.jobs))
     if options.publishing:
         return conclude(run_publishing(options.names, everything, options.jobs))
     if options.core:

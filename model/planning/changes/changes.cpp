@@ -6,6 +6,7 @@
 #include "model/gtid/transactions.h"
 #include "model/planning/binlogengine.h"
 #include "model/planning/changes/clusterfence.h"
+#include "model/planning/changes/lastacknowledger.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/changes/serverchanges.h"
@@ -471,6 +472,7 @@ Result<Plan> planChange(const FleetSnapshot &known, const ChangeOrder &order, co
         if (cluster && (plan.isSwitch() || !plan.moves.isEmpty() || order.command == kRejoinCommand))
             BATON_CHECK(checkBinlogsAreFiles(*cluster));
     }
+    BATON_CHECK(keepCommitsFlowing(plan, fleet, policy));
     writer.finish();
     plan.summary = sentence(plan);
     warn(fleet, plan);
@@ -521,6 +523,7 @@ Result<Plan> planUndo(const FleetSnapshot &known, const Plan &done, const Change
     if (plan.moves.isEmpty())
         return cannotPlan(
             QStringLiteral("\"%1\" changed no server's master, so there is nothing to roll back").arg(done.summary));
+    BATON_CHECK(keepCommitsFlowing(plan, fleet, policy));
     writer.finish();
     plan.summary = sentence(plan);
     warn(fleet, plan);

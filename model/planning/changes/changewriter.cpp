@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/changewriter.h"
 
-#include "model/durability/masterchange.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/acknowledgersteps.h"
 #include "model/planning/channels.h"
@@ -376,8 +375,7 @@ Status ChangeWriter::reattach(const InstanceKey &key)
                               .arg(master.toString(), key.toString()));
     m_writer.stage(QStringLiteral("Attach again"));
     m_writer.step(StepKind::ReattachMasterHost, key, QStringLiteral("It continues from its former master."),
-                  masterToReattachTo(m_fleet, *server) ? OnFailure::Continue
-                                                       : OnFailure::Abort); // that master may be down
+                  OnFailure::Abort);
     m_plan.stays << master;
     m_plan.moves << Move{key, detached, master};
     return Done{};

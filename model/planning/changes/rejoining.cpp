@@ -6,12 +6,16 @@
 #include "model/gtid/transactions.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
+#include "model/planning/repair/repairplan.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/fedmasters.h"
 
 namespace baton {
 
 namespace {
+
+/// The handshake of a replica takes about 20 round trips, and no client waits for a rejoin.
+constexpr Duration kRejoinBudget = 15s;
 
 Result<ServerPtr> newMaster(const Change &change)
 {
@@ -162,6 +166,8 @@ Status rejoin(const Change &change)
             BATON_TRY(master, newMaster(change));
             return rejoinReplica(change, master);
         }
+        if (mayHaveDamagedRelayLog(former.instance))
+            return restartFromSource(change);
         return cannotPlan(QStringLiteral("%1 replicates from %2 already").arg(name, above.toString()));
     }
     BATON_TRY(master, newMaster(change));
@@ -185,7 +191,9 @@ Status rejoin(const Change &change)
     if (!former.instance.readOnly)
         stages.step(StepKind::EndWriting, former.key(), QStringLiteral("The new master accepts the writes."),
                     OnFailure::Abort);
-    change.writer.attachFormerMaster(former, master->key(), OnFailure::Abort).by = accountHolder(change.fleet, master);
+    Step &attach = change.writer.attachFormerMaster(former, master->key(), OnFailure::Abort);
+    attach.by = accountHolder(change.fleet, master);
+    attach.budget = kRejoinBudget;
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, former.key(), QStringLiteral("It can take over again."), OnFailure::Continue);
     change.writer.plan().summary = QStringLiteral("Rejoin %1 as a replica of %2, which has taken over from it.")

@@ -75,7 +75,8 @@ Status checkAppliesAtOnce(const Change &change)
 void warnOfMissingAcknowledgements(const Change &change)
 {
     const ServerPtr master = masterOf(change.fleet, change.server->key());
-    if (!master || !master->instance.semiSync.masterEnabled || !change.server->instance.semiSync.replicaEnabled)
+    if (!master || !master->instance.semiSync.masterEnabled || !change.server->instance.semiSync.replicaEnabled
+        || durabilityOf(*master)) // see keepCommitsFlowing()
         return;
     const SemiSync &semiSync = master->instance.semiSync;
     const int needed = std::max(1, semiSync.waitForReplicaCount);

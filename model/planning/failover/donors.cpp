@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/failover/donors.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/topology/stalledreplicas.h"
 
@@ -45,10 +46,12 @@ bool isHeldBack(const Holding &donor)
 Threads threadsLeftRunning(const Server &before)
 {
     const Replication &link = before.instance.replication;
+    const PendingRepair *repair = threadRepairOf(before);
     // A receiver that Baton restarted as a test may be stopped because of that.
-    const bool receives =
-        link.ioThread != ThreadState::Stopped || link.lastIoErrno != 0 || before.observation.receiverWasTested();
-    const bool applies = link.sqlThread != ThreadState::Stopped || link.lastSqlErrno != 0;
+    const bool receives = link.ioThread != ThreadState::Stopped || link.lastIoErrno != 0
+        || before.observation.receiverWasTested() || (repair && repair->startsIoThread);
+    const bool applies =
+        link.sqlThread != ThreadState::Stopped || link.lastSqlErrno != 0 || (repair && repair->startsSqlThread);
     if (receives)
         return applies ? Threads::Both : Threads::Receiver;
     return applies ? Threads::Applier : Threads::None;

@@ -86,6 +86,12 @@ inline const QString kThatFar = QStringLiteral("that-far");
 /// Step::text of a StartReplication that an operator asked for: it fails if the applier stops again at once.
 inline const QString kUntilItApplies = QStringLiteral("until-it-applies");
 
+/// Step::text of a StartReplication that starts only Step::starts, keeps the relay log, and does not wait for the connection.
+inline const QString kKeepsRelayLog = QStringLiteral("keeps-relay-log");
+
+/// Step::text of a StartReplication that resets the relay log if the server cannot read it.
+inline const QString kResetsDamagedRelayLog = QStringLiteral("resets-damaged-relay-log");
+
 /// Step::text of a Fetch from a newer major version. If it fails, the target is ruled out, never the donor.
 inline const QString kFromNewerVersion = QStringLiteral("from-newer-version");
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/protection.h"
 #include "model/text/simpleduration.h"
 #include "model/topology/fleetquestions.h"
 #include "server/api/handlers/markhandling.h"
@@ -135,25 +136,47 @@ static HttpReply bulkInstances(const HandlerParts &parts)
     return jsonReply(fleet->servers.isEmpty() ? QByteArray("null") : toJson(fleet->servers.keys()));
 }
 
+/// Ends the durability policy of a cluster that is about to be forgotten as a whole. Returns a warning if a policy stays in effect.
+static QString endPolicyOf(const HttpPorts &ports, const ClusterPtr &cluster, const ServerPtr &server, bool isWhole)
+{
+    const QString warning = server ? warningOfForget(*server) : QString();
+    const bool isEnded = !warning.isEmpty() && (isWhole || cluster->servers.size() == 1) && ports.endPolicy
+        && ports.endPolicy(server->key());
+    return isEnded ? QString() : warning;
+}
+
 static void forget(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
 {
-    decideAbout(
-        parts, request, responder, QStringLiteral("Forgotten"),
-        [&marking = parts.marking, by = decider(request)](const InstanceKey &key) { return marking.forget(by, key); });
+    const auto key = serverNamed(parts, request);
+    if (!key)
+        return responder.answer(errorReply(key.error()));
+    const FleetPtr fleet = parts.fleet.fleet();
+    answerFrom<QString>(
+        parts, responder,
+        [&ports = parts.ports, fleet, key = *key, by = decider(request)]() -> Result<QString> {
+            const QString warning = endPolicyOf(ports, fleet->clusterOf(key), fleet->find(key), false);
+            BATON_CHECK(ports.marking.forget(by, key));
+            return warning.isEmpty() ? unknownNote(*fleet, key) : warning;
+        },
+        [key = *key](const QString &warning) {
+            return warned(okReply(QStringLiteral("Forgotten: %1").arg(key.toString()), toJson(key)), warning);
+        });
 }
 
 static void forgetCluster(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
 {
-    const auto cluster = parts.clusters.byHint(request.value("clusterHint"));
-    if (!cluster)
-        return responder.answer(errorReply(cluster.error()));
-    const QString name = cluster.value()->name;
-    answerFrom<int>(
+    const auto found = parts.clusters.byHint(request.value("clusterHint"));
+    if (!found)
+        return responder.answer(errorReply(found.error()));
+    answerFrom<HttpReply>(
         parts, responder,
-        [&marking = parts.marking, by = decider(request), name] { return marking.forgetCluster(by, name); },
-        [name](const int &servers) {
-            return okReply(QStringLiteral("Cluster forgotten: %1, %2 servers").arg(name).arg(servers));
-        });
+        [&ports = parts.ports, cluster = *found, by = decider(request)]() -> Result<HttpReply> {
+            const QString warning = endPolicyOf(ports, cluster, cluster->master(), true);
+            BATON_TRY(servers, ports.marking.forgetCluster(by, cluster->name));
+            return warned(okReply(QStringLiteral("Cluster forgotten: %1, %2 servers").arg(cluster->name).arg(servers)),
+                          warning);
+        },
+        [](const HttpReply &reply) { return reply; });
 }
 
 static void setClusterAlias(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)

@@ -18,7 +18,7 @@ Status FactRecording::record(const FleetSnapshot &fleet, bool mayBegin, Wall now
         BATON_TRY(stored, ServerRecordTable(database).read(server->key()));
         // Otherwise the watch has yet to take in what is stored.
         if (stored.record.facts == shown->facts)
-            changes.append({stored, {stored.record.durability, facts}});
+            changes.append({stored, {stored.record.durability, facts, stored.record.repair}});
     }
     return changeRecords(decisions, nodeHost, now, changes);
 }

@@ -8,15 +8,33 @@
 
 namespace baton {
 
-void Attempts::begin(const InstanceKey &server, std::function<End()> attempt)
+void Attempts::begin(const InstanceKey &server, std::function<End()> attempt, Urgency urgency)
 {
     const std::lock_guard lock(m_mutex);
     State &state = m_states[server];
-    if (state.runs || m_clock.now() < state.next)
+    const bool overtakes = state.queued && urgency == Urgency::Urgent;
+    if (!overtakes && (state.runs || m_clock.now() < state.next))
         return;
     state.runs = true;
     state.began = m_clock.now();
-    m_pool.post([this, server, attempt = std::move(attempt)] { take(server, attempt()); });
+    state.queued = std::move(attempt);
+    (urgency == Urgency::Urgent ? m_urgentPool : m_pool).post([this, server] { run(server); });
+}
+
+void Attempts::run(const InstanceKey &server)
+{
+    std::unique_lock lock(m_mutex);
+    const auto state = m_states.find(server);
+    const std::function<End()> attempt = state == m_states.end() ? nullptr : std::exchange(state->queued, nullptr);
+    lock.unlock();
+    if (attempt)
+        take(server, attempt());
+}
+
+void Attempts::stop()
+{
+    m_urgentPool.stop();
+    m_pool.stop();
 }
 
 void Attempts::take(const InstanceKey &server, End end)

@@ -19,17 +19,24 @@ public:
         Duration pause = Duration::zero();
         QString trouble{}; ///< of a failure; logged, unless it is the same as the last time
     };
-    Attempts(const Clock &clock, int mostAtOnce, const char *name) : m_clock(clock), m_pool(mostAtOnce, name) {}
+    /// An urgent attempt has threads of its own, and so does not wait for the others.
+    enum class Urgency { Ordinary, Urgent };
+    Attempts(const Clock &clock, int mostAtOnce, const char *name, int mostUrgentAtOnce = 1)
+        : m_clock(clock)
+        , m_pool(mostAtOnce, name)
+        , m_urgentPool(mostUrgentAtOnce, name)
+    {
+    }
 
     /// Begins an attempt, unless one is in progress for that server or its pause is not over. Any thread.
-    void begin(const InstanceKey &server, std::function<End()> attempt);
+    void begin(const InstanceKey &server, std::function<End()> attempt, Urgency urgency = Urgency::Ordinary);
     /// Ends all pauses: every server may be tried again at once.
     void forgetPauses();
     /// For a server that needs nothing now: when it needs something again, it is tried at once, and failures are counted and
     /// told anew. Any thread.
     void isWell(const InstanceKey &server);
     /// Waits for what is under way.
-    void stop() { m_pool.stop(); }
+    void stop();
 
 private:
     struct State {
@@ -37,13 +44,15 @@ private:
         int failures = 0; ///< in a row
         Mono began = kNever, next = kNever;
         QString trouble;
+        std::function<End()> queued; ///< until a thread takes it
     };
+    void run(const InstanceKey &server);
     void take(const InstanceKey &server, End end);
 
     const Clock &m_clock;
     std::mutex m_mutex;
     QHash<InstanceKey, State> m_states; ///< guarded by m_mutex
-    WorkerPool m_pool;                  ///< last: its jobs use everything above
+    WorkerPool m_pool, m_urgentPool;    ///< last: their jobs use everything above
 };
 
 } // namespace baton

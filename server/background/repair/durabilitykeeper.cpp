@@ -3,12 +3,15 @@
 #include "server/background/repair/durabilitykeeper.h"
 
 #include "model/durability/eligibility.h"
+#include "model/durability/protection.h"
 #include "model/planning/claims.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
+#include "server/plans/repairrecords.h"
 #include "server/steps/semisyncsettings.h"
 #include "server/steps/stopping.h"
 #include "server/steps/tending.h"
+#include "server/steps/waitingcommits.h"
 
 namespace baton {
 
@@ -16,38 +19,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// When a data centre fails, many masters lose their replicas at once.
 constexpr int kPoliciesAtOnce = 32;
+/// When a data centre fails, many masters lose their replicas at once.
+constexpr int kStalledAtOnce = 96;
 constexpr Duration kStatementBudget = 3s;
+constexpr Duration kLongestRound = 6s;
 constexpr Duration kRetryReplicaAfter = 20s;
-/// While commits wait, a plan that works on the master gets this long. One that takes longer may be waiting for those commits.
+/// Once commits have waited for too long, a plan that works on the master still gets this long. One that takes longer may be waiting for those commits.
 constexpr Duration kTimeForPlan = 500ms;
-
-/// Runs `work` with the server's lock, after a new look at the server.
-Status withLock(ServerJobs &jobs, const InstanceKey &key, const std::function<Status(ServerJob &)> &work)
-{
-    return jobs.with<Done>(key, kStatementBudget, [work](ServerJob &job) -> Status {
-        BATON_CHECK(job.link.beginExclusive());
-        BATON_CHECK(job.look());
-        return work(job);
-    });
-}
-
-/// The servers that open plans change. Nothing while one of them replaces this master, or promotes it.
-std::optional<QSet<InstanceKey>> busyServers(const QList<Plan> &plans, const InstanceKey &master)
-{
-    QSet<InstanceKey> busy;
-    for (const Plan &plan : plans) {
-        if (plan.successor.isValid() && plan.successor != plan.oldMaster
-            && (plan.oldMaster == master || plan.successor == master))
-            return std::nullopt;
-        for (const Stage &stage : plan.stages) {
-            for (const Step &step : stage.steps)
-                busy << step.target;
-        }
-    }
-    return busy;
-}
 
 QList<ServerPtr> reachableReplicas(const Cluster &cluster, const InstanceKey &master)
 {
@@ -101,7 +80,7 @@ DurabilityKeeper::DurabilityKeeper(Parts parts, const JobSettings &settings, con
     : m_parts(std::move(parts))
     , m_settings(std::make_shared<const JobSettings>(settings))
     , m_policy(std::make_shared<const Policy>(policy))
-    , m_attempts(m_parts.clock, kPoliciesAtOnce, "durability")
+    , m_attempts(m_parts.clock, kPoliciesAtOnce, "durability", kStalledAtOnce)
 {
 }
 
@@ -109,6 +88,43 @@ void DurabilityKeeper::stop()
 {
     m_isStopping = true;
     m_attempts.stop();
+}
+
+ServerJobs DurabilityKeeper::newJobs() const
+{
+    const auto settings = m_settings.get();
+    return {m_parts.clock, m_parts.pool, settings->link, settings->connect,
+            [this](const InstanceKey &key) { return m_parts.watch.recall(key); }};
+}
+
+Result<PlanActivity> DurabilityKeeper::activityAt(const InstanceKey &master) const
+{
+    BATON_TRY(plans, m_parts.plans.runningPlans());
+    return activityOf(plans, master);
+}
+
+/// A plan is stored before it takes a lock. So if no plan changes the server once the lock is found to be held, its holder is no plan.
+static std::function<bool()> unlessPlanChanges(PlanTable &plans, const InstanceKey &key)
+{
+    return [&plans, key] {
+        const Result<QList<RunningPlan>> running = plans.runningPlans();
+        return running.ok() && !activityOf(*running, key).mayChange(key);
+    };
+}
+
+/// Runs `work` with the server's lock, after a new look at the server.
+Status DurabilityKeeper::withLock(ServerJobs &jobs, const InstanceKey &key,
+                                  const std::function<Status(ServerJob &)> &work) const
+{
+    return jobs.with<Done>(key, kStatementBudget,
+                           [work, mayEndHolder = unlessPlanChanges(m_parts.plans, key)](ServerJob &job) -> Status {
+                               const Status locked = job.link.beginExclusive(mayEndHolder);
+                               if (!locked.ok() && locked.error().code == ErrorCode::Forbidden)
+                                   return Error{ErrorCode::Conflict, locked.error().message};
+                               BATON_CHECK(locked);
+                               BATON_CHECK(job.look());
+                               return work(job);
+                           });
 }
 
 DurabilityKeeper::History DurabilityKeeper::historyOf(const InstanceKey &master)
@@ -124,10 +140,14 @@ DurabilityView DurabilityKeeper::viewOf(const Cluster &cluster, const Server &ma
                         .master = master,
                         .policy = policy,
                         .now = m_parts.clock.now(),
-                        .lastHelp = history.lastHelp};
+                        .lastHelp = history.lastHelp,
+                        .lastTransfer = history.lastTransfer};
+    view.isForgotten = view.now < history.forgottenUntil;
+    view.mayEnd = master.marks.record->durability && m_parts.mayEnd();
     view.mayBegin = !master.marks.record->durability && m_parts.mayBegin();
     for (const auto &[key, at] : history.tried.asKeyValueRange()) {
-        if (view.now - at < kRetryReplicaAfter)
+        // A forgotten replica that is still listed after that is alive, and would only reconnect again and again.
+        if (view.now - at < kRetryReplicaAfter || !cluster.find(key))
             view.triedLately << key;
         if (view.now - at < kReconnectsWithin)
             view.reconnecting << key;
@@ -160,10 +180,44 @@ void DurabilityKeeper::tick(const Admit &admit)
                 });
             } else if (isMaster && server->observation.valid()
                        && nextDurabilityStep(viewOf(*cluster, *server, *policy)).action != DurabilityAction::None) {
-                m_attempts.begin(key, [this, key, &admit] { return keep(key, admit); });
+                const bool mayGoAlone = record && record->policy == DurabilityPolicy::Lossless
+                    && server->observation.unacknowledgedSince != kNever;
+                m_attempts.begin(
+                    key, [this, key, &admit] { return keep(key, admit); },
+                    mayGoAlone ? Attempts::Urgency::Urgent : Attempts::Urgency::Ordinary);
             }
         }
     }
+}
+
+bool DurabilityKeeper::endPolicy(const InstanceKey &master)
+{
+    constexpr Duration kPatience = 10s;
+    m_parts.watch.awaitSeen({master}, m_parts.clock.now());
+    const ServerPtr server = m_parts.watch.fleet()->find(master);
+    const std::optional<DurabilityRecord> record = m_parts.plans.recordOf(master).valueOr({}).record.durability;
+    if (!server || !record || record->successor.isValid() || record->isRestored || isLostInRecovery(server->marks))
+        return false;
+    const Instance &instance = server->instance;
+    if (!server->observation.valid() || hasWaitingCommits(*server)
+        || (instance.commits.waiting > 0 && instance.semiSync.clients == 0))
+        return false;
+    const auto forgetUntil = [this, &master](Mono end) {
+        const std::lock_guard lock(m_mutex);
+        m_histories[master].forgottenUntil = end;
+    };
+    forgetUntil(m_parts.clock.now() + 2 * kPatience);
+    const Admit always = [](AutoAction, const InstanceKey &) { return true; };
+    for (const Deadline deadline{m_parts.clock.now() + kPatience}; !deadline.passed(m_parts.clock.now());) {
+        m_attempts.begin(
+            master, [this, master, always] { return keep(master, always); }, Attempts::Urgency::Urgent);
+        std::this_thread::sleep_for(50ms);
+        if (const Result<StoredRecord> stored = m_parts.plans.recordOf(master);
+            stored.ok() && !stored->record.durability)
+            return true;
+    }
+    forgetUntil(kNever);
+    return false;
 }
 
 /// A replica that returns connects to its old master. If that one is only cut off from Baton, its commits complete again.
@@ -226,12 +280,10 @@ void DurabilityKeeper::releaseLockedReplicas(const Cluster &cluster, const Serve
 Status DurabilityKeeper::onIdleReplica(const InstanceKey &replica, const InstanceKey &master,
                                        const std::function<Status(ServerJob &)> &work)
 {
-    BATON_TRY(plans, m_parts.plans.openPlans());
-    if (const auto busy = busyServers(plans, master); !busy || busy->contains(replica))
+    BATON_TRY(activity, activityAt(master));
+    if (activity.isBeforePromotion || activity.busy.contains(replica))
         return Done{};
-    const auto settings = m_settings.get();
-    ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, settings->connect,
-                    [this](const InstanceKey &key) { return m_parts.watch.recall(key); });
+    ServerJobs jobs = newJobs();
     Status done = withLock(jobs, replica, [fleet = m_parts.watch.fleet(), master, work](ServerJob &job) {
         return fleet->keyOf(job.instance.replication.master) == master ? work(job) : Status(Done{});
     });
@@ -243,9 +295,9 @@ Status DurabilityKeeper::onIdleReplica(const InstanceKey &replica, const Instanc
 Status DurabilityKeeper::tidyRecord(const InstanceKey &key)
 {
     BATON_TRY(stored, m_parts.plans.recordOf(key));
-    BATON_TRY(plans, m_parts.plans.openPlans());
-    const auto busy = busyServers(plans, key);
-    if (!stored.record.durability || !busy || busy->contains(key))
+    BATON_TRY(activity, activityAt(key));
+    // Whoever resumes an interrupted plan tells by the old master's record whether the promotion stands.
+    if (!stored.record.durability || activity.isMasterChangeOpen || activity.busy.contains(key))
         return Done{};
     // It may have been promoted since its last probe.
     const Mono asked = m_parts.clock.now();
@@ -271,12 +323,10 @@ static bool isOfRestart(const Error &error, const QList<ServerPtr> &replicas)
 Attempts::End DurabilityKeeper::keep(const InstanceKey &master, const Admit &admit)
 {
     const auto policy = m_policy.get();
-    const auto settings = m_settings.get();
-    ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, settings->connect,
-                    [this](const InstanceKey &key) { return m_parts.watch.recall(key); });
+    ServerJobs jobs = newJobs();
     Round round{master, *policy, jobs};
     const Mono began = m_parts.clock.now();
-    while (!m_isStopping && m_parts.clock.now() - began < 2 * kAloneAfter && admit(AutoAction::Durability, master)) {
+    while (!m_isStopping && m_parts.clock.now() - began < kLongestRound && admit(AutoAction::Durability, master)) {
         const Result<DurabilityAction> action = runRound(round);
         if (!action.ok() && isOfRestart(action.error(), m_parts.watch.fleet()->replicasOf(master)))
             break;
@@ -292,16 +342,18 @@ Attempts::End DurabilityKeeper::keep(const InstanceKey &master, const Admit &adm
 }
 
 /// The cluster with the stored record, a response of the master that is newer than that, and even newer ones of the other servers.
-/// Nothing if the master does not respond.
-Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32> &connected)
+/// Nothing if the master does not respond. Forbidden if a plan has its lock, unless `overridesPlan`.
+Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32> &connected, bool overridesPlan)
 {
     using Listed = std::pair<QSet<quint32>, std::optional<std::chrono::steady_clock::time_point>>;
-    BATON_TRY(first, round.jobs.with<Listed>(round.master, kStatementBudget, [](ServerJob &job) -> Result<Listed> {
-        BATON_CHECK(job.link.beginExclusive());
+    const std::function<bool()> mayEndHolder = overridesPlan ? nullptr : unlessPlanChanges(m_parts.plans, round.master);
+    const auto lockAndList = [mayEndHolder](ServerJob &job) -> Result<Listed> {
+        BATON_CHECK(job.link.beginExclusive(mayEndHolder));
         BATON_CHECK(job.look());
         BATON_TRY(ids, connectedReplicas(job));
         return Listed{ids, job.link.opened()};
-    }));
+    };
+    BATON_TRY(first, round.jobs.with<Listed>(round.master, kStatementBudget, lockAndList));
     round.locked = first.second;
     BATON_TRY(stored, m_parts.plans.recordOf(round.master));
     round.stored = stored;
@@ -337,27 +389,56 @@ Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32
     return std::optional(cluster);
 }
 
+/// Asks whether commits wait only because a large event is still on its way, shortly before that would count as a failure.
+void DurabilityKeeper::watchTransfer(Round &round, const Cluster &cluster, const Server &master)
+{
+    constexpr Duration kBudget = 1s;
+    const Duration limit = round.policy.durability.aloneAfter;
+    if (master.instance.commits.waiting == 0 || unacknowledgedFor(master) < limit - 500ms)
+        return;
+    // The end of the event is still in the network when the master has sent it.
+    const bool wasSending = historyOf(round.master).lastTransfer > m_parts.clock.now() - limit / 2;
+    if (!wasSending && !round.jobs.with<bool>(round.master, kBudget, isSendingEvent).valueOr(false))
+        return;
+    for (const ServerPtr &replica : cluster.replicasOf(round.master)) {
+        if (isAcknowledging(*replica) && !round.silent.contains(replica->key())
+            && round.jobs.with<bool>(replica->key(), kBudget, isReceivingData).valueOr(false)) {
+            const std::lock_guard lock(m_mutex);
+            m_histories[round.master].lastTransfer = m_parts.clock.now();
+            return;
+        }
+    }
+}
+
 Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
 {
-    // Taking the master's lock would end the session of a plan that works there.
-    BATON_TRY(earlier, m_parts.plans.openPlans());
-    const auto wasBusy = busyServers(earlier, round.master);
+    // Taking the master's lock would end the session of a plan that works there. That is done only for commits that have waited too long.
+    BATON_TRY(earlier, m_parts.plans.runningPlans());
+    const bool isMasterBusy = activityOf(earlier, round.master).mayChange(round.master);
     const ServerPtr known = m_parts.watch.fleet()->find(round.master);
-    if (!known || !wasBusy || (wasBusy->contains(round.master) && known->observation.unacknowledgedSince == kNever))
+    if (!known || (isMasterBusy && (!known->observation.valid() || known->observation.unacknowledgedSince == kNever)))
         return DurabilityAction::None;
-    if (round.waitsForPlan(wasBusy->contains(round.master), m_parts.clock.now()))
+    if (round.waitsForPlan(isMasterBusy, m_parts.clock.now())
+        || (isMasterBusy && unacknowledgedFor(*known) < round.policy.durability.aloneAfter)) {
+        m_parts.watch.awaitSeen({round.master}, m_parts.clock.now());
         return DurabilityAction::Look;
+    }
     QSet<quint32> connected;
-    BATON_TRY(cluster, look(round, connected));
+    const Result<std::optional<Cluster>> looked = look(round, connected, isMasterBusy);
+    if (!looked.ok() && looked.error().code == ErrorCode::Forbidden)
+        return DurabilityAction::Look;
+    BATON_TRY(cluster, looked);
     // A plan changes the record before it changes a replica, so its replicas are either busy here, or the record is not stored.
-    BATON_TRY(plans, m_parts.plans.openPlans());
-    const auto busy = busyServers(plans + earlier, round.master);
+    BATON_TRY(plans, m_parts.plans.runningPlans());
+    const PlanActivity activity = activityOf(plans + earlier, round.master);
     const ServerPtr master = cluster ? cluster->find(round.master) : nullptr;
-    if (!master || !busy || (master->instance.replication.master.isValid() && !master->isCoMaster))
+    if (!master || (master->instance.replication.master.isValid() && !master->isCoMaster))
         return DurabilityAction::None;
+    watchTransfer(round, *cluster, *master);
     DurabilityView view = viewOf(*cluster, *master, round.policy);
     view.connected = connected;
-    view.busy = *busy;
+    view.busy = activity.busy;
+    view.isBeforePromotion = activity.isBeforePromotion;
     const DurabilityStep step = nextDurabilityStep(view);
     const Status done = carryOut(round, step, *cluster);
     if (!done.ok())
@@ -402,8 +483,8 @@ Status DurabilityKeeper::carryOut(Round &round, const DurabilityStep &step, cons
         done = round.onMaster([](ServerJob &job) { return setSemiSync(job, kPolicySemiSync); });
     else if (step.action == EnableReplica || step.action == DisableReplica)
         done = changeReplica(round, step);
-    else if (step.action == ReleaseCommits) // the statement may have to wait itself
-        (void)round.onMaster([](ServerJob &job) { return releaseCommits(job).status; }, 500ms);
+    else if (step.action == ReleaseCommits)
+        releaseCommits(round);
     else if (step.action == Disconnect)
         done = round.onMaster([key = step.replica, replica = cluster.find(step.replica),
                                others = reachableReplicas(cluster, round.master)](ServerJob &job) {
@@ -416,18 +497,48 @@ Status DurabilityKeeper::carryOut(Round &round, const DurabilityStep &step, cons
     return done;
 }
 
+/// Errors are left to the next round, which sees whether commits still wait.
+void DurabilityKeeper::releaseCommits(const Round &round)
+{
+    if (round.stored.record.durability->policy == DurabilityPolicy::Strict) {
+        (void)round.onMaster([](ServerJob &job) -> Status {
+            BATON_TRY(killed, job.instance.version.isMariaDb() ? unblockBinaryLog(job) : Result<int>(0));
+            if (killed > 0)
+                logWarning(u"Waiting commits kept %1 from sending its binary log to a replica that is back, so their "
+                           "sessions were killed: %2. None was told that it succeeded."_s.arg(
+                               job.instance.key.toString(), QString::number(killed)));
+            return Done{};
+        });
+    }
+    ServerJobs unlocked = newJobs();
+    (void)unlocked.with<Done>(round.master, 500ms, requestAcknowledgement);
+}
+
 Status DurabilityKeeper::changeReplica(Round &round, const DurabilityStep &step)
 {
     const QString change = step.action == DurabilityAction::EnableReplica ? u"replica on"_s : u"replica off"_s;
-    Status done = withLock(round.jobs, step.replica,
-                           [this, stored = round.stored, record = step.record, change](ServerJob &job) -> Status {
-                               BATON_CHECK(store(stored, record));
-                               return changeSemiSync(job, change).status;
-                           });
-    if (!done.ok() && done.error().code != ErrorCode::Conflict && done.error().code != ErrorCode::Storage) {
-        const std::lock_guard lock(m_mutex);
-        m_histories[round.master].tried.insert(step.replica, m_parts.clock.now());
+    const auto ranBefore = std::make_shared<std::atomic<bool>>(false);
+    Status done =
+        withLock(round.jobs, step.replica,
+                 [this, stored = round.stored, record = step.record, change, ranBefore](ServerJob &job) -> Status {
+                     BATON_CHECK(store(stored, record));
+                     *ranBefore = job.instance.replication.ioThread == ThreadState::Running;
+                     return changeSemiSync(job, change).status;
+                 });
+    if (done.ok() || done.error().code == ErrorCode::Conflict || done.error().code == ErrorCode::Storage)
+        return done;
+    // The request may have ended between its STOP and its START.
+    if (*ranBefore) {
+        const PendingRepair repair{.since = m_parts.clock.wall(),
+                                   .master = round.master,
+                                   .source = round.master,
+                                   .isRollback = true,
+                                   .startsIoThread = true};
+        (void)RepairRecords{m_parts.plans, m_parts.decisions, m_parts.clock, m_parts.nodeHost}.add(
+            {{step.replica, repair}});
     }
+    const std::lock_guard lock(m_mutex);
+    m_histories[round.master].tried.insert(step.replica, m_parts.clock.now());
     return done;
 }
 

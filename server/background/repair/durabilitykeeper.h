@@ -25,6 +25,7 @@ public:
         DecisionLog &decisions;
         QString nodeHost;
         std::function<bool()> mayBegin;    ///< see DurabilityView
+        std::function<bool()> mayEnd;      ///< likewise
         std::function<void()> showRecords; ///< returns when the fleet has the stored records
     };
     DurabilityKeeper(Parts parts, const JobSettings &settings, const Policy &policy);
@@ -34,6 +35,9 @@ public:
     /// For work that begins from now on. Any thread.
     void reconfigure(const JobSettings &settings) { m_settings.set(std::make_shared<const JobSettings>(settings)); }
     void reconfigure(const Policy &policy) { m_policy.set(std::make_shared<const Policy>(policy)); }
+    /// For a cluster that an operator forgets. False if the policy stays, because the master does not respond, has waiting commits or may
+    /// have been replaced. Any thread; blocks.
+    bool endPolicy(const InstanceKey &master);
     /// Waits for what is under way.
     void stop();
 
@@ -42,6 +46,8 @@ private:
     struct History {
         QHash<InstanceKey, Mono> tried;
         Mono lastHelp = kNever;
+        Mono lastTransfer = kNever;
+        Mono forgottenUntil = kNever; ///< no policy begins before an operator's `forget` has taken effect
     };
     struct Round;
 
@@ -49,7 +55,12 @@ private:
     DurabilityView viewOf(const Cluster &cluster, const Server &master, const Policy &policy);
     Attempts::End keep(const InstanceKey &master, const Admit &admit);
     Result<DurabilityAction> runRound(Round &round);
-    Result<std::optional<Cluster>> look(Round &round, QSet<quint32> &connected);
+    Result<std::optional<Cluster>> look(Round &round, QSet<quint32> &connected, bool overridesPlan);
+    void watchTransfer(Round &round, const Cluster &cluster, const Server &master);
+    void releaseCommits(const Round &round);
+    Result<PlanActivity> activityAt(const InstanceKey &master) const;
+    Status withLock(ServerJobs &jobs, const InstanceKey &key, const std::function<Status(ServerJob &)> &work) const;
+    ServerJobs newJobs() const;
     Status carryOut(Round &round, const DurabilityStep &step, const Cluster &cluster);
     Status store(const StoredRecord &before, std::optional<DurabilityRecord> record);
     Status changeReplica(Round &round, const DurabilityStep &step);

@@ -89,6 +89,7 @@ constexpr ValueRule kRules[] = {
     {u"ReaderFallback", K::Words, 0, 0, u"master,best"},
     {u"FailoverBrakeMasters", K::Range, 0, 1000000},
     {u"FailoverBrakeWindowSeconds", K::Range, 1, 86400},
+    {u"DurabilityAloneAfterSeconds", K::Range, 2, 3600},
     {u"RollingRestartDrainSeconds", K::Range, 0, 3600},
     {u"RollingRestartTimeoutSeconds", K::Range, 1, 36000},
     {u"HoldTrafficTimeoutAction", K::Words, 0, 0, u"kill,rollback"},

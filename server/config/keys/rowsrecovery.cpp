@@ -248,6 +248,9 @@ const QList<SettingRow> &recoverySettingRows()
          .member = &Settings::durabilityAcrossDataCenters,
          .help = u"Replicas in another data centre acknowledge: true for all clusters, or cluster filters",
          .isByCluster = true},
+        {u"DurabilityAloneAfterSeconds", &Settings::durabilityAloneAfterSeconds,
+         u"How long commits wait for a replica before another one takes over, or the master goes on alone",
+         SettingUse::Live, 2},
     };
     return rows;
 }

@@ -34,6 +34,10 @@ public:
     /// The name that replicas of this host are to be pointed to (register-hostname-unresolve); empty for none.
     virtual Result<QString> virtualNameOf(const QString &host) = 0;
     virtual Result<StoredRecord> recordOf(const InstanceKey &server) = 0;
+    /// The steps on this server that were done after that time, in plans that have succeeded.
+    virtual Result<QList<Step>> stepsDoneSince(const InstanceKey &server, Wall since) = 0;
+    /// False while a node runs that does not know PendingRepair.
+    virtual bool storesRepairs() const = 0;
 };
 
 } // namespace baton

@@ -5,6 +5,7 @@
 
 #include "model/json/jsontext.h"
 #include "model/planning/changes/changes.h"
+#include "model/planning/repair/repairplan.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/recoveries/recoverycodec.h"
 #include "server/store/recoveries/recoverytable.h"
@@ -343,6 +344,48 @@ Result<QList<Plan>> PlanTable::openPlans()
     BATON_CHECK(m_database.read(QStringLiteral("select json from baton_plan where state = 'open'"), {},
                                 [&](const Row &row) { plans << planFromJson(jsonFrom(row.text(0))).valueOr({}); }));
     return plans;
+}
+
+Result<QList<RunningPlan>> PlanTable::runningPlans()
+{
+    QList<RunningPlan> plans;
+    BATON_CHECK(m_database.read(QStringLiteral("select recovery_uid, json from baton_plan where state = 'open'"), {},
+                                [&](const Row &row) {
+                                    plans.append({row.text(0), planFromJson(jsonFrom(row.text(1))).valueOr({})});
+                                }));
+    for (RunningPlan &running : plans) {
+        if (!running.plan.successor.isValid())
+            continue;
+        BATON_TRY(records, steps(running.uid));
+        running.steps = records;
+    }
+    return plans;
+}
+
+Result<bool> PlanTable::interruptRepairs(const QList<InstanceKey> &servers, Wall at)
+{
+    BATON_TRY(plans, runningPlans());
+    bool isAny = false;
+    for (const RunningPlan &running : std::as_const(plans)) {
+        const auto isNeeded = [&servers](const InstanceKey &key) { return servers.contains(key); };
+        if (isRepairPlan(running.plan) && std::ranges::any_of(changedBy(running.plan), isNeeded)) {
+            const Status closed = closePlan(running.uid, PlanState::Failed, at);
+            if (!closed.ok() && closed.error().code != ErrorCode::NotFound)
+                return closed.error();
+            isAny = true;
+        }
+    }
+    return isAny;
+}
+
+Result<QList<Step>> PlanTable::stepsDoneSince(const InstanceKey &server, Wall since)
+{
+    QList<Step> done;
+    BATON_CHECK(m_database.read(
+        QStringLiteral("select s.step from baton_step s join baton_plan p on p.recovery_uid = s.recovery_uid where "
+                       "s.target = ? and s.state = 'done' and s.started_at > ? and p.state = 'done' order by s.seq"),
+        {sqlText(keyToText(server)), toMicroseconds(since)}, [&](const Row &row) { done << stepFrom(row.text(0)); }));
+    return done;
 }
 
 Result<bool> PlanTable::isBeingPromoted(const InstanceKey &server)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "model/durability/runningplans.h"
 #include "server/store/recoveries/planlog.h"
 #include "server/store/sql/database.h"
 
@@ -76,6 +77,10 @@ public:
     Result<Promotion> promotionOver(const InstanceKey &master) override;
     Result<QString> virtualNameOf(const QString &host) override;
     Result<StoredRecord> recordOf(const InstanceKey &server) override;
+    Result<QList<Step>> stepsDoneSince(const InstanceKey &server, Wall since) override;
+    bool storesRepairs() const override { return !m_storesRepairs || m_storesRepairs(); }
+    /// Call it before any plan runs. Without it, repairs are always stored.
+    void storeRepairsIf(std::function<bool()> condition) { m_storesRepairs = std::move(condition); }
     /// Ends it, and lets go of its servers.
     Status closePlan(const QString &uid, PlanState state, Wall at);
 
@@ -86,6 +91,11 @@ public:
     Result<QHash<QString, Plan>> plans(const QStringList &uids);
     /// Those of any process.
     Result<QList<Plan>> openPlans();
+    /// The same with their progress.
+    Result<QList<RunningPlan>> runningPlans();
+    /// Closes the open repairs that hold one of the servers, so that a recovery can begin. Their processes stop at the next statement,
+    /// without a rollback. Returns whether there was one.
+    Result<bool> interruptRepairs(const QList<InstanceKey> &servers, Wall at);
     /// Whether an open plan of any process makes `server` a master.
     Result<bool> isBeingPromoted(const InstanceKey &server);
     /// The newest change by hand that succeeded, was not undone, and moved `server` or a replica to or from it; NotFound when there
@@ -131,6 +141,7 @@ private:
 
     Database &m_database;
     const std::optional<PlanOwner> m_owner;
+    std::function<bool()> m_storesRepairs;
 };
 
 } // namespace baton

@@ -37,11 +37,13 @@ Status ServerRecordTable::unconfirmAll(Wall now)
     BATON_TRY(records, readAll());
     QList<KeyValue> rows;
     for (const auto &[key, stored] : records.asKeyValueRange()) {
-        if (!stored.durability)
+        if (!stored.durability && !stored.repair)
             continue;
         ServerRecord record = stored;
-        record.durability->isRestored = true;
-        if (record.durability->phase == DurabilityPhase::Protected)
+        record.repair.reset();
+        if (record.durability)
+            record.durability->isRestored = true;
+        if (record.durability && record.durability->phase == DurabilityPhase::Protected)
             record.durability->phase = DurabilityPhase::Unconfirmed;
         rows << recordRow(key, record);
     }
@@ -53,7 +55,7 @@ Status ServerRecordTable::forgetFacts(const QList<InstanceKey> &keys, Wall now)
     for (const InstanceKey &key : keys) {
         BATON_TRY(stored, read(key));
         const KeyValue row = recordRow(key, {stored.record.durability});
-        if (stored.record.facts != LastingFacts())
+        if (stored.record.facts != LastingFacts() || stored.record.repair)
             BATON_CHECK(KeyValueTable(m_database).set(row.key, row.value, now));
     }
     return Done{};
@@ -79,6 +81,13 @@ RecordChange withDurability(const StoredRecord &before, std::optional<Durability
 {
     RecordChange change{before, before.record};
     change.after.durability = std::move(durability);
+    return change;
+}
+
+RecordChange withRepair(const StoredRecord &before, std::optional<PendingRepair> repair)
+{
+    RecordChange change{before, before.record};
+    change.after.repair = std::move(repair);
     return change;
 }
 

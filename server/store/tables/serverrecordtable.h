@@ -22,8 +22,8 @@ public:
 
     Result<StoredRecord> read(const InstanceKey &key);
     Result<QHash<InstanceKey, ServerRecord>> readAll();
-    /// For records that may be out of date, as after a restore: they prove nothing until they are confirmed on the servers. It writes
-    /// to this backend only.
+    /// For records that may be out of date, as after a restore: they prove nothing until they are confirmed on the servers, and
+    /// their repairs are dropped. It writes to this backend only.
     Status unconfirmAll(Wall now);
     /// For a decision that forgets these servers. A durability record stays, because its policy does.
     Status forgetFacts(const QList<InstanceKey> &keys, Wall now);
@@ -42,5 +42,7 @@ Status changeRecords(DecisionLog &log, const QString &originator, Wall now, cons
 
 /// The change that gives a server this DurabilityRecord, or none, and keeps the rest of its record.
 RecordChange withDurability(const StoredRecord &before, std::optional<DurabilityRecord> durability);
+/// Likewise.
+RecordChange withRepair(const StoredRecord &before, std::optional<PendingRepair> repair);
 
 } // namespace baton

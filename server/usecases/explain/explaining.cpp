@@ -4,10 +4,12 @@
 
 #include "model/doctor/doctor.h"
 #include "model/planning/changes/changes.h"
+#include "model/planning/repair/repairneeds.h"
 #include "model/topology/fedmasters.h"
 #include "server/recovery/findingviews.h"
 #include "server/usecases/admitting.h"
 #include "server/usecases/explain/analysing.h"
+#include "server/usecases/explain/explainedrepairs.h"
 #include "server/usecases/explain/notedfindings.h"
 #include "server/usecases/explain/replicationtrouble.h"
 
@@ -144,7 +146,7 @@ void addOldMasters(Explanation &told, const FleetSnapshot &fleet, const Policy &
     for (const QString &name : told.ofCluster ? QStringList{told.cluster->name} + told.cluster->formerNames
                                               : QStringList{told.server->key().toString()}) {
         const ServerPtr server = fleet.find(InstanceKey::parse(name).valueOr({}));
-        if (!server || !isLostInRecovery(server->marks) || server->instance.isReplica())
+        if (!server || !isFormerMasterAlone(*server))
             continue;
         const Result<Plan> rejoin = planChange(fleet, {QStringLiteral("rejoin"), server->key()}, policy);
         told.oldMasters.append({server, rejoin.ok() ? QString() : rejoin.error().message});
@@ -178,6 +180,8 @@ QString troubleOfCluster(const Explanation &told)
 {
     const Protection protection = told.protection.value_or(Protection());
     QStringList sentences{told.wrongRoutes.value(0), stoppedReplicas(told), detachedServers(told)};
+    for (const Explanation::Repair &repair : told.repairs)
+        sentences.insert(1, repair.problem);
     if (protection.isWanted() && protection.state != ProtectionState::Protected)
         sentences.prepend(QStringLiteral("The cluster is %1: %2.").arg(stateText(protection), protection.why));
     if (protection.commitsWait)
@@ -234,6 +238,7 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
         addReadiness(told, m_fleet);
     addPreconditions(told, *m_fleet.fleet(), node, policy);
     addOldMasters(told, *m_fleet.fleet(), policy);
+    told.repairs = repairsToExplain(told, *m_fleet.fleet(), conditionOf(node, policy.noop), policy);
     told.summary = summaryOf(told);
     return told;
 }
@@ -250,6 +255,7 @@ Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &nod
     if (told.server)
         addPreconditions(told, *m_fleet.fleet(), node, policy);
     addOldMasters(told, *m_fleet.fleet(), policy);
+    told.repairs = repairsToExplain(told, *m_fleet.fleet(), conditionOf(node, policy.noop), policy);
     told.summary = summaryOf(told);
     return told;
 }

@@ -39,6 +39,13 @@ struct Explanation {
     };
     QList<OldMaster> oldMasters{};   ///< the server itself, or those of the cluster
     qint64 reasonableLagSeconds = 0; ///< of the policy
+    /// A server that Baton would repair by itself.
+    struct Repair {
+        ServerPtr server;
+        QString problem;
+        QString obstacle{}; ///< a sentence on why it does not; empty if it does
+    };
+    QList<Repair> repairs{}; ///< the server itself, or those that belong to the cluster
 };
 
 /// What the record says of a server or a cluster; each list is limited, and has the newest first.

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explain/nextsteps.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/skippedtransactions.h"
 #include "server/usecases/explain/replicationtrouble.h"
@@ -189,16 +190,38 @@ QList<NextStep> findingSteps(const Explanation &told)
     return steps;
 }
 
-NextStep oldMasterStep(const Explanation::OldMaster &old)
+QString obstacleOf(const Explanation &told, const Server &server)
+{
+    const auto found = std::ranges::find_if(
+        told.repairs, [&server](const Explanation::Repair &one) { return one.server->key() == server.key(); });
+    return found == told.repairs.end() ? QString() : found->obstacle;
+}
+
+QList<NextStep> repairSteps(const Explanation &told)
+{
+    QList<NextStep> steps;
+    for (const auto &[server, problem, obstacle] : told.repairs) {
+        if (!problem.isEmpty())
+            steps.append({problem, obstacle.isEmpty() ? u"Wait. Baton goes on by itself."_s : asAction(obstacle)});
+    }
+    return steps;
+}
+
+NextStep oldMasterStep(const Explanation &told, const Explanation::OldMaster &old)
 {
     const Server &server = *old.server;
     const QString name = server.key().toString();
     if (!server.observation.valid())
         return {u"The old master %1 does not respond."_s.arg(name), startAction(server)};
+    if (!server.instance.readOnly && server.instance.commits.waiting > 0)
+        return {u"The old master %1 is still writable, and commits wait there."_s.arg(name),
+                u"If this lasts, end its mysqld with kill -9, and start it again. After a clean shutdown, a KILL or "
+                "switching semi-sync off, clients could be told of commits that the new master lacks."_s};
     if (!server.instance.readOnly)
         return {u"The old master %1 is still writable."_s.arg(name), {}, clientCommand(u"set-read-only"_s, server)};
     if (old.whyNoRejoin.isEmpty())
-        return {u"The old master %1 does not replicate yet."_s.arg(name), {}, u"baton rejoin "_s + shellWord(name)};
+        return {u"The old master %1 does not replicate yet."_s.arg(name), obstacleOf(told, server),
+                u"baton rejoin "_s + shellWord(name)};
     if (!old.whyNoRejoin.contains(u"rebuild"))
         return {asSentence(u"The old master %1 cannot rejoin yet: %2"_s.arg(name, old.whyNoRejoin)),
                 u"Fix that first."_s};
@@ -236,7 +259,7 @@ QList<NextStep> replicaSteps(const Explanation &told)
                           u"Look there for a lock or a long transaction."_s});
         if (!server->observation.valid())
             steps.append({u"The replica %1 does not respond."_s.arg(name), startAction(*server)});
-        else if (!trouble.isEmpty() && (!source || source->observation.valid()))
+        else if (!trouble.isEmpty() && !threadRepairOf(*server) && (!source || source->observation.valid()))
             steps.append({QString(trouble).remove(u" start-replica -i %1 starts it."_s.arg(name)),
                           u"Fix the cause, or make sure that nobody has stopped it on purpose."_s,
                           clientCommand(u"start-replica"_s, *server)});
@@ -252,7 +275,7 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
     if (!explanation.server)
         return {{explanation.summary}};
     if (explanation.oldMasters.value(0).server == explanation.server)
-        return {oldMasterStep(explanation.oldMasters.first())};
+        return {oldMasterStep(explanation, explanation.oldMasters.first())};
     if (const Server &lone = *explanation.server; explanation.cluster->servers.size() == 1 && lone.observation.valid()
         && lone.instance.readOnly && !lone.instance.isReplica())
         return {{u"%1 is read-only, and has neither a source nor replicas."_s.arg(lone.key().toString()),
@@ -261,7 +284,7 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
                  {},
                  clientCommand(u"set-writeable"_s, lone),
                  u"It makes a second master if that cluster has one."_s}};
-    steps << findingSteps(explanation);
+    steps << findingSteps(explanation) << repairSteps(explanation);
     steps << blockerSteps(explanation, history) << replicaSteps(explanation);
     const Protection protection = explanation.protection.value_or(Protection());
     const bool hasOwnStep = protection.reason == u"split-brain" || protection.reason == u"skipped";
@@ -271,7 +294,7 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
     for (const QString &route : explanation.wrongRoutes)
         steps.append({route, u"Fix that cause. Baton keeps trying."_s});
     for (const Explanation::OldMaster &old : explanation.oldMasters)
-        steps << oldMasterStep(old);
+        steps << oldMasterStep(explanation, old);
     if (!history.knownLoss.isEmpty())
         steps.append({history.knownLoss});
     for (const QString &hook : history.failedHooks)

@@ -30,6 +30,7 @@ def without_plan_hash(row: tuple) -> str:
 
 
 class Upgrading(Grouped):
+    releases = ("0.9.0", "0.10.0")
     settings = {"ReplicationCredentialsQuery": servers.CREDENTIALS_QUERY, "InstancePollSeconds": 1}
 
     def program(self) -> str:
@@ -115,7 +116,7 @@ class Upgrading(Grouped):
 class UpgradingToAPolicy(Grouped):
     """Earlier versions ignore the key, and would apply a conditional write of a record without its condition."""
 
-    semi_sync = True
+    releases, semi_sync = ("0.9.0",), True
     settings = Upgrading.settings | {"Durability": "lossless"}
 
     def program(self) -> str:
@@ -134,3 +135,46 @@ class UpgradingToAPolicy(Grouped):
             self.baton.wait_discovered("n1", self.nodes)
             self.baton.wait_rounds("jobs", 5)
         self.wait(lambda: all("durability" in str(rows) for rows in self.records()), process.HANG_LIMIT, "the policy does not begin")
+
+
+class UpgradingUnderAPolicy(Grouped):
+    """Version 0.10.0 would drop a stored repair when it writes that server's record."""
+
+    releases, semi_sync = ("0.10.0",), True
+    settings = UpgradingToAPolicy.settings
+
+    def program(self) -> str:
+        return OPTIONS.previous
+
+    def await_protection(self) -> None:
+        self.wait(lambda: [len(one["protection"]["acknowledgers"]) for one in self.baton.get("v2/readiness")
+                           if one["protection"]["state"] == "protected"] == [2], process.HANG_LIMIT, "the cluster is not protected")
+
+    def has_repair_after_failed_move(self) -> bool:
+        """n3 hangs while its move waits for n2, so the rollback cannot start its threads again."""
+        with concurrent.futures.ThreadPoolExecutor(1) as pool, servers.root_session(self.sb.node("n3")) as session:
+            session("FLUSH TABLES WITH READ LOCK")
+            self.sb.master.sql("INSERT INTO test_baton.acknowledged SELECT COALESCE(MAX(id), 0) + 1, 0 FROM test_baton.acknowledged")
+            move = pool.submit(self.baton.client.raw, f"relocate/{self.url('n3')}/{self.url('n2')}", timeout=process.HANG_LIMIT)
+            self.wait(lambda: "STOP" in str(self.sb.node("n3").sql("SHOW PROCESSLIST")).upper(), process.HANG_LIMIT, "n3 is not stopped")
+            self.sb.fault("n3", "hang")
+            self.assertNotEqual(move.result()[0], 200)
+            has_repair = bool(list(stored(self.baton, """SELECT 1 FROM kv_store WHERE store_value LIKE '%"repair"%'""")))
+            self.sb.fault("n3", "resume")
+        return has_repair
+
+    def test_the_policy_stays_and_repairs_begin_with_the_last_node(self) -> None:
+        for node in self.group.nodes:
+            self.await_protection()
+            node.stop()
+            node.binary = str(pathlib.Path(OPTIONS.baton).absolute())
+            self.group.start()
+            self.baton = self.group.lead_by(node)
+            self.baton.wait_discovered("n1", self.nodes)
+            self.await_protection()
+            is_last = node is self.group.nodes[-1]
+            self.assertEqual(self.has_repair_after_failed_move(), is_last)
+            if not is_last:
+                self.baton.api(f"start-replica/{self.url('n3')}", timeout=process.HANG_LIMIT)
+            self.settled(60)
+        self.await_protection()

@@ -61,6 +61,21 @@ private Q_SLOTS:
         QVERIFY(failsNow(attempts));
     }
 
+    void anUrgentAttemptOvertakesOneThatWaitsForAThread()
+    {
+        Latch goesOn, isDone;
+        std::atomic<bool> hasOrdinaryRun = false;
+        Attempts attempts(m_clock, 1, "tests");
+        attempts.begin(keyOf(u"slow"_s), [&goesOn] { return goesOn.wait(), Attempts::End(); });
+        attempts.begin(keyOf(u"a"_s), [&hasOrdinaryRun] { return hasOrdinaryRun = true, Attempts::End(); });
+        attempts.begin(
+            keyOf(u"a"_s), [&isDone] { return isDone.open(), Attempts::End(); }, Attempts::Urgency::Urgent);
+        const bool hasOvertaken = isDone.wait();
+        goesOn.open();
+        attempts.stop();
+        QVERIFY(hasOvertaken && !hasOrdinaryRun);
+    }
+
     /// It may take longer than the pause after it.
     void aServerHasOneAttemptAtATime()
     {

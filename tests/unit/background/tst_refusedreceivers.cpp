@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/repair/refusedreceivers.h"
 #include "tests/support/admitting.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
@@ -53,13 +52,14 @@ private Q_SLOTS:
         const auto snapshot = std::make_shared<const FleetSnapshot>(snapshotOf(fleet.cluster()));
         std::mutex mutex;
         QList<InstanceKey> started;
-        RefusedReceivers receivers(
-            clock, [&] { return snapshot; },
-            [&](const QString &, const InstanceKey &one) -> Status {
-                const std::lock_guard lock(mutex);
-                started << one;
-                return Done{};
-            });
+        Repairer receivers(repairParts(
+                               clock, [&] { return snapshot; },
+                               [&](const ChangeOrder &order) -> Status {
+                                   const std::lock_guard lock(mutex);
+                                   started << order.server;
+                                   return Done{};
+                               }),
+                           Policy());
         receivers.tick(leads ? admitAll : refusing(AutoAction::IoThreadRestart));
         receivers.stop();
         QCOMPARE(started, starts ? QList<InstanceKey>{keyOf(u"r2"_s)} : QList<InstanceKey>());
@@ -76,12 +76,13 @@ private Q_SLOTS:
         active.replicaEnabled = active.replicaStatus = true;
         const auto snapshot = std::make_shared<const FleetSnapshot>(snapshotOf(fleet.cluster()));
         QStringList commands;
-        RefusedReceivers receivers(
-            clock, [&] { return snapshot; },
-            [&commands](const QString &command, const InstanceKey &one) -> Status {
-                commands << command + u' ' + one.host;
-                return Done{};
-            });
+        Repairer receivers(repairParts(
+                               clock, [&] { return snapshot; },
+                               [&commands](const ChangeOrder &order) -> Status {
+                                   commands << order.command + u' ' + order.server.host;
+                                   return Done{};
+                               }),
+                           Policy());
         receivers.tick(admitAll);
         receivers.stop();
         QCOMPARE(commands, QStringList{u"enable-semi-sync-replica idle"_s});
@@ -102,12 +103,13 @@ private Q_SLOTS:
         };
         FleetPtr seen;
         std::atomic<int> starts = 0;
-        RefusedReceivers receivers(
-            clock, [&seen] { return seen; },
-            [&starts](const QString &, const InstanceKey &) -> Status {
-                ++starts;
-                return Error{ErrorCode::Conflict, u"not now"_s, 0};
-            });
+        Repairer receivers(repairParts(
+                               clock, [&seen] { return seen; },
+                               [&starts](const ChangeOrder &) -> Status {
+                                   ++starts;
+                                   return Error{ErrorCode::Conflict, u"not now"_s, 0};
+                               }),
+                           Policy());
         const auto startsAnew = [&] {
             seen = fleetWith(0);
             receivers.tick(admitAll);
@@ -121,4 +123,5 @@ private Q_SLOTS:
 };
 
 BATON_TEST_IN_VIRTUAL_TIME(TstRefusedReceivers)
+#include "tests/unit/background/repairparts.h"
 #include "tst_refusedreceivers.moc"

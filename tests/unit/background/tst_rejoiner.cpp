@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/repair/rejoiner.h"
 #include "server/core/log.h"
 #include "tests/support/admitting.h"
 #include "tests/support/fleetbuilder.h"
@@ -40,36 +39,35 @@ class TstRejoiner : public QObject
         m_fleet = snapshot;
     }
     /// Ticks once; the number of attempts so far.
-    qsizetype asked(Rejoiner &rejoiner)
+    qsizetype asked(Repairer &rejoiner)
     {
         rejoiner.tick(admitAll);
         const std::lock_guard lock(m_mutex);
         return m_asked.size();
     }
     /// The pause counts from the end of the last attempt, which may come at any time: so this lets two minutes pass first.
-    qsizetype askedMuchLater(Rejoiner &rejoiner)
+    qsizetype askedMuchLater(Repairer &rejoiner)
     {
         m_clock.pass(2min);
         return asked(rejoiner);
     }
-    std::unique_ptr<Rejoiner> make(bool on = true)
+    std::unique_ptr<Repairer> make(bool on = true)
     {
         m_asked.clear();
         m_copied.clear();
-        auto rejoiner = std::make_unique<Rejoiner>(
+        Repairer::Parts parts = repairParts(
             m_clock, [this] { return m_fleet; },
-            [this](const InstanceKey &key) -> Status {
+            [this](const ChangeOrder &order) -> Status {
                 const std::lock_guard lock(m_mutex);
-                m_asked << key;
+                m_asked << order.server;
                 return m_answer;
-            },
-            [this](const InstanceKey &key) -> std::optional<Status> {
-                const std::lock_guard lock(m_mutex);
-                m_copied << key;
-                return std::nullopt;
             });
-        rejoiner->switchOn(on);
-        return rejoiner;
+        parts.rebuild = [this](const InstanceKey &key) -> std::optional<Status> {
+            const std::lock_guard lock(m_mutex);
+            m_copied << key;
+            return std::nullopt;
+        };
+        return std::make_unique<Repairer>(parts, withRejoinOldMaster(on));
     }
 
 private Q_SLOTS:
@@ -210,4 +208,5 @@ private Q_SLOTS:
 };
 
 BATON_TEST_IN_VIRTUAL_TIME(TstRejoiner)
+#include "tests/unit/background/repairparts.h"
 #include "tst_rejoiner.moc"

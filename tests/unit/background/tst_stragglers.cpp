@@ -1,6 +1,5 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "server/background/repair/stragglers.h"
 #include "tests/support/admitting.h"
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
@@ -49,22 +48,20 @@ class TstStragglers : public QObject
         }
         return snapshot;
     }
-    std::unique_ptr<Stragglers> make(const Edit &change, bool on = true)
+    std::unique_ptr<Repairer> make(const Edit &change, bool on = true)
     {
         m_moved.clear();
-        auto stragglers = std::make_unique<Stragglers>(
+        Repairer::Parts parts = repairParts(
             m_clock, [fleet = fleetWith(change)] { return fleet; },
-            Stragglers::Callbacks{
-                [this](const QString &, const InstanceKey &replica, const InstanceKey &master) -> Status {
-                    const std::lock_guard lock(m_mutex);
-                    m_moved << replica.host + u" below "_s + master.host;
-                    return Error{ErrorCode::Conflict, u"not now"_s, 0};
-                },
-                [this](const InstanceKey &) { return m_wasReplaced; }});
-        stragglers->switchOn(on);
-        return stragglers;
+            [this](const ChangeOrder &order) -> Status {
+                const std::lock_guard lock(m_mutex);
+                m_moved << order.server.host + u" below "_s + order.destination.host;
+                return Error{ErrorCode::Conflict, u"not now"_s, 0};
+            });
+        parts.wasReplaced = [this](const InstanceKey &) { return m_wasReplaced; };
+        return std::make_unique<Repairer>(parts, withRejoinOldMaster(on));
     }
-    qsizetype movedAtNextTick(Stragglers &stragglers)
+    qsizetype movedAtNextTick(Repairer &stragglers)
     {
         stragglers.tick(admitAll);
         const std::lock_guard lock(m_mutex);
@@ -97,29 +94,30 @@ private Q_SLOTS:
              {std::pair(kRuns, kRuns), std::pair(kStands, kRuns), std::pair(kRuns, kStands)}) {
             const ThreadState receiver = receives, applier = applies; // lambdas cannot capture parts of a pair
             QStringList done;
-            Stragglers stragglers(m_clock, [fleet = fleetWith([receiver, applier](Server &late) {
-                                                late.instance.replication.ioThread = receiver;
-                                                late.instance.replication.sqlThread = applier;
-                                            })] { return fleet; },
-                                  {[&](const QString &command, const InstanceKey &, const InstanceKey &) -> Status {
-                                       const std::lock_guard lock(m_mutex);
-                                       done << command;
-                                       return Done{};
-                                   },
-                                   [](const InstanceKey &) { return false; }});
-            stragglers.switchOn(true);
+            const FleetPtr fleet = fleetWith([receiver, applier](Server &late) {
+                late.instance.replication.ioThread = receiver;
+                late.instance.replication.sqlThread = applier;
+            });
+            const auto carryOut = [&](const ChangeOrder &order) -> Status {
+                const std::lock_guard lock(m_mutex);
+                done << order.command;
+                return Done{};
+            };
+            Repairer stragglers(repairParts(
+                                    m_clock, [&fleet] { return fleet; }, carryOut),
+                                withRejoinOldMaster(true));
             stragglers.tick(admitAll);
             stragglers.stop();
             QCOMPARE(done.join(u' '), receiver == applier ? u"relocate"_s : u"relocate start-replica"_s);
         }
     }
     /// Another change may have been in the way for a moment; an operator takes longer.
-    void whatFailsIsTriedAgainSoonAndLaterOnceAMinute()
+    void whatFailsIsTriedAgainSoonAndLaterTwiceAMinute()
     {
         const auto stragglers = make([](Server &) {});
         QTRY_COMPARE(movedAtNextTick(*stragglers), 1);
         qsizetype tries = 1;
-        for (const Duration pause : {2s, 4s, 8s, 16s, 32s, 60s, 60s}) {
+        for (const Duration pause : {2s, 4s, 8s, 16s, 30s, 30s}) {
             m_clock.pass(pause - 1s);
             QCOMPARE(movedAtNextTick(*stragglers), tries);
             m_clock.pass(1s);
@@ -184,4 +182,5 @@ private Q_SLOTS:
 };
 
 BATON_TEST_IN_VIRTUAL_TIME(TstStragglers)
+#include "tests/unit/background/repairparts.h"
 #include "tst_stragglers.moc"

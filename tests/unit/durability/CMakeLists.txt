@@ -12,5 +12,6 @@ baton_add_test(unit/durability OPTIMISED
     tst_upkeep.cpp
     tst_eligibility.cpp
     tst_managedplans.cpp
+    tst_pendingrepairs.cpp
     tst_enforcedsemisync.cpp
   LINK baton_model)

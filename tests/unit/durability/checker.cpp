@@ -77,6 +77,7 @@ public:
                                                                           : u"a second master completes a commit"_s);
             m_routine.push_back(number);
             addEvents(state, [&](const Event &event, const State &next) {
+                verdict.dropped += next.world.count == 0 ? 1 : 0;
                 const Number found = m_table.add(next);
                 m_parents.resize(m_table.size(), number);
                 if (event.isRoutine && m_routine.back() == number)

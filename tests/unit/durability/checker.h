@@ -9,6 +9,7 @@ namespace baton::checker {
 struct Verdict {
     qint64 states = 0;
     qint64 promotions = 0; ///< states in which another server than the first master has been made writable
+    qint64 dropped = 0;    ///< successors that were not explored, because they break an assumption of the guarantee
     QString violation;     ///< empty if the guarantee holds within the bounds
     QStringList events;    ///< a shortest sequence that leads to the violation
 };

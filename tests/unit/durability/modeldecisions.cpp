@@ -3,9 +3,11 @@
 #include "tests/unit/durability/modeldecisions.h"
 
 #include "model/analysis/analyzer.h"
+#include "model/durability/runningplans.h"
 #include "model/gtid/gtidset.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/failover/masterrepair.h"
+#include "model/planning/repair/repairplan.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "tests/support/fleetbuilder.h"
 
@@ -206,8 +208,9 @@ Cluster Decisions::withKeeperView(const State &state, const KeeperRound &round, 
             server.instance.semiSync.clients = round.clients;
             const bool isStalled =
                 round.seen.waits && round.seen.isWritable && (round.clients == 0 || round.seen.waiting != 0);
-            constexpr std::array<Duration, 3> kStalledFor{100ms, kAloneAfter + 100ms, 10 * kAloneAfter};
-            server.observation.unacknowledgedSince = isStalled ? test::at(0s) - kStalledFor.at(patience) : kNever;
+            const Duration limit = m_policy.durability.aloneAfter;
+            const std::array<Duration, 3> stalledFor{100ms, limit + 100ms, 10 * limit};
+            server.observation.unacknowledgedSince = isStalled ? test::at(0s) - stalledFor.at(patience) : kNever;
         } else if (!server.observation.valid()) {
             server.observation.lastComplete = server.observation.failingSince = test::at(patience == 0 ? 0s : -1min);
         } else if ((round.restarted & bit(index)) != 0) {
@@ -218,6 +221,28 @@ Cluster Decisions::withKeeperView(const State &state, const KeeperRound &round, 
         entry = std::make_shared<const Server>(std::move(server));
     }
     return cluster;
+}
+
+KeeperRound Decisions::besidePlan(const State &state, KeeperRound round) const
+{
+    if (state.run.plan == 0)
+        return round;
+    const ModelPlan &model = plan(state.run.plan);
+    RunningPlan running{{}, model.plan};
+    const int next = model.steps.at(state.run.next).id;
+    for (const Stage &stage : model.plan.stages) {
+        for (const Step &step : stage.steps) {
+            // The step after the promotion counts as begun, because the model does not know whether that has failed.
+            if (state.run.isPromoted && step.id <= next)
+                running.steps << StepRecord{{}, 0,  step, step.id < next ? StepState::Done : StepState::Started, {}, {},
+                                            {}, {}, {}};
+        }
+    }
+    const PlanActivity activity = activityOf({running}, keyOf(round.master));
+    for (int index = 0; index < state.world.count; ++index)
+        round.busy |= activity.busy.contains(keyOf(index)) ? bit(index) : Mask(0);
+    round.isBeforePromotion = round.isBeforePromotion || activity.isBeforePromotion;
+    return round;
 }
 
 Decisions::KeeperStep Decisions::keep(const State &state, const KeeperRound &round, int patience)
@@ -252,7 +277,10 @@ Decisions::KeeperStep Decisions::keep(const State &state, const KeeperRound &rou
     for (int index = 0; index < state.world.count; ++index) {
         if ((seen.listed & bit(index)) != 0)
             view.connected->insert(quint32(index + 1));
+        if ((seen.busy & bit(index)) != 0)
+            view.busy << keyOf(index);
     }
+    view.isBeforePromotion = seen.isBeforePromotion;
     const DurabilityStep step = nextDurabilityStep(view);
     return found->second = {step.action > DurabilityAction::Look, step.record ? idOf(*step.record) : Id(0),
                             statementOf(step, round.master)};
@@ -359,16 +387,27 @@ Id Decisions::switchover(const State &state, int successor)
     });
 }
 
-Id Decisions::reattach(const State &state, int replica)
+Id Decisions::repair(const State &state, int replica)
 {
-    return remembered('r', state, replica, [&](const World &world) {
-        const Index source = world.servers[replica].source;
-        Cluster both = clusterOf(world, source, state.records[source]);
-        both.servers << clusterOf(world, replica, 0).servers;
-        const FleetSnapshot fleet = test::snapshotOf(both);
-        if (!masterToReattachTo(fleet, *fleet.find(keyOf(replica))))
+    return remembered('r', state, state.master * kMaxServers + replica, [&](const World &world) {
+        Cluster all = clusterOf(world, state.master, state.records[state.master]);
+        for (int index = 0; index < world.count; ++index) {
+            if (index != state.master && rootOf(world, index) == index)
+                all.servers << clusterOf(world, index, state.records[index]).servers;
+        }
+        const FleetSnapshot fleet = test::snapshotOf(all);
+        const ServerPtr server = fleet.find(keyOf(replica));
+        if (!server)
             return Id(0);
-        return idOf(planChange(fleet, {u"reattach-replica-master-host"_s, keyOf(replica)}, m_policy));
+        const PendingRepair pending{.master = keyOf(state.master),
+                                    .source = keyOf(state.master),
+                                    .interimSources = {server->instance.replication.master},
+                                    .isRollback = true,
+                                    .startsIoThread = true,
+                                    .startsSqlThread = true};
+        const Result<Plan> plan = planRepair(
+            fleet, automaticOrder(Orderer::Baton, kRepairCommand.toString(), server->key()), m_policy, pending);
+        return plan.ok() && !plan->stages.isEmpty() ? idOf(plan) : Id(0);
     });
 }
 

@@ -25,12 +25,16 @@ public:
     /// nextDurabilityStep(), after the replicas have responded. `patience`: 0 while no time limit has passed, 2 long after all have.
     KeeperStep keep(const State &state, const KeeperRound &round, int patience);
 
+    /// The round with what activityOf() says of the open plan added.
+    KeeperRound besidePlan(const State &state, KeeperRound round) const;
+
     /// The plans; 0 if Baton refuses.
     Id failover(const State &state);
     Id failoverAtCheckpoint(const State &state);
     Id switchover(const State &state, int successor);
     Result<Plan> planFailover(const State &state);
-    Id reattach(const State &state, int replica);
+    /// planRepair() for a replica that a rollback should have left running below the master.
+    Id repair(const State &state, int replica);
     Id makeWritable(const State &state, int master);
 
     struct ModelPlan {

@@ -144,6 +144,11 @@ void Leader::lookAtMaster(const State &state, int master, const Successors &add)
         round.listed |= state.world.servers[replica].isConnected && state.world.servers[replica].source == master
             ? bit(replica)
             : Mask(0);
+    round = m_decisions.besidePlan(state, round);
+    // The master's lock is taken from a plan only for commits that wait.
+    const bool isStalled = round.seen.waits && round.seen.isWritable && (round.clients == 0 || round.seen.waiting != 0);
+    if ((round.isBeforePromotion || (round.busy & bit(master)) != 0) && !isStalled)
+        return;
     // A round that finds nothing to do changes nothing, so it is left out.
     if (m_decisions.keep(next, round, 0).acts || m_decisions.keep(next, round, 2).acts)
         add({"Baton looks at %1", Index(master)}, next);
@@ -156,7 +161,7 @@ void Leader::decide(const State &state, const Successors &add)
         absent |= state.world.reaches(replica) ? Mask(0) : Mask(bit(replica) & ~state.keeper.listed);
     for (const int patience : {2, 1, 0}) {
         const Decisions::KeeperStep step =
-            state.run.plan == 0 ? m_decisions.keep(state, state.keeper, patience) : Decisions::KeeperStep();
+            m_decisions.keep(state, m_decisions.besidePlan(state, state.keeper), patience);
         State next = state;
         next.keeper = step.acts ? KeeperRound{.record = step.record,
                                               .phase = KeeperRound::Decided,
@@ -223,8 +228,12 @@ void Leader::beginPlans(const State &state, const Successors &add)
         if (state.records[index] != 0 && state.world.reaches(index) && isRoot(server) && !server.isWritable
             && (state.replaced & bit(index)) == 0)
             begin(m_decisions.makeWritable(state, index), {"Baton begins to make %1 writable", Index(index)}, false);
-        if (server.isDetached && state.world.reaches(index))
-            begin(m_decisions.reattach(state, index), {"Baton begins to reattach %1", Index(index)}, false);
+        // The model stores no repairs. It assumes one wherever a rollback may have left a replica, which explores more than can happen.
+        const bool mayBeLeftOver = server.source != kNobody && state.records[index] == 0
+            && (state.replaced & bit(server.source)) == 0
+            && (server.isDetached || server.source != state.master || !server.ioRuns || !server.sqlRuns);
+        if (mayBeLeftOver && state.world.reaches(index))
+            begin(m_decisions.repair(state, index), {"Baton begins to repair %1", Index(index)}, false);
         if (m_bounds.withSwitchover && !state.wasSwitched && index == state.world.count - 1
             && state.world.reaches(state.master))
             begin(m_decisions.switchover(state, index), {"a switchover to %1 begins", Index(index), kNobody, false},
@@ -425,9 +434,8 @@ void Leader::addEvents(const State &state, const Successors &add)
     if (state.keeper.phase == KeeperRound::SeenMaster)
         decide(state, add);
     repair(state, add);
-    if (state.run.plan != 0)
-        return;
-    beginPlans(state, add);
+    if (state.run.plan == 0)
+        beginPlans(state, add);
     for (int index = 0; index < state.world.count && state.keeper.phase == KeeperRound::Idle; ++index) {
         const bool hasPolicy = state.records[index] != 0 || (index == state.master && state.faults == 0);
         if (hasPolicy && state.world.reaches(index) && isRoot(state.world.servers[index]))

@@ -51,8 +51,10 @@ struct KeeperRound {
     std::uint8_t clients = 0;
     Mask restarted = 0; ///< since that response
     Statement statement{};
-    Mask absent = 0;      ///< replicas that neither responded nor were listed
-    bool hasLock = false; ///< its session on the master has not been ended
+    Mask absent = 0;                ///< replicas that neither responded nor were listed
+    Mask busy = 0;                  ///< the servers that an open plan could change at the first look
+    bool isBeforePromotion = false; ///< likewise
+    bool hasLock = false;           ///< its session on the master has not been ended
 };
 
 struct PlanRun {

@@ -30,7 +30,7 @@ class TstChecker : public QObject
 
     static QString described(const Verdict &verdict)
     {
-        const QString states = u"%1 states"_s.arg(verdict.states);
+        const QString states = u"%1 states, %2 dropped"_s.arg(verdict.states).arg(verdict.dropped);
         return verdict.violation.isEmpty()
             ? states
             : u"%1: %2 after\n    %3"_s.arg(states, verdict.violation, verdict.events.join(u"\n    "));

@@ -67,6 +67,16 @@ private Q_SLOTS:
             u"");
     }
 
+    void whatBatonSeesCountsWhileThePlanOfThePromotionIsOpen()
+    {
+        const auto promote = [](C &c) { c.record.masterStartedAt = 0, c.entry("b").mayHaveMoved = true; };
+        QCOMPARE(after(promote), u"");
+        QCOMPARE(after([&](C &c) { promote(c), c.instance("m").semiSync.masterEnabled = false; }), u"unacknowledged+");
+        QCOMPARE(after([&](C &c) { promote(c), c.server("b").observation.discardedGtids = C::upTo(5); }), u"");
+        QCOMPARE(after([&](C &c) { promote(c), c.server("b").observation.discardedGtids = C::upTo(11); }),
+                 u"relay-log-lost");
+    }
+
     void aReplicaOutsideTheRecordCountsIfItResponds()
     {
         const auto leave = [](C &c) { c.record.replicas.remove(keyOf(u"b"_s)); };
@@ -90,7 +100,7 @@ private Q_SLOTS:
     {
         DurabilityRecord record = C().record;
         record.policy = DurabilityPolicy::Strict;
-        record.acrossDataCenters = record.isRolledBack = record.replicas.first().mayHaveMoved = true;
+        record.acrossDataCenters = record.replicas.first().mayHaveMoved = true;
         record.successor = keyOf(u"a"_s);
         record.confirmed = Wall(7s);
         record.unacknowledgedCommits = record.revision = 8;

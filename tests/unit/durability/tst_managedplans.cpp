@@ -168,6 +168,54 @@ private Q_SLOTS:
         QCOMPARE(change(c, u"relocate"_s, "a", "m").valueOr({}).managedMasters, QList{keyOf(u"m"_s)});
     }
 
+    void aChangeThatLeavesAnAcknowledgingReplicaNeedsNoPreparation()
+    {
+        C c;
+        const Plan plan = change(c, u"relocate"_s, "a", "b").valueOr({});
+        QCOMPARE(stepsOf(plan, kFencing), u"point-to a!");
+        QVERIFY(plan.warnings.isEmpty());
+    }
+
+    void anotherReplicaAcknowledgesBeforeTheLastOneLeaves()
+    {
+        C c;
+        c.instance("b").semiSync.replicaEnabled = c.instance("b").semiSync.replicaStatus = false;
+        c.record.policy = DurabilityPolicy::Strict;
+        QCOMPARE(stepsOf(change(c, u"relocate"_s, "a", "b").valueOr({}), kFencing),
+                 u"change-semi-sync b!, point-to a!");
+        QCOMPARE(stepsOf(change(c, u"stop-replica"_s, "a").valueOr({}), kFencing), u"change-semi-sync b");
+    }
+
+    void theLastRemoteReplicaLeavesOnlyUnderLossless()
+    {
+        C c;
+        c.record.acrossDataCenters = true;
+        c.instance("m").dataCenter = c.instance("b").dataCenter = u"east"_s;
+        c.instance("a").dataCenter = u"west"_s;
+        c.instance("b").semiSync.replicaEnabled = c.instance("b").semiSync.replicaStatus = false;
+        const Plan plan = change(c, u"relocate"_s, "a", "b").valueOr({});
+        QCOMPARE(stepsOf(plan, kFencing), u"change-semi-sync b!, point-to a!");
+        QVERIFY(plan.warnings.join(u' ').contains(u"cannot fail over if that data centre is lost"));
+        c.record.policy = DurabilityPolicy::Strict;
+        QVERIFY(refusalOf(change(c, u"relocate"_s, "a", "b")).contains(u"no replica could acknowledge"));
+        QVERIFY(change(c, u"stop-replica"_s, "a").valueOr({}).warnings.join(u' ').contains(u"will wait"));
+    }
+
+    void withoutAnotherReplicaTheMasterGoesOnAloneFirst()
+    {
+        C c;
+        c.instance("b").semiSync.replicaEnabled = c.instance("b").semiSync.replicaStatus = false;
+        c.instance("b").replication.sqlDelay = 60;
+        const Plan plan = change(c, u"stop-replica"_s, "a").valueOr({});
+        QCOMPARE(stepsOf(plan, kFencing), u"change-semi-sync m");
+        QVERIFY(plan.warnings.join(u' ').contains(u"m:3306 will commit alone"));
+        const Step &first = plan.stages.first().steps.first();
+        QVERIFY(recordBeforeStep(c.record, first.target, plan, first, c.instance("m"))->phase
+                == DurabilityPhase::Alone);
+        c.record.successor = keyOf(u"a"_s);
+        QVERIFY(!recordBeforeStep(c.record, first.target, plan, first, c.instance("m")).ok());
+    }
+
     void nothingElseDecidesAboutSemiSync()
     {
         C c;

@@ -95,20 +95,6 @@ private Q_SLOTS:
         c.record.policy = DurabilityPolicy::Strict;
         QCOMPARE(recordForSuccessor(c.record, c.server("a"), {}).phase, DurabilityPhase::Protected);
     }
-
-    void onlyWhatARollbackHasLeftIsReattached()
-    {
-        C c;
-        c.instance("b").replication.master.host = u"//m"_s;
-        const auto isReattached = [&c] {
-            return masterToReattachTo(snapshotOf(c.cluster()), c.server("b")) != nullptr;
-        };
-        QVERIFY(!isReattached());
-        c.record = recordAfterRollback(changeTo(c, u"b"_s).from);
-        QVERIFY(isReattached());
-        c.instance("b").readOnly = false;
-        QVERIFY(!isReattached());
-    }
 };
 
 BATON_TEST(TstMasterChange)

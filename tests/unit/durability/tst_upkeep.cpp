@@ -17,6 +17,8 @@ class TstUpkeep : public QObject
     struct C : ProtectedCluster {
         QSet<quint32> connected{2, 3};
         QSet<InstanceKey> busy{}, disconnected{};
+        Mono lastTransfer = kNever;
+        bool mayEnd = true, isForgotten = false, isBeforePromotion = false;
 
         void stopAcknowledging(const char *name)
         {
@@ -54,7 +56,11 @@ class TstUpkeep : public QObject
                                                         .connected = c.connected,
                                                         .busy = c.busy,
                                                         .triedLately = c.disconnected,
-                                                        .reconnecting = c.disconnected});
+                                                        .reconnecting = c.disconnected,
+                                                        .lastTransfer = c.lastTransfer,
+                                                        .mayEnd = c.mayEnd,
+                                                        .isForgotten = c.isForgotten,
+                                                        .isBeforePromotion = c.isBeforePromotion});
         const QStringList actions = u"none look store alone on enable disable release disconnect restore"_s.split(u' ');
         QString text = (actions.at(int(step.action)) + u' ' + step.replica.host).trimmed();
         if (!step.record)
@@ -134,6 +140,44 @@ private Q_SLOTS:
         QCOMPARE(after([](C &c) { c.stall(1min), c.record.successor = keyOf(u"a"_s); }), u"none");
     }
 
+    void aRequestThatIsNotAcknowledgedDoesNotDelayGoingOnAlone()
+    {
+        QCOMPARE(after([](C &c) { c.stall(4s), c.instance("m").commits.waiting = 1; }), u"alone: alone a b");
+    }
+
+    void aReplicaThatReceivesALargeEventHasNotFailed()
+    {
+        QCOMPARE(after([](C &c) { c.stall(1min), c.lastTransfer = at(-1s); }), u"look");
+        QCOMPARE(after([](C &c) { c.stall(1min), c.lastTransfer = at(-2s); }), u"alone: alone a b");
+        QCOMPARE(after([](C &c) { c.stall(9s), c.policy.durability.aloneAfter = 10s; }), u"look");
+    }
+
+    void aStrictMasterWithoutReplicasTakesNoThread()
+    {
+        QCOMPARE(after([](C &c) {
+                     c.configure(DurabilityPolicy::Strict, false);
+                     c.drop("a"), c.drop("b"), c.stall(1min);
+                     c.disconnected << keyOf(u"a"_s) << keyOf(u"b"_s);
+                 }),
+                 u"none");
+    }
+
+    void beforeAPromotionOnlyWaitingCommitsAreAttendedTo()
+    {
+        QCOMPARE(after([](C &c) { c.isBeforePromotion = true, c.drop("b"); }), u"none");
+        QCOMPARE(after([](C &c) { c.isBeforePromotion = true, c.stall(3s); }), u"alone: alone a b");
+        QCOMPARE(after([](C &c) { c.isBeforePromotion = true, c.stall(3s), c.record.successor = keyOf(u"a"_s); }),
+                 u"none");
+    }
+
+    void aPolicyEndsWhenAllNodesAgreeOrItsClusterIsForgotten()
+    {
+        QCOMPARE(after([](C &c) { c.policy.durability = {}, c.mayEnd = false; }), u"none");
+        QCOMPARE(after([](C &c) { c.policy.durability = {}, c.mayEnd = false, c.stall(3s); }), u"alone: alone a b");
+        QCOMPARE(after([](C &c) { c.policy.durability = {}; }), u"store: ending a b");
+        QCOMPARE(after([](C &c) { c.isForgotten = true, c.mayEnd = false; }), u"store: ending a b");
+    }
+
     void aLocalReplicaTakesOverOnlyUnderLossless()
     {
         const auto loseRemote = [](C &c, DurabilityPolicy policy) {
@@ -145,7 +189,7 @@ private Q_SLOTS:
             c.stall(3s);
         };
         QCOMPARE(after([&](C &c) { loseRemote(c, DurabilityPolicy::Lossless); }), u"enable a: protected a b");
-        QCOMPARE(after([&](C &c) { loseRemote(c, DurabilityPolicy::Strict); }), u"look");
+        QCOMPARE(after([&](C &c) { loseRemote(c, DurabilityPolicy::Strict); }), u"none");
     }
 
     void protectionEndsWithAnyDoubtAndReturnsInOrder()

@@ -333,6 +333,25 @@ private Q_SLOTS:
         QCOMPARE(a.lease.state().nodesWithoutRecords, QStringList{u"c"_s});
     }
 
+    void theLeaderKnowsWhetherAllNodesKnowRepairsAndAgreeOnDurability()
+    {
+        TempStore store;
+        const HandClock clock;
+        Member a(store, clock, u"a"_s), b(store, clock, u"b"_s);
+        const NodeReport own{.settings = {{u"Durability"_s, u"digest"_s}}};
+        a.lease.report(own);
+        QVERIFY(a.renewed());
+        const auto stateAfter = [&](const NodeReport &report) {
+            b.lease.report(report);
+            (void)b.renewed();
+            (void)a.renewed();
+            return std::pair(a.lease.state().allKnowRepairs, a.lease.state().agreeOnDurability);
+        };
+        QCOMPARE(stateAfter(own), std::pair(true, true));
+        QCOMPARE(stateAfter({.settings = own.settings, .knowsRepairs = false}), std::pair(false, true));
+        QCOMPARE(stateAfter({.settings = {{u"Durability"_s, u"another"_s}}}), std::pair(true, false));
+    }
+
     void aRestartedNodeIsNotComparedWithItsEarlierProcess()
     {
         TempStore store;

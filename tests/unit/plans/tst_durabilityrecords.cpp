@@ -56,7 +56,7 @@ private Q_SLOTS:
         QVERIFY(!stored.records.isMasterChangeStored(promotionOf("a"))
                 && stored.records.isMasterChangeStored(promotionOf("b")));
         VERIFY_OK(stored.records.withdrawMasterChange(promotionOf("b")));
-        QVERIFY(!stored.of("b") && !stored.of("m")->successor.isValid() && stored.of("m")->isRolledBack);
+        QVERIFY(!stored.of("b") && !stored.of("m")->successor.isValid());
     }
 
     void aServerThatHasBeenTheMasterKeepsItsRecord()

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
 // MemoryLife under a durability policy. No acknowledged write may be lost then, unless a person has accepted that.
-#include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "tests/unit/service/memorylife.h"
 
@@ -15,6 +14,7 @@ void MemoryLife::beginPolicy(DurabilityPolicy policy)
 {
     m_policy.durability.byFilter = {{u"*"_s, policy}};
     m_policy.recoverNonWriteableMaster = false;
+    m_settings.postMasterFailoverProcesses = {u"announce"_s};
     for (const QString &host : m_world.hosts) {
         m_world.servers.with(host, [](MemoryServer &server) {
             server.configured[u"read_only"_s] = u"ON"_s;
@@ -23,22 +23,89 @@ void MemoryLife::beginPolicy(DurabilityPolicy policy)
     }
 }
 
-/// If Baton has no proof for a failover, the operator starts the master again.
-void MemoryLife::bringNamedServersBack()
+/// Whether the servers show a reason for which the guarantee may refuse to replace this master. Baton is not asked.
+bool MemoryLife::mayRefuseFailover(const QString &master)
 {
-    const FleetPtr fleet = m_service->watch.fleet();
-    for (const QString &host : m_world.hosts) {
-        const ClusterPtr cluster = fleet->clusterOf({host, 3306});
-        const ServerPtr master = cluster ? cluster->find({host, 3306}) : nullptr;
-        const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;
-        if (!record || record->successor.isValid() || lastCommitOf(*cluster, *master).doubt.isEmpty())
+    // A second fault can come before Baton has confirmed its record after the first one.
+    if (!m_isAlone || master != m_lastMaster || !m_world.servers.state(master).awaitsReplicas())
+        return true;
+    const Seen seen = look();
+    const auto isReplica = [&](const QString &host) { return m_world.servers.state(host).link.source.host == master; };
+    const auto canTakeOver = [&](const auto &one) {
+        return isReplica(one.first) && one.second.link.acknowledges && !m_stopped.contains(one.first);
+    };
+    return std::ranges::any_of(seen.away + seen.hanging, isReplica) || std::ranges::none_of(seen.servers, canTakeOver);
+}
+
+/// The guarantee leaves it to the operator to start a master that Baton may not replace.
+void MemoryLife::bringMasterBack()
+{
+    const Seen seen = look();
+    for (const QString &host : seen.writers.isEmpty() ? m_world.hosts : QStringList()) {
+        const MemoryServer server = m_world.servers.state(host);
+        const auto isItsReplica = [&host](const auto &one) { return one.second.link.source.host.endsWith(host); };
+        const bool isMaster =
+            !server.link.source.isValid() && (host == m_lastMaster || std::ranges::any_of(seen.servers, isItsReplica));
+        if (!isMaster || !mayRefuseFailover(host))
             continue;
         m_world.servers.with(host, [](MemoryServer &one) { one.dnsRecord = one.ip; }); // Baton has to find it
-        if (const MemoryServer server = m_world.servers.state(host); !server.runs)
+        if (!server.runs)
             (void)boot(host, {});
         else if (server.hangs)
             (void)goOn(host, {});
     }
+}
+
+QStringList MemoryLife::mastersUnderPolicy(const MemoryLife &life, const Seen &seen)
+{
+    return life.hasPolicy() && !seen.followers().isEmpty() ? QStringList{seen.master} : QStringList();
+}
+
+/// Under `lossless`, nothing that Baton does may keep commits waiting for much longer than its time limit.
+void MemoryLife::expectCommitsToResume(const QString &master, const QString &situation)
+{
+    VirtualTime::pass(10s);
+    if (m_policy.durability.byFilter.value(u"*"_s) == DurabilityPolicy::Lossless
+        && m_world.servers.state(master).awaitsReplicas())
+        m_rules.violations << u"commits on %1 still wait 10 s after %2"_s.arg(master, situation);
+}
+
+/// The packets from the replicas to the master are lost, while several clients write.
+QString MemoryLife::loseAcknowledgements(const QString &master, const QString & /*other*/)
+{
+    const auto lose = [this](bool is) {
+        for (const QString &host : m_world.hosts)
+            m_world.servers.with(host, [is](MemoryServer &one) { one.losesAcknowledgements = is; });
+    };
+    lose(true);
+    (void)m_world.servers.write(master, 3);
+    VirtualTime::pass(m_policy.instancePoll);
+    expectCommitsToResume(master, u"their acknowledgements were lost"_s);
+    lose(false);
+    return {};
+}
+
+/// The master dies, and while a hook of its failover runs, the new master's replicas are cut off.
+QString MemoryLife::slowHook(const QString &master, const QString & /*other*/)
+{
+    awaitReadiness();
+    m_site.failoverHookTime = 50s;
+    (void)kill(master, {});
+    for (int second = 0; second < 20 && !m_site.isInFailoverHook; ++second)
+        VirtualTime::pass(1s);
+    m_site.failoverHookTime = {};
+    const QString successor = look().master;
+    if (!m_site.isInFailoverHook || successor.isEmpty())
+        return {};
+    const auto cutOff = [this](bool is) {
+        for (const QString &host : m_world.hosts)
+            m_world.servers.with(host, [is](MemoryServer &one) { one.isCutOff = is; });
+    };
+    cutOff(true);
+    VirtualTime::pass(m_policy.instancePoll);
+    expectCommitsToResume(successor, u"its replicas were cut off during a hook"_s);
+    cutOff(false);
+    return {};
 }
 
 /// At rest, the record is true of the servers.

@@ -111,6 +111,10 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"later", 4, &Life::later, always, Alone},
         {"baton", 4, &Life::killBaton, always, Alone},
         {"disk", 4, &Life::replaceDisk, withRaft, Alone},
+        {"isolate-baton", 0, &Life::isolateBaton, besideAnother},
+        {"lose-acks", 4, &Life::loseAcknowledgements, &Life::mastersUnderPolicy, Alone},
+        {"slow-hook", 3, &Life::slowHook, &Life::mastersUnderPolicy, Alone},
+        {"slow-handshake", 2, &Life::slowHandshake, away},
         {"backend", 0, &Life::loseBackend, besideAnother},
         {"offline", 2, &Life::offline, follower, Alone},
         {"member", 2, &Life::member, follower, Alone},
@@ -294,6 +298,8 @@ QString MemoryLife::draw()
         return u"%1 & %2 %3"_s.arg(act, more == 2 ? u"depose"_s : u"doubt"_s).arg(1 + m_random.bounded(30));
     if (!isAlone && more == 2)
         return u"%1 & backend %2"_s.arg(act).arg(1 + m_random.bounded(300));
+    if (!isAlone && more == 7)
+        return u"%1 & isolate-baton %2"_s.arg(act).arg(1 + m_random.bounded(300));
     if (more > 1 || isAlone || (more == 0 && seen.followers().size() < 3)) // two may be lost, and one has to be left
         return act;
     return more > 0 ? u"%1 & baton %2"_s.arg(act).arg(1 + m_random.bounded(300))
@@ -368,10 +374,7 @@ QString MemoryLife::forceTo(const QString &server, const QString &)
 
 QString MemoryLife::relocate(const QString &server, const QString &other)
 {
-    const QString said = change(u"relocate"_s, server, other);
-    if (!said.isEmpty() && m_world.servers.state(server).hangs) // the rollback could not start it again
-        m_stopped << server;
-    return said;
+    return change(u"relocate"_s, server, other);
 }
 
 QString MemoryLife::stop(const QString &server, const QString &)
@@ -566,28 +569,6 @@ QString MemoryLife::replaceDisk(const QString &, const QString &)
 {
     m_world.group->replaceDisk();
     return {};
-}
-
-/// With two nodes the other one takes over.
-void MemoryLife::startBaton()
-{
-    std::unique_ptr<MemoryRemains> left = m_service->takeRemains();
-    const QString host = m_world.group ? u"node"_s : m_service->self.host;
-    m_service.reset();
-    m_rules.hasHookFailed = false; // the process may have died before it could record that
-    if (m_world.group)
-        left = m_world.group->elect(*left);
-    m_service = startNode(left.get(), host);
-}
-
-std::unique_ptr<MemoryService> MemoryLife::startNode(const MemoryRemains *left, const QString &host)
-{
-    auto service = std::make_unique<MemoryService>(m_world, m_settings, left, host);
-    service->events.onEvent = [this, node = service.get()](const Event &event) {
-        if (!node->isKilled())
-            m_rules.see(event);
-    };
-    return service;
 }
 
 } // namespace baton::test

@@ -103,12 +103,19 @@ private:
     // Under a durability policy (memorydurability.cpp).
     void beginPolicy(DurabilityPolicy policy);
     bool hasPolicy() const { return !m_policy.durability.byFilter.isEmpty(); }
-    void bringNamedServersBack();
+    void bringMasterBack();
+    bool mayRefuseFailover(const QString &master);
+    static QStringList mastersUnderPolicy(const MemoryLife &life, const Seen &seen);
+    QString loseAcknowledgements(const QString &master, const QString &other);
+    QString slowHook(const QString &master, const QString &other);
+    void expectCommitsToResume(const QString &master, const QString &situation);
     QStringList policyComplaints(const Seen &seen) const;
 
     // Partitions (memorypartitions.cpp).
     static QStringList possiblePartitions(const MemoryLife &life, const Seen &seen);
     QString partition(const QString &far, const QString &);
+    QString isolateBaton(const QString &statement, const QString &other);
+    QString slowHandshake(const QString &server, const QString &other);
 
     // Faults of names and addresses (memorynames.cpp).
     QString renumber(const QString &server, const QString &other);

@@ -115,7 +115,7 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
 void MemoryLife::helpAfter(Duration time)
 {
     if (hasPolicy() && time >= 30s)
-        bringNamedServersBack();
+        bringMasterBack();
     const bool isRefused =
         !hasPolicy() && m_policy.mostLostTransactions >= 0 && time >= 40s && isRefusedWith(u"MaxLostTransactions");
     if (isRefused && !hasBlockers() && look().writers.isEmpty())
@@ -127,13 +127,6 @@ void MemoryLife::helpAfter(Duration time)
         const ClusterPtr cluster = m_service->watch.fleet()->clusterOf({m_lastMaster, 3306});
         if (cluster && !checkHasSentTransactions(*cluster, *cluster->master()).ok())
             (void)change(u"set-writeable"_s, m_lastMaster);
-    }
-    const QString notRolledBack =
-        u"select count(*) > 0 from topology_recovery where all_errors like '%roll back detach-master-host of %1:%'"_s;
-    for (const QString &host : time >= 40s && !look().writers.isEmpty() ? m_world.hosts : QStringList()) {
-        if (m_world.servers.state(host).link.source.isDetached()
-            && m_service->store.value(notRolledBack.arg(host)) == u"1")
-            (void)change(u"reattach-replica-master-host"_s, host);
     }
     if (time < 12s || m_service->isBackendAway() || !hasBlockers())
         return;

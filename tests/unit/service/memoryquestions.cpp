@@ -54,7 +54,10 @@ QString MemoryLife::rest()
             end = m_world.clock.now() + kLongest;
         if (end - m_world.clock.now() < kLongest - kSilence)
             m_world.servers.endSilence();
-        wrong = complaints();
+        const bool isBatonIsolated = m_world.servers.isBatonCutOff();
+        if (isBatonIsolated)
+            end = m_world.clock.now() + kLongest;
+        wrong = isBatonIsolated ? QStringList{u"Baton is isolated"_s} : complaints();
         if (!wrong.isEmpty() && !m_service->isKilled())
             helpAfter(m_world.clock.now() - (end - kLongest));
         if (!wrong.isEmpty() || m_service->isBackendAway())
@@ -92,6 +95,28 @@ QString MemoryLife::rest()
     if (wrong.isEmpty())
         settle();
     return wrong.join(u'\n');
+}
+
+/// With two nodes the other one takes over.
+void MemoryLife::startBaton()
+{
+    std::unique_ptr<MemoryRemains> left = m_service->takeRemains();
+    const QString host = m_world.group ? u"node"_s : m_service->self.host;
+    m_service.reset();
+    m_rules.hasHookFailed = false; // the process may have died before it could record that
+    if (m_world.group)
+        left = m_world.group->elect(*left);
+    m_service = startNode(left.get(), host);
+}
+
+std::unique_ptr<MemoryService> MemoryLife::startNode(const MemoryRemains *left, const QString &host)
+{
+    auto service = std::make_unique<MemoryService>(m_world, m_settings, left, host);
+    service->events.onEvent = [this, node = service.get()](const Event &event) {
+        if (!node->isKilled())
+            m_rules.see(event);
+    };
+    return service;
 }
 
 /// All is well.

@@ -75,6 +75,12 @@ void MemorySite::equip(Environment &environment, const KilledFlag &killed)
 /// Like a command over ssh, it goes on when Baton kills the hook.
 HookExit MemorySite::runHook(const HookCommand &command)
 {
+    if (command.text == u"announce") {
+        isInFailoverHook = true;
+        VirtualTime::pass(failoverHookTime);
+        isInFailoverHook = false;
+        return {0};
+    }
     const QStringList words = command.text.split(u' ');
     const HookRun run{words.first() == u"rebuild", words.at(1)};
     const Duration time = run.isRebuild ? 12s : 4s;

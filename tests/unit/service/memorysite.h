@@ -34,6 +34,8 @@ public:
     QStringList runningHooks; ///< their hosts
     /// Called with each entry that the proxy is given.
     std::function<void(const PublishedMaster &)> onPublished = [](const PublishedMaster &) {};
+    Duration failoverHookTime{}; ///< of the hook `announce`
+    bool isInFailoverHook = false;
     bool hasProxy = true; ///< for services that start from now on
     bool isProxyDown = false;
     MemoryWebhook pager;

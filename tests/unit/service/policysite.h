@@ -32,7 +32,7 @@ struct PolicySite {
             left = service->takeRemains();
         }
         service.reset();
-        service = std::make_unique<MemoryService>(world, policy, left.get());
+        service = std::make_unique<MemoryService>(world, settings, left.get());
     }
 
     /// `protected b c`, `alone` or the reason why it is not protected.
@@ -52,6 +52,14 @@ struct PolicySite {
                                                                      : state(host) + u'\n' + service->described();
     }
 
+    /// Looks between any two statements, for at most 20 s.
+    bool awaitBetweenStatements(const std::function<bool()> &holds) const
+    {
+        for (const Mono end = world.clock.now() + 20s; !holds() && world.clock.now() < end;)
+            VirtualTime::pass(100us);
+        return holds();
+    }
+
     void set(const QString &host, bool MemoryServer::*flag, bool value)
     {
         world.servers.with(host, [=](MemoryServer &server) { server.*flag = value; });
@@ -59,7 +67,8 @@ struct PolicySite {
 
     MemoryWorld world;
     MemoryFleet &servers = world.servers;
-    Policy policy = MemoryService::everywhere();
+    Settings settings;
+    Policy &policy = settings.policy = MemoryService::everywhere();
     std::unique_ptr<MemoryService> service;
 };
 

@@ -23,16 +23,9 @@ class TstPoliciesAndFaults : public QObject
                 throw std::runtime_error("the policy does not begin");
         }
 
-        /// Looks between any two statements.
-        void await(const std::function<bool()> &holds) const
-        {
-            for (const Mono end = world.clock.now() + 10s; !holds() && world.clock.now() < end;)
-                VirtualTime::pass(100us);
-        }
-
         void hangAsSoonAs(const QString &host, const std::function<bool(const MemoryServer &)> &holds)
         {
-            await([&] { return holds(servers.state(host)); });
+            awaitBetweenStatements([&] { return holds(servers.state(host)); });
             set(host, &MemoryServer::hangs, true);
         }
 
@@ -81,7 +74,7 @@ private Q_SLOTS:
         QCOMPARE(site.servers.write(u"a"_s), 1);
         site.servers.kill(u"a"_s);
         site.set(u"c"_s, &MemoryServer::isCutOff, false);
-        site.await([&site] { return site.record(u"b"_s).has_value(); });
+        site.awaitBetweenStatements([&site] { return site.record(u"b"_s).has_value(); });
         site.servers.with(u"b"_s, [](MemoryServer &b) { b.purged = b.executed; });
         QVERIFY(site.service->until([&site] { return site.service->recorded().value(0).end != Wall(); }));
         QVERIFY(site.service->recorded().first().successful);
@@ -121,7 +114,7 @@ private Q_SLOTS:
         std::thread switchover(
             [&site] { (void)site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s); });
         for (const bool hasRecord : {true, false})
-            site.await([&] { return site.record(u"b"_s).has_value() == hasRecord; });
+            site.awaitBetweenStatements([&] { return site.record(u"b"_s).has_value() == hasRecord; });
         site.service->kill();
         switchover.join();
         site.start(DurabilityPolicy::Lossless);

@@ -283,7 +283,7 @@ private Q_SLOTS:
     {
         MemoryWorld world(threeHosts(), flavorOfRun());
         MemoryService service(world);
-        service.real.rejoiner.switchOn(false);
+        service.real.repairer.reconfigure(Policy());
         world.servers.write(u"a"_s);
         world.servers.kill(u"a"_s);
         QCOMPARE(service.becomesQuiet(), u"b* c<b"_s);

@@ -24,4 +24,5 @@ baton_add_test(unit/steps
     tst_sqlthreadwatch.cpp
     tst_savingtransactions.cpp
     tst_semisyncsettings.cpp
+    tst_releasingcommits.cpp
   LINK baton_steps baton_memoryfleet)

@@ -106,6 +106,7 @@ private Q_SLOTS:
         const auto replicaAt = [](const QString &host, const QString &address) {
             Server server = ServerBuilder(host, 2).server();
             server.observation.address = address;
+            server.instance.replication.user = u"repl"_s;
             return std::make_shared<const Server>(server);
         };
         const auto killed = [](const ServerPtr &replica, const QList<ServerPtr> &others) {
@@ -117,8 +118,10 @@ private Q_SLOTS:
         };
         const QString ofB = u"KILL %1"_s.arg(kDumpThreads + 2);
         QCOMPARE(killed(replicaAt(u"b"_s, u"10.0.0.2"_s), {}), ofB);
-        QCOMPARE(killed(nullptr, {replicaAt(u"c"_s, u"10.0.0.3"_s)}), ofB);
-        QCOMPARE(killed(nullptr, {}), u"%1 KILL %2"_s.arg(ofB).arg(kDumpThreads + 3));
+        const ServerPtr c = replicaAt(u"c"_s, u"10.0.0.3"_s);
+        QCOMPARE(killed(replicaAt(u"other"_s, u"10.9.9.9"_s), {c}), ofB);
+        // The stream of a forgotten replica cannot be told from that of another program.
+        QCOMPARE(killed(nullptr, {c}), QString());
     }
 };
 

@@ -81,6 +81,7 @@ test('so does every change that stops writes, adds a writer or skips a transacti
   const rows = [
     ['undo', { ...plan('one'), outageMicroseconds: 500 }, 'shop'], ['undo', plan('one'), ''],
     ['stop-replica', { ...plan('one'), warnings: ['commits on a:3306 will wait'] }, 'shop'],
+    ['stop-replica', { ...plan('one'), warnings: ['a:3306 will commit alone until a replica can acknowledge'] }, 'shop'],
     ['set-read-only', { ...plan('one'), outageMicroseconds: -1_000 }, 'shop'], ['set-read-only', plan('one'), ''],
     ['set-read-only', plan('one'), 'shop', { isCoMaster: true }], ['set-writeable', plan('one'), 'shop'], ['skip-query', plan('one'), 'shop'],
     ['recover', { ...plan('one'), stages: [{ pointOfNoReturn: true, steps: [{ ...STEP, kind: 'set-writeable' }] }] }, 'shop'],

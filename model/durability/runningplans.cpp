@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/runningplans.h"
+
+namespace baton {
+
+namespace {
+
+StepState stateIn(const RunningPlan &running, const Step &step)
+{
+    for (auto record = running.steps.crbegin(); record != running.steps.crend(); ++record) {
+        if (record->step.id == step.id && record->step.kind == step.kind && record->step.target == step.target)
+            return record->state;
+    }
+    return StepState::Planned;
+}
+
+/// A promotion that has failed counts once the plan goes on after it.
+bool isPastPromotion(const RunningPlan &running)
+{
+    bool isLater = false;
+    for (const Stage &stage : running.plan.stages) {
+        for (const Step &step : stage.steps) {
+            const bool promotes = step.kind == StepKind::SetWriteable && step.target == running.plan.successor;
+            const StepState state = stateIn(running, step);
+            if (promotes ? state == StepState::Done : isLater && state != StepState::Planned)
+                return true;
+            isLater = isLater || promotes;
+        }
+    }
+    return false;
+}
+
+} // namespace
+
+PlanActivity activityOf(const QList<RunningPlan> &plans, const InstanceKey &master)
+{
+    PlanActivity activity;
+    for (const RunningPlan &running : plans) {
+        const Plan &plan = running.plan;
+        const bool isPromoted = isPastPromotion(running);
+        const bool changesMaster = plan.successor.isValid() && plan.successor != plan.oldMaster
+            && (plan.oldMaster == master || plan.successor == master);
+        activity.isMasterChangeOpen = activity.isMasterChangeOpen || changesMaster;
+        activity.isBeforePromotion = activity.isBeforePromotion || (changesMaster && !isPromoted);
+        bool isLater = !isPromoted;
+        for (const Stage &stage : plan.stages) {
+            for (const Step &step : stage.steps) {
+                const StepState state = isPromoted ? stateIn(running, step) : StepState::Planned;
+                if (isLater && (state == StepState::Planned || state == StepState::Started))
+                    activity.busy << step.target;
+                isLater = isLater || step.kind == StepKind::SetWriteable;
+            }
+        }
+    }
+    return activity;
+}
+
+} // namespace baton

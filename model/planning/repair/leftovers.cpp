@@ -1,0 +1,262 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/repair/leftovers.h"
+
+#include "model/planning/changes/changes.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/singlemaster.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+InstanceKey asDetached(const InstanceKey &source)
+{
+    return source.isValid() ? InstanceKey{u"//"_s + source.host, source.port} : source;
+}
+
+InstanceKey sourceBefore(const StepRecord &record)
+{
+    return InstanceKey::fromString(record.prior[u"master"].toString()).valueOr({});
+}
+
+bool changesSource(StepKind kind)
+{
+    using enum StepKind;
+    return kind == Fetch || kind == PointTo || kind == Match || kind == Attach || kind == DetachMasterHost
+        || kind == ReattachMasterHost || kind == ResetReplication || kind == Clone;
+}
+
+bool changesThreads(StepKind kind)
+{
+    return kind == StepKind::StopReceiver || kind == StepKind::StopReplication || kind == StepKind::StartReplication;
+}
+
+bool changesReadOnly(StepKind kind)
+{
+    using enum StepKind;
+    return kind == MakeReadOnly || kind == SetReadOnly || kind == EndWriting || kind == SetWriteable;
+}
+
+bool changesSemiSync(StepKind kind)
+{
+    return kind == StepKind::ChangeSemiSync || kind == StepKind::EnableSemiSync;
+}
+
+/// These commands exist to stop something, or work on a server that has no place to return to.
+bool isNeverRestored(const Plan &plan)
+{
+    const QString &command = plan.order.command;
+    return command == u"stop-replica" || command == u"stop-replica-nice" || command == kCloseCommand
+        || command == u"fence" || command == kRejoinCommand || command == kRebuildCommand;
+}
+
+bool replacesMaster(const Plan &plan)
+{
+    return plan.successor.isValid() && plan.successor != plan.oldMaster
+        && (plan.isSwitch() || plan.kind == kDeadMasterKind || plan.kind == kDeadCoMasterKind);
+}
+
+InstanceKey masterAfter(const PlanEnd &end)
+{
+    if (replacesMaster(end.plan))
+        return end.isSuccessful ? end.plan.successor : end.plan.oldMaster;
+    return InstanceKey::fromString(end.plan.clusterName).valueOr({});
+}
+
+void restoreReplication(PendingRepair &repair, const QList<StepRecord> &steps, const QList<StepRecord> &unrestored)
+{
+    const auto moved =
+        std::ranges::find_if(unrestored, [](const StepRecord &one) { return changesSource(one.step.kind); });
+    const InstanceKey source = sourceBefore(moved == unrestored.end() ? unrestored.first() : *moved);
+    if (source.host.isEmpty() && moved == unrestored.end())
+        return;
+    repair.source = source;
+    repair.isRollback = true;
+    for (const StepRecord &record : unrestored) {
+        const StepKind kind = record.step.kind;
+        const InstanceKey before = sourceBefore(record);
+        if (kind == StepKind::DetachMasterHost)
+            repair.interimSources << asDetached(before);
+        else if (kind == StepKind::ReattachMasterHost)
+            repair.interimSources << InstanceKey{before.host.mid(2), before.port};
+        else if (changesSource(kind))
+            repair.interimSources << record.step.other;
+        if (const qint64 delay = record.prior[u"delay"].toInteger();
+            kind == StepKind::SetDelay || (kind == StepKind::Drain && delay > 0))
+            repair.delay = delay;
+    }
+    for (const StepRecord &record : steps + unrestored) {
+        repair.startsIoThread = repair.startsIoThread || record.prior[u"receiver"].toBool();
+        repair.startsSqlThread = repair.startsSqlThread || record.prior[u"applier"].toBool();
+        if (GtidUse(record.prior[u"gtidUse"].toInt()) != GtidUse::None) {
+            repair.usesGtid = true;
+            repair.received = record.prior[u"received"].toString();
+        }
+    }
+}
+
+/// Under a policy, DurabilityKeeper sets semi-sync. A read-only server does not get the master side back, because its SQL thread would wait.
+void restoreSemiSync(PendingRepair &repair, const StepRecord &record)
+{
+    const bool wasMaster = record.prior[u"semiSyncMaster"].toBool();
+    if (record.step.text.startsWith(u"replica"))
+        repair.semiSyncReplica = record.prior[u"semiSyncReplica"].toBool();
+    else if (!wasMaster || !record.prior[u"readOnly"].toBool())
+        repair.semiSyncMaster = wasMaster;
+}
+
+PendingRepair repairOfRollback(const PlanEnd &end, const InstanceKey &server)
+{
+    const auto ofServer = [&server](QList<StepRecord> records) {
+        records.removeIf([&server](const StepRecord &one) { return one.step.target != server || one.prior.isEmpty(); });
+        return records;
+    };
+    const Plan &plan = end.plan;
+    PendingRepair repair;
+    QList<StepRecord> ofReplication;
+    for (const StepRecord &record : ofServer(end.unrestored)) {
+        if (changesSemiSync(record.step.kind) && plan.managedMasters.isEmpty())
+            restoreSemiSync(repair, record);
+        if (!changesReadOnly(record.step.kind))
+            ofReplication << record;
+        else if (replacesMaster(plan) && server == plan.oldMaster && !end.isSuccessful)
+            repair.isWritable = repair.isWritable || !record.prior[u"readOnly"].toBool();
+    }
+    for (const Peer &peer : repair.isWritable ? peersOfRollback(plan) : QList<Peer>()) {
+        if (peer.mustRespond && peer.key != server)
+            repair.mustRespond << peer.key;
+    }
+    if (!ofReplication.isEmpty())
+        restoreReplication(repair, ofServer(end.steps), ofReplication);
+    return repair;
+}
+
+bool isDoneIn(const PlanEnd &end, const Step &step)
+{
+    return std::ranges::any_of(end.steps, [&step](const StepRecord &one) {
+        return one.state == StepState::Done && one.step.kind == step.kind && one.step.target == step.target
+            && one.step.other == step.other;
+    });
+}
+
+/// The sources that a server can have between the steps of a plan that replaces a master.
+QList<InstanceKey> sourcesDuring(const PlanEnd &end, const InstanceKey &server)
+{
+    QList<InstanceKey> sources{end.plan.oldMaster, asDetached(end.plan.oldMaster)};
+    if (server == end.plan.oldMaster)
+        return {InstanceKey()};
+    for (const StepRecord &record : end.steps) {
+        if (record.step.kind == StepKind::Fetch && record.step.target == server)
+            sources << record.step.other << asDetached(record.step.other);
+    }
+    return sources;
+}
+
+/// The steps after a promotion that give a server its new source, or take the new master's away.
+void addUnfinishedSteps(Repairs &repairs, const PlanEnd &end)
+{
+    const Plan &plan = end.plan;
+    const auto add = [&](const InstanceKey &server, const InstanceKey &source, Threads threads) {
+        repairs.insert(server,
+                       {.source = source,
+                        .interimSources = sourcesDuring(end, server),
+                        .startsIoThread = threads == Threads::Both || threads == Threads::Receiver,
+                        .startsSqlThread = threads == Threads::Both || threads == Threads::Applier});
+    };
+    const auto isLost = [&plan](const InstanceKey &server) {
+        const auto account = std::ranges::find(plan.replicas, server, &ReplicaAccount::key);
+        return account != plan.replicas.end() && account->fate == ReplicaFate::Lost;
+    };
+    for (const Stage &stage : plan.stages) {
+        for (Step step : stage.steps) {
+            // Under a policy, a replica that the failover has given up and detached still belongs to the cluster.
+            if (step.kind == StepKind::DetachMasterHost && !plan.masterChange.isEmpty() && isLost(step.target)
+                && isDoneIn(end, step)) {
+                step.kind = StepKind::PointTo;
+                step.other = plan.successor;
+                step.starts = Threads::None;
+            }
+            const bool attaches =
+                step.kind == StepKind::PointTo || step.kind == StepKind::Match || step.kind == StepKind::Attach;
+            if (isDoneIn(end, step) || end.left.contains(step.target))
+                continue;
+            if (step.kind == StepKind::ResetReplication && step.target == plan.successor)
+                add(step.target, {}, Threads::None);
+            else if (attaches && step.other == plan.successor)
+                add(step.target, plan.successor, threadsToStart(step, end.steps));
+        }
+    }
+}
+
+} // namespace
+
+Repairs repairsAfter(const PlanEnd &end)
+{
+    Repairs repairs;
+    for (const StepRecord &record : isNeverRestored(end.plan) ? QList<StepRecord>() : end.unrestored) {
+        const InstanceKey &server = record.step.target;
+        if (const PendingRepair repair = repairOfRollback(end, server); repair != PendingRepair())
+            repairs.insert(server, repair);
+    }
+    if (end.isSuccessful && replacesMaster(end.plan))
+        addUnfinishedSteps(repairs, end);
+    for (PendingRepair &repair : repairs) {
+        repair.since = end.at;
+        repair.master = masterAfter(end);
+    }
+    return repairs;
+}
+
+PendingRepair withoutOverridden(PendingRepair repair, const QList<Step> &later)
+{
+    for (const Step &step : later) {
+        if (changesSource(step.kind))
+            repair.source.reset();
+        if (changesSource(step.kind) || changesThreads(step.kind))
+            repair.startsIoThread = repair.startsSqlThread = false;
+        if (step.kind == StepKind::ChangeGtidUse)
+            repair.usesGtid = false;
+        if (step.kind == StepKind::SetDelay)
+            repair.delay.reset();
+        if (changesSemiSync(step.kind))
+            (step.text.startsWith(u"replica") ? repair.semiSyncReplica : repair.semiSyncMaster).reset();
+        if (changesReadOnly(step.kind))
+            repair.isWritable = false;
+    }
+    return repair;
+}
+
+PendingRepair combinedRepair(const PendingRepair &earlier, const PendingRepair &later)
+{
+    if (earlier.master != later.master)
+        return later;
+    PendingRepair both = earlier;
+    both.since = later.since;
+    if (!earlier.source) {
+        both.source = later.source;
+        both.interimSources.clear();
+        both.isRollback = later.isRollback;
+    }
+    for (const InstanceKey &source : later.interimSources) {
+        if (!both.interimSources.contains(source))
+            both.interimSources << source;
+    }
+    both.startsIoThread = earlier.startsIoThread || later.startsIoThread;
+    both.startsSqlThread = earlier.startsSqlThread || later.startsSqlThread;
+    both.usesGtid = earlier.usesGtid || later.usesGtid;
+    both.received = later.received.isEmpty() ? earlier.received : later.received;
+    both.delay = earlier.delay ? earlier.delay : later.delay;
+    both.semiSyncMaster = earlier.semiSyncMaster ? earlier.semiSyncMaster : later.semiSyncMaster;
+    both.semiSyncReplica = earlier.semiSyncReplica ? earlier.semiSyncReplica : later.semiSyncReplica;
+    if (!earlier.isWritable) {
+        both.isWritable = later.isWritable;
+        both.mustRespond = later.mustRespond;
+    }
+    return both;
+}
+
+} // namespace baton

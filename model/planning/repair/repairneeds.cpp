@@ -1,0 +1,111 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/repair/repairneeds.h"
+
+#include "model/analysis/receivererror.h"
+#include "model/durability/serverrecord.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/claims.h"
+#include "model/planning/failover/restartingreplicas.h"
+#include "model/planning/failover/stragglers.h"
+#include "model/planning/repair/repairplan.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+RepairNeed needOf(RepairKind kind, const ServerPtr &master)
+{
+    return {kind, master ? master->key() : InstanceKey(), master && master->observation.valid()};
+}
+
+/// A test that has timed out leaves the IO thread waiting for its next attempt. A source that has restarted may also refuse it.
+bool isDisconnectedByTest(const Server &replica)
+{
+    constexpr int kConnectionLost = 2013;
+    const Replication &link = replica.instance.replication;
+    const Observation &seen = replica.observation;
+    if (seen.receiverTested == kNever)
+        return false;
+    return lacksKeyOfMaster(link)
+        || (link.ioThread == ThreadState::Other && link.lastIoErrno == kConnectionLost
+            && link.sqlThread == ThreadState::Running && seen.lastComplete - seen.receiverTested < 1min);
+}
+
+/// STOP REPLICA also stops the SQL thread, and STOP REPLICA IO_THREAD leaves at most the error of an attempt that was not the last.
+bool waitsToConnect(const Replication &link)
+{
+    constexpr qint64 kShortRetrySeconds = 3;
+    static const QRegularExpression kLastAttempt(uR"(attempt (\d+)/\1\b)"_s);
+    const int error = link.lastIoErrno;
+    if (error == 0 || link.sqlThread != ThreadState::Running || link.ioThread == ThreadState::Running)
+        return false;
+    const bool isOfNetwork = isConnectError(error) || isLostConnection(error);
+    if (link.ioThread == ThreadState::Other)
+        return link.connectRetrySeconds > kShortRetrySeconds && (isOfNetwork || lacksKeyOfMaster(link));
+    return isOfNetwork ? link.lastIoError.contains(kLastAttempt) : isHandshakeError(error);
+}
+
+bool hasPolicyInEffect(const FleetSnapshot &fleet, const Server &replica)
+{
+    const ClusterPtr cluster = fleet.clusterOf(replica.key());
+    const ServerPtr master = cluster ? cluster->master() : nullptr;
+    const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;
+    return record && !record->successor.isValid() && !record->isRestored;
+}
+
+} // namespace
+
+bool isFormerMasterAlone(const Server &server)
+{
+    if (!isLostInRecovery(server.marks))
+        return false;
+    const DurabilityRecord *record = durabilityOf(server);
+    return !server.instance.isReplica()
+        || (server.instance.replication.master.isDetached() && record && record->successor.isValid());
+}
+
+RepairNeed repairNeedOf(const FleetSnapshot &fleet, const Server &server, const Policy &policy)
+{
+    using enum RepairKind;
+    const Instance &instance = server.instance;
+    if (!server.observation.valid())
+        return {};
+    if (policy.rejoinOldMaster && instance.readOnly && isFormerMasterAlone(server)) {
+        const ServerPtr successor = successorOf(fleet, server.key());
+        return successor && !successor->observation.valid() ? RepairNeed() : needOf(Rejoin, successor);
+    }
+    const bool isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty();
+    if ((policy.rejoinOldMaster || hasMissedFailover(server)) && !isRestarting) {
+        if (const ServerPtr successor = masterMissedBy(fleet, server))
+            return needOf(Move, successor);
+    }
+    const ServerPtr source = fleet.find(instance.replication.master);
+    const bool hasLiveSource = source && source->observation.valid() && !isLostInRecovery(source->marks);
+    if (hasLiveSource && isDisconnectedByTest(server))
+        return needOf(RestartAfterTest, source);
+    if (hasLiveSource && instance.semiSync.replicaEnabled && !instance.semiSync.replicaStatus
+        && instance.replicaRunning() && source->instance.semiSync.masterEnabled && !durabilityOf(*source))
+        return needOf(ActivateSemiSync, source);
+    if (isRestarting)
+        return {};
+    if (const std::optional<PendingRepair> &repair = server.marks.record->repair)
+        return needOf(Stored, fleet.find(repair->master));
+    if (!hasLiveSource || instance.replicaRunning() || instance.isMultiSource() || !hasPolicyInEffect(fleet, server))
+        return {};
+    if (waitsToConnect(instance.replication))
+        return needOf(Reconnect, source);
+    return mayHaveDamagedRelayLog(instance) ? needOf(ResetRelayLog, source) : RepairNeed();
+}
+
+AutoAction actionOf(RepairKind kind)
+{
+    using enum RepairKind;
+    if (kind == Rejoin || kind == Move)
+        return AutoAction::Rejoin;
+    return kind == RestartAfterTest || kind == ActivateSemiSync ? AutoAction::IoThreadRestart : AutoAction::Repair;
+}
+
+} // namespace baton

@@ -1,0 +1,39 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/admission.h"
+#include "model/policy.h"
+
+namespace baton {
+
+/// What Baton does by itself so that a server replicates, or has the settings that a plan meant it to have.
+enum class RepairKind {
+    None,
+    Rejoin,           ///< a replaced master is back
+    Move,             ///< a replica has missed a failover
+    RestartAfterTest, ///< an IO thread has not reconnected after Baton restarted it as a test
+    ActivateSemiSync, ///< an IO thread connected before semi-sync was enabled on its server
+    Stored,           ///< its record has a PendingRepair
+    Reconnect,        ///< under a policy: an IO thread waits for its next attempt, or has given up
+    ResetRelayLog,    ///< under a policy: its relay log may be damaged
+};
+
+struct RepairNeed {
+    RepairKind kind = RepairKind::None;
+    InstanceKey master{}; ///< the other server that it depends on, if there is one
+    bool isMasterReachable = false;
+
+    bool operator==(const RepairNeed &) const = default;
+};
+
+/// The first repair that the server needs and that is possible now.
+RepairNeed repairNeedOf(const FleetSnapshot &fleet, const Server &server, const Policy &policy);
+
+/// The row of the admission table for that repair.
+AutoAction actionOf(RepairKind kind);
+
+/// Whether it is a replaced master without a source. One whose own promotion was interrupted may still have a detached one.
+bool isFormerMasterAlone(const Server &server);
+
+} // namespace baton

@@ -1,0 +1,297 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/repair/repairplan.h"
+
+#include "model/analysis/receivererror.h"
+#include "model/durability/serverrecord.h"
+#include "model/gtid/transactions.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/changes/rejoining.h"
+#include "model/planning/channels.h"
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/failover/stragglers.h"
+#include "model/planning/singlemaster.h"
+#include "model/planning/topologywalk.h"
+#include "model/topology/fleetquestions.h"
+#include "model/topology/otherwriters.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The source may be down, and the IO thread goes on trying after the step.
+constexpr Duration kConnectBudget = 3s;
+
+Step &addRepairStep(const Change &change, StepKind kind, OnFailure onFailure = OnFailure::Abort)
+{
+    change.writer.stages().stage(QStringLiteral("Repair"));
+    return change.writer.stages().step(kind, change.server->key(), QStringLiteral("An earlier plan could not do it."),
+                                       onFailure);
+}
+
+bool isGoneAsMaster(const FleetSnapshot &fleet, const PendingRepair &repair, const Server &server)
+{
+    const ServerPtr master = fleet.find(repair.master);
+    if (!master || isLostInRecovery(master->marks))
+        return true;
+    // A new master that has not lost its source yet is still drawn below the old one.
+    const bool isNewMaster = master->key() == server.key() && repair.source == InstanceKey();
+    const ClusterPtr cluster = fleet.clusterOf(master->key());
+    return !isNewMaster && cluster && hasHandedOver(*cluster, *master);
+}
+
+/// The record says so before the promotion, which may still be rolled back.
+Status checkIsNotBeingReplaced(const ServerPtr &master)
+{
+    const DurabilityRecord *record = master ? durabilityOf(*master) : nullptr;
+    if (record && record->successor.isValid())
+        return cannotPlan(QStringLiteral("%1 is taking over, or has done so").arg(record->successor.toString()));
+    return Done{};
+}
+
+Threads threadsFor(bool ioThread, bool sqlThread)
+{
+    if (ioThread)
+        return sqlThread ? Threads::Both : Threads::Receiver;
+    return sqlThread ? Threads::Applier : Threads::None;
+}
+
+void writeThreads(const Change &change, const PendingRepair &repair)
+{
+    constexpr int kFatalError = 1236, kFatalErrorOfMySql8 = 13114;
+    const Replication &link = change.server->instance.replication;
+    const bool ioThread = repair.startsIoThread && link.ioThread == ThreadState::Stopped
+        && link.lastIoErrno != kFatalError && link.lastIoErrno != kFatalErrorOfMySql8;
+    const bool sqlThread = repair.startsSqlThread && link.sqlThread == ThreadState::Stopped && link.lastSqlErrno == 0;
+    if (!ioThread && !sqlThread)
+        return;
+    Step &start = addRepairStep(change, StepKind::StartReplication);
+    start.text = kKeepsRelayLog;
+    start.starts = threadsFor(ioThread, sqlThread);
+}
+
+Status writeMoveBack(const Change &change, const PendingRepair &repair)
+{
+    const Server &server = *change.server;
+    const Replication &link = server.instance.replication;
+    if (link.master.isDetached() && InstanceKey{link.master.host.mid(2), link.master.port} == change.destination) {
+        BATON_CHECK(change.writer.reattach(server.key()));
+        Step &step = change.writer.plan().stages.last().steps.last();
+        step.onFailure = OnFailure::Continue;
+        step.budget = kConnectBudget;
+        return Done{};
+    }
+    // Without GTID, its position in the former source's binary log is lost.
+    if (!server.instance.usesGtid() || mastersAbove(change.fleet, change.destination).contains(server.key())) {
+        writeThreads(change, repair);
+        return Done{};
+    }
+    const ServerPtr present = masterOf(change.fleet, server.key());
+    if (!hasAppliedAll(server.instance) && !(present && present->observation.valid()))
+        return cannotPlan(
+            QStringLiteral("%1 has received what it has not applied, and its master is unreachable and cannot send it "
+                           "again")
+                .arg(change.name()));
+    Step &step = addRepairStep(change, StepKind::PointTo, OnFailure::Continue);
+    step.other = change.destination;
+    step.starts = threadsFor(repair.startsIoThread || link.ioThread != ThreadState::Stopped,
+                             repair.startsSqlThread || link.sqlThread != ThreadState::Stopped);
+    step.budget = kConnectBudget;
+    change.writer.place(server, change.destination);
+    return Done{};
+}
+
+Status writeMoveToNewMaster(const Change &change, const PendingRepair &repair, const Server &master)
+{
+    const Server &server = *change.server;
+    if (server.instance.replication.master.isValid()) {
+        BATON_CHECK(mayFollow(server, master, false));
+        return change.writer.move({server.key()}, master.key(), change.methods, ChangeWriter::Unable::EndsIt);
+    }
+    BATON_CHECK(rejoin(change));
+    for (Stage &stage : change.writer.plan().stages) {
+        for (Step &step : stage.steps) {
+            if (step.kind == StepKind::Attach)
+                step.starts = threadsFor(repair.startsIoThread, repair.startsSqlThread);
+        }
+    }
+    return Done{};
+}
+
+Status writeSource(const Change &change, const PendingRepair &repair)
+{
+    const InstanceKey present = change.fleet.keyOf(change.server->instance.replication.master);
+    const auto isPresent = [&](const InstanceKey &one) {
+        return change.fleet.keyOf(one) == present || (one.host.isEmpty() && present.host.isEmpty());
+    };
+    const ServerPtr source = change.fleet.find(change.destination);
+    const bool isInPlace = isPresent(change.destination);
+    if ((!isInPlace && std::ranges::none_of(repair.interimSources, isPresent))
+        || (source && isLostInRecovery(source->marks)))
+        return Done{};
+    BATON_CHECK(checkIsNotBeingReplaced(source));
+    if (isInPlace)
+        writeThreads(change, repair);
+    else if (change.destination.isDetached())
+        return change.writer.detach(change.server->key());
+    else if (change.destination.host.isEmpty())
+        addRepairStep(change, StepKind::ResetReplication);
+    else if (source)
+        return repair.isRollback ? writeMoveBack(change, repair) : writeMoveToNewMaster(change, repair, *source);
+    return Done{};
+}
+
+/// Either change discards the relay log, so it waits until the server has applied what the earlier plan found there.
+Status writeLinkSettings(const Change &change, const PendingRepair &repair)
+{
+    const Instance &instance = change.server->instance;
+    const bool lacksGtid = repair.usesGtid && !instance.usesGtid();
+    const bool lacksDelay = repair.delay && *repair.delay != instance.replication.sqlDelay;
+    if (!instance.replication.master.isValid() || (!lacksGtid && !lacksDelay))
+        return Done{};
+    if (!hasApplied(instance, repair.received) && !hasAppliedAll(instance))
+        return cannotPlan(QStringLiteral("%1 is still applying its relay log").arg(change.name()));
+    if (lacksGtid)
+        addRepairStep(change, StepKind::ChangeGtidUse).text = u"on"_s;
+    if (lacksDelay)
+        addRepairStep(change, StepKind::SetDelay).text = QString::number(*repair.delay);
+    return Done{};
+}
+
+void writeSemiSync(const Change &change, const PendingRepair &repair)
+{
+    const SemiSync &semiSync = change.server->instance.semiSync;
+    if (repair.semiSyncMaster && *repair.semiSyncMaster != semiSync.masterEnabled)
+        addRepairStep(change, StepKind::ChangeSemiSync).text =
+            semiSync.masterEnabled ? u"master off"_s : u"master on"_s;
+    if (repair.semiSyncReplica && *repair.semiSyncReplica != semiSync.replicaEnabled)
+        addRepairStep(change, StepKind::ChangeSemiSync).text =
+            semiSync.replicaEnabled ? u"replica off"_s : u"replica on"_s;
+}
+
+Status writeWritable(const Change &change, const PendingRepair &repair)
+{
+    const Server &server = *change.server;
+    const Cluster cluster = clusterAround(change.fleet, server.key());
+    const bool isMaster =
+        server.key() == repair.master && (server.isCoMaster || !server.instance.replication.master.isValid());
+    if (!repair.isWritable || !server.instance.readOnly || !isMaster || !otherWriters(change.fleet, cluster).isEmpty())
+        return Done{};
+    for (const ServerPtr &other : cluster.servers) {
+        if (other->isCoMaster && !other->instance.readOnly)
+            return Done{};
+    }
+    BATON_CHECK(checkVerified(server));
+    BATON_CHECK(makeWriteable(change));
+    QList<Peer> &peers = change.writer.plan().peers;
+    for (const InstanceKey &key : repair.mustRespond) {
+        const auto peer = std::ranges::find(peers, key, &Peer::key);
+        if (peer != peers.end())
+            peer->mustRespond = true;
+        else if (change.fleet.find(key))
+            peers << Peer{key, false, true};
+    }
+    return Done{};
+}
+
+Plan repairBegun(const FleetSnapshot &fleet, const ChangeOrder &order)
+{
+    const ClusterPtr cluster = fleet.clusterOf(order.server);
+    Plan plan = planBegun(cluster ? *cluster : Cluster(), kChangeKind);
+    plan.order = order;
+    return plan;
+}
+
+} // namespace
+
+bool isRepairPlan(const Plan &plan)
+{
+    const auto makesWritable = [](const Stage &stage) {
+        return std::ranges::find(stage.steps, StepKind::SetWriteable, &Step::kind) != stage.steps.end();
+    };
+    return plan.isChange() && plan.order.orderer != Orderer::Person && !plan.successor.isValid()
+        && plan.order.command != kRebuildCommand && std::ranges::none_of(plan.stages, makesWritable);
+}
+
+Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, const Policy &policy,
+                        const PendingRepair &repair)
+{
+    const ServerPtr master = known.find(repair.master);
+    const FleetSnapshot fleet = master ? seenFrom(known, master->clusterName) : known;
+    Plan plan = repairBegun(fleet, order);
+    ChangeWriter writer(fleet, policy, plan);
+    BATON_TRY(server, writer.known(order.server));
+    if (isGoneAsMaster(fleet, repair, *server))
+        return plan;
+    BATON_CHECK(answersNow(*server));
+    BATON_CHECK(checkIsNotBeingReplaced(master));
+    const Change change{
+        fleet, order, policy, server, fleet.keyOf(repair.source.value_or(InstanceKey())), MethodsAllowed::Any, writer};
+    if (repair.source)
+        BATON_CHECK(writeSource(change, repair));
+    if (!durabilityOf(*master))
+        writeSemiSync(change, repair);
+    BATON_CHECK(writeWritable(change, repair));
+    // This may have to wait, and must not hold up the rest.
+    if (plan.stages.isEmpty())
+        BATON_CHECK(writeLinkSettings(change, repair));
+    writer.finish();
+    plan.summary = QStringLiteral("Finish what an earlier plan could not do on %1.").arg(change.name());
+    return plan;
+}
+
+Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy)
+{
+    Plan plan = repairBegun(fleet, order);
+    ChangeWriter writer(fleet, policy, plan);
+    BATON_TRY(server, writer.known(order.server));
+    BATON_CHECK(answersNow(*server));
+    const Replication &link = server->instance.replication;
+    plan.summary = QStringLiteral("Restart the IO thread of %1, which is not connected to its source.")
+                       .arg(server->key().toString());
+    if (link.ioThread != ThreadState::Running && link.lastIoErrno != 0 && link.sqlThread == ThreadState::Running) {
+        writer.stages().stage(QStringLiteral("Start replication"));
+        writer.stages().step(StepKind::StartReplication, server->key(), QStringLiteral("Its source is reachable."),
+                             OnFailure::Abort, kConnectBudget);
+    }
+    writer.finish();
+    return plan;
+}
+
+bool mayHaveDamagedRelayLog(const Instance &replica)
+{
+    const Replication &link = replica.replication;
+    if (!replica.usesGtid() || !link.master.isValid() || link.sqlThread != ThreadState::Stopped)
+        return false;
+    // RESET REPLICA empties the name of the source's binary log.
+    return isRelayLogError(link.lastSqlErrno)
+        || (link.ioThread == ThreadState::Stopped && link.lastSqlErrno == 0 && !link.read.file.isEmpty());
+}
+
+Status restartFromSource(const Change &change)
+{
+    BATON_TRY(source, change.writer.known(change.server->instance.replication.master));
+    BATON_CHECK(answersNow(*source));
+    if (!source->observation.past.lostGtids.isEmpty())
+        return cannotPlan(QStringLiteral("%1 has lost GTIDs that its replicas have").arg(source->key().toString()));
+    PlanWriter &stages = change.writer.stages();
+    stages.stage(QStringLiteral("Wait for the new source"));
+    Step &wait = stages.step(StepKind::AwaitReceived, change.server->key(),
+                             QStringLiteral("If its relay log is damaged, the source must send it again."),
+                             OnFailure::Abort, change.policy.drainTimeout);
+    wait.other = source->key();
+    wait.text = change.server->instance.replication.retrievedGtid;
+    stages.stage(QStringLiteral("Start replication"));
+    stages
+        .step(StepKind::StartReplication, change.server->key(), QStringLiteral("Its source is reachable."),
+              OnFailure::Abort)
+        .text = kResetsDamagedRelayLog;
+    change.writer.plan().stays << source->key();
+    change.writer.plan().summary =
+        QStringLiteral("Start the replication of %1, and reset its relay log if that is damaged.").arg(change.name());
+    return Done{};
+}
+
+} // namespace baton

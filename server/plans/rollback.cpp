@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// How a runner rolls steps back, and records what it could not.
+#include "model/planning/repair/leftovers.h"
+#include "model/planning/singlemaster.h"
+#include "server/core/log.h"
+#include "server/plans/planrunner.h"
+#include "server/plans/repairrecords.h"
+
+namespace baton {
+
+/// For a target whose step failed: undoes what was done to it, and leaves it out of the rest of the plan.
+void PlanRunner::leave(const Ended &failed)
+{
+    const InstanceKey &key = failed.record.step.target;
+    m_result.left.append(key);
+    m_result.errors.append(QStringLiteral("%1 is left where it was: %2").arg(key.toString(), failed.record.outcome));
+    bool complete = true;
+    for (auto record = m_done.rbegin(); record != m_done.rend(); ++record) {
+        if (record->step.target == key)
+            takeBackOne(*record, complete);
+    }
+    m_done.removeIf([&key](const StepRecord &record) { return record.step.target == key; });
+}
+
+/// Takes back what was done, newest first. An old master whose successor did not take over may take writes again.
+void PlanRunner::takeBack(QList<StepRecord> done)
+{
+    if (!mayTakeBack() || !withdrawMasterChange(done))
+        return;
+    if (!m_result.pastNoReturn && std::exchange(m_isAnnounced, false))
+        m_delegate.notPassed();
+    bool complete = true;
+    for (auto it = done.rbegin(); it != done.rend() && !m_handedOver; ++it)
+        takeBackOne(*it, complete);
+    m_result.undone = complete && !m_handedOver;
+}
+
+void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
+{
+    const StepState was = record.state;
+    // An interrupted step changed nothing if it was on Baton's own records, or if its server was not reached.
+    if (was == StepState::Started && (!isServerStep(record.step.kind) || record.prior.isEmpty())) {
+        record.state = StepState::Skipped;
+        record.outcome = QStringLiteral("interrupted when the process ended");
+        record.ended = m_records.clock.wall();
+        (void)isTakenOver(m_records.plans.endStep(record));
+    }
+    const bool begun = was == StepState::Done || was == StepState::Started || was == StepState::Failed;
+    if (begun && record.step.kind == StepKind::HoldTraffic)
+        note(QStringLiteral("Undo hold-traffic: %1").arg(m_delegate.releaseTraffic(record.step.target).text));
+    if (!begun || !isServerStep(record.step.kind) || record.prior.isEmpty())
+        return;
+    const bool hasUndo = canBeTakenBack(record.step.kind);
+    // An interrupted step may have been carried out.
+    if (didForGood(record) || (!hasUndo && was != StepState::Failed)) {
+        complete = false;
+        m_result.errors.append(describeLasting(record.step));
+    }
+    if (!hasUndo)
+        return;
+    // An undo is not recorded before it is made, and the plan may have become another process's since the last record.
+    if (m_handedOver || isTakenOver(m_records.plans.stillOurs(m_uid))) {
+        complete = false;
+        return;
+    }
+    const StepOutcome outcome =
+        undoStep(m_jobs, record.step, record.prior, peersOfRollback(m_result.plan), guardOfUndo());
+    if (was == StepState::Started)
+        resumeOthers(record);
+    note(QStringLiteral("Undo %1 %2: %3").arg(toString(record.step.kind), record.step.target.toString(), outcome.text));
+    if (!outcome.status.ok() || outcome.isIncomplete)
+        m_unrestored.prepend(record);
+    if (!outcome.status.ok()) {
+        complete = false;
+        const QString server = record.step.target.toString();
+        // WriteGate names the remedy itself.
+        const bool isBlocked = outcome.status.error().code == ErrorCode::Refused && outcome.status.error().native == 0;
+        const bool isClosed = record.step.kind == StepKind::SetReadOnly || record.step.kind == StepKind::EndWriting;
+        m_result.errors.append(
+            QStringLiteral("could not roll back %1 of %2: %3").arg(toString(record.step.kind), server, outcome.text)
+            + (isClosed && !isBlocked
+                   ? QStringLiteral(
+                         ". It is read-only until Baton reaches it again, or somebody makes it writable: set-writeable -i %1")
+                         .arg(server)
+                   : QString()));
+        return;
+    }
+    if (didForGood(record))
+        return;
+    record.state = StepState::Undone;
+    record.outcome = outcome.text;
+    if (const Status recorded = m_records.plans.endStep(record); !recorded.ok() && !isTakenOver(recorded))
+        logError(QStringLiteral("Cannot record an undo: %1").arg(recorded.error().message));
+    m_records.events.publish(event::RecoveryStep{record});
+}
+
+/// The plan stays open if that cannot be stored. The leader then tries its steps again, and comes here again.
+void PlanRunner::recordLeftovers(bool isSuccessful)
+{
+    const Repairs repairs = repairsAfter(
+        {m_result.plan, isSuccessful, m_former + m_done, m_unrestored, m_result.left, m_records.clock.wall()});
+    const RepairRecords records{m_records.plans, m_records.decisions, m_records.clock, m_records.originator};
+    const Status stored = records.add(repairs);
+    if (stored.ok())
+        return;
+    m_handedOver = true;
+    logError(QStringLiteral("What \"%1\" has left undone is not recorded (%2); the leader concludes the plan when the "
+                            "backend is available.")
+                 .arg(m_result.plan.summary, stored.error().message));
+}
+
+} // namespace baton

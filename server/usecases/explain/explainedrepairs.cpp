@@ -1,0 +1,87 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/usecases/explain/explainedrepairs.h"
+
+#include "model/durability/serverrecord.h"
+#include "model/planning/failover/restartingreplicas.h"
+#include "model/planning/failover/stragglers.h"
+#include "model/planning/repair/repairneeds.h"
+#include "model/planning/repair/repairplan.h"
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString blockerSentence(AutoAction action, const Server &server, const FleetSnapshot &fleet, const NodeCondition &node)
+{
+    const Blockers blockers = blockersOf(action, blockersAt(node, fleet, server.key()));
+    for (const BlockerRow &row : blockerTable()) {
+        if (blockers.testFlag(row.blocker))
+            return u"Baton does not repair it by itself because of this blocker: %1 (remedy: %2)."_s.arg(row.name,
+                                                                                                         row.remedy);
+    }
+    return {};
+}
+
+QString whyNoRejoinByItself(const Server &server, const FleetSnapshot &fleet, const NodeCondition &node,
+                            const Policy &policy)
+{
+    const bool isWanted = policy.rejoinOldMaster || hasMissedFailover(server);
+    return isWanted ? blockerSentence(AutoAction::Rejoin, server, fleet, node)
+                    : u"Baton does not repair it by itself, because RejoinOldMaster is off."_s;
+}
+
+std::optional<Explanation::Repair> repairOf(const ServerPtr &server, const FleetSnapshot &fleet,
+                                            const NodeCondition &node, const Policy &policy)
+{
+    const QString name = server->key().toString();
+    if (isFormerMasterAlone(*server))
+        return Explanation::Repair{server, {}, whyNoRejoinByItself(*server, fleet, node, policy)};
+    if (const ServerPtr master = masterMissedBy(fleet, *server)) {
+        const Status may = mayFollow(*server, *master, false);
+        return Explanation::Repair{server, u"%1 has missed the failover to %2."_s.arg(name, master->key().toString()),
+                                   may.ok() ? whyNoRejoinByItself(*server, fleet, node, policy)
+                                            : may.error().message + u'.'};
+    }
+    const std::optional<PendingRepair> &pending = server->marks.record->repair;
+    if (!pending)
+        return std::nullopt;
+    const Result<Plan> plan =
+        planRepair(fleet, automaticOrder(Orderer::Baton, kRepairCommand.toString(), server->key()), policy, *pending);
+    if (plan.ok() && plan->stages.isEmpty())
+        return std::nullopt;
+    return Explanation::Repair{server, u"Baton has yet to finish what an earlier plan could not do on %1."_s.arg(name),
+                               plan.ok() ? blockerSentence(AutoAction::Repair, *server, fleet, node)
+                                         : u"That has to wait: %1."_s.arg(plan.error().message)};
+}
+
+/// The servers that a failover or its rollback has left outside the cluster's tree still belong to it.
+QList<ServerPtr> membersOf(const Cluster &cluster, const FleetSnapshot &fleet)
+{
+    QList<ServerPtr> members = cluster.servers;
+    for (const ServerPtr &server : fleet.servers) {
+        const std::optional<PendingRepair> &pending = server->marks.record->repair;
+        if (server->clusterName != cluster.name
+            && (cluster.formerNames.contains(server->clusterName) || (pending && cluster.find(pending->master))))
+            members << server;
+    }
+    std::ranges::sort(members, [](const ServerPtr &one, const ServerPtr &other) { return one->key() < other->key(); });
+    return members;
+}
+
+} // namespace
+
+QList<Explanation::Repair> repairsToExplain(const Explanation &told, const FleetSnapshot &fleet,
+                                            const NodeCondition &node, const Policy &policy)
+{
+    QList<Explanation::Repair> repairs;
+    for (const ServerPtr &server : told.ofCluster ? membersOf(*told.cluster, fleet) : QList{told.server}) {
+        if (const std::optional<Explanation::Repair> repair = repairOf(server, fleet, node, policy))
+            repairs << *repair;
+    }
+    return repairs;
+}
+
+} // namespace baton

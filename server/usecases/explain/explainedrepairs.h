@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "server/usecases/explain/explaining.h"
+
+namespace baton {
+
+/// What is left to repair on the server or the cluster of the explanation, and what keeps Baton from doing it. An old master has no
+/// `problem` here, because Explanation::oldMasters describes it.
+QList<Explanation::Repair> repairsToExplain(const Explanation &told, const FleetSnapshot &fleet,
+                                            const NodeCondition &node, const Policy &policy);
+
+} // namespace baton

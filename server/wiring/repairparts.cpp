@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/repair/repairplan.h"
+#include "server/background/housekeeping/historyimport.h"
+#include "server/steps/tending.h"
+#include "server/wiring/services.h"
+
+namespace baton {
+
+namespace {
+
+/// Also true while the jobs are not known.
+bool isInActiveJob(const JobBook &book, const InstanceKey &server)
+{
+    const auto jobs = book.held();
+    return !jobs || otherActiveJob(*jobs, {0, {}, {server}}) != 0;
+}
+
+std::optional<Status> rebuildOldMaster(Services &services, const InstanceKey &former)
+{
+    // In an upgrade, the old master cannot rejoin until its job has restarted it.
+    if (!services.hooks.hasHooks(kRebuildHooks.toString()) || isInActiveJob(services.jobBook, former)
+        || services.plans.hasUnfinishedRebuild(former).valueOr(true)
+        || wasLostByOrchestrator(services.database, former).valueOr(true))
+        return std::nullopt;
+    const ChangeEnd end =
+        services.changes.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), former));
+    return end.plan.stages.isEmpty() ? std::nullopt : std::optional(end.status);
+}
+
+Result<bool> reviewRepair(Services &services, const InstanceKey &server, const QString &nodeHost)
+{
+    BATON_TRY(stored, services.plans.recordOf(server));
+    // A running plan passes through states that would make the repair look obsolete.
+    const auto isFree = [&] { return services.plans.areFree({server, stored.record.repair->master}).ok(); };
+    if (!stored.record.repair || !services.plans.storesRepairs() || !isFree())
+        return false;
+    BATON_TRY(plan, services.changes.preview(automaticOrder(Orderer::Baton, kRepairCommand.toString(), server)));
+    if (!plan.stages.isEmpty())
+        return true;
+    if (isFree())
+        BATON_CHECK(changeRecords(services.decisionLog, nodeHost, services.clock.wall(), {withRepair(stored, {})}));
+    return false;
+}
+
+} // namespace
+
+// NOLINTBEGIN(clang-analyzer-cplusplus.NewDeleteLeaks): the analyzer loses track of what a std::function owns
+Repairer::Parts Services::repairParts(const QString &nodeHost)
+{
+    return {clock,
+            [this] { return watch.fleet(); },
+            [this](const ChangeOrder &order) { return changes.carryOut(order).status; },
+            [this](const InstanceKey &former) { return rebuildOldMaster(*this, former); },
+            [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); },
+            [this, nodeHost](const InstanceKey &server) { return reviewRepair(*this, server, nodeHost); },
+            [this](const InstanceKey &replica) {
+                ServerJob job(replica, quickLink(replica));
+                return hasDamagedRelayLog(job);
+            }};
+}
+// NOLINTEND(clang-analyzer-cplusplus.NewDeleteLeaks)
+
+} // namespace baton

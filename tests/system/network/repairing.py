@@ -1,0 +1,228 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Commits do not wait because of Baton, and a cluster repairs itself once its faults have ended. Needs network namespaces."""
+
+import concurrent.futures
+import contextlib
+import pathlib
+
+from harness import xprotocol
+from sandbox.writer import Writer, now
+
+from .. import servers
+from ..failover import policies
+from ..failover.untidy import restart_with
+from .durability import Partitioned, needs_root
+
+LAW_SECONDS = 60
+STRICT = policies.Managed.settings | {"Durability": "strict"}
+
+
+class Repairing(Partitioned):
+    nodes = 3
+
+    def writers(self, count: int = 4) -> list[Writer]:
+        """Clients that never give up a commit, as most applications."""
+        return [self.enterContext(self.sb.writer(rate=20, timeout=600)) for _ in range(count)]
+
+    def assert_commits_complete(self, writers: list[Writer]) -> None:
+        since = now()
+        for writer in writers:
+            writer.await_ack(since, LAW_SECONDS)
+
+    def assert_whole(self, writers: list[Writer] | None = None) -> str:
+        """Waits for one master, below which all running servers replicate and acknowledge. Returns its name."""
+        master = self.settled(LAW_SECONDS)
+        self.await_set(master.name, *(node.name for node in self.sb.nodes if node is not master and node.state == "running"),
+                       seconds=LAW_SECONDS)
+        self.assert_commits_complete(writers or [])
+        for writer in writers or []:
+            writer.stop()
+            self.assert_has_all(writer, master)
+        return master.name
+
+    def write_slowly_applied_row(self) -> None:
+        """A replica needs 8 s for it, which keeps a failover in the middle of its plan."""
+        self.sb.master.sql("SET binlog_format = STATEMENT; "
+                           "INSERT INTO test_baton.acknowledged VALUES (1, SLEEP(IF(@@GLOBAL.read_only, 8, 0)))")
+
+
+@needs_root
+class LostAcknowledgements(Repairing):
+    def lose_acknowledgements(self, meanwhile) -> None:
+        for name in ("n2", "n3"):
+            self.sb.network.drop(name, ["n1"])
+        meanwhile()
+        for name in ("n2", "n3"):
+            self.sb.network.carry(name, ["n1"])
+
+    def test_the_master_goes_on_alone(self):
+        writers = self.writers()
+        self.lose_acknowledgements(lambda: (self.await_phase("n1", "alone"), self.assert_commits_complete(writers)))
+        self.assertEqual(self.assert_whole(writers), "n1")
+
+    def test_under_strict_commits_complete_when_the_replicas_have_reconnected(self):
+        self.baton.restart(Durability="strict")
+        self.wait(lambda: self.record("n1")["policy"] == "strict", 30, "the policy is strict")
+        writers = self.writers()
+
+        def await_disconnection() -> None:
+            since = now()
+            self.wait(lambda: all(node.replica_status().io != "Yes" for node in self.sb.nodes[1:]), 60, "the replicas time out")
+            self.assertEqual([writer.first_ack_after(since) for writer in writers], [None] * len(writers))
+        self.lose_acknowledgements(await_disconnection)
+        self.assertEqual(self.assert_whole(writers), "n1")
+
+
+@needs_root
+class LargeEvent(Repairing):
+    nodes, options = 2, (*policies.RECOMMENDED, "--max-allowed-packet=64M")
+
+    def test_a_replica_that_is_still_receiving_has_not_failed(self):
+        self.sb.master.sql("CREATE TABLE test_baton.large (id INT PRIMARY KEY, content LONGBLOB)")
+        self.sb.run_in("n1", ["tc", "qdisc", "add", "dev", "eth0", "root", "tbf", "rate", "20mbit", "burst", "64k", "latency", "20ms"],
+                       check=True)
+        self.sb.master.sql("INSERT INTO test_baton.large VALUES (1, REPEAT('x', 25000000))", 120)
+        self.assertEqual(policies.semi_sync_of(self.sb.master)["master_no_tx"], "0")
+        self.assertNotIn("commits alone", self.baton.log_text())
+
+
+@needs_root
+class SlowHook(Repairing):
+    def configured(self) -> dict:
+        self.gate = pathlib.Path(self.sb.folder) / "gate"
+        return self.settings | {"PostMasterFailoverProcesses": [f"touch {self.gate}; while [ -e {self.gate} ]; do sleep 0.2; done"]}
+
+    def test_the_new_master_goes_on_alone_during_the_hook(self):
+        self.addCleanup(self.gate.unlink, missing_ok=True)
+        writers = self.writers(2)
+        self.sb.fault("n1", "kill9")
+        self.wait(self.gate.exists, 40, "the hook runs")
+        replica = next(node for node in self.sb.nodes[1:] if not servers.writeable(node))
+        self.sb.fault(replica.name, "kill9")
+        self.assert_commits_complete(writers)
+        self.assertTrue(self.open_plans())
+        self.gate.unlink()
+        self.sb.fault(replica.name, "start")
+        self.assert_whole(writers)
+
+
+@needs_root
+class FailedRollbacks(Repairing):
+    def test_a_failover_follows_one_that_could_not_be_rolled_back(self):
+        self.write_slowly_applied_row()
+        self.sb.fault("n1", "kill9")
+        self.wait(lambda: all(node.replica_status().io == "No" for node in self.sb.nodes[1:]), 40, "the failover stops the IO threads")
+        self.sb.cut("ctl", "all")
+        self.wait(lambda: any('"repair"' in row[0] for row in self.store("SELECT store_value FROM kv_store")), 120, "a repair is stored")
+        self.baton.restart()
+        self.baton.api("disable-global-recoveries")
+        self.sb.mend("ctl", "all")
+        self.wait_printed("Baton does not repair it by itself", "explain", "-i", self.sb.node("n3").address)
+        self.baton.api("enable-global-recoveries")
+        self.assertIn(1, servers.rows_of(self.sb.node(self.assert_whole())))
+
+
+@needs_root
+class TwoServers(Repairing):
+    nodes, timeouts = 2, "shipped"
+
+    def await_promotion(self) -> None:
+        self.wait(lambda: servers.writeable(self.sb.node("n2")) and not self.open_plans(), LAW_SECONDS, "n2 is promoted")
+
+    def test_a_replica_is_promoted_after_baton_has_died_while_it_applied(self):
+        replica = self.sb.node("n2")
+        replica.sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+        self.write_slowly_applied_row()
+        self.sb.fault("n1", "kill9")
+        self.wait(lambda: replica.replica_status().sql == "Yes", 40, "the failover starts the SQL thread")
+        self.baton.kill9()
+        self.baton.start()
+        self.await_promotion()
+        self.assertIn(1, servers.rows_of(replica))
+
+    def test_the_only_replica_is_tested_if_its_master_hangs(self):
+        self.sb.node("n2").sql(f"SET GLOBAL {'slave' if self.kind.family == 'mariadb' else 'replica'}_net_timeout = 60")
+        self.sb.fault("n1", "isolate")
+        self.wait(lambda: "emergently-restart-replication" in str(self.baton.get("audit")), 30, "the IO thread is tested")
+        self.wait(lambda: servers.writeable(self.sb.node("n2")), 120, "n2 is promoted")
+        self.sb.fault("n1", "heal")
+        self.assertEqual(self.assert_whole(), "n2")
+
+    def test_a_replica_that_started_before_its_master_is_made_to_connect(self):
+        self.sb.node("n2").sql(f"STOP {self.kind.replica_word}; " + (
+            "CHANGE MASTER TO MASTER_CONNECT_RETRY" if self.kind.family == "mariadb" else
+            "CHANGE REPLICATION SOURCE TO SOURCE_CONNECT_RETRY") + f" = 3600; START {self.kind.replica_word}")
+        self.baton.suspend()
+        for fault, name in (("kill9", "n1"), ("kill9", "n2"), ("start", "n2"), ("start", "n1")):
+            self.sb.fault(name, fault)
+        self.baton.resume()
+        self.assert_whole()
+
+    def test_a_damaged_relay_log_is_reset(self):
+        replica = self.sb.node("n2")
+        with self.sb.writer(rate=50) as writer:
+            self.sb.fault("n2", "kill9")
+            for path in replica.data.glob("*relay*.0*"):
+                path.unlink()
+            replica.argv.append("--relay-log-recovery=0")
+            self.sb.fault("n2", "start")
+            self.assertEqual(self.assert_whole([writer]), "n1")
+        self.sb.caught_up("n2", "n1")
+        self.assert_has_all(writer, replica)
+
+    def test_commits_do_not_wait_after_the_cluster_is_forgotten(self):
+        self.baton.api(f"forget-cluster/{self.sb.master.address}")
+        self.assertNotEqual(policies.semi_sync_of(self.sb.master)["master_timeout"], policies.FOREVER)
+        self.ends_otherwise = "Baton has forgotten the cluster"
+
+
+@needs_root
+class LastRemoteReplica(Repairing):
+    """n1 and n2 are in the east, and n3 is in the west."""
+
+    settings = STRICT | {"DurabilityAcrossDataCenters": True,
+                         "DetectDataCenterQuery": "SELECT IF(@@report_host REGEXP '[12]$', 'east', 'west')"}
+    first_set = ("n3",)
+
+    def test_strict_refuses_to_move_it_and_lossless_enables_another_first(self):
+        move = ("relocate", "-i", self.sb.node("n3").address, "-d", self.sb.node("n2").address)
+        self.assertIn("no replica could acknowledge", self.said(1, *move).stderr)
+        self.baton.restart(Durability="lossless")
+        self.wait(lambda: self.record("n1")["policy"] == "lossless", 30, "the policy is lossless")
+        self.await_set("n1", "n3")
+        writers = self.writers()
+        self.assertIn("if that data centre is lost", self.command(*move, "-dry-run"))
+        self.command(*move)
+        self.assertEqual(policies.semi_sync_of(self.sb.node("n2"))["slave_status"], "ON")
+        self.await_set("n1", "n2")
+        self.assert_commits_complete(writers)
+        self.assertNotIn("commits alone", self.baton.log_text())
+        self.command("relocate", "-i", self.sb.node("n3").address, "-d", self.sb.master.address)
+        self.await_set("n1", "n3")
+        for writer in writers:
+            writer.stop()
+
+
+@needs_root
+class XProtocolClients(Repairing):
+    flavors = ("mysql97", "mysql84", "mysql80")
+
+    def prepare(self) -> None:
+        self.x_socket = pathlib.Path(self.sb.master.folder) / "x"
+        self.sb.master.argv += [f"--mysqlx-socket={self.x_socket}", "--mysqlx-bind-address=127.0.0.1"]
+        restart_with(self.sb.master, "--mysqlx=1")
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+
+    def test_none_is_told_that_its_commit_on_the_old_master_succeeded(self):
+        self.split(("n1",))
+        with concurrent.futures.ThreadPoolExecutor(3) as pool, contextlib.ExitStack() as ending:
+            ending.callback(self.sb.fault, "n1", "kill9")
+            told = [pool.submit(xprotocol.succeeds, self.x_socket, f"INSERT INTO test_baton.acknowledged VALUES ({row}, 0)")
+                    for row in range(3)]
+            self.baton.wait_recovered("n1", 60)
+            self.split(("n1",), "mend")
+            self.wait(lambda: "X Protocol" in self.baton.log_text(), 30, "Baton tries to fence the old master")
+            self.wait_printed("kill -9", "explain", "-i", self.sb.master.address)
+            self.holds_for(3, lambda: not any(one.done() for one in told), "a client has got a response")
+        self.assertEqual([one.result() for one in told], [False] * 3)

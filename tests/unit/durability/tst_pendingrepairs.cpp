@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/runningplans.h"
+#include "model/planning/changes/changes.h"
+#include "model/planning/failover/deadmaster.h"
+#include "model/planning/repair/leftovers.h"
+#include "model/planning/repair/repairplan.h"
+#include "tests/support/testmain.h"
+#include "tests/unit/durability/protectedcluster.h"
+
+#include <QRandomGenerator>
+
+using namespace baton;
+using namespace baton::test;
+using namespace Qt::StringLiterals;
+
+/// What is stored when a plan ends, and the plan that is made of it later.
+class TstPendingRepairs : public QObject
+{
+    Q_OBJECT
+
+    using C = ProtectedCluster;
+
+    static Plan failover()
+    {
+        C c;
+        c.lose("m");
+        return planDeadMaster(c.cluster(), keyOf(u"m"_s), c.policy, PlanPhase::Whole, {}).valueOr({});
+    }
+
+    /// The steps before the first one of this kind, all done.
+    static QList<StepRecord> doneBefore(const Plan &plan, StepKind kind)
+    {
+        QList<StepRecord> records;
+        for (const Stage &stage : plan.stages) {
+            for (const Step &step : stage.steps) {
+                if (step.kind == kind)
+                    return records;
+                records.emplaceBack().step = step;
+                records.last().state = StepState::Done;
+            }
+        }
+        return records;
+    }
+
+    static PendingRepair backBelowMaster()
+    {
+        return {.master = keyOf(u"m"_s),
+                .source = keyOf(u"m"_s),
+                .interimSources = {keyOf(u"b"_s)},
+                .isRollback = true,
+                .startsIoThread = true,
+                .startsSqlThread = true};
+    }
+
+    /// The kinds of the steps, or why the repair has to wait.
+    static QString planned(C &c, const char *server, const PendingRepair &repair)
+    {
+        const ChangeOrder order = automaticOrder(Orderer::Baton, kRepairCommand.toString(), c.server(server).key());
+        const Result<Plan> plan = planRepair(snapshotOf(c.cluster()), order, c.policy, repair);
+        QStringList kinds;
+        for (const Stage &stage : plan.valueOr({}).stages) {
+            for (const Step &step : stage.steps)
+                kinds << toString(step.kind);
+        }
+        return plan.ok() ? kinds.join(u' ') : plan.error().message;
+    }
+
+private Q_SLOTS:
+    void everyRepairIsReadAsItWasStored()
+    {
+        QRandomGenerator random(88);
+        const auto flag = [&random] { return random.bounded(2) == 1; };
+        const auto maybe = [&flag](auto value) { return flag() ? std::optional(value) : std::nullopt; };
+        const QList<InstanceKey> keys{{}, {u"//a"_s, 3306}, {u"::1"_s, 3307}};
+        for (int round = 0; round < 200; ++round) {
+            const PendingRepair repair{.since = Wall(Duration(random.bounded(qint64(1) << 51))),
+                                       .master = keys[2],
+                                       .source = maybe(keys[random.bounded(3)]),
+                                       .interimSources = keys.mid(random.bounded(4)),
+                                       .isRollback = flag(),
+                                       .startsIoThread = flag(),
+                                       .startsSqlThread = flag(),
+                                       .usesGtid = flag(),
+                                       .delay = maybe(qint64(random.bounded(2))),
+                                       .received = flag() ? C::upTo(3) : QString(),
+                                       .semiSyncMaster = maybe(flag()),
+                                       .semiSyncReplica = maybe(flag()),
+                                       .isWritable = flag(),
+                                       .mustRespond = keys.mid(random.bounded(4))};
+            QVERIFY(pendingRepairFrom(toJson(repair)) == repair);
+        }
+    }
+
+    void aPromotionLeavesItsUnfinishedStepsAsRepairs()
+    {
+        const Plan plan = failover();
+        const Repairs repairs =
+            repairsAfter({.plan = plan, .isSuccessful = true, .steps = doneBefore(plan, StepKind::ResetReplication)});
+        QCOMPARE(repairs.keys(), QList{keyOf(u"a"_s)});
+        QVERIFY(repairs.first().source == InstanceKey() && repairs.first().master == keyOf(u"a"_s));
+        QVERIFY(
+            repairsAfter({.plan = plan, .isSuccessful = true, .steps = doneBefore(plan, StepKind::Clone)}).isEmpty());
+    }
+
+    void whatACommandMeantToStopIsNotStarted()
+    {
+        C c;
+        for (const QString &command : {u"stop-replica"_s, u"restart-replica"_s}) {
+            const Plan plan = planChange(snapshotOf(c.cluster()), {command, keyOf(u"a"_s)}, c.policy).valueOr({});
+            QList<StepRecord> steps = doneBefore(plan, StepKind::Clone);
+            steps.first().prior = {{u"master"_s, u"m:3306"_s}, {u"receiver"_s, true}};
+            const Repairs repairs = repairsAfter({.plan = plan, .steps = steps, .unrestored = steps});
+            QCOMPARE(repairs.value(keyOf(u"a"_s)).startsIoThread, command != u"stop-replica");
+        }
+    }
+
+    void aLaterPlanOverridesOnlyTheSettingThatItChanges()
+    {
+        PendingRepair repair = backBelowMaster();
+        repair.delay = 60;
+        const auto after = [&repair](StepKind kind) {
+            Step step;
+            step.kind = kind;
+            return withoutOverridden(repair, {step});
+        };
+        QVERIFY(after(StepKind::FlushLogs) == repair);
+        QVERIFY(!after(StepKind::StopReplication).startsIoThread && after(StepKind::StopReplication).source);
+        QVERIFY(!after(StepKind::PointTo).source && after(StepKind::PointTo).delay);
+        QVERIFY(!after(StepKind::SetDelay).delay && after(StepKind::SetDelay).startsIoThread);
+    }
+
+    void aRepairDoesOnlyWhatIsMissing()
+    {
+        C c;
+        QCOMPARE(planned(c, "a", backBelowMaster()), u"");
+        c.instance("a").replication.ioThread = ThreadState::Stopped;
+        QCOMPARE(planned(c, "a", backBelowMaster()), u"start-replication");
+        c.instance("a").replication.master = keyOf(u"b"_s);
+        QCOMPARE(planned(c, "a", backBelowMaster()), u"point-to");
+        PendingRepair movedByHand = backBelowMaster();
+        movedByHand.interimSources.clear();
+        QCOMPARE(planned(c, "a", movedByHand), u"");
+    }
+
+    void noReplicaIsStartedBelowAMasterThatIsBeingReplaced()
+    {
+        C c;
+        c.instance("a").replication.ioThread = ThreadState::Stopped;
+        c.record.successor = keyOf(u"b"_s);
+        QCOMPARE(planned(c, "a", backBelowMaster()), u"b:3306 is taking over, or has done so");
+    }
+
+    void onlyTheMasterBecomesWritableAndOnlyAlone()
+    {
+        C c;
+        const PendingRepair repair{.master = keyOf(u"m"_s), .isWritable = true};
+        c.instance("m").readOnly = true;
+        QCOMPARE(planned(c, "m", repair), u"set-writeable");
+        QCOMPARE(planned(c, "a", repair), u"");
+        c.instance("a").readOnly = false;
+        c.instance("a").replication.master = {u"//m"_s, 3306};
+        QVERIFY(!planned(c, "m", repair).contains(u"set-writeable"));
+    }
+
+    void aPlanLeavesTheNewMasterToItsPolicyAfterThePromotion()
+    {
+        const Plan plan = failover();
+        const auto activityBefore = [&plan](StepKind kind) {
+            return activityOf({{{}, plan, doneBefore(plan, kind)}}, keyOf(u"a"_s));
+        };
+        QVERIFY(activityBefore(StepKind::SetWriteable).isBeforePromotion);
+        QVERIFY(activityBefore(StepKind::SetWriteable).busy.contains(keyOf(u"b"_s)));
+        QVERIFY(!activityBefore(StepKind::ResetReplication).isBeforePromotion);
+        QVERIFY(activityBefore(StepKind::ResetReplication).mayChange(keyOf(u"a"_s)));
+        QVERIFY(!activityBefore(StepKind::Clone).mayChange(keyOf(u"a"_s)));
+        QVERIFY(activityBefore(StepKind::Clone).isMasterChangeOpen);
+    }
+};
+
+BATON_TEST(TstPendingRepairs)
+#include "tst_pendingrepairs.moc"
