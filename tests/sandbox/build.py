@@ -17,6 +17,8 @@ from .paths import copy_tree, sandbox_root
 from .ports import Claims
 
 TIMEOUTS = ("shipped", "tuned")
+# The options that a server with its own my.cnf does not get, because the command line would override that file.
+LEFT_TO_MY_CNF = ("--read-only", "--super-read-only", "--sync-binlog", "--innodb-flush-log", "--relay-log-recovery", "--binlog-format")
 
 
 @dataclasses.dataclass(frozen=True)
@@ -36,6 +38,8 @@ class Plan:
     folder: pathlib.Path
     options: tuple[str, ...] = ()
     distinct_ports: bool = False
+    hosts: tuple[str, ...] = ()
+    own_my_cnf: bool = False
 
     def check(self, grants_file: str | None, baton: str | None) -> list[str]:
         """Checks that the plan is possible, before anything is made; returns the grants for Baton's account."""
@@ -60,7 +64,7 @@ class Plan:
         ctl = network.Network(self.name, []).namespace("ctl") if self.netns else None
         return {"name": self.name, "flavor": self.flavor, "version": flavour(self.flavor).version(),
                 "shape": self.shape, "gtid": self.gtid, "semi_sync": self.semi_sync, "timeouts": self.timeouts,
-                "netns": self.netns, "ctl": ctl, "folder": str(self.folder), "schema": topology.SCHEMA,
+                "netns": self.netns, "ctl": ctl, "hosts": list(self.hosts), "folder": str(self.folder), "schema": topology.SCHEMA,
                 "accounts": {grants.ACCOUNT: grants.PASSWORD, topology.WRITER: topology.WRITER_PASSWORD,
                              REPLICATION_USER: REPLICATION_PASSWORD}}
 
@@ -73,7 +77,7 @@ def build(plan: Plan, rights: list[str], say) -> Iterator[list[Node]]:
     try:
         yield nodes
         if plan.netns:
-            network.Network(plan.name, [node.name for node in nodes]).create()
+            network.Network(plan.name, [*(node.name for node in nodes), *plan.hosts]).create()
         say(f"starting {plan.count} × {plan.flavor} {kind.version()}")
         with ThreadPoolExecutor(min(plan.count, 8)) as pool:
             list(pool.map(lambda node: _start(node, source), nodes))
@@ -98,6 +102,7 @@ def _start(node: Node, source: pathlib.Path) -> None:
     pathlib.Path(node.folder).mkdir()
     copy_tree(source / "data", node.data)
     (pathlib.Path(node.folder) / "tmp").mkdir()
+    node.my_cnf.touch()
     node.spawn()
 
 
@@ -139,7 +144,11 @@ def _argv(plan: Plan, node: Node) -> list[str]:
         argv += kind.tuned_options()
     if plan.semi_sync:
         argv += kind.semi_sync_options(node.role == "master")
-    return argv + (list(kind.read_only_options) if node.role != "master" else []) + list(plan.options)
+    if node.role != "master":
+        argv += kind.read_only_options
+    if plan.own_my_cnf:
+        argv = [word.replace("--no-defaults", f"--defaults-file={node.my_cnf}") for word in argv if not word.startswith(LEFT_TO_MY_CNF)]
+    return argv + list(plan.options)
 
 
 def _verify(plan: Plan, kind, nodes: list[Node]) -> None:

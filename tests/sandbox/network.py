@@ -8,6 +8,7 @@ the cut is mended in time.
 
 - isolate/heal: the node's port of the bridge is disabled.
 - cut/mend: on both sides the other's hardware address is replaced by an unused one.
+- drop/carry: the same on the sender's side only.
 """
 
 import os
@@ -27,7 +28,7 @@ def check(name: str) -> None:
     """Refuses where namespaces cannot be made, or where another sandbox uses this name."""
     if os.getuid() != 0:
         raise SandboxError("network namespaces need root: run it with sudo, or leave out --netns")
-    for tool in ("ip", "bridge"):
+    for tool in ("ip", "bridge", "ss"):
         if not shutil.which(tool):
             raise SandboxError(f"{tool} is missing: apt-get install iproute2")
     if taken := sorted(path.name for path in pathlib.Path("/run/netns").glob(f"{PREFIX}{name}-sw")):
@@ -102,6 +103,21 @@ class Network:
         """Undoes cut."""
         for left, right in self._pairs(one, other):
             _batch(self.namespace(left), [self._neighbour(right, self._hardware(right))])
+
+    def drop(self, sender: str, receivers: list[str]) -> None:
+        """Drops the packets from one member to others. Those in the other direction still arrive."""
+        _batch(self.namespace(sender), [self._neighbour(one, _NOBODY) for one in receivers])
+
+    def carry(self, sender: str, receivers: list[str]) -> None:
+        """Undoes drop."""
+        _batch(self.namespace(sender), [self._neighbour(one, self._hardware(one)) for one in receivers])
+
+    def forget_connections(self, member: str) -> None:
+        """Destroys the TCP connections of an isolated member, as a power failure does.
+
+        Otherwise the kernel would go on closing those of a killed process, and tell their peers after `heal`.
+        """
+        _run(["ss", "--net", self.namespace(member), "--kill", "--tcp", "state", "connected"])
 
     def _pairs(self, one: str, other: str) -> list[tuple[str, str]]:
         if one == "all":

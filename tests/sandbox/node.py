@@ -44,6 +44,11 @@ class Node:
         return pathlib.Path(self.folder) / "s"
 
     @property
+    def my_cnf(self) -> pathlib.Path:
+        """The option file, which the server reads only in a sandbox with `own_my_cnf`."""
+        return pathlib.Path(self.folder) / "my.cnf"
+
+    @property
     def log(self) -> pathlib.Path:
         """The server's error log."""
         return pathlib.Path(self.folder) / "error.log"

@@ -26,7 +26,7 @@ class Sandbox:
     def __init__(self, name: str, settings: dict, nodes: list[Node]) -> None:
         self.name, self.settings, self.nodes = name, settings, nodes
         self.folder = folder_of(name)
-        self.network = Network(name, [node.name for node in nodes]) if settings["netns"] else None
+        self.network = Network(name, [*(node.name for node in nodes), *settings.get("hosts", ())]) if settings["netns"] else None
         for node in nodes:
             node.network = self.network
 
@@ -35,16 +35,18 @@ class Sandbox:
     def up(cls, name: str, flavor: str = "mariadb", nodes: int = 4, shape: str = "star", gtid: bool = True,
            semi_sync: bool = False, timeouts: str = "shipped", netns: bool = False, base_port: int = 22001,
            grants: str | None = None, baton: str | None = None, bind: str | None = None, replace: bool = False,
-           options: tuple[str, ...] = (), distinct_ports: bool = False, say=lambda text: None) -> "Sandbox":
+           options: tuple[str, ...] = (), distinct_ports: bool = False, hosts: tuple[str, ...] = (), own_my_cnf: bool = False,
+           say=lambda text: None) -> "Sandbox":
         """Starts servers and returns when all of them replicate. On an error nothing is left behind.
 
         grants/baton: where Baton's rights are taken from (see grants.py). bind: another address to listen on than
         127.0.0.1. replace: end a sandbox of this name first. options: more of every server's, to encrypt for example. say: is told what happens.
-        distinct_ports: also with netns, where each server otherwise has 3306.
+        distinct_ports: also with netns, where each server otherwise has 3306. hosts: with netns, more members without a server.
+        own_my_cnf: each server reads its `my_cnf`, which is empty, and has its built-in defaults for read_only and for syncing and recovery.
         """
         plan = Plan(name=name, flavor=flavor, count=nodes, shape=shape, gtid=gtid, semi_sync=semi_sync,
                     timeouts=timeouts, netns=netns, base_port=base_port, bind=bind, folder=folder_of(name), options=tuple(options),
-                    distinct_ports=distinct_ports)
+                    distinct_ports=distinct_ports, hosts=hosts, own_my_cnf=own_my_cnf)
         if replace and plan.folder.exists():
             cls.get(name).down()
         rights = plan.check(grants, baton)
@@ -147,7 +149,7 @@ class Sandbox:
 
     def argv_in(self, member: str, argv: list[str]) -> list[str]:
         """The command line that runs `argv` where a node or Baton ('ctl') lives."""
-        if member != "ctl":
+        if member not in ("ctl", *self.settings.get("hosts", ())):
             self.node(member)
         return ["ip", "netns", "exec", self.network.namespace(member), *argv] if self.network else list(argv)
 

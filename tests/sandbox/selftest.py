@@ -202,6 +202,34 @@ class Servers(unittest.TestCase):
             healed = sandbox.fault("n1", "heal")
             writer.await_ack(healed, 10)
 
+    def test_packets_are_dropped_in_one_direction(self):
+        if os.getuid() != 0:
+            self.skipTest("network namespaces need root")
+        with up(nodes=2, netns=True) as sandbox:
+            sandbox.network.drop("n2", ["n1"])
+            sandbox.master.sql("INSERT INTO test_baton.acknowledged VALUES (1, 1)")
+            sandbox.caught_up("n2", "n1")
+            sandbox.network.carry("n2", ["n1"])
+            sandbox.network.drop("n1", ["n2"])
+            sandbox.master.sql("INSERT INTO test_baton.acknowledged VALUES (2, 2)")
+            self.assertRaises(SandboxError, sandbox.caught_up, "n2", "n1", 1)
+            sandbox.network.carry("n1", ["n2"])
+            sandbox.caught_up("n2", "n1")
+
+    def test_a_power_failure_leaves_no_connection_to_close(self):
+        if os.getuid() != 0:
+            self.skipTest("network namespaces need root")
+        with up(nodes=2, netns=True, hosts=("spare",)) as sandbox:
+            def connections(member: str) -> str:
+                return sandbox.run_in(member, ["ss", "-Htn", "state", "connected"], capture_output=True, text=True, check=True).stdout
+            sandbox.fault("n1", "isolate")
+            sandbox.fault("n1", "kill9")
+            self.assertIn(sandbox.node("n2").host, connections("n1"))
+            sandbox.network.forget_connections("n1")
+            sandbox.fault("n1", "heal")
+            self.assertEqual((connections("n1"), connections("spare")), ("", ""))
+            self.assertEqual(sandbox.node("n2").replica_status().io, "Yes")
+
 
 def main() -> None:
     parser = argparse.ArgumentParser(prog="sandbox.selftest", description=__doc__)
