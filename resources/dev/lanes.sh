@@ -284,6 +284,9 @@ lane_year() {
   python_lane year.selftest
   [ "$failed" -eq 0 ] || return 0
   before=$passed
+  python_lane year.selfrepair.selftest
+  [ "$failed" -eq 0 ] || return 0
+  before=$((before + passed))
   python_lane year --seed 42 --acts 14 --seconds 120 --shorten 0
   if [ "$failed" -eq 0 ]; then
     before=$((before + passed)) left_out=$skipped skipped=0
