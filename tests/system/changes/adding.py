@@ -76,26 +76,30 @@ class AddedByClone(NewServer):
         self.assert_is_replica()
 
 
-class AddedByBackup(NewServer):
+class WithSampleHook(NewServer):
     """A local shell stands in for ssh and sudo, and the sandbox for systemctl."""
 
     flavors = ("mariadb",)
 
+    def fault_command(self, what: str) -> str:
+        return f"cd {TESTS} && {sys.executable} -m sandbox fault {self.sb.name} n3 {what}"
+
+    def service_commands(self) -> dict:
+        return {"STOP": self.fault_command("stop"), "START": self.fault_command("start")}
+
     def configured(self) -> dict:
         folder = self.sb.folder
-        (folder / "shell").write_text('exec sh -c "$2"\n')
+        (folder / "shell").write_text(f'PATH={folder}:$PATH exec sh -c "$2"\n')
         for node in self.sb.nodes:
             (folder / f"{node.port}.cnf").write_text(f"[client]\nuser=root\nsocket={node.socket}\n")
-
-        def fault(what: str) -> str:
-            return f"cd {TESTS} && {sys.executable} -m sandbox fault {self.sb.name} n3 {what}"
-        variables = {"SHELL": f"sh {folder}/shell", "SUDO": "", "LOGIN": f"--defaults-file={folder}/%p.cnf",
-                     "STOP": fault("stop"), "START": fault("start")}
+        variables = {"SHELL": f"sh {folder}/shell", "SUDO": "", "LOGIN": f"--defaults-file={folder}/%p.cnf"} | self.service_commands()
         hook = " ".join([*(f"REBUILD_{name}={shlex.quote(value)}" for name, value in variables.items()),
                          f"{SAMPLES}/mariadb-rebuild 127.0.0.1"])
         return {"RebuildOldMasterProcesses": [hook],
                 "ReplicationCredentialsQuery": f"SELECT '{REPLICATION_USER}', '{REPLICATION_PASSWORD}'"}
 
+
+class AddedByBackup(WithSampleHook):
     def test_an_empty_server_becomes_a_replica(self):
         trial = subprocess.run([self.baton.binary, f"--config={self.baton.config}", "hooks", "--try", "RebuildOldMasterProcesses"],
                                capture_output=True, text=True, timeout=process.HANG_LIMIT, check=False)
@@ -127,3 +131,51 @@ class AddedByBackup(NewServer):
         self.assertIn(f"cannot copy {self.donor.address}", self.rebuild(1).stderr)
         self.assertTrue(self.has_old_data())
         self.assertFalse(self.new.data.with_suffix(".rebuild").exists())
+
+
+class AddedUnderSystemd(WithSampleHook):
+    """The hook's own commands, with a systemctl whose socket unit starts the stopped server at once."""
+
+    def service_commands(self) -> dict:
+        return {}
+
+    def imitate_systemd(self, stops_socket: bool = True, before_start: str = ":") -> pathlib.Path:
+        """Returns a file that exists while the socket unit is active."""
+        active, program = self.sb.folder / "socket-is-active", self.sb.folder / "systemctl"
+        active.touch()
+        pid_file = self.new.value("SELECT @@pid_file")  # a server that is still starting has none
+        program.write_text(f"""#!/bin/sh -e
+case "$*" in
+show*) echo mariadb.socket ;;
+*is-active*) test -e {active} ;;
+"stop mariadb.socket") {f"rm -f {active}" if stops_socket else ":"} ;;
+"start mariadb.socket") touch {active} ;;
+"stop mariadb") {self.fault_command("stop")}; if [ -e {active} ]; then {self.fault_command("start")}; rm {pid_file}; fi ;;
+"start mariadb") {before_start}; {self.fault_command("start")} ;;
+esac
+""")
+        program.chmod(0o755)
+        return active
+
+    def test_the_socket_unit_is_stopped_and_started_with_the_server(self):
+        active, mode = self.imitate_systemd(), self.new.data.stat().st_mode
+        self.rebuild()
+        self.assert_is_replica()
+        self.assertEqual((active.exists(), self.new.data.stat().st_mode), (True, mode))
+        self.assertEqual(self.new.value("SELECT @@gtid_slave_pos"), self.sb.master.value("SELECT @@gtid_binlog_pos"))
+
+    def test_the_files_of_a_server_that_is_started_again_are_not_replaced(self):
+        self.ends_otherwise = "n3 is not rebuilt"
+        self.imitate_systemd(stops_socket=False)
+        mode = self.new.data.stat().st_mode
+        self.assertIn("something has started the server again", self.rebuild(1).stderr)
+        self.assertTrue(self.has_old_data())
+        self.assertEqual(self.new.data.stat().st_mode, mode)
+
+    def test_a_server_that_starts_with_other_files_is_stopped_and_its_old_files_are_kept(self):
+        self.ends_otherwise = "n3 is not rebuilt"
+        old = self.new.data.with_suffix(".rebuild.old")
+        self.imitate_systemd(before_start=f"rm -r {self.new.data}/*; cp -a {old}/* {self.new.data}")
+        self.assertIn("has not started with the copy", self.rebuild(1).stderr)
+        self.assertTrue((old / "only_here").is_dir())
+        self.assertEqual(self.sb.get(self.sb.name).node("n3").state, "dead")
