@@ -18,6 +18,7 @@ struct ProxyFacts {
     bool repeatsStatements = false; ///< mysql-query_retries_on_failure is above 0
     bool forgetsAddress = false;    ///< HAProxy has not loaded baton.lua
     bool hidesOldWorkers = false;   ///< Baton has a stats socket of HAProxy, not its master socket
+    bool killsSessions = false;     ///< mysql-kill_backend_connection_when_disconnect is on
 };
 
 } // namespace baton

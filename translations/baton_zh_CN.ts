@@ -1964,8 +1964,8 @@
             <translation>set-writeable -i %1 可将其设为可写。若执行过 fence，请改用 unfence。</translation>
         </message>
         <message>
-            <source>Kill the blocking sessions, or stop the server.</source>
-            <translation>请 KILL 造成阻塞的会话，或停止该服务器。</translation>
+            <source>Stop the server with kill -9, because KILL or a shutdown can report waiting commits as successful.</source>
+            <translation>请用 kill -9 停止该服务器，因为 KILL 或正常关闭可能把等待中的提交报告为成功。</translation>
         </message>
         <message>
             <source>End the downtime, or force the recovery.</source>

@@ -1964,8 +1964,8 @@
             <translation>set-writeable -i %1 可將其設為可寫。若執行過 fence，請改用 unfence。</translation>
         </message>
         <message>
-            <source>Kill the blocking sessions, or stop the server.</source>
-            <translation>請 KILL 造成阻塞的工作階段，或停止該伺服器。</translation>
+            <source>Stop the server with kill -9, because KILL or a shutdown can report waiting commits as successful.</source>
+            <translation>請用 kill -9 停止該伺服器，因為 KILL 或正常關閉可能把等待中的提交回報為成功。</translation>
         </message>
         <message>
             <source>End the downtime, or force the recovery.</source>

@@ -118,7 +118,8 @@ constexpr std::array kRows{
     // What keeps a replaced master from being read-only.
     Row{u"in-the-way", u"%1 is not read-only yet; in the way: %2"},
     // What an operator may do about it.
-    Row{u"clear-the-way", u"end what is in the way, or stop the server"},
+    Row{u"clear-the-way",
+        u"stop the server with kill -9, because KILL or a shutdown can report waiting commits as successful"},
     Row{u"let-in", u"restore Baton's access"},
     Row{u"end-lock",
         u"SHOW PROCESSLIST on %1 shows which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump "

@@ -61,6 +61,19 @@ Verdict proxyRetries(const Subject &s)
         CheckSeverity::Info};
 }
 
+/// On MariaDB, one session waits for the acknowledgement of its whole commit group. When it is killed, the others succeed.
+Verdict proxyKills(const Subject &s)
+{
+    const QString proxies = proxiesWith(s, &ProxyFacts::killsSessions);
+    if (proxies.isEmpty() || !s.instance.version.isMariaDb() || !(s.all.isManaged || s.instance.semiSync.masterEnabled))
+        return {};
+    return Advice{
+        QStringLiteral(
+            "%1 kills the session of a client that disconnects. MariaDB then reports other waiting commits as successful, so a failover can lose them.")
+            .arg(proxies),
+        QStringLiteral("Set mysql-kill_backend_connection_when_disconnect=false in ProxySQL.")};
+}
+
 Verdict heldTraffic(const Subject &s)
 {
     const Cluster &cluster = s.all.cluster;

@@ -167,6 +167,7 @@ Advice wrongRoute(const ProxyFacts &proxy);
 Verdict proxyRestart(const Subject &s);
 Verdict proxySocket(const Subject &s);
 Verdict proxyRetries(const Subject &s);
+Verdict proxyKills(const Subject &s);
 Verdict heldTraffic(const Subject &s);
 Verdict proxyDrain(const Subject &s);
 

@@ -90,7 +90,7 @@ QtObject {
         case "choose-master": return qsTr("Make one of them read-only (set-read-only); if they are separate on purpose, give each cluster its own alias.")
         case "rejoin-replica": return qsTr("rejoin -i %1 moves it to the new master.")
         case "allow-writes": return qsTr("set-writeable -i %1 makes it writable. After a fence, use unfence instead.")
-        case "clear-the-way": return qsTr("Kill the blocking sessions, or stop the server.")
+        case "clear-the-way": return qsTr("Stop the server with kill -9, because KILL or a shutdown can report waiting commits as successful.")
         case "let-in": return qsTr("Restore Baton's access to the server.")
         case "end-lock": return qsTr("SHOW PROCESSLIST on %1 shows which session holds the lock, such as a backup, FLUSH TABLES WITH READ LOCK or an old dump thread. Kill it, or wait.")
         case "restore-connection": return qsTr("Restore the connection between Baton and %1.")

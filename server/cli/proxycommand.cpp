@@ -56,9 +56,14 @@ LOAD MYSQL SERVERS TO RUNTIME;
 SAVE MYSQL SERVERS TO DISK;
 -- Otherwise a failover can write a row twice. This applies to all clusters of this ProxySQL.
 UPDATE global_variables SET variable_value = '0' WHERE variable_name = 'mysql-query_retries_on_failure';
-LOAD MYSQL VARIABLES TO RUNTIME;
+%4LOAD MYSQL VARIABLES TO RUNTIME;
 SAVE MYSQL VARIABLES TO DISK;
 
+)";
+
+constexpr QStringView kProxySqlForMariaDb =
+    uR"(-- Otherwise a client that gives up can make MariaDB report commits as successful that no replica has. This too applies to all clusters.
+UPDATE global_variables SET variable_value = 'false' WHERE variable_name = 'mysql-kill_backend_connection_when_disconnect';
 )";
 
 /// The other clusters of a key stay in it.
@@ -159,7 +164,8 @@ QString proxySqlConfiguration(const Cluster &cluster, const Settings &settings)
         keys.insert(u"ProxySQLAdminUser", u"admin"_s);
         keys.insert(u"ProxySQLAdminPassword", u"${PROXYSQL_PASSWORD}"_s);
     }
-    return kProxySqlText.arg(writers, readers, rows.join(u", ")) + keysComment(u"--"_s, keys);
+    const QStringView ofFlavour = cluster.master()->instance.version.isMariaDb() ? kProxySqlForMariaDb : QStringView();
+    return kProxySqlText.arg(writers, readers, rows.join(u", "), ofFlavour) + keysComment(u"--"_s, keys);
 }
 
 Result<QString> proxyConfiguration(const Arguments &arguments, const Settings &settings, Wall now)

@@ -129,6 +129,7 @@ public:
         facts.neverMultiplexes = !m_variables.value(u"mysql-multiplexing"_s, true);
         facts.keepsAfterInsert = m_variables.value(u"mysql-auto_increment_delay_multiplex"_s);
         facts.repeatsStatements = m_variables.value(u"mysql-query_retries_on_failure"_s);
+        facts.killsSessions = m_variables.value(u"mysql-kill_backend_connection_when_disconnect"_s);
         return std::optional(facts);
     }
 
@@ -142,7 +143,8 @@ private:
         BATON_TRY(rows,
                   m_ask(u"SELECT variable_name, variable_value FROM runtime_global_variables WHERE variable_name IN "
                         "('mysql-auto_increment_delay_multiplex', 'mysql-multiplexing', "
-                        "'mysql-query_retries_on_failure', 'mysql-monitor_writer_is_also_reader')"_s));
+                        "'mysql-query_retries_on_failure', 'mysql-monitor_writer_is_also_reader', "
+                        "'mysql-kill_backend_connection_when_disconnect')"_s));
         for (const proxysql::Row &row : std::as_const(rows))
             m_variables.insert(row[u"variable_name"_s],
                                row[u"variable_value"_s] != u"0" && row[u"variable_value"_s] != u"false");

@@ -41,7 +41,7 @@ _TABLES = ["""CREATE TABLE sessions (id INT AUTO_INCREMENT PRIMARY KEY, hostgrou
            TIMESTAMPDIFF(MICROSECOND, spoke, NOW(3)) DIV 1000 AS time_ms FROM in_use""",
            "CREATE TABLE global_variables (variable_name TEXT, variable_value TEXT)",
            f"INSERT INTO global_variables VALUES ('{_DELAY}', '5'), ('mysql-multiplexing', 'true'), ('{_ALSO_READER}', 'true'), "
-           "('mysql-query_retries_on_failure', '1')",
+           "('mysql-query_retries_on_failure', '1'), ('mysql-kill_backend_connection_when_disconnect', 'true')",
            "CREATE DATABASE disk", "CREATE VIEW disk.mysql_servers AS SELECT * FROM main.disk_mysql_servers",
            f"GRANT SELECT ON disk.* TO {ProxySql.USER}",
            "CREATE VIEW runtime_global_variables AS SELECT * FROM global_variables",

@@ -195,6 +195,10 @@ NextStep oldMasterStep(const Explanation::OldMaster &old)
     const QString name = server.key().toString();
     if (!server.observation.valid())
         return {u"The old master %1 does not respond."_s.arg(name), startAction(server)};
+    if (!server.instance.readOnly && server.instance.commits.waiting > 0)
+        return {u"The old master %1 is still writable, and commits wait there."_s.arg(name),
+                u"If that lasts, stop it with kill -9. Do not kill its sessions, shut it down or switch semi-sync off: "
+                "clients would be told that those commits have succeeded."_s};
     if (!server.instance.readOnly)
         return {u"The old master %1 is still writable."_s.arg(name), {}, clientCommand(u"set-read-only"_s, server)};
     if (old.whyNoRejoin.isEmpty())

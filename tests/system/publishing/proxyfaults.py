@@ -176,7 +176,11 @@ class ProxiedLosslessly(BehindProxies):
 
     def test_writes_outlast_restarts_of_the_proxies_and_of_a_replica_while_baton_is_down(self):
         self.set_up_proxies()
-        self.assertEqual({"route", "proxy-restart", "proxy-socket", "proxy-retries", "held-traffic"} & set(self.doctor()), set())
+        rules = {"route", "proxy-restart", "proxy-socket", "proxy-retries", "proxy-kills", "held-traffic"}
+        self.assertEqual(rules & set(self.doctor()), set())
+        self.proxysql.sql("UPDATE global_variables SET variable_value = 'true' "
+                          "WHERE variable_name = 'mysql-kill_backend_connection_when_disconnect'; LOAD MYSQL VARIABLES TO RUNTIME")
+        self.assertEqual("proxy-kills" in self.doctor(), self.kind.family == "mariadb")
         everyone = self.start_clients()
         self.baton.kill9()
         self.haproxy.reload()

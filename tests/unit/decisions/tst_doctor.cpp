@@ -185,6 +185,8 @@ const QList<Defect> kDefects{
     {"proxy-restart warning m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .forgetsAddress = true}}; }},
     {"proxy-socket warning m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .hidesOldWorkers = true}}; }},
     {"proxy-retries info m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .repeatsStatements = true}}; }},
+    {"proxy-kills warning m", [](Patient &p) { p.accepted << u"old-master-account"_s; p.proxies = {{.name = u"p"_s, .killsSessions = true}}; for (const char host : {'m', 'a', 'b'}) p.is(host).version = ServerVersion::parse(u"10.11.14-MariaDB"_s); }},
+    {"", [](Patient &p) { p.proxies = {{.name = u"p"_s, .killsSessions = true}}; }},
     {"proxy-drain info m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .keepsAfterInsert = true}}; }},
     {"proxy-drain warning m", [](Patient &p) { p.proxies = {{.name = u"p"_s, .neverMultiplexes = true}}; }},
     {"", [](Patient &p) { p.set('a', "system_time_zone=CEST"); p.config('a').utcOffsets = p.config('m').utcOffsets = u"60,120"_s; }},

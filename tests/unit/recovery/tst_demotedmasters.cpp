@@ -284,7 +284,7 @@ private Q_SLOTS:
         QCOMPARE(findings.size(), 1);
         QCOMPARE(findings.first().finding.evidence.why,
                  QStringLiteral("m:3306 is not read-only yet; in the way: session 12 of app@db1:4711, for 40 s"));
-        QVERIFY(findings.first().finding.evidence.remedy.contains(u"end what is in the way"));
+        QVERIFY(findings.first().finding.evidence.remedy.startsWith(u"stop the server with kill -9"));
         QCOMPARE(room.monitor.findings(QStringLiteral("new:3306")).size(), 1);
         QCOMPARE(room.monitor.findings(QStringLiteral("other:3306")).size(), 0);
         QVERIFY(!findings.first().gate.why.contains(u"made it writable again"));

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explain/analysing.h"
+#include "server/usecases/explain/nextsteps.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/twins.h"
 
@@ -94,6 +95,18 @@ private Q_SLOTS:
         m_fleet = FleetTwin();
         m_fleet.put({makeServer(m_clock, 3301)}, QStringLiteral("main"));
         QCOMPARE(told().summary, QStringLiteral("db1:3301 has no replica that could take over."));
+    }
+
+    void anOldMasterWithWaitingCommitsIsToBeKilledAsAWhole()
+    {
+        const std::shared_ptr<Server> old = makeServer(m_clock, 3309);
+        Explanation told = *m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy);
+        told.oldMasters = {{old, {}}};
+        QVERIFY(nextSteps(told, {}).last().command.contains(u"set-read-only"));
+        old->instance.commits.waiting = 12;
+        const NextStep step = nextSteps(told, {}).last();
+        QVERIFY2(step.action.contains(u"kill -9. Do not kill its sessions"), qPrintable(step.action));
+        QCOMPARE(step.command, QString());
     }
 
     /// There is no finding as long as others replicate.
