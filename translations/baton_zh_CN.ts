@@ -1912,8 +1912,8 @@
             <translation>紧急情况下可在主库上关闭半同步，此后故障切换可能丢失提交。</translation>
         </message>
         <message>
-            <source>The leader lets the master commit alone after a few seconds. Without a leader, disable semi-sync on the master; a failover can then lose commits.</source>
-            <translation>几秒后 Leader 会让主库单独提交。若没有 Leader，请在主库上关闭半同步；此后故障切换可能丢失提交。</translation>
+            <source>The leader lets the master commit alone after a few seconds. Without a leader, first make sure that no other server was promoted, then disable semi-sync on the master; a failover can then lose commits.</source>
+            <translation>几秒后 Leader 会让主库单独提交。若没有 Leader，请先确认没有其他服务器被提升，再在主库上关闭半同步；此后故障切换可能丢失提交。</translation>
         </message>
         <message>
             <source>In an emergency, set Durability to lossless and reload. The master then commits alone, and is not replaced until a replica has caught up.</source>
@@ -1976,8 +1976,8 @@
             <translation>解除维护锁定，或强制切换。</translation>
         </message>
         <message>
-            <source>Start the other raft nodes, or fix the network to them.</source>
-            <translation>请启动其他 raft 节点，或修复通往它们的网络。</translation>
+            <source>The other nodes may have promoted another server, so rule that out before you release commits or make a server writable. Start the other raft nodes, or fix the network to them.</source>
+            <translation>其他节点可能已提升另一台服务器；放行提交或将服务器设为可写之前，请先排除这种可能。请启动其他 raft 节点，或修复通往它们的网络。</translation>
         </message>
         <message>
             <source>Restore the backend database.</source>

@@ -1912,8 +1912,8 @@
             <translation>緊急時可在主節點上關閉半同步，此後容錯移轉可能遺失提交。</translation>
         </message>
         <message>
-            <source>The leader lets the master commit alone after a few seconds. Without a leader, disable semi-sync on the master; a failover can then lose commits.</source>
-            <translation>幾秒後 Leader 會讓主節點單獨提交。若沒有 Leader，請在主節點上關閉半同步；此後容錯移轉可能遺失提交。</translation>
+            <source>The leader lets the master commit alone after a few seconds. Without a leader, first make sure that no other server was promoted, then disable semi-sync on the master; a failover can then lose commits.</source>
+            <translation>幾秒後 Leader 會讓主節點單獨提交。若沒有 Leader，請先確認沒有其他伺服器被提升，再在主節點上關閉半同步；此後容錯移轉可能遺失提交。</translation>
         </message>
         <message>
             <source>In an emergency, set Durability to lossless and reload. The master then commits alone, and is not replaced until a replica has caught up.</source>
@@ -1976,8 +1976,8 @@
             <translation>解除維護鎖定，或強制切換。</translation>
         </message>
         <message>
-            <source>Start the other raft nodes, or fix the network to them.</source>
-            <translation>請啟動其他 raft 節點，或修復通往它們的網路。</translation>
+            <source>The other nodes may have promoted another server, so rule that out before you release commits or make a server writable. Start the other raft nodes, or fix the network to them.</source>
+            <translation>其他節點可能已提升另一台伺服器；放行提交或將伺服器設為可寫之前，請先排除這種可能。請啟動其他 raft 節點，或修復通往它們的網路。</translation>
         </message>
         <message>
             <source>Restore the backend database.</source>

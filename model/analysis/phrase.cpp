@@ -63,14 +63,17 @@ constexpr std::array kRows{
     Row{u"verify-restored",
         u"first make sure that no other server was promoted, because Baton's records were restored"},
     Row{u"goes-alone",
-        u"Baton's leader lets the master commit alone after a few seconds; without a leader, set rpl_semi_sync_master_enabled "
+        u"Baton's leader lets the master commit alone after a few seconds; without a leader, first make sure that no "
+        u"other server was promoted, then set rpl_semi_sync_master_enabled "
         u"(rpl_semi_sync_source_enabled) to OFF there, after which a failover can lose commits"},
     Row{u"leave-strict",
         u"in an emergency, set Durability to lossless and reload, because under strict Baton switches semi-sync on again; the master "
         u"then commits alone, and is not replaced until a replica has caught up"},
     Row{u"end-downtime", u"end the downtime, or force the recovery"},
     Row{u"end-maintenance", u"end the maintenance, or force the recovery"},
-    Row{u"restore-quorum", u"start the other raft nodes, or fix the network to them"},
+    Row{u"restore-quorum",
+        u"the other nodes may have promoted another server, so rule that out before you release commits or make a server "
+        u"writable; start the other raft nodes, or fix the network to them"},
     Row{u"restore-backend", u"restore the backend database"},
     Row{u"enable", u"enable-global-recoveries, or force the recovery"},
     Row{u"resume", u"resume-failover -alias %1, or force the recovery"},

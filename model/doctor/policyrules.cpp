@@ -8,6 +8,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QSet>
 
 namespace baton::doctor {
 
@@ -51,13 +52,33 @@ Verdict adviseOfPolicy(const Subject &s)
         remedy, CheckSeverity::Info};
 }
 
+/// Commits wait when the one other data centre with replicas is lost, if Baton depends on it too. So they do when only the link is cut.
+Verdict riskOfCutLink(const Subject &s)
+{
+    QSet<QString> places;
+    for (const ServerPtr &replica : s.all.replicas) {
+        if (isRemote(*replica, s.server))
+            places << replica->instance.dataCenter;
+    }
+    const QStringList &sites = s.all.sites.dataCenters;
+    if (places.size() != 1 || 2 * sites.count(*places.cbegin()) <= sites.size())
+        return {};
+    return Advice{
+        QStringLiteral(
+            "Commits wait if %1 is lost, and also if only the link to it is cut. In that case Baton promotes a server there, so releasing the commits makes two masters.")
+            .arg(*places.cbegin()),
+        QStringLiteral(
+            "Run one raft node in each of three data centres. Until then, release commits only when you know that %1 is down.")
+            .arg(*places.cbegin())};
+}
+
 Verdict placeOfBaton(const Subject &s)
 {
     const QStringList &sites = s.all.sites.dataCenters;
     const QString &own = s.instance.dataCenter;
     const qsizetype notThere = sites.size() - sites.count(own), elsewhere = notThere - sites.count(QString());
     if (sites.isEmpty() || 2 * elsewhere > sites.size())
-        return {};
+        return riskOfCutLink(s);
     const QString remedy = s.all.sites.isRaft
         ? QStringLiteral("Run most of the raft nodes outside the master's data centre.")
         : QStringLiteral("Run Baton and its backend outside the master's data centre.");
@@ -109,7 +130,7 @@ Verdict dataCenters(const Subject &s)
             QStringLiteral("Add or repair a replica there, and check DataCenterPattern or DetectDataCenterQuery.")};
     }
     if (std::ranges::none_of(s.all.cluster.servers, isElsewhere) || std::ranges::all_of(s.all.replicas, isElsewhere))
-        return {};
+        return riskOfCutLink(s);
     return Advice{
         QStringLiteral(
             "Replicas in the master's data centre %1 can acknowledge, so losing it stops writes until it is back or you accept a possible loss.")

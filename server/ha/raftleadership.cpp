@@ -307,7 +307,8 @@ void RaftLeadership::tell(const RaftStatus &status)
     if (m_clock.now() - m_noQuorumSince < kQuietWithoutQuorum || m_toldNoQuorum == status.noQuorum)
         return;
     m_toldNoQuorum = status.noQuorum;
-    logError(u"No raft quorum, so this node recovers nothing and takes no writes: %1."_s.arg(status.noQuorum));
+    logError(u"No raft quorum, so this node recovers nothing and takes no writes: %1. "
+             "The other nodes may have a quorum, and may promote another server."_s.arg(status.noQuorum));
 }
 
 Status RaftLeadership::grab()

@@ -135,8 +135,8 @@ QString eventText(const QString &type, const QJsonObject &data)
         {u"downtime.ended"_s, u"The downtime of %1 has ended."_s.arg(server)},
         {u"replica.returned"_s, u"%1 is fit for reads again."_s.arg(server)},
         {u"quorum.lost"_s,
-         u"This node has no raft quorum (%1), and runs no failover. Start the other nodes, or fix the network."_s.arg(
-             reason)},
+         u"This node has no raft quorum (%1), and runs no failover. The other nodes may have promoted another server, so rule "
+         "that out before you release commits. Start the other nodes, or fix the network."_s.arg(reason)},
         {u"quorum.regained"_s, u"This node has a raft quorum again."_s}};
     return texts.value(type, type);
 }

@@ -50,7 +50,7 @@ GateState leaderGate(const NodeFacts &node)
         return {Gate::NotLeader, true, {}, {}};
     if (!node.noQuorum.isEmpty())
         return {Gate::NotLeader, false, QStringLiteral("no raft quorum: %1").arg(node.noQuorum),
-                QStringLiteral("start the other raft nodes, or fix the network to them")};
+                toText(say("restore-quorum"))};
     if (!node.healthy && !node.isUnfit)
         return {Gate::NotLeader, false,
                 QStringLiteral("which node leads is not known while the backend is unavailable"),

@@ -248,9 +248,20 @@ QList<NextStep> replicaSteps(const Explanation &told)
     return steps;
 }
 
-} // namespace
+/// To a node without a quorum, a cut link looks like the loss of the other nodes.
+QList<NextStep> minoritySteps(const Explanation &told)
+{
+    const auto lacksQuorum = [](const GateState &gate) {
+        return gate.gate == Gate::NotLeader && gate.why.startsWith(u"no raft quorum");
+    };
+    if (!told.server || told.server->instance.belongsToGroup() || std::ranges::none_of(told.gates, lacksQuorum))
+        return {};
+    return {{u"This node has no raft quorum. The other nodes may have one, and may have promoted another server."_s,
+             u"Do not release waiting commits or make a server writable yet. Run `baton status` on the other nodes, or "
+             "make sure that their hosts are off and stay off. That they do not respond is no proof."_s}};
+}
 
-QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory &history)
+QList<NextStep> stepsOfServers(const Explanation &explanation, const StandingHistory &history)
 {
     QList<NextStep> steps;
     if (!explanation.server)
@@ -286,6 +297,14 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
         steps.append({line, u"Fix the cause, or make sure that nobody has paused it on purpose."_s,
                       u"orchestrator-client -c resume-job -job %1"_s.arg(id)});
     return steps;
+}
+
+} // namespace
+
+QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory &history)
+{
+    const QList<NextStep> steps = stepsOfServers(explanation, history);
+    return steps.isEmpty() ? steps : minoritySteps(explanation) + steps;
 }
 
 } // namespace baton

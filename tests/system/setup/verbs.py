@@ -150,7 +150,7 @@ class VerbsWithRaft(WithVerbs, Grouped):
         others = self.group.others(self.baton)
         for node in others:
             node.kill9()
-        self.await_output("(?s)quorum.*[Ss]tart the other raft nodes", "explain", "shop")
+        self.await_output(r"(?s)\AThis node has no raft quorum.*may have promoted.*[Ss]tart the other raft nodes", "explain", "shop")
         self.assertNotRegex(self.verb(None, "status", "shop"), "^OK|takes over")
         for node in others:
             node.start(60)

@@ -109,6 +109,20 @@ private Q_SLOTS:
         QCOMPARE(step.command, QString());
     }
 
+    void aNodeWithoutAQuorumSaysFirstThatTheOthersMayHavePromoted()
+    {
+        m_fleet.views = {findingOf(3301, true, Gate::NotActionable)};
+        const auto first = [this](const NodeFacts &node) {
+            return nextSteps(*m_analysing.explain(QStringLiteral("db1:3301"), node, m_policy), {}).first();
+        };
+        NodeFacts node = leader();
+        node.isLeader = false;
+        QVERIFY(!first(node).problem.contains(u"promoted"));
+        node.noQuorum = QStringLiteral("1 of 3 respond");
+        QVERIFY2(first(node).problem.contains(u"may have promoted another server"), qPrintable(first(node).problem));
+        QVERIFY(first(node).action.startsWith(u"Do not release waiting commits"));
+    }
+
     /// There is no finding as long as others replicate.
     void aReplicaThatStoppedIsNotWell_data()
     {
