@@ -143,7 +143,8 @@ LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, cons
         last.risk = {u"replica-unreachable",
                      u"the last commits of %1 may be only on %2, which can acknowledge and does not respond"_s.arg(
                          name, serverNames(last.unreachable))};
-        last.remedy += u", or %1 without a restart"_s.arg(serverNames(last.unreachable));
+        last.remedy += u", or %1 without a restart, which can delete the relay log; copy that first"_s.arg(
+            serverNames(last.unreachable));
     } else if (last.risk.text.isEmpty()) {
         last.risk = ofGtids;
         last.unapplied = holdersThatCannotApply(cluster, master, last);

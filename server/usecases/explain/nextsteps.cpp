@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explain/nextsteps.h"
 
+#include "model/durability/lastcommit.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/skippedtransactions.h"
 #include "server/usecases/explain/replicationtrouble.h"
@@ -214,6 +215,17 @@ NextStep oldMasterStep(const Explanation::OldMaster &old)
         u"It deletes all data there, including what only that server has. Without MySQL's clone plugin, it needs RebuildOldMasterProcesses."_s};
 }
 
+/// A replica's start can delete its relay log. Baton cannot rule that out, because it does not know the settings of the next start.
+QString actionForDownReplica(const Cluster &cluster, const Server &replica, const ServerPtr &source)
+{
+    if (!source || source->observation.valid() || replica.observation.contact == Contact::Alive
+        || !lastCommitOf(cluster, *source).unreachable.contains(replica.key()))
+        return startAction(replica);
+    return u"If %1 still runs, restore the network to it. Otherwise start %2 first, or copy the relay log files of %1 to "
+           "another directory before you start it: its start can delete the only copy of the last commits."_s.arg(
+               replica.key().toString(), source->key().toString());
+}
+
 QList<NextStep> replicaSteps(const Explanation &told)
 {
     QList<NextStep> steps;
@@ -239,7 +251,8 @@ QList<NextStep> replicaSteps(const Explanation &told)
             steps.append({u"%1 lags by %2 s."_s.arg(name, QString::number(lag)),
                           u"Look there for a lock or a long transaction."_s});
         if (!server->observation.valid())
-            steps.append({u"The replica %1 does not respond."_s.arg(name), startAction(*server)});
+            steps.append({u"The replica %1 does not respond."_s.arg(name),
+                          actionForDownReplica(*told.cluster, *server, source)});
         else if (!trouble.isEmpty() && (!source || source->observation.valid()))
             steps.append({QString(trouble).remove(u" start-replica -i %1 starts it."_s.arg(name)),
                           u"Fix the cause, or make sure that nobody has stopped it on purpose."_s,

@@ -4,6 +4,8 @@
 
 import concurrent.futures
 import os
+import shutil
+import subprocess
 
 from harness.restarter import Restarter
 from sandbox import fetch_conda, process
@@ -12,7 +14,14 @@ from system import servers
 
 from ..page import blocks_of
 from .changes import BehindHaProxy
-from .failover import OnMySql
+from .failover import Lossless, OnMySql
+
+
+def mysql_programs() -> str:
+    """The directory with MySQL's mysql and mysqlbinlog."""
+    client = cache_root() / "mysql84-client"
+    fetch_conda.fetch(client, "mysql-client=8.4.2", lambda _: None)
+    return f"{client}/root/bin"
 
 
 class MasterDown(OnMySql):
@@ -44,9 +53,8 @@ class Rebuilding(OnMySql):
     """Baton has MySQL's mysqlbinlog, with which it saves transactions."""
 
     def begin(self, **overrides) -> None:
-        client, plain = cache_root() / "mysql84-client", self.baton.command_line
-        fetch_conda.fetch(client, "mysql-client=8.4.2", lambda _: None)
-        self.baton.command_line = lambda arguments: ["env", f"PATH={client}/root/bin:{os.environ['PATH']}", *plain(arguments)]
+        programs, plain = mysql_programs(), self.baton.command_line
+        self.baton.command_line = lambda arguments: ["env", f"PATH={programs}:{os.environ['PATH']}", *plain(arguments)]
         super().begin(**overrides)
 
     def write_only_on(self, name: str) -> None:
@@ -54,6 +62,55 @@ class Rebuilding(OnMySql):
 
     def assert_rebuilt(self, name: str) -> None:
         self.assertFalse(self.sb.node(name).sql("SHOW DATABASES LIKE 'only_here'"))
+
+
+class RelayLogSaved(Lossless):
+    """Two acknowledged rows are only in the relay log of db3, and db1 never returns."""
+
+    page, sections = "runbooks/master-down.md", ("If the master cannot return",)
+    ends_otherwise = "db1 is gone"
+    client, block = "mariadb", 2
+
+    def search_path(self) -> str:
+        return os.environ["PATH"]
+
+    def run_block(self, number: int) -> None:
+        db3, path = self.sb.node("n3"), self.search_path()
+        self.add_program(self.client, f'exec {shutil.which(self.client, path=path)} --no-defaults -u root -S {db3.socket} "$@"')
+        script = blocks_of(self.page, "sh")[number].replace("~/", f"{self.sb.folder}/").replace("/var/lib/mysql", str(db3.data))
+        subprocess.run(["bash", "-eo", "pipefail", "-c", script], env={"PATH": f"{self.programs}:{path}"}, check=True,
+                       timeout=process.HANG_LIMIT)
+
+    def test_the_new_master_has_them(self):
+        db1, db2, db3 = self.sb.nodes
+        word = self.kind.replica_word
+        self.baton.suspend()
+        db2.sql(f"STOP {word} IO_THREAD")
+        db3.sql(f"STOP {word} SQL_THREAD")
+        db1.sql("INSERT INTO test_baton.acknowledged VALUES (1, 0); INSERT INTO test_baton.acknowledged VALUES (2, 0)")
+        for name in ("n3", "n1"):
+            self.sb.fault(name, "kill9")
+        db2.sql(f"START {word} IO_THREAD")
+        self.baton.resume()
+        self.wait(lambda: f"copy the relay log files of {db3.address}" in str(self.baton.get("v2/explain/shop")["nextSteps"]),
+                  process.HANG_LIMIT, "explain does not advise the copy")
+        self.run_block(0)
+        self.sb.fault("n3", "start")
+        self.wait_finding("n1", lambda one: "was restarted" in one["evidence"]["gate"]["why"], "a refusal", process.HANG_LIMIT)
+        self.assertFalse(servers.rows_of(db3), "the start has kept the relay log")
+        self.run_block(self.block)
+        subprocess.run([self.programs / "baton", "failover", "shop", "--accept-loss", "--yes"], check=True, timeout=process.HANG_LIMIT,
+                       stdout=subprocess.DEVNULL)
+        master = next(node for node in (db2, db3) if servers.writeable(node))
+        self.assertEqual(set(servers.rows_of(master)), {1, 2})
+        self.wait(lambda: servers.rows_of(db2) == servers.rows_of(db3), process.HANG_LIMIT, "the other replica lacks them")
+
+
+class RelayLogSavedOnMySql(RelayLogSaved, OnMySql):
+    client, block = "mysql", 1
+
+    def search_path(self) -> str:
+        return f"{mysql_programs()}:{super().search_path()}"
 
 
 class OldMasterRebuilt(Rebuilding):

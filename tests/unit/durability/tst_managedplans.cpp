@@ -99,7 +99,8 @@ private Q_SLOTS:
         C c;
         c.lose("b");
         QVERIFY(refusalOf(failover(c))
-                    .contains(u"or b:3306 without a restart. To accept the loss, and the risk of a second master"));
+                    .contains(u"or b:3306 without a restart, which can delete the relay log; copy that first. "
+                              "To accept the loss, and the risk of a second master"));
         const Result<Plan> plan = failover(c, true);
         QCOMPARE(refusalOf(plan), QString());
         QVERIFY(!masterChangeFrom(plan->masterChange).needsProof);

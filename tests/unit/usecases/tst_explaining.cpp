@@ -123,6 +123,22 @@ private Q_SLOTS:
         QVERIFY(first(node).action.startsWith(u"Do not release waiting commits"));
     }
 
+    void aReplicaThatMayHaveTheLastCommitsIsNotSimplyToBeStarted()
+    {
+        const auto advice = [this](Contact ofMaster, bool acknowledges) {
+            const std::shared_ptr<Server> master = makeServer(m_clock, 3301), replica = makeServer(m_clock, 3302, 3301);
+            master->observation.contact = ofMaster;
+            replica->observation.contact = Contact::Unreachable;
+            replica->instance.semiSync.replicaEnabled = acknowledges;
+            m_fleet.put({master, replica}, QStringLiteral("main"));
+            return nextSteps(*m_analysing.explain(replica->key(), leader(), m_policy), {}).last().action;
+        };
+        QVERIFY(advice(Contact::Unreachable, true)
+                    .contains(u"start db1:3301 first, or copy the relay log files of db2:3302"));
+        QVERIFY(advice(Contact::Unreachable, false).startsWith(u"Start db2:3302"));
+        QVERIFY(advice(Contact::Answered, true).startsWith(u"Start db2:3302"));
+    }
+
     /// There is no finding as long as others replicate.
     void aReplicaThatStoppedIsNotWell_data()
     {
