@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/analysis/failoverbrake.h"
+#include "model/doctor/check.h"
 #include "model/text/quotedtext.h"
 #include "model/text/simpleduration.h"
 #include "server/cli/init/configfiles.h"
@@ -68,8 +69,7 @@ public:
                "%4 then rejoins as a replica. If it has transactions of its own, %6%7"_s.arg(
                    m_call.arguments.database, m_call.arguments.address, m_alias, m_master.toString(),
                    failure.arg(m_master.toString()),
-                   m_canRebuild ? u"it is rebuilt, which replaces its data."_s
-                                : u"it stays detached, because RebuildOldMasterProcesses is not set."_s,
+                   m_canRebuild ? rebuildText() : u"it stays detached, because RebuildOldMasterProcesses is not set."_s,
                    m_readiness[u"mayLoseWrites"].toBool()
                        ? u"\nWarning: the cluster has no lossless semi-sync, so the failover can lose rows."_s
                        : QString());
@@ -78,7 +78,8 @@ public:
     Status play()
     {
         const InstanceKey first = m_master;
-        m_wasProtected = m_readiness[u"protection"][u"state"] == u"protected"_s;
+        m_wasProtected = isProtected();
+        m_mayDeleteUnsaved = hasOnlyOwnRowsAtStake();
         BATON_CHECK(m_client.start());
         BATON_CHECK(round(u"switchover"_s, [&] { return switchOver({}); }));
         BATON_CHECK(round(u"switch back"_s, [&] { return switchOver({u"-d"_s, first.toString()}); }));
@@ -89,6 +90,27 @@ public:
     bool hasHooks() const { return !m_settings.drillFailProcesses.isEmpty(); }
 
 private:
+    bool isProtected() const { return m_readiness[u"protection"][u"state"] == u"protected"_s; }
+    /// The drill counts only its own rows.
+    bool hasOnlyOwnRowsAtStake() const { return isProtected() && !m_call.arguments.allowsWriters; }
+
+    QString rebuildText() const
+    {
+        const Policy &policy = m_settings.policy;
+        const bool doesServiceDelete =
+            policy.rejoinOldMaster && policy.hasHooksToRebuild && !policy.requireSavedTransactions;
+        QString text = u"it is rebuilt, which replaces its data.\n"_s
+            + (hasOnlyOwnRowsAtStake() || doesServiceDelete
+                   ? u"If those transactions cannot be saved first, they are deleted unsaved."_s
+                   : u"If those transactions cannot be saved first, it stays detached."_s);
+        // The service saves them, so its PATH counts, not that of this process.
+        for (const Check &check : readChecks(m_readiness[u"checks"].toArray())) {
+            if (check.rule == u"binlog-program")
+                text += u"\nWarning: %1 %2"_s.arg(check.consequence, check.remedy);
+        }
+        return text;
+    }
+
     /// Returns the last error if the check has not passed in time.
     Status await(const std::function<Status()> &check) const
     {
@@ -115,7 +137,7 @@ private:
             return failed(u"no cluster that Baton can fail over has the alias "_s + m_alias);
         if (!m_readiness[u"ready"].toBool())
             return failed(u"the cluster is not ready: "_s + m_readiness[u"blockers"][0][u"why"].toString());
-        if (m_wasProtected && m_readiness[u"protection"][u"state"] != u"protected"_s)
+        if (m_wasProtected && !isProtected())
             return failed(u"the cluster is not protected again: "_s + m_readiness[u"protection"][u"why"].toString());
         return Done{};
     }
@@ -308,8 +330,7 @@ private:
             if (isKept)
                 return Done{};
             BATON_TRY(plan, m_service.plan(u"rebuild"_s, flags));
-            // Only the drill's own rows were counted.
-            isKept = (m_call.arguments.allowsWriters || !m_wasProtected) && deletesUnsaved(plan);
+            isKept = !m_mayDeleteUnsaved && deletesUnsaved(plan);
             if (isKept)
                 return Done{};
             m_call.say(u"  "_s + plan.value(u"summary").toString());
@@ -368,6 +389,7 @@ private:
     QJsonValue m_readiness;
     bool m_wasProtected = false;
     bool m_canRebuild = false;
+    bool m_mayDeleteUnsaved = false;
     InstanceKey m_master;
     QList<InstanceKey> m_servers;
     qint64 m_lastRecovery = 0;    ///< the newest one before this round

@@ -114,6 +114,14 @@ class Drills(WithVerbs):
         self.assertTrue(self.sb.master.sql("SHOW DATABASES LIKE 'own'"))
         self.ends_otherwise = "the old master cannot rejoin"
 
+    def test_it_says_before_it_asks_that_it_may_delete_transactions_unsaved(self):
+        plain = self.baton.command_line
+        self.baton.command_line = lambda arguments: ["env", f"PATH={self.sb.folder}", *plain(arguments)]  # without mysqlbinlog
+        self.set_up(RebuildOldMasterProcesses=["true"])
+        self.await_output("they are deleted unsaved.\nWarning: A rebuild cannot save .* Install m", *self.order, "--dry-run")
+        self.assertIn("deleted unsaved", self.verb(4, *self.order))
+        self.assertIn("saved first, it stays detached", self.verb(0, *self.order, "--dry-run", "--allow-writers"))
+
     def test_without_a_way_to_rebuild_it_prints_the_command(self):
         self.set_up(**self.diverging())
         self.assertRegex(self.verb(1, *self.order, "--yes"), "RebuildOldMasterProcesses.*run: baton rebuild")
