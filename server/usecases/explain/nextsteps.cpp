@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explain/nextsteps.h"
 
+#include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/skippedtransactions.h"
@@ -215,8 +216,8 @@ NextStep oldMasterStep(const Explanation &told, const Explanation::OldMaster &ol
         return {u"The old master %1 does not respond."_s.arg(name), startAction(server)};
     if (!server.instance.readOnly && server.instance.commits.waiting > 0)
         return {u"The old master %1 is still writable, and commits wait there."_s.arg(name),
-                u"If this lasts, end its mysqld with kill -9, and start it again. After a clean shutdown, a KILL or "
-                "switching semi-sync off, clients could be told of commits that the new master lacks."_s};
+                u"If that lasts, stop it with kill -9. Do not kill its sessions, shut it down or switch semi-sync off: "
+                "clients would be told that those commits have succeeded."_s};
     if (!server.instance.readOnly)
         return {u"The old master %1 is still writable."_s.arg(name), {}, clientCommand(u"set-read-only"_s, server)};
     if (old.whyNoRejoin.isEmpty())
@@ -231,6 +232,17 @@ NextStep oldMasterStep(const Explanation &told, const Explanation::OldMaster &ol
         {},
         u"baton rebuild "_s + shellWord(name),
         u"It deletes all data there, including what only that server has. Without MySQL's clone plugin, it needs RebuildOldMasterProcesses."_s};
+}
+
+/// A replica's start can delete its relay log. Baton cannot rule that out, because it does not know the settings of the next start.
+QString actionForDownReplica(const Cluster &cluster, const Server &replica, const ServerPtr &source)
+{
+    if (!source || source->observation.valid() || replica.observation.contact == Contact::Alive
+        || !lastCommitOf(cluster, *source).unreachable.contains(replica.key()))
+        return startAction(replica);
+    return u"If %1 still runs, restore the network to it. Otherwise start %2 first, or copy the relay log files of %1 to "
+           "another directory before you start it: its start can delete the only copy of the last commits."_s.arg(
+               replica.key().toString(), source->key().toString());
 }
 
 QList<NextStep> replicaSteps(const Explanation &told)
@@ -258,7 +270,8 @@ QList<NextStep> replicaSteps(const Explanation &told)
             steps.append({u"%1 lags by %2 s."_s.arg(name, QString::number(lag)),
                           u"Look there for a lock or a long transaction."_s});
         if (!server->observation.valid())
-            steps.append({u"The replica %1 does not respond."_s.arg(name), startAction(*server)});
+            steps.append({u"The replica %1 does not respond."_s.arg(name),
+                          actionForDownReplica(*told.cluster, *server, source)});
         else if (!trouble.isEmpty() && !threadRepairOf(*server) && (!source || source->observation.valid()))
             steps.append({QString(trouble).remove(u" start-replica -i %1 starts it."_s.arg(name)),
                           u"Fix the cause, or make sure that nobody has stopped it on purpose."_s,
@@ -267,9 +280,20 @@ QList<NextStep> replicaSteps(const Explanation &told)
     return steps;
 }
 
-} // namespace
+/// To a node without a quorum, a cut link looks like the loss of the other nodes.
+QList<NextStep> minoritySteps(const Explanation &told)
+{
+    const auto lacksQuorum = [](const GateState &gate) {
+        return gate.gate == Gate::NotLeader && gate.why.startsWith(u"no raft quorum");
+    };
+    if (!told.server || told.server->instance.belongsToGroup() || std::ranges::none_of(told.gates, lacksQuorum))
+        return {};
+    return {{u"This node has no raft quorum. The other nodes may have one, and may have promoted another server."_s,
+             u"Do not release waiting commits or make a server writable yet. Run `baton status` on the other nodes, or "
+             "make sure that their hosts are off and stay off. That they do not respond is no proof."_s}};
+}
 
-QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory &history)
+QList<NextStep> stepsOfServers(const Explanation &explanation, const StandingHistory &history)
 {
     QList<NextStep> steps;
     if (!explanation.server)
@@ -305,6 +329,14 @@ QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory 
         steps.append({line, u"Fix the cause, or make sure that nobody has paused it on purpose."_s,
                       u"orchestrator-client -c resume-job -job %1"_s.arg(id)});
     return steps;
+}
+
+} // namespace
+
+QList<NextStep> nextSteps(const Explanation &explanation, const StandingHistory &history)
+{
+    const QList<NextStep> steps = stepsOfServers(explanation, history);
+    return steps.isEmpty() ? steps : minoritySteps(explanation) + steps;
 }
 
 } // namespace baton

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explain/analysing.h"
+#include "server/usecases/explain/nextsteps.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/twins.h"
 
@@ -94,6 +95,48 @@ private Q_SLOTS:
         m_fleet = FleetTwin();
         m_fleet.put({makeServer(m_clock, 3301)}, QStringLiteral("main"));
         QCOMPARE(told().summary, QStringLiteral("db1:3301 has no replica that could take over."));
+    }
+
+    void anOldMasterWithWaitingCommitsIsToBeKilledAsAWhole()
+    {
+        const std::shared_ptr<Server> old = makeServer(m_clock, 3309);
+        Explanation told = *m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy);
+        told.oldMasters = {{old, {}}};
+        QVERIFY(nextSteps(told, {}).last().command.contains(u"set-read-only"));
+        old->instance.commits.waiting = 12;
+        const NextStep step = nextSteps(told, {}).last();
+        QVERIFY2(step.action.contains(u"kill -9. Do not kill its sessions"), qPrintable(step.action));
+        QCOMPARE(step.command, QString());
+    }
+
+    void aNodeWithoutAQuorumSaysFirstThatTheOthersMayHavePromoted()
+    {
+        m_fleet.views = {findingOf(3301, true, Gate::NotActionable)};
+        const auto first = [this](const NodeFacts &node) {
+            return nextSteps(*m_analysing.explain(QStringLiteral("db1:3301"), node, m_policy), {}).first();
+        };
+        NodeFacts node = leader();
+        node.isLeader = false;
+        QVERIFY(!first(node).problem.contains(u"promoted"));
+        node.noQuorum = QStringLiteral("1 of 3 respond");
+        QVERIFY2(first(node).problem.contains(u"may have promoted another server"), qPrintable(first(node).problem));
+        QVERIFY(first(node).action.startsWith(u"Do not release waiting commits"));
+    }
+
+    void aReplicaThatMayHaveTheLastCommitsIsNotSimplyToBeStarted()
+    {
+        const auto advice = [this](Contact ofMaster, bool acknowledges) {
+            const std::shared_ptr<Server> master = makeServer(m_clock, 3301), replica = makeServer(m_clock, 3302, 3301);
+            master->observation.contact = ofMaster;
+            replica->observation.contact = Contact::Unreachable;
+            replica->instance.semiSync.replicaEnabled = acknowledges;
+            m_fleet.put({master, replica}, QStringLiteral("main"));
+            return nextSteps(*m_analysing.explain(replica->key(), leader(), m_policy), {}).last().action;
+        };
+        QVERIFY(advice(Contact::Unreachable, true)
+                    .contains(u"start db1:3301 first, or copy the relay log files of db2:3302"));
+        QVERIFY(advice(Contact::Unreachable, false).startsWith(u"Start db2:3302"));
+        QVERIFY(advice(Contact::Answered, true).startsWith(u"Start db2:3302"));
     }
 
     /// There is no finding as long as others replicate.
