@@ -47,6 +47,7 @@ set(BATON_MODEL_VALUES
   publishedmaster.cpp
   text/quotedtext.cpp
   recovery.cpp
+  topology/semisyncdefects.cpp
   topology/serverstatus.cpp
   topology/serverversion.cpp
   topology/stalledreplicas.cpp

@@ -6,6 +6,7 @@
 #include "model/durability/eligibility.h"
 #include "model/readiness.h"
 #include "model/text/nearestword.h"
+#include "model/topology/semisyncdefects.h"
 
 #include <algorithm>
 #include <array>
@@ -69,7 +70,8 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {u"semi-sync-wait-point", To::AsyncWriters, Part::Variables, semiSyncWaitPoint, u"not AFTER_SYNC, or wait_no_slave=OFF"},
     {u"semi-sync-timeout", To::AsyncWriters, Part::Variables, semiSyncTimeout, u"the timeout is under an hour"},
     {u"semi-sync-plugin", To::AsyncWriters, Part::Variables, semiSyncPlugin, u"one of the two plugins is missing"},
-    {u"semi-sync-recovery", To::AsyncWriters, Part::Variables, semiSyncRecovery, u"MariaDB has init_rpl_role=SLAVE"},
+    {u"semi-sync-recovery", To::AsyncWriters, Part::Variables, semiSyncRecovery, u"MariaDB truncates its binlog after a crash"},
+    {kBinlogNumberRule, To::AsyncWriters, Part::Variables, binlogNumber, u"the binlog's number nears 999999, after which semi-sync does not wait"},
     {u"semi-sync-delayed", To::Replicas, Part::Variables, semiSyncDelayed, u"a delayed replica acknowledges"},
     {u"semi-sync-stall", To::All, Part::Variables, semiSyncStall, u"a replica without replicas waits for acknowledgements"},
     {u"semi-sync-restart", To::AsyncWriters, Part::Startup, semiSyncRestart, u"a restart weakens semi-sync"},

@@ -3,6 +3,7 @@
 #include "model/doctor/subject.h"
 #include "model/durability/eligibility.h"
 #include "model/durability/lastcommit.h"
+#include "model/topology/semisyncdefects.h"
 
 namespace baton::doctor {
 
@@ -128,16 +129,24 @@ Remedy semiSyncOptions(const Subject &s, const Subject::Assignments &wanted)
 }
 
 /// Across data centres, the replicas beside the master are outside its record. They must not begin to acknowledge by themselves.
+bool isAcrossDataCenters(const Subject &s)
+{
+    return configuredDurability(s.all.cluster, s.all.policy).acrossDataCenters;
+}
+
+/// Whether my.cnf, which is the same for all servers, should enable the replica side under a policy.
 bool startsAcknowledging(const Subject &s)
 {
-    return !configuredDurability(s.all.cluster, s.all.policy).acrossDataCenters;
+    return !isAcrossDataCenters(s) && std::ranges::none_of(s.all.cluster.servers, [](const ServerPtr &one) {
+        return truncatesAsSemiSyncReplica(one->instance.version);
+    });
 }
 
 /// Under a policy, Baton sets every other semi-sync variable itself.
 Verdict restartUnderPolicy(const Subject &s)
 {
     if (!startsAcknowledging(s)) {
-        if (s.config.variables.value(kReplicaEnabled).atStart != u"ON"_s)
+        if (!isAcrossDataCenters(s) || s.config.variables.value(kReplicaEnabled).atStart != u"ON"_s)
             return {};
         return Advice{
             QStringLiteral(
@@ -290,9 +299,18 @@ Verdict semiSyncDelayed(const Subject &s)
 }
 
 /// With init_rpl_role=SLAVE, MariaDB cuts from its binlog at its start what InnoDB has not committed. That includes acknowledged
-/// transactions, and replicas that restart too discard their copies.
+/// transactions, and replicas that restart too discard their copies. Some releases do so with the replica side of semi-sync instead.
 Verdict semiSyncRecovery(const Subject &s)
 {
+    if (truncatesAsSemiSyncReplica(s.instance.version) && s.config.variables.value(kReplicaEnabled).atStart == u"ON"_s)
+        return Advice{
+            QStringLiteral(
+                "With rpl_semi_sync_slave_enabled=ON in my.cnf, this version removes the last commits of a master that has crashed. If the replicas restart too, acknowledged writes are lost."),
+            // Only a policy makes a replica acknowledge again after its restart.
+            s.all.isManaged
+                ? s.setAtStart(kReplicaEnabled, u"OFF"_s)
+                : QStringLiteral(
+                    "Upgrade to MariaDB 10.6.19, 10.11.9, 11.4.3 or later, or choose a durability policy.")};
     if (!s.config.startsAsReplica.value_or(false))
         return {};
     Remedy remedy = s.setAtStart(u"init_rpl_role"_s, u"MASTER"_s);
@@ -301,6 +319,26 @@ Verdict semiSyncRecovery(const Subject &s)
         QStringLiteral(
             "With init_rpl_role=SLAVE, a master that has crashed removes its last commits at its start. If the replicas restart too, acknowledged writes are lost."),
         remedy};
+}
+
+Verdict binlogNumber(const Subject &s)
+{
+    const qint64 number = s.instance.binlog.fileNumber(), first = firstUnsafeBinlog(s.server);
+    if (!(s.all.master.semiSync.masterEnabled || s.all.isManaged) || number < first - first / 20)
+        return {};
+    const bool isMariaDb = s.instance.version.isMariaDb();
+    // Under a policy, durability() reports a master that has passed it, because only its record tells. A MySQL replica passes it safely.
+    const bool isSettled = s.isMaster ? s.all.protection.policy != DurabilityPolicy::Unmanaged : !isMariaDb;
+    if (number >= first && isSettled)
+        return {};
+    return Advice{
+        QStringLiteral(
+            "Semi-sync stops waiting when a master passes binary log %1, so a failover can then lose committed writes.")
+            .arg(first - 1),
+        isMariaDb ? QStringLiteral(
+            "If it is the master, switch over. Then reset its binary logs, as the manual's page on server settings shows.")
+                  : QStringLiteral("If it is the master, switch over. As a replica, it passes that number safely."),
+        s.isMaster || isMariaDb ? CheckSeverity::Warning : CheckSeverity::Info};
 }
 
 Verdict semiSyncStall(const Subject &s)

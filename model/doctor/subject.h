@@ -129,6 +129,7 @@ Verdict semiSyncStall(const Subject &s);
 Verdict semiSyncRestart(const Subject &s);
 Verdict semiSyncDelayed(const Subject &s);
 Verdict semiSyncRecovery(const Subject &s);
+Verdict binlogNumber(const Subject &s);
 
 // restartrules.cpp
 Verdict readOnlyRestart(const Subject &s);

@@ -6,6 +6,7 @@
 #include "model/planning/claims.h"
 #include "model/planning/failover/restartingreplicas.h"
 #include "model/topology/fleetquestions.h"
+#include "model/topology/semisyncdefects.h"
 
 namespace baton {
 
@@ -67,6 +68,8 @@ LossReason masterDoubt(const Server &master, const DurabilityRecord &record, qsi
     if (master.observation.past.startsWritable)
         return {u"starts-writable",
                 u"%1 has no read_only in its configuration, so it commits alone after a restart"_s.arg(name)};
+    if (const QString doubt = binlogNumberDoubt(master); !doubt.isEmpty())
+        return {kBinlogNumberRule, doubt};
     // A row of the backend lacks the counters, and so has no startedAt.
     const Instance &instance = master.instance;
     if (instance.startedAt == 0 || instance.readOnly || record.masterStartedAt == 0
@@ -254,6 +257,8 @@ LastCommit observedLastCommit(const Cluster &cluster, const Server &master, cons
 {
     const SemiSync &semiSync = master.instance.semiSync;
     LastCommit last{.risk = settingsRisk(semiSync)};
+    if (const QString doubt = binlogNumberDoubt(master); last.risk.text.isEmpty() && !doubt.isEmpty())
+        last.risk = {kBinlogNumberRule, doubt};
     last.hasLosslessSettings = last.risk.text.isEmpty();
     sortObservedHolders(cluster.replicasOf(master.key()), master, last);
     // Each commit is on this many replicas, so one fewer may be missing. The master also counts replicas that Baton does not know.

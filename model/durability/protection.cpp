@@ -7,6 +7,7 @@
 #include "model/durability/lastcommit.h"
 #include "model/text/printable.h"
 #include "model/topology/lineage.h"
+#include "model/topology/semisyncdefects.h"
 #include "model/topology/skippedtransactions.h"
 
 #include <QJsonArray>
@@ -44,17 +45,19 @@ Shortfall withoutPolicy(const Cluster &cluster, const Server &master, const Poli
             {}};
 }
 
-Shortfall crashRisk(const Instance &master)
+Shortfall crashRisk(const Server &master)
 {
-    const QString name = master.key.toString();
-    const CrashSafety &safety = master.crashSafety;
+    const QString name = master.key().toString();
+    const CrashSafety &safety = master.instance.crashSafety;
     if (!safety.syncsBinlog || !safety.flushesLog)
         return {u"not-durable"_s, u"%1 can lose commits in a crash of its host"_s.arg(name),
                 u"Set sync_binlog=1 and innodb_flush_log_at_trx_commit=1."_s};
-    if (safety.truncatesBinlog)
+    if (safety.truncatesBinlog || mayTruncateAsSemiSyncReplica(master))
         return {u"truncates-binlog"_s,
                 u"%1 can remove acknowledged commits from its binary log when it restarts"_s.arg(name),
-                u"Remove init_rpl_role from my.cnf, and restart the server."_s};
+                safety.truncatesBinlog
+                    ? u"Remove init_rpl_role from my.cnf, and restart the server."_s
+                    : u"Set rpl_semi_sync_slave_enabled=OFF in my.cnf or upgrade MariaDB, and restart the server."_s};
     return {};
 }
 
@@ -62,6 +65,8 @@ QString remedyForDoubt(QStringView reason, const Instance &master)
 {
     if (reason == u"starts-writable")
         return u"Set read_only=ON in my.cnf."_s;
+    if (reason == kBinlogNumberRule)
+        return u"Switch over to another server."_s;
     if (reason == u"alone")
         return u"Start replication on a replica, or add one."_s;
     if (reason == u"unknown-client")
@@ -108,7 +113,7 @@ Shortfall underPolicy(const Cluster &cluster, const Server &master, const Durabi
                     .arg(key.toString()),
                 u"Remove binlog_do_db, binlog_ignore_db and replicate_events_marked_for_skip from its my.cnf, and restart it."_s};
     }
-    return crashRisk(master.instance);
+    return crashRisk(master);
 }
 
 /// Two probes in a row have found waiting commits, and none was acknowledged between them.

@@ -3,6 +3,7 @@
 #include "model/gtid/missingtransactions.h"
 
 #include "model/gtid/gtidset.h"
+#include "model/topology/semisyncdefects.h"
 
 namespace baton {
 
@@ -187,9 +188,15 @@ ServerPast pastAfter(const Server &before, const Instance &now)
     if (hasRestartedSince(was, now) && (now.readOnly || !isAttached) && !isLostInRecovery(before.marks))
         past.startsWritable = false;
     past.filtersBinlog = past.filtersBinlog && !hasRestartedSince(was, now);
+    past.semiSyncOffAtDigits = semiSyncOffAtDigits(past.semiSyncOffAtDigits, now);
+    // Baton changes the replica side at run time, so only the first response shows what my.cnf has.
+    const bool dependsOnReplicaSide = truncatesAsSemiSyncReplica(now.version);
+    if (hasRestartedSince(was, now) || (!before.everSeen && !past.startsWithoutReplicaSide))
+        past.startsWithoutReplicaSide = dependsOnReplicaSide && !now.semiSync.replicaEnabled;
+    const bool truncates = now.crashSafety.truncatesBinlog || (dependsOnReplicaSide && now.semiSync.replicaEnabled);
     if (!now.readOnly || isAttached)
         past.truncatedAfter = {};
-    else if (hasRestartedSince(was, now) && now.crashSafety.truncatesBinlog && !was.readOnly && !hasSource(was))
+    else if (hasRestartedSince(was, now) && truncates && !was.readOnly && !hasSource(was))
         past.truncatedAfter = before.observation.lastSeenWall;
     if (was.serverUuid.isEmpty())
         return past;
@@ -216,14 +223,19 @@ QMap<QString, quint32> serverIdsOf(const Server &server)
 
 QJsonObject toJson(const ServerPast &past)
 {
-    return {{u"serverIds"_s, serverIdsToText(past.serverIds)},
-            {u"wiped"_s, past.wasWiped},
-            {u"resumed"_s, past.resumedAsReplica},
-            {u"lostSemiSync"_s, past.lostSemiSync},
-            {u"startsWritable"_s, past.startsWritable},
-            {u"lostGtids"_s, past.lostGtids},
-            {u"truncatedAfter"_s, qint64(past.truncatedAfter.time_since_epoch().count())},
-            {u"filtersBinlog"_s, past.filtersBinlog}};
+    QJsonObject json{{u"serverIds"_s, serverIdsToText(past.serverIds)},
+                     {u"wiped"_s, past.wasWiped},
+                     {u"resumed"_s, past.resumedAsReplica},
+                     {u"lostSemiSync"_s, past.lostSemiSync},
+                     {u"startsWritable"_s, past.startsWritable},
+                     {u"lostGtids"_s, past.lostGtids},
+                     {u"truncatedAfter"_s, qint64(past.truncatedAfter.time_since_epoch().count())},
+                     {u"filtersBinlog"_s, past.filtersBinlog}};
+    if (past.semiSyncOffAtDigits != 0)
+        json.insert(u"semiSyncOffAtDigits", past.semiSyncOffAtDigits);
+    if (past.startsWithoutReplicaSide)
+        json.insert(u"startsWithoutReplicaSide", true);
+    return json;
 }
 
 ServerPast serverPastFrom(const QJsonObject &json)
@@ -235,7 +247,9 @@ ServerPast serverPastFrom(const QJsonObject &json)
             json[u"startsWritable"].toBool(),
             json[u"lostGtids"].toString(),
             Wall(Duration(json[u"truncatedAfter"].toInteger())),
-            json[u"filtersBinlog"].toBool()};
+            json[u"filtersBinlog"].toBool(),
+            json[u"semiSyncOffAtDigits"].toInt(),
+            json[u"startsWithoutReplicaSide"].toBool()};
 }
 
 QString serverIdsToText(const QMap<QString, quint32> &serverIds)

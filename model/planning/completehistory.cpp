@@ -4,6 +4,7 @@
 
 #include "model/gtid/missingtransactions.h"
 #include "model/planning/plan/plan.h"
+#include "model/topology/semisyncdefects.h"
 
 namespace baton {
 
@@ -97,9 +98,11 @@ QString whyLossIsHidden(const Cluster &cluster, const Server &master)
         return QStringLiteral("%1 has lost GTIDs and used them again, so its replicas miss what it has written since")
             .arg(name);
     if (past.truncatedAfter != Wall{} && !isAnyRunningSince(replicas, past.truncatedAfter))
-        return QStringLiteral("%1 has restarted with init_rpl_role=SLAVE, which removes the last commits after a "
+        return QStringLiteral("%1 has restarted with %2, which removes the last commits after a "
                               "crash, and no semi-sync replica is known to have kept its relay log")
-            .arg(name);
+            .arg(name,
+                 truncatesAsSemiSyncReplica(master.instance.version) ? u"rpl_semi_sync_slave_enabled=ON"
+                                                                     : u"init_rpl_role=SLAVE");
     if (!master.instance.readOnly && (master.instance.semiSync.lacksReplicas() || hadStalledCommits(replicas, master)))
         return QStringLiteral("no replica acknowledged the commits of %1 when it last responded, and a shutdown or "
                               "KILL QUERY can report a waiting commit as successful")

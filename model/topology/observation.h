@@ -53,9 +53,13 @@ struct ServerPast {
         false; ///< it was a semi-sync master until it restarted, and has been neither that nor a replica since
     bool startsWritable = false; ///< it is known to have no read_only in its configuration
     QString lostGtids{};         ///< transactions that it had as a master and no longer has, as after RESET MASTER
-    /// For a master that has restarted with init_rpl_role=SLAVE, and has been read-only since: when it was last seen before that.
+    /// For a master that may have truncated its binary log at a restart, and is read-only since: when it was last seen before that.
     Wall truncatedAfter{};
     bool filtersBinlog = false; ///< it was seen with binlog_do_db or binlog_ignore_db since its last start
+    /// The digits of its binary log's number when it was last seen with the master side of semi-sync off; 0 up to six digits.
+    int semiSyncOffAtDigits = 0;
+    /// It was seen to start without rpl_semi_sync_slave_enabled. Only for the versions of truncatesAsSemiSyncReplica().
+    bool startsWithoutReplicaSide = false;
     bool operator==(const ServerPast &) const = default;
 };
 

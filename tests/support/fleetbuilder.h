@@ -87,7 +87,7 @@ public:
     /// A MariaDB that replicates by GTID: gtid_current_pos and Gtid_IO_Pos.
     ServerBuilder &mariaDb(const QString &executed, const QString &received = {})
     {
-        m_server.instance.version = ServerVersion::parse(QStringLiteral("10.11.6-MariaDB"));
+        m_server.instance.version = ServerVersion::parse(QStringLiteral("10.11.19-MariaDB"));
         m_server.instance.serverUuid.clear();
         m_server.instance.gtidMode.clear();
         m_server.instance.gtidExecuted = executed;

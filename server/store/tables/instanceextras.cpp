@@ -55,7 +55,7 @@ auto extrasOf(const Server &server)
     const Instance &instance = server.instance;
     // Only the server's record has that. A node that was down when it ended must not bring it back.
     ServerPast past = server.observation.past;
-    past.startsWritable = past.filtersBinlog = false;
+    past.startsWritable = past.filtersBinlog = past.startsWithoutReplicaSide = false;
     return std::tuple(
         server.observation.origin, instance.group.offlineFrom, instance.group.isGalera, instance.group.hasOwnGtids,
         instance.offlineMode, instance.semiSync.masterEnabled && instance.semiSync.waitsAfterSync, past,

@@ -216,6 +216,76 @@ class SkippedEvents(Managed):
             self.assertIn(0, servers.rows_of(self.replaced(writer, "n1")))
 
 
+class BinlogNumbers(Managed):
+    def prepare(self) -> None:
+        """A server starts after the highest number in its directory."""
+        self.sb.master.fault("stop")
+        (self.sb.master.data / "binlog.999979").touch()
+        self.sb.master.fault("start")
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+
+    def pass_the_number(self) -> None:
+        self.sb.master.sql("FLUSH BINARY LOGS; " * (999999 - int(self.sb.master.binlog_position()[0].removeprefix("binlog."))))
+        self.sb.master.sql("CREATE DATABASE before_the_number; FLUSH BINARY LOGS")
+        self.wait(lambda: [one["protection"]["reason"] for one in self.baton.get("v2/readiness")] == ["binlog-number"], 30,
+                  "it is not protected")
+
+    def test_a_master_that_has_passed_999999_is_not_replaced(self):
+        self.ends_otherwise = "Baton refuses the failover"
+        self.pass_the_number()
+        for node in self.sb.nodes[1:]:
+            node.fault("hang")
+        self.sb.master.sql("CREATE DATABASE on_no_replica", timeout=20)
+        self.sb.fault("n1", "kill9")
+        for node in self.sb.nodes[1:]:
+            node.fault("resume")
+        self.await_refusal("binary log 999999")
+
+    def test_switchovers_end_the_doubt(self):
+        self.wait_printed("passes binary log 999999", "readiness")
+        self.pass_the_number()
+        first, second = self.sb.master, self.sb.node("n2")
+        self.command("graceful-master-takeover-auto", "-i", first.address, "-d", second.address)
+        if self.kind.family == "mariadb":
+            self.sb.caught_up("n1", "n2")
+            first.sql("STOP SLAVE; SET @state = @@gtid_binlog_state; RESET MASTER; SET GLOBAL gtid_binlog_state = @state; START SLAVE")
+            self.wait(lambda: servers.follows(first, second), 20, "it replicates again")
+        self.await_set("n2", "n1", "n3")
+        self.command("graceful-master-takeover-auto", "-i", second.address, "-d", first.address)
+        self.await_set("n1", "n2", "n3")
+        with self.sb.writer(rate=50) as writer:
+            writer.await_ack(0, 10)
+            for node in self.sb.nodes[1:]:
+                node.fault("hang")
+            self.wait(lambda: int(semi_sync_of(first)["master_wait_sessions"]) > 0, 20, "commits wait again")
+            for node in self.sb.nodes[1:]:
+                node.fault("resume")
+
+
+class TruncatingVersion(Managed):
+    """The servers only claim that version."""
+
+    nodes, flavors, begins = 2, ("mariadb",), False
+    options = (*RECOMMENDED, "--version=10.11.6-MariaDB")
+
+    def test_it_is_protected_once_it_has_started_without_the_replica_side(self):
+        def protections() -> list[tuple]:
+            return [(one["protection"]["state"], one["protection"]["reason"]) for one in self.baton.get("v2/readiness")]
+
+        first, second = self.sb.nodes
+        first.sql("SET GLOBAL read_only = 0")
+        Scenario.begin(self)
+        self.wait(lambda: protections() == [("not-protected", "truncates-binlog")], 30, "it is not protected")
+        self.wait_printed("my.cnf: rpl_semi_sync_slave_enabled=OFF", "readiness")
+        restart_with(second, "--rpl-semi-sync-slave-enabled=0")
+        self.wait(lambda: semi_sync_of(second)["slave_status"] == "ON" and protections() == [("not-protected", "truncates-binlog")], 30,
+                  "Baton has made it acknowledge")
+        self.command("graceful-master-takeover-auto", "-i", first.address, "-d", second.address)
+        self.await_set("n2", "n1")
+        self.baton.restart()
+        self.wait(lambda: protections() == [("protected", "")], 30, "it is protected, also for a new process")
+
+
 class Alerting(Managed):
     nodes, same_everywhere = 2, True
 

@@ -102,7 +102,7 @@ private Q_SLOTS:
         ServiceFixture fixture;
         const QString drawn = fixture.json("/api/topology/main")[u"Details"].toString();
         QCOMPARE(drawn.split(u'\n').size(), 3);
-        QVERIFY2(drawn.startsWith(QStringLiteral("db1:3301   [0s,ok,10.11.6-MariaDB,rw,ROW,>>")), qPrintable(drawn));
+        QVERIFY2(drawn.startsWith(QStringLiteral("db1:3301   [0s,ok,10.11.19-MariaDB,rw,ROW,>>")), qPrintable(drawn));
         QVERIFY(fixture.get("/api/topology/main").body.contains("\\u003e\\u003e"));
         QVERIFY(fixture.json("/api/topology-tabulated/db2/3302")[u"Details"].toString().contains(u'|'));
         // As the old client sends it: host and port in one.

@@ -161,6 +161,9 @@ const QList<Defect> kDefects{
     {"untested-version info abm", [](Patient &p) { for (const char host : {'m', 'a', 'b'}) p.is(host).version = ServerVersion::parse(u"26.7.0"_s, u"MySQL"_s); }},
     {"semi-sync-delayed warning b", [](Patient &p) { p.is('b').replication.sqlDelay = 60; p.config('b').users = {u"app"_s}; }},
     {"semi-sync-recovery warning a", [](Patient &p) { p.config('a').startsAsReplica = true; }},
+    {"", [](Patient &p) { p.is('m').binlog.file = u"bin.949999"_s; }},
+    {"binlog-number info a", [](Patient &p) { p.is('a').binlog.file = u"bin.950000"_s; }},
+    {"binlog-number warning m", [](Patient &p) { p.is('m').binlog.file = p.is('a').binlog.file = u"bin.1000000"_s; }},
     {"no-candidate critical m; replication-stopped critical ab", [](Patient &p) { p.is('a').replication.ioThread = p.is('b').replication.ioThread = ThreadState::Stopped; }},
     {"no-writer critical m", [](Patient &p) { p.is('m').readOnly = true; }},
     {"privileges critical a", [](Patient &p) { p.trial('a').missingRights = {u"GRANT RELOAD ON *.* TO o"_s}; }},
@@ -390,6 +393,23 @@ private Q_SLOTS:
         QVERIFY2(!cure.contains(QRegularExpression(u"timeout|SET GLOBAL rpl|RecoverNonWriteable"_s)), qPrintable(cure));
     }
 
+    void theCureStartsNoServerAsASemiSyncReplicaIfThatTruncatesItsBinlog()
+    {
+        const QString name = u"rpl_semi_sync_slave_enabled"_s;
+        Patient p;
+        for (const char host : {'m', 'a', 'b'}) {
+            p.is(host).version = ServerVersion::parse(u"10.11.6-MariaDB"_s);
+            p.startsWith(host, name, host == 'm' ? u"OFF"_s : u"ON"_s);
+        }
+        const auto cure = [&p] { return cureLines(p.cure()).join(u'\n'); };
+        QVERIFY2(cure().contains(u"Upgrade to MariaDB"), qPrintable(cure()));
+        p.protect();
+        const QString results = outline(p.checks());
+        QVERIFY2(results.contains(u"semi-sync-recovery warning ab") && !results.contains(u"semi-sync-restart"),
+                 qPrintable(results));
+        QVERIFY2(cure().contains(name + u"=OFF"_s) && !cure().contains(name + u"=ON"_s), qPrintable(cure()));
+    }
+
     void theManualNamesEachRule()
     {
         QFile page(u"resources/docs/doctor.md"_s);
@@ -480,7 +500,7 @@ private Q_SLOTS:
             return outline(withoutRepeats(p.checks(), readiness.value_or(Readiness())));
         };
         const QRegularExpression said(
-            u"^(loss-limit|durability|no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w)"_s);
+            u"^(loss-limit|durability|no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w|binlog-number w)"_s);
         for (const Defect &defect : kDefects) {
             Patient p;
             defect.cause(p);

@@ -50,6 +50,13 @@ struct ProtectedShop {
         return readinessOf(fleet.cluster(), context, policy, at(0s)).value_or(Readiness());
     }
     QString lines() { return protectionLines(readiness().protection).join(u'\n'); }
+    void runs(const QString &mariaDb)
+    {
+        for (const char host : {'m', 'a', 'b'}) {
+            server(host).mariaDb(u"0-1-100"_s);
+            is(host).version = ServerVersion::parse(mariaDb);
+        }
+    }
     void forgetStarts() { is('m').startedAt = is('a').startedAt = is('b').startedAt = 0; }
 };
 
@@ -67,8 +74,15 @@ constexpr auto kProtectionCases = std::to_array<ProtectionCase>({
     {"not protected (replica-unreachable)", true, [](ProtectedShop &s) { s.server('a').fails(); }},
     {"not protected (relay-log-lost)", true, [](ProtectedShop &s) { s.is('a').startedAt += 100; }},
     {"not protected (starts-writable)", true, [](ProtectedShop &s) { s.server('m').server().observation.past.startsWritable = true; }},
+    {"protected (lossless)", false, [](ProtectedShop &s) { s.is('m').binlog.file = u"bin.999989"_s; }},
+    {"not protected (binlog-number)", true, [](ProtectedShop &s) { s.is('m').binlog.file = u"bin.999990"_s; }},
+    {"not protected (binlog-number)", true, [](ProtectedShop &s) { s.is('m').binlog.file = u"bin.1200000"_s; }},
+    {"protected (lossless)", false, [](ProtectedShop &s) { s.is('m').binlog.file = u"bin.1200000"_s; s.server('m').server().observation.past.semiSyncOffAtDigits = 7; }},
     {"not protected (not-durable)", false, [](ProtectedShop &s) { s.is('m').crashSafety.syncsBinlog = false; }},
     {"not protected (truncates-binlog)", false, [](ProtectedShop &s) { s.is('m').crashSafety.truncatesBinlog = true; }},
+    {"not protected (truncates-binlog)", false, [](ProtectedShop &s) { s.runs(u"10.11.8-MariaDB"_s); }},
+    {"protected (lossless)", false, [](ProtectedShop &s) { s.runs(u"10.11.8-MariaDB"_s); s.server('m').server().observation.past.startsWithoutReplicaSide = true; }},
+    {"protected (lossless)", false, [](ProtectedShop &s) { s.runs(u"10.11.9-MariaDB"_s); }},
     {"not protected (no-replica)", false, [](ProtectedShop &s) { s.is('a').semiSync.replicaStatus = s.is('b').semiSync.replicaStatus = false; }},
     {"not protected (no-replica)", false, [](ProtectedShop &s) { s.is('a').replication.lastSqlErrno = s.is('b').replication.lastSqlErrno = 1062; }},
     {"not protected (filtered)", false, [](ProtectedShop &s) { s.server('a').server().observation.past.filtersBinlog = true; }},

@@ -6,6 +6,7 @@
 #include "model/planning/changes/changes.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/masterrepair.h"
+#include "model/topology/semisyncdefects.h"
 #include "model/topology/stalledreplicas.h"
 #include "tests/unit/decisions/planscenario.h"
 
@@ -226,6 +227,69 @@ private Q_SLOTS:
         QCOMPARE(lossOf(planChange(snapshotOf(fleet), {u"set-writeable"_s, keyOf(m)}, {})), lossOf(repair()));
         pair.probe(600, [](Instance &one) { one.readOnly = false; });
         QCOMPARE(pair.master.observation.past.truncatedAfter, Wall{});
+    }
+
+    void semiSyncWaitsAgainOnceItWasOffWithALongerBinlogNumber()
+    {
+        Pair pair;
+        const auto isInDoubt = [&pair](const QString &file, bool isOn, bool readOnly = false) {
+            pair.probe(600, [&](Instance &one) {
+                one.binlog.file = file;
+                one.semiSync.masterEnabled = isOn;
+                one.readOnly = readOnly;
+            });
+            return !binlogNumberDoubt(pair.master).isEmpty();
+        };
+        QVERIFY(isInDoubt(u"bin.999999"_s, false));
+        QVERIFY(isInDoubt(u"bin.1000000"_s, true));
+        QVERIFY(isInDoubt(u"bin.1000001"_s, false, true));
+        QVERIFY(!isInDoubt(u"bin.1000001"_s, false));
+        QVERIFY(!isInDoubt(u"bin.1000002"_s, true));
+        QCOMPARE(serverPastFrom(toJson(pair.master.observation.past)), pair.master.observation.past);
+        QVERIFY(isInDoubt(u"bin.9999999"_s, true));
+        QVERIFY(!isInDoubt(u"bin.000001"_s, true));
+        QVERIFY(isInDoubt(u"bin.1000000"_s, true));
+    }
+
+    void mariaDbIsNeverTrustedWithALongerBinlogNumber()
+    {
+        Pair pair(true);
+        pair.probe(600, [](Instance &one) { one.binlog.file = u"bin.1000000"_s; });
+        QVERIFY(!pair.master.instance.semiSync.masterEnabled && !binlogNumberDoubt(pair.master).isEmpty());
+    }
+
+    void someReleasesTruncateAsSemiSyncReplicas()
+    {
+        const auto truncates = [](const QString &number) {
+            return truncatesAsSemiSyncReplica(ServerVersion::parse(number + u"-MariaDB"_s));
+        };
+        for (const QString &number : u"10.6.18 10.9.8 10.11.8 11.0.6 11.1.5 11.2.4 11.3.2 11.4.2"_s.split(u' '))
+            QVERIFY2(truncates(number), qPrintable(number));
+        for (const QString &number : u"10.5.23 10.6.19 10.11.9 11.1.6 11.2.5 11.4.3 11.5.2 11.8.2"_s.split(u' '))
+            QVERIFY2(!truncates(number), qPrintable(number));
+    }
+
+    void onlyAStartShowsWhetherItTruncatesAsASemiSyncReplica()
+    {
+        Pair pair(true);
+        pair.master.everSeen = true;
+        pair.master.instance.version = ServerVersion::parse(u"10.11.6-MariaDB"_s);
+        pair.master.observation.lastSeenWall = Wall(1'800'000'000s);
+        const auto mayTruncate = [&pair](bool isEnabled, bool hasRestarted) {
+            pair.probe(600, [&](Instance &one) {
+                one.semiSync.replicaEnabled = isEnabled;
+                one.readOnly = hasRestarted;
+                one.uptimeSeconds = hasRestarted ? 1 : 1000;
+            });
+            return mayTruncateAsSemiSyncReplica(pair.master);
+        };
+        QVERIFY(mayTruncate(false, false));
+        QVERIFY(!mayTruncate(false, true));
+        QCOMPARE(pair.master.observation.past.truncatedAfter, Wall{});
+        QCOMPARE(serverPastFrom(toJson(pair.master.observation.past)), pair.master.observation.past);
+        QVERIFY(!mayTruncate(true, false));
+        QVERIFY(mayTruncate(true, true));
+        QCOMPARE(pair.master.observation.past.truncatedAfter, pair.master.observation.lastSeenWall);
     }
 
     void onlyARestartEndsThatItStartsWritable()
