@@ -24,8 +24,8 @@ ClientTrouble clientTroubleOf(int number, QStringView said)
         const int why = systemErrorIn(said);
         return why == 0 || why == kNoSuchName || why == kNoAddress ? ClientTrouble::None : ClientTrouble::Resolver;
     }
-    // 5013 to 5018 concern a server's answer, or its absence.
-    if ((number >= 5000 && number <= 5012) || (number >= 5019 && number <= 5026))
+    // 5010 and 5013 to 5018 concern a server's answer, or its absence.
+    if ((number >= 5000 && number <= 5012 && number != 5010) || (number >= 5019 && number <= 5026))
         return ClientTrouble::Connector;
     const bool tried = number == 2002 || number == 2003;
     if (!tried && number != kUnixSocket && number != kSocket)

@@ -55,6 +55,7 @@ const auto kDoctorRules = std::to_array<DoctorRule>({
     {kDetachedRule, To::All, Part::Variables, detached, u"a read-only server has neither a source nor replicas"},
     {u"privileges", To::All, Part::Variables, nullptr, u"Baton's account may not promote the best candidate"},
     {u"login", To::All, Part::Variables, nullptr, u"a replica refuses Baton's new connections"},
+    {u"clear-text-password", To::All, Part::Variables, clearTextPassword, u"Baton's password is sent in clear text"},
     {u"errant-transactions", To::Replicas, Part::Variables, errant, u"a replica has transactions that its master lacks"},
     {u"missing-transactions", To::All, Part::Variables, missingTransactions, u"a server has lost transactions that it once wrote or sent"},
     {u"server-uuid", To::All, Part::Variables, sameUuid, u"two servers have the same server_uuid"},

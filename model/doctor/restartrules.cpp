@@ -127,6 +127,15 @@ Verdict oldMasterAccount(const Subject &s)
         const ServerConfig config = s.all.configs.value(candidate->key());
         if (Subject{s.all, *candidate, candidate->instance, config}.isBehind())
             continue;
+        if (config.deniedReplicationUser == user)
+            return Advice{
+                QStringLiteral(
+                    "%1 denies the password that Baton has for %2, so this server stays detached after a switchover or failover.")
+                    .arg(candidate->key().toString(), user),
+                s.all.policy.credentialsQuery.isEmpty()
+                    ? QStringLiteral(
+                        "Correct the password in the file of ReplicationCredentialsConfigFile, and reload Baton.")
+                    : QStringLiteral("Make ReplicationCredentialsQuery return the present password.")};
         const bool isMissing = !config.users.isEmpty() && !config.users.contains(user);
         // The addresses that Baton knows count only if they are those that the replicas connect from.
         if (isMissing || (!admits(config, user, s.server) && admits(s.config, user, *candidate)))
@@ -166,6 +175,17 @@ Verdict memoryTables(const Subject &s)
     return Advice{QStringLiteral("A restart empties its MEMORY tables (%1), which gives a replica errant transactions.")
                       .arg(abridged(s.config.memoryTables)),
                   QStringLiteral("Convert them to InnoDB on the master.")};
+}
+
+Verdict clearTextPassword(const Subject &s)
+{
+    if (!s.config.getsClearTextPassword)
+        return {};
+    return Advice{
+        QStringLiteral("It asks for the password in clear text, and Baton sends it without verified TLS."),
+        QStringLiteral(
+            "Set MySQLTopologySSLCAFile, or give the account another authentication plugin. Then set MySQLTopologyForbidClearTextPassword to true."),
+        CheckSeverity::Critical};
 }
 
 Verdict nativePassword(const Subject &s)

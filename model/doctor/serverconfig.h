@@ -44,6 +44,9 @@ struct ServerConfig {
     QStringList memoryTables, nativePasswordAccounts; ///< those that the login may see; only the command reads them
     bool isFoundByAddress = false;     ///< the service would know it by its IP address, whatever the doctor calls it
     qsizetype unidentifiedReaders = 0; ///< binlog readers that were not found as replicas
+    // Only the command tries these logins.
+    bool getsClearTextPassword = false; ///< Baton's login sends its password in clear text, without verified TLS
+    QString deniedReplicationUser;      ///< of the configured replication account, if this server denies its password
     Statements statements;
     QMap<ConfigPart, Failure> failures;
 

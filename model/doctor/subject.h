@@ -141,6 +141,7 @@ Verdict retryCount(const Subject &s);
 Verdict relayLogInfo(const Subject &s);
 Verdict memoryTables(const Subject &s);
 Verdict nativePassword(const Subject &s);
+Verdict clearTextPassword(const Subject &s);
 
 // replicationrules.cpp
 Verdict noCandidate(const Subject &s);

@@ -15,6 +15,7 @@
 #include "server/mysql/servererror.h"
 #include "server/publishing/destinations.h"
 #include "server/steps/binlogprogram.h"
+#include "server/steps/logintrials.h"
 #include "server/steps/servertrial.h"
 
 #include <QProcessEnvironment>
@@ -89,11 +90,25 @@ QList<ProxyFacts> askProxies(const ClusterPtr &cluster, const DoctorRecords &rec
     return proxies;
 }
 
+/// The service does not try these, because repeated failures can lock an account.
+void tryLogins(Session &session, const InstanceKey &key, const Settings &settings, const CliPorts &ports,
+               bool isBatonsLogin, ServerConfig &config)
+{
+    if (!ports.link)
+        return;
+    const ServerJobs::Line line{key, ports.link(settings),
+                                ports.connectForChange ? ports.connectForChange : ServerJobs::connectLink};
+    config.getsClearTextPassword = sendsClearText(line);
+    if (isBatonsLogin && !settings.doctorSilencedRules.contains(u"old-master-account"))
+        config.deniedReplicationUser = deniedConfiguredUser(session, line, settings.policy);
+}
+
 /// `isBatonsLogin`: otherwise the login's privileges say nothing about a failover.
 Survey surveyWithTrials(const Settings &settings, const QList<InstanceKey> &seeds, const CliPorts &ports,
                         bool isBatonsLogin)
 {
-    const SurveyTrial trial = [isBatonsLogin](Session &session, const Instance &server) {
+    const SurveyTrial trial = [&](Session &session, const Instance &server, ServerConfig &config) {
+        tryLogins(session, server.key, settings, ports, isBatonsLogin, config);
         ServerTrial found = server.isReplica() ? trialOfReplica(session, server, {}).value_or(ServerTrial())
                                                : trialOfMaster(session, server.version);
         if (!isBatonsLogin)

@@ -38,6 +38,7 @@ struct Settings {
     QString mySqlTopologySslCertFile;
     QString mySqlTopologySslCaFile;
     bool mySqlTopologySslSkipVerify = false;
+    bool mySqlTopologyForbidClearTextPassword = false;
     bool mySqlTopologyUseMutualTls = false;
     bool mySqlTopologyUseMixedTls = true;
     qint64 tlsCacheTtlFactor = 100;

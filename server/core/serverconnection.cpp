@@ -26,6 +26,10 @@ namespace {
 
 const QString kDriver = QStringLiteral("QMYSQL");
 constexpr auto kPluginName = "baton";
+/// All but mysql_clear_password and dialog, and mysql_old_password, which the connector excludes by default.
+constexpr auto kPluginsWithoutClearText =
+    "mysql_native_password,caching_sha2_password,sha256_password,client_ed25519,parsec,auth_gssapi_client";
+static_assert(kPluginNotAllowed == CR_PLUGIN_NOT_ALLOWED);
 
 /// A connection plugin as the connector (3.x) calls it. The connector's own header for this includes one that is not installed with it.
 struct ConnectionPlugin {
@@ -84,6 +88,8 @@ MYSQL *connectAs(MYSQL *mysql, const char *, const char *user, const char *passw
         const unsigned protocol = MYSQL_PROTOCOL_SOCKET;
         mysql_options(mysql, MYSQL_OPT_PROTOCOL, &protocol);
     }
+    if (login.forbidsClearText && !bySocket && !(login.tls && login.tls->verify))
+        mysql_options(mysql, MARIADB_OPT_RESTRICTED_AUTH, kPluginsWithoutClearText);
     MYSQL *connected = mysql_real_connect(mysql, bySocket ? "localhost" : host.constData(), user, password,
                                           database.isEmpty() ? nullptr : database.constData(), unsigned(login.port),
                                           bySocket ? host.constData() : nullptr, flags);
@@ -227,8 +233,14 @@ std::optional<ServerFault> ServerConnection::open(const ServerLogin &login)
     const bool opened = database->open();
     t_login = nullptr;
     t_hasLoggedIn = false;
-    if (!opened)
-        return faultOf(database->lastError());
+    if (!opened) {
+        ServerFault fault = faultOf(database->lastError());
+        // The connector's text names a wrong plugin.
+        if (fault.number == kPluginNotAllowed && login.forbidsClearText)
+            fault.said = QStringLiteral(
+                "the server asks for the password in clear text, which Baton sends only over verified TLS");
+        return fault;
+    }
     m_mysql = handleIn<MYSQL>(database->driver()->handle());
     return std::nullopt;
 }

@@ -22,6 +22,8 @@ struct ServerFault {
 
 /// The number of a fault that comes from neither: Qt's driver is not installed.
 constexpr int kNoServerDriver = 5000;
+/// The connector's error for a server that asks for a plugin which ServerLogin::forbidsClearText excludes.
+constexpr int kPluginNotAllowed = 5010;
 
 /// Where a database server is, and how it is logged in to. Timeouts are whole seconds, as the connector takes them.
 struct ServerLogin {
@@ -35,6 +37,8 @@ struct ServerLogin {
     const ServerTls *tls = nullptr; ///< null: without encryption
     bool severalStatements = false; ///< several statements may be sent at once
     bool countsMatched = false;     ///< an update counts the rows that it found, not only those that it changed
+    /// Plugins that send the password as it is are used only over verified TLS or a socket.
+    bool forbidsClearText = false;
     /// Sets further options before the connection is made; may be empty.
     std::function<void(st_mysql *)> beforehand;
 };

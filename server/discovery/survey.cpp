@@ -115,7 +115,7 @@ private:
             one.server.observation.address = link->lastAddress();
         one.config = readServerConfig(*session, one.server.instance, m_request);
         one.config.isFoundByAddress = isFoundByAddress(one.server);
-        one.trial = m_trial(*session, one.server.instance);
+        one.trial = m_trial(*session, one.server.instance, one.config);
         for (const Section section : {Section::Replicas, Section::GroupMembers}) {
             if (memory.refused.contains(int(section)))
                 one.config.failures.insert(

@@ -20,7 +20,8 @@ struct Survey {
 /// Called on several threads at once.
 using SurveyConnect = std::function<std::unique_ptr<Session>(const InstanceKey &)>;
 
-using SurveyTrial = std::function<ServerTrial(Session &, const Instance &)>;
+/// May add to the server's settings what it finds.
+using SurveyTrial = std::function<ServerTrial(Session &, const Instance &, ServerConfig &)>;
 
 /// Finds the clusters of `seeds` through sources, replicas and group members, without a service or backend. Only reads; blocks.
 Survey surveyClusters(const QList<InstanceKey> &seeds, const Settings &settings, const SurveyConnect &connect,

@@ -79,6 +79,9 @@ constexpr std::array kRemedies{
            "the server wants a secure connection (require_secure_transport): set MySQLTopologyUseMixedTLS or "
            "MySQLTopologyUseMutualTLS"},
     Remedy{4151, "the account is locked: ALTER USER … ACCOUNT UNLOCK"},
+    Remedy{5010,
+           "set MySQLTopologySSLCAFile and not MySQLTopologySSLSkipVerify, or use an account with another "
+           "authentication plugin; see MySQLTopologyForbidClearTextPassword"},
 };
 
 /// `user@host` as SQL; the user may itself have an `@`.

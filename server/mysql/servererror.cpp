@@ -3,6 +3,7 @@
 #include "server/mysql/servererror.h"
 
 #include "model/clienttrouble.h"
+#include "server/core/serverconnection.h"
 
 namespace baton {
 
@@ -39,10 +40,10 @@ bool isConnectionError(int number)
     }
 }
 
-/// The client library's numbers: those of MySQL, and those that MariaDB's has of its own.
+/// The client library's numbers: those of MySQL, and those that MariaDB's has of its own. A server that asks for a plugin has responded.
 static bool isClientError(int number)
 {
-    return (number >= 2000 && number < 3000) || (number >= 5000 && number <= 5026);
+    return (number >= 2000 && number < 3000) || (number >= 5000 && number <= 5026 && number != kPluginNotAllowed);
 }
 
 bool isProofOfLife(int number)

@@ -105,6 +105,7 @@ Result<Entrance> askedOf(ServerJobs &jobs, const InstanceKey &key, const Policy 
             entrance.told = account.error();
             return entrance;
         }
+        entrance.user = account->at(0);
         entrance.secret = account->at(1);
         entrance.account = settingsOf(*account);
         return entrance;

@@ -22,6 +22,7 @@ struct Entrance {
     /// On MariaDB the GTID position at which the server was replaced. If it wrote something afterwards that its successor got, its own
     /// position stands too far on in the successor's log: it would miss what the successor wrote before.
     QString position{};
+    QString user{};            ///< of `account`
     bool acknowledges = false; ///< the server that was asked for this acknowledges commits (semi-sync)
     Status told = Done{};      ///< why there is no account
     QString unread{};          ///< why some settings are missing, as the end of a sentence

@@ -15,6 +15,7 @@
 #include "server/steps/clientsessions.h"
 #include "server/steps/disabledevents.h"
 #include "server/steps/freshlook.h"
+#include "server/steps/logintrials.h"
 #include "server/usecases/changedelegate.h"
 
 #include <QUuid>
@@ -134,7 +135,7 @@ QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool i
     return warnings.valueOr({});
 }
 
-/// For each server that the plan attaches and for which no replication account can be found: why, and the remedy.
+/// For each server that the plan attaches and for which no working replication account can be found: why, and the remedy.
 QStringList missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnapshot &fleet, const Policy &policy)
 {
     QStringList texts;
@@ -144,9 +145,9 @@ QStringList missingAccounts(ServerJobs &jobs, const Plan &plan, const FleetSnaps
             if (!target || target->instance.replication.hasCredentials)
                 continue;
             const Result<Entrance> entrance = entranceTo(jobs, step.other, step.by, policy);
-            if (entrance.ok() && !entrance->told.ok())
+            if (const Status usable = entrance.ok() ? checkAccount(jobs, *entrance) : Status(Done{}); !usable.ok())
                 texts << QStringLiteral("%1 will not be able to replicate: %2")
-                             .arg(step.target.toString(), entrance->told.error().message);
+                             .arg(step.target.toString(), usable.error().message);
         }
     }
     return texts;

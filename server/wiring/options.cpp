@@ -36,6 +36,7 @@ static LinkOptions link(const Settings &settings, qint64 readTimeoutSeconds, con
     options.lifetimeSeconds = int(std::max<qint64>(0, settings.mySqlConnectionLifetimeSeconds));
     options.tlsUse = tlsUse(settings);
     options.tls = topologyTls(settings);
+    options.forbidsClearText = settings.mySqlTopologyForbidClearTextPassword;
     options.tlsRequirements = tlsRequirements;
     return options;
 }

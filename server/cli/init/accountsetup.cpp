@@ -156,7 +156,7 @@ Result<QList<InstanceKey>> AccountSetup::withAdmin(const InstanceKey &server, co
               m_arguments.adminPasswordFile.isEmpty()
                   ? m_dialog.askPassword(u"Password of %1"_s.arg(user))
                   : readPassword(m_arguments.adminPasswordFile, u"-admin-password-file"_s));
-    BATON_TRY(admin, loginToMaster(server, withLogin(m_config.settings, {user, password, {}}), m_ports));
+    BATON_TRY(admin, loginToMaster(server, withAdminLogin(m_config.settings, {user, password, {}}), m_ports));
     BATON_TRY(exists, accountExists(admin));
     if (exists)
         m_dialog.say(u"The account %1 exists, and keeps its password."_s.arg(m_login.user));

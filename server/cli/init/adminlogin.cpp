@@ -27,6 +27,12 @@ Settings withLogin(Settings settings, const Credentials &login)
     return settings;
 }
 
+Settings withAdminLogin(Settings settings, const Credentials &login)
+{
+    settings.mySqlTopologyForbidClearTextPassword = true;
+    return withLogin(std::move(settings), login);
+}
+
 bool isLoginDenied(const Error &error)
 {
     constexpr int kHostNotAllowed = 1130, kSocketOnly = 1698;

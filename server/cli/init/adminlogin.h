@@ -23,6 +23,8 @@ inline bool isSocket(const InstanceKey &key)
 
 /// The settings with this login for all servers.
 Settings withLogin(Settings settings, const Credentials &login);
+/// The same for an administrator, whose password is never sent in clear text.
+Settings withAdminLogin(Settings settings, const Credentials &login);
 
 /// Whether a server refused the user, the password or this host.
 bool isLoginDenied(const Error &error);

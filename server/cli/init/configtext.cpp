@@ -115,6 +115,8 @@ void setLogin(ConfigEditor &config, const QString &credentialsFile)
     on.boolean = true;
     if (!config.find(u"DiscoverByShowSlaveHosts"_s))
         config.set(u"DiscoverByShowSlaveHosts"_s, on, u"Also find replicas on other ports than their master's."_s);
+    if (const QString key = u"MySQLTopologyForbidClearTextPassword"_s; !config.find(key))
+        config.set(key, on, u"A server that asks for the password in clear text gets it only over verified TLS."_s);
 }
 
 void setAlias(ConfigEditor &config, const ClusterSetup &cluster)

@@ -302,6 +302,9 @@ Status conclude(const ClusterSetup &cluster, const ConfigFile &config, const Dia
 Status setUp(const Arguments &arguments, const Dialog &dialog, const Streams &streams, const CliPorts &ports)
 {
     BATON_TRY(config, prepareConfig(arguments));
+    // A first set-up will write this key, so its own logins must work with it.
+    if (!config.hasLogin() && !config.content.toLower().contains("mysqltopologyforbidcleartextpassword"))
+        config.settings.mySqlTopologyForbidClearTextPassword = true;
     const bool wasSkipping = config.settings.mySqlTopologySslSkipVerify;
     BATON_TRY(access, AccountSetup(arguments, config, dialog, ports).run());
     const Settings settings = withLogin(config.settings, access.login);

@@ -435,6 +435,7 @@ Result<int> drill(Call &call)
         return call.failure(kExitUsage, u"--timeout is a time such as 120s or 10m."_s);
     BATON_TRY(settings, drillSettings(call));
     BATON_TRY(login, applicationLogin(call));
+    login.forbidsClearText = settings.mySqlTopologyForbidClearTextPassword;
     BATON_TRY(service, Service::find(call));
     DrillClient client(
         login, {u"MySQLTopology"_s, settings.mySqlTopologySslCaFile, {}, {}, {}, !settings.mySqlTopologySslSkipVerify});

@@ -16,7 +16,7 @@ Result<QStringList> DrillClient::ask(ServerConnection &connection, const QString
 {
     constexpr int kDenied = 1045, kNeedsTls = 3159;
     std::optional<ServerFault> fault = connection.open(m_login);
-    if (fault && (fault->number == kDenied || fault->number == kNeedsTls)) {
+    if (fault && (fault->number == kDenied || fault->number == kNeedsTls || fault->number == kPluginNotAllowed)) {
         ServerLogin secure = m_login;
         secure.tls = &m_tls;
         if (const auto second = connection.open(secure); !second || fault->number == kNeedsTls)

@@ -61,7 +61,7 @@ Result<Settings> askForAdministrator(const Call &call, const Settings &settings)
               arguments.adminPasswordFile.isEmpty()
                   ? call.dialog.askPassword(u"Password of "_s + user)
                   : init::readPassword(arguments.adminPasswordFile, u"--admin-password-file"_s));
-    return init::withLogin(settings, {user, password, {}});
+    return init::withAdminLogin(settings, {user, password, {}});
 }
 
 /// A server that is left out of the change to GTID could not replicate afterwards.

@@ -34,6 +34,8 @@ const QList<SettingRow> &serviceSettingRows()
          u"Always use TLS towards monitored servers"},
         {u"MySQLTopologyUseMixedTLS", &Settings::mySqlTopologyUseMixedTls,
          u"Probe each server and use TLS only where refused without it"},
+        {u"MySQLTopologyForbidClearTextPassword", &Settings::mySqlTopologyForbidClearTextPassword,
+         u"Use plugins that send the password in clear text, as for PAM, only over verified TLS"},
         {u"TLSCacheTTLFactor", &Settings::tlsCacheTtlFactor, u"Accepted for old files; has no effect",
          SettingUse::NoEffect, 0},
         // The backend

@@ -193,6 +193,7 @@ std::optional<ServerFault> Link::logIn(const ServerCredentials &credentials, con
     login.timeoutSeconds = m_options.readTimeoutSeconds;
     login.tls = tls;
     login.severalStatements = true;
+    login.forbidsClearText = m_options.forbidsClearText;
     std::optional<WaitingConnect> patient;
     if (m_options.patient)
         login.beforehand = [&](st_mysql *mysql) { patient.emplace(mysql, *m_breaker); };
@@ -218,7 +219,7 @@ Status Link::connectAsNeeded()
 Status Link::connectAfter(Error refusal)
 {
     const auto now = std::chrono::steady_clock::now();
-    const bool denied = refusal.native == kAccessDenied;
+    const bool denied = refusal.native == kAccessDenied || refusal.native == kPluginNotAllowed;
     if (refusal.native != kTlsRequired && !denied)
         return refusal;
     if (denied && m_triedTls && now - *m_triedTls < kBetweenTrials)
@@ -228,7 +229,7 @@ Status Link::connectAfter(Error refusal)
         learn(true);
     if (encrypted.ok() || !denied)
         return encrypted;
-    const bool offered = encrypted.error().native != kAccessDenied && !m_explainer.sawNone();
+    const bool offered = encrypted.error().native != refusal.native && !m_explainer.sawNone();
     m_trial = offered ? QStringLiteral("; with TLS: ") + encrypted.error().message : QString();
     m_triedTls = now;
     refusal.message += m_trial;

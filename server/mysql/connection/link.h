@@ -41,6 +41,7 @@ struct LinkOptions {
     bool patient = false;     ///< see WaitingConnect
     TlsUse tlsUse = TlsUse::Never;
     ServerTls tls;
+    bool forbidsClearText = false;                    ///< see ServerLogin
     std::shared_ptr<TlsRequirements> tlsRequirements; ///< for WhereRequired: shared by all links; may be null
     std::shared_ptr<const AddressBook>
         addressBook{}; ///< null: whatever responds under the server's name is that server

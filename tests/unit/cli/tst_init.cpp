@@ -120,6 +120,7 @@ private Q_SLOTS:
             const Result<Settings> read = loadSettings({config.path}, {});
             QVERIFY2(read, qPrintable(text));
             QCOMPARE(read->mySqlTopologyUser, login.user);
+            QVERIFY(read->mySqlTopologyForbidClearTextPassword);
             QCOMPARE(read->mySqlTopologyPassword, login.password);
             QCOMPARE(*InstanceKey::parse(read->discoverySeeds.last()), keys.last());
             QCOMPARE(aliasByPattern(read->clusterNameToAlias, keys.last().toString()), cluster.alias);

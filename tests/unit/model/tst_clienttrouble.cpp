@@ -35,6 +35,7 @@ private Q_SLOTS:
         row(2005, "Unknown server host 'db1' (-2)", T::None);
         row(2013, "Lost connection to server at 'handshake' (24)", T::None);
         row(5001, "the client's own address cannot be bound", T::Connector);
+        row(5010, "a plugin that is not allowed", T::None);
         row(5013, "an answer that could not be read", T::None);
         row(1040, "Too many connections", T::None);
         row(0, "", T::None);

@@ -48,6 +48,7 @@ private Q_SLOTS:
         alive("not supported yet is a refusal", 1235, true);
         alive("an unknown engine is a refusal", 1286, true);
         alive("no right to a routine is a refusal", 1370, true);
+        alive("it asks for a plugin that is not allowed", 5010, false);
         row("a server that goes down is no proof of life", 1053, false, false, false, ErrorCode::Refused,
             Contact::Unreachable);
         dead("no socket", 2002);
