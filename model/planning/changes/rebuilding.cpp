@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/rebuilding.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
 #include "model/gtid/missingtransactions.h"
 #include "model/gtid/transactions.h"
@@ -89,6 +90,30 @@ Result<ServerPtr> chooseDonor(const Change &change, const ServerPtr &master)
                                          "no replica of %1 can give the copy, so that server does, beside its work")
                                          .arg(master->key().toString());
     return master;
+}
+
+/// A copy needs a moment without commits in progress, and the donor's cannot end before the copy acknowledges them.
+Status checkDonorCommits(const Change &change, const Server &donor)
+{
+    const DurabilityRecord *record = durabilityOf(donor);
+    if (!donor.instance.semiSync.lacksReplicas() || (record && record->policy != DurabilityPolicy::Strict))
+        return Done{};
+    const QString name = donor.key().toString();
+    if (!record) {
+        change.writer.plan().warnings
+            << QStringLiteral(
+                   "no replica acknowledges the commits of %1, so the copy can hang until its semi-sync timeout")
+                   .arg(name);
+        return Done{};
+    }
+    const QString why =
+        QStringLiteral("no replica acknowledges the commits of %1, so under strict the copy would wait for them "
+                       "forever. Set Durability to lossless and reload, rebuild %2, and then set strict again")
+            .arg(name, change.name());
+    if (!change.policy.hasHooksToRebuild) // a clone deletes the server's data first
+        return cannotPlan(why);
+    change.writer.plan().warnings << QStringLiteral("if the hooks copy a running server: %1").arg(why);
+    return Done{};
 }
 
 Result<ServerPtr> masterToFollow(const Change &change)
@@ -221,6 +246,7 @@ Status rebuild(const Change &change)
             QStringLiteral("nothing proves that %1 needs a rebuild, so Baton does not start one").arg(change.name()));
     BATON_TRY(lost, nameLoss(change, master));
     BATON_TRY(donor, chooseDonor(change, master));
+    BATON_CHECK(checkDonorCommits(change, *donor));
     writeCopy(change, donor, lost);
     PlanWriter &stages = change.writer.stages();
     stages.stage(QStringLiteral("Verify the copy"));

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The durability policies, while servers die, hang and restart."""
 
+import concurrent.futures
 import contextlib
 import json
 
@@ -322,3 +323,26 @@ class Strict(Managed):
             self.sb.fault("n3", "start")
             self.await_set("n1", "n2", "n3")
             self.replaced(writer, "n1")
+
+
+class StrictClone(Managed):
+    nodes, flavors = 2, ("mysql84", "mysql97")
+    settings = Managed.settings | {"Durability": "strict", "RejoinOldMaster": False}
+
+    def test_the_only_other_server_is_cloned_under_lossless(self):
+        old, new = self.sb.nodes
+        with self.sb.writer(rate=50) as writer, concurrent.futures.ThreadPoolExecutor(1) as people:
+            self.sb.fault("n1", "kill9")
+            self.baton.wait_recovered("n1")
+            self.sb.fault("n1", "start")
+            self.wait(lambda: int(semi_sync_of(new)["master_wait_sessions"]) > 0, 20, "commits wait")
+            self.wait(lambda: "Set Durability to lossless" in self.said(1, "rebuild", "-i", old.address).stderr, 30, "it is refused")
+            self.baton.restart(Durability="lossless")
+            writer.await_ack(now(), 30)
+            asked = people.submit(self.command, "rebuild", "-i", old.address)
+            # In a sandbox, servers are not restarted by themselves.
+            self.wait(lambda: asked.done() or old.state == "dead", 120, "it ends with its new data")
+            self.sb.fault("n1", "start")
+            asked.result()
+        self.baton.restart(Durability="strict")
+        self.await_set("n2", "n1")

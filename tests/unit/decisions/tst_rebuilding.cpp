@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/serverrecord.h"
 #include "model/planning/changes/changes.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
@@ -126,6 +127,29 @@ private Q_SLOTS:
         QCOMPARE(plan->knownLoss, 3);
         QVERIFY(!changedBy(*plan).contains(keyOf(a)));
         QVERIFY(!changedBy(*plan).contains(keyOf(b)));
+    }
+
+    void noCloneBeginsFromADonorWhoseCommitsWaitForIt()
+    {
+        const auto waits = [](std::optional<DurabilityPolicy> policy, int clients) {
+            return with(a, [=](Server &s) {
+                SemiSync &semiSync = s.instance.semiSync;
+                semiSync.masterEnabled = semiSync.masterStatus = true;
+                semiSync.waitForReplicaCount = 1;
+                semiSync.clients = clients;
+                if (policy)
+                    s.marks.record = SharedRecord({DurabilityRecord{*policy}});
+            });
+        };
+        const Untidy strict = waits(DurabilityPolicy::Strict, 0);
+        QVERIFY(donorOf(planned(none, strict, a)).contains(u"Set Durability to lossless and reload, rebuild m:3306"));
+        QCOMPARE(donorOf(planned(none, strict, b)), b);
+        QCOMPARE(donorOf(planned(none, waits(DurabilityPolicy::Strict, 1), a)), a);
+        QCOMPARE(donorOf(planned(none, waits(DurabilityPolicy::Lossless, 0), a)), a);
+        QVERIFY(planned(none, waits({}, 0), a)->warnings.last().contains(u"until its semi-sync timeout"));
+        Policy byHooks;
+        byHooks.hasHooksToRebuild = true;
+        QVERIFY(planned(none, strict, a, byHooks)->warnings.last().contains(u"Set Durability to lossless"));
     }
 
     /// The binary logs from which it could go on may have been purged everywhere.
