@@ -5,6 +5,7 @@
 #include "model/durability/masterchange.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/acknowledgersteps.h"
+#include "model/planning/changes/skippedtags.h"
 #include "model/planning/channels.h"
 #include "model/planning/enforcedsemisync.h"
 #include "model/planning/failover/deadmaster.h"
@@ -80,6 +81,8 @@ Status ChangeWriter::move(const QList<InstanceKey> &servers, const InstanceKey &
         return cannotPlan(obstacles.join(QStringLiteral("; ")));
     for (const QString &obstacle : std::as_const(obstacles))
         m_plan.warnings << QStringLiteral("left where it is: %1").arg(obstacle);
+    for (const QList<ServerPtr> &moved : together.values() + QList<QList<ServerPtr>>{byCoordinates})
+        inheritSkippedTag(*this, moved, *parent);
     for (auto it = together.cbegin(); it != together.cend(); ++it)
         moveAtOnce(it.value(), parent->key(), it.key(), unable);
     for (const ServerPtr &server : std::as_const(byCoordinates)) {

@@ -7,20 +7,53 @@
 
 namespace baton {
 
-/// The servers below do not get the skipped transaction either. In a ring, that ends before the server's own source.
+/// The server and those below it. In a ring, that ends before the server's own source.
+inline QList<InstanceKey> withServersBelow(const FleetSnapshot &fleet, const Server &server)
+{
+    const InstanceKey source = fleet.keyOf(server.instance.replication.master);
+    QList<InstanceKey> keys{server.key()};
+    for (qsizetype next = 0; next < keys.size(); ++next) {
+        for (const ServerPtr &replica : fleet.replicasOf(keys.at(next))) {
+            if (replica->key() != source && !keys.contains(replica->key()))
+                keys << replica->key();
+        }
+    }
+    return keys;
+}
+
+inline void putSkippedTag(PlanWriter &stages, const InstanceKey &key, const QString &value)
+{
+    stages
+        .step(StepKind::PutTag, key,
+              QStringLiteral("A failover avoids it until it is rebuilt, or you remove this tag."), OnFailure::Abort)
+        .text = QStringLiteral("%1=%2").arg(kSkippedTag, value);
+}
+
+/// The servers below do not get the skipped transaction either.
 inline void tagAsSkipped(const Change &change)
 {
-    const InstanceKey source = change.fleet.keyOf(change.server->instance.replication.master);
     change.writer.stages().stage(QStringLiteral("Remember it"));
-    for (QList<InstanceKey> left{change.server->key()}; !left.isEmpty();) {
-        const InstanceKey key = left.takeFirst();
-        change.writer.stages()
-            .step(StepKind::PutTag, key,
-                  QStringLiteral("A failover avoids it until it is rebuilt, or you remove this tag."), OnFailure::Abort)
-            .text = QStringLiteral("%1=%2").arg(kSkippedTag, change.order.by);
-        for (const ServerPtr &replica : change.fleet.replicasOf(key)) {
-            if (replica->key() != source && replica->key() != change.server->key())
-                left << replica->key();
+    for (const InstanceKey &key : withServersBelow(change.fleet, *change.server))
+        putSkippedTag(change.writer.stages(), key, change.order.by);
+}
+
+/// Before `moved` go below `source`, which does not pass on what it has skipped. Nothing records which transaction that was, so even a
+/// replica that seems to keep up is tagged. The data of a master, or of the server that becomes it, is complete by definition.
+inline void inheritSkippedTag(ChangeWriter &writer, const QList<ServerPtr> &moved, const Server &source)
+{
+    if (!hasSkipped(source) || !source.instance.isReplica() || writer.plan().successor == source.key())
+        return;
+    const FleetSnapshot &fleet = writer.fleet();
+    writer.stages().stage(QStringLiteral("Remember it"));
+    for (const ServerPtr &server : moved) {
+        if (fleet.keyOf(server->instance.replication.master) == source.key())
+            continue;
+        for (const InstanceKey &key : withServersBelow(fleet, *server)) {
+            if (hasSkipped(*fleet.find(key)))
+                continue;
+            putSkippedTag(writer.stages(), key, source.marks.tags.value(kSkippedTag.toString()));
+            writer.plan().warnings
+                << QStringLiteral("%1 gets the tag baton-skipped, because %2").arg(key.toString(), skippedText(source));
         }
     }
 }

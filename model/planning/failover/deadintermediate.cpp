@@ -6,6 +6,7 @@
 #include "model/planning/changes/changewriter.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/groups.h"
+#include "model/topology/skippedtransactions.h"
 
 #include <algorithm>
 #include <tuple>
@@ -61,7 +62,8 @@ QList<ServerPtr> newMasters(const FleetSnapshot &fleet, const Cluster &cluster, 
         const bool isBehind = !isAbove && !isMember
             && (!instance.isReplicating() || instance.replication.sqlDelay > 0
                 || instance.lagSeconds.value_or(0) > policy.reasonableLagSeconds);
-        return std::tuple(isBusy || isBehind, instance.dataCenter != failed.instance.dataCenter, isAbove,
+        return std::tuple(!isAbove && hasSkipped(*server), isBusy || isBehind,
+                          instance.dataCenter != failed.instance.dataCenter, isAbove,
                           instance.physicalEnvironment != failed.instance.physicalEnvironment,
                           server->marks.promotionRule, -fleet.replicasOf(server->key()).size(), server->key());
     };

@@ -287,6 +287,29 @@ class TruncatingVersion(Managed):
         self.wait(lambda: protections() == [("protected", "")], 30, "it is protected, also for a new process")
 
 
+class SkippedAbove(Managed):
+    def test_a_lagging_replica_below_one_that_has_skipped_is_not_promoted(self):
+        self.ends_otherwise = "Baton refuses the failover"
+        lagging, skipping = self.sb.node("n2"), self.sb.node("n3")
+        row = "INSERT INTO test_baton.acknowledged (id, at_ms) VALUES (77, 0)"
+        skipping.sql(f"SET GLOBAL read_only = 0; SET SESSION sql_log_bin = 0; {row}; SET GLOBAL read_only = 1")
+        lagging.sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+        self.sb.master.sql(row)
+        self.wait(lambda: skipping.replica_status().sql == "No", 15, "its SQL thread has stopped")
+        self.command("skip-query", "-i", skipping.address)
+        self.command("relocate", "-i", lagging.address, "-d", skipping.address)
+        self.command("start-replica", "-i", lagging.address)
+        self.sb.master.sql("CREATE DATABASE afterwards")
+        self.wait(lambda: lagging.sql("SHOW DATABASES LIKE 'afterwards'"), 20, "it has caught up")
+        self.assertNotIn(77, servers.rows_of(lagging))
+        self.command("relocate", "-i", lagging.address, "-d", self.sb.master.address)
+        self.assertIn("baton-skipped", self.command("tags", "-i", lagging.address))
+        self.wait(lambda: any(one["protection"]["reason"] == "skipped" and len(one["protection"]["acknowledgers"]) == 2
+                              for one in self.baton.get("v2/readiness")), 30, "both acknowledge")
+        self.sb.fault("n1", "kill9")
+        self.await_refusal("has skipped a transaction")
+
+
 class Alerting(Managed):
     nodes, same_everywhere = 2, True
 

@@ -84,6 +84,21 @@ private Q_SLOTS:
         }
     }
 
+    void serversThatGoBelowAReplicaThatHasSkippedGetItsTag()
+    {
+        const auto firstStage = [](const QString &skipped, const QString &words) {
+            FleetBuilder fleet;
+            grow(fleet);
+            fleet.find(skipped).server().marks.tags.insert(u"baton-skipped"_s, u"anna"_s);
+            const Result<Plan> plan = planOf(fleet, words);
+            return plan.ok() ? stagesOf(*plan).first() : plan.error().message;
+        };
+        QCOMPARE(firstStage(b, u"relocate a1 b"_s), u"Remember it: put-tag a1"_s);
+        QCOMPARE(firstStage(b, u"relocate a b"_s), u"Remember it: put-tag a, put-tag a1, put-tag a2"_s);
+        QCOMPARE(firstStage(m, u"relocate a1 m"_s), u"Stop IO threads: stop-receiver a1"_s);
+        QCOMPARE(firstStage(b, u"repoint b1"_s), u"Move: point-to b1 -> b"_s);
+    }
+
     void byGtidInThreeStages()
     {
         FleetBuilder fleet;

@@ -80,6 +80,14 @@ class TstDeadIntermediate : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void aSiblingThatHasSkippedIsTheLastChoice()
+    {
+        const Untidy skipped = with(s, [](Server &one) { one.marks.tags.insert(u"baton-skipped"_s, {}); });
+        QCOMPARE(placesOf(planned(skipped)), u"x below m, y below m"_s);
+        QCOMPARE(stagesOf(*planned(skipped, PlanPhase::AfterCheckpoint, s)).first(),
+                 u"Remember it: put-tag x, put-tag y"_s);
+    }
+
     void aPlan()
     {
         const Result<Plan> plan = planned([](FleetBuilder &) {}, PlanPhase::Whole);
