@@ -129,6 +129,7 @@ Verdict semiSyncStall(const Subject &s);
 Verdict semiSyncRestart(const Subject &s);
 Verdict semiSyncDelayed(const Subject &s);
 Verdict semiSyncRecovery(const Subject &s);
+Verdict binlogNumber(const Subject &s);
 
 // restartrules.cpp
 Verdict readOnlyRestart(const Subject &s);
@@ -140,6 +141,7 @@ Verdict retryCount(const Subject &s);
 Verdict relayLogInfo(const Subject &s);
 Verdict memoryTables(const Subject &s);
 Verdict nativePassword(const Subject &s);
+Verdict clearTextPassword(const Subject &s);
 
 // replicationrules.cpp
 Verdict noCandidate(const Subject &s);

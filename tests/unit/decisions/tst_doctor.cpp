@@ -161,6 +161,10 @@ const QList<Defect> kDefects{
     {"untested-version info abm", [](Patient &p) { for (const char host : {'m', 'a', 'b'}) p.is(host).version = ServerVersion::parse(u"26.7.0"_s, u"MySQL"_s); }},
     {"semi-sync-delayed warning b", [](Patient &p) { p.is('b').replication.sqlDelay = 60; p.config('b').users = {u"app"_s}; }},
     {"semi-sync-recovery warning a", [](Patient &p) { p.config('a').startsAsReplica = true; }},
+    {"", [](Patient &p) { p.is('m').binlog.file = u"bin.949999"_s; }},
+    {"binlog-number info a", [](Patient &p) { p.is('a').binlog.file = u"bin.950000"_s; }},
+    {"binlog-number warning m", [](Patient &p) { p.is('m').binlog.file = p.is('a').binlog.file = u"bin.1000000"_s; }},
+    {"clear-text-password critical b", [](Patient &p) { p.config('b').getsClearTextPassword = true; }},
     {"no-candidate critical m; replication-stopped critical ab", [](Patient &p) { p.is('a').replication.ioThread = p.is('b').replication.ioThread = ThreadState::Stopped; }},
     {"no-writer critical m", [](Patient &p) { p.is('m').readOnly = true; }},
     {"privileges critical a", [](Patient &p) { p.trial('a').missingRights = {u"GRANT RELOAD ON *.* TO o"_s}; }},
@@ -169,6 +173,7 @@ const QList<Defect> kDefects{
     {"", [](Patient &p) { p.server('a').server().marks.inMaintenance = p.server('b').server().marks.inMaintenance = true; }},
     {"bypass-read-only info m", [](Patient &p) { p.trial('m').ignoringReadOnly = {u"app"_s}; }},
     {"source-list warning a", [](Patient &p) { p.trial('a').usesSourceList = true; }},
+    {"old-master-account warning m", [](Patient &p) { p.policy.replicationUser = p.config('a').deniedReplicationUser = u"repl"_s; }},
     {"old-master-account warning m", [](Patient &p) { p.policy.credentialsQuery = u"q"_s; }},
     {"", [](Patient &p) { p.policy.credentialsQuery = u"q"_s; p.config('m').queryUser = u"repl"_s; }},
     {"old-master-account warning m", [](Patient &p) { for (const char host : {'m', 'a', 'b'}) p.config(host).accounts = {u"repl@a"_s, u"repl@b"_s}; }},
@@ -395,6 +400,23 @@ private Q_SLOTS:
         QVERIFY2(!cure.contains(QRegularExpression(u"timeout|SET GLOBAL rpl|RecoverNonWriteable"_s)), qPrintable(cure));
     }
 
+    void theCureStartsNoServerAsASemiSyncReplicaIfThatTruncatesItsBinlog()
+    {
+        const QString name = u"rpl_semi_sync_slave_enabled"_s;
+        Patient p;
+        for (const char host : {'m', 'a', 'b'}) {
+            p.is(host).version = ServerVersion::parse(u"10.11.6-MariaDB"_s);
+            p.startsWith(host, name, host == 'm' ? u"OFF"_s : u"ON"_s);
+        }
+        const auto cure = [&p] { return cureLines(p.cure()).join(u'\n'); };
+        QVERIFY2(cure().contains(u"Upgrade to MariaDB"), qPrintable(cure()));
+        p.protect();
+        const QString results = outline(p.checks());
+        QVERIFY2(results.contains(u"semi-sync-recovery warning ab") && !results.contains(u"semi-sync-restart"),
+                 qPrintable(results));
+        QVERIFY2(cure().contains(name + u"=OFF"_s) && !cure().contains(name + u"=ON"_s), qPrintable(cure()));
+    }
+
     void theManualNamesEachRule()
     {
         QFile page(u"resources/docs/doctor.md"_s);
@@ -485,7 +507,7 @@ private Q_SLOTS:
             return outline(withoutRepeats(p.checks(), readiness.value_or(Readiness())));
         };
         const QRegularExpression said(
-            u"^(loss-limit|durability|no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w)"_s);
+            u"^(loss-limit|durability|no-writer|no-candidate|replication-account|semi-sync(-wait-point|-timeout)? |read-only-restart w|version w|binlog-number w)"_s);
         for (const Defect &defect : kDefects) {
             Patient p;
             defect.cause(p);
