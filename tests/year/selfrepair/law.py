@@ -70,7 +70,8 @@ def _straying(node: Node, master: Node, proof: Ack | None) -> str:
     if source != master.address:
         return f"has the source {source}"
     if (status.io, status.sql) != ("Yes", "Yes"):
-        return f"does not replicate: IO thread {status.io}, SQL thread {status.sql} {status.io_error} {status.sql_error}".rstrip()
+        error = f" (error {status.io_errno})" if status.io_errno else ""  # its text changes with each attempt
+        return f"does not replicate: IO thread {status.io}{error}, SQL thread {status.sql} {status.sql_error}".rstrip()
     if proof and not servers.asked(node, f"SELECT 1 FROM {TABLE} WHERE id = {proof.id}"):
         return "runs both threads, but gets no new rows"
     return ""
