@@ -65,6 +65,15 @@ QString describeSession(const ServerSession &one, const QString &work, qint64 se
     return QStringLiteral("session %1 of %2@%3: %4").arg(one.id).arg(one.user, one.host, withRemedy);
 }
 
+/// Killing one session of a commit group that waits tells the others that their commits have succeeded.
+QString describeWriter(const ServerSessions &all, const ServerSession &one, const QString &work, qint64 seconds)
+{
+    if (one.command == u"Sleep" || std::ranges::none_of(all.list, awaitsAcknowledgement))
+        return describeSession(one, work, seconds);
+    return QStringLiteral("%1: %2 (do not kill it while commits wait for semi-sync)")
+        .arg(titleOf(one), describeWork(work, seconds));
+}
+
 bool changesTables(const ServerSession &one)
 {
     return one.command == u"Query" && one.seconds >= 1 && executesDdl(one);
@@ -304,7 +313,9 @@ Status endUnacknowledgedCommits(Session &session, const ServerVersion &version)
         return Done{};
     return Error{
         ErrorCode::Conflict,
-        QStringLiteral("commits wait for semi-sync; KILL these first: %1").arg(nameSessions(result.remaining))};
+        QStringLiteral(
+            "commits wait for semi-sync, and Baton may not kill %1. Do not kill sessions by hand; end mysqld with kill -9")
+            .arg(nameSessions(result.remaining))};
 }
 
 Result<QStringList> endWaitingWriters(Session &session)
@@ -422,8 +433,9 @@ static Result<QStringList> openTransactions(Session &session, const ServerVersio
         if (id == 0)
             found << describePrepared(session, version, age);
         else if (owner != sessions.list.cend() && !owner->isServersOwn())
-            found << describeSession(
-                *owner, QStringLiteral("a transaction with %1 changed rows").arg(list.number(u"changed", row)), age);
+            found << describeWriter(
+                sessions, *owner,
+                QStringLiteral("a transaction with %1 changed rows").arg(list.number(u"changed", row)), age);
     }
     return found;
 }
@@ -438,7 +450,7 @@ Result<QStringList> writersInTheWay(Session &session, const ServerVersion &versi
         if (one.waitsForLock())
             found << QStringLiteral("a lock that a DDL statement waits for, held by %1")
                          .arg(describeHolders(lockHoldersFor(session, version, sessions, one.id)));
-        found << describeSession(one, QStringLiteral("a DDL statement"), one.seconds);
+        found << describeWriter(sessions, one, QStringLiteral("a DDL statement"), one.seconds);
     }
     // Where performance_schema is off or unreadable, locked tables show only when read_only is set and has to wait.
     if (dialectFor(version).rights != RightsFamily::MySql8)

@@ -76,6 +76,20 @@ private Q_SLOTS:
         QVERIFY(!session.asked().join(u' ').contains(u"information_schema.processlist", Qt::CaseInsensitive));
     }
 
+    void noKillIsAdvisedWhileCommitsWait()
+    {
+        ScriptedSession session;
+        session
+            .then(sessions(
+                {{u"6"_s, u"app"_s, u"h:6"_s, u"Query"_s, u"9"_s, u"Commit"_s, u"COMMIT"_s},
+                 {u"7"_s, u"app"_s, u"h:7"_s, u"Query"_s, u"9"_s, u"Waiting for semi-sync ACK"_s, u"COMMIT"_s}}))
+            .then({transactions({{u"6"_s, u"3"_s, u"9"_s}})});
+        QVERIFY(writersInTheWay(session, kMariaDb)
+                    .valueOr({})
+                    .value(0)
+                    .endsWith(u"(do not kill it while commits wait for semi-sync)"));
+    }
+
     /// It is over before anything could wait for it.
     void aChangeOfTablesThatHasJustBegunIsNotNamed()
     {
