@@ -242,6 +242,15 @@ StepOutcome restartThreads(ServerJob &job, const QJsonObject &prior)
     return outcome;
 }
 
+StepOutcome resumeThreads(ServerJob &job, const QJsonObject &prior)
+{
+    const QJsonObject is = linkState(job.instance);
+    const auto stands = [&](QStringView thread) { return prior.value(thread).toBool() && !is.value(thread).toBool(); };
+    if (stands(u"receiver") || stands(u"applier"))
+        return restartThreads(job, prior);
+    return {Done{}, QStringLiteral("it replicates from %1 as before").arg(job.instance.replication.master.toString())};
+}
+
 StepOutcome whileApplied(ServerJob &job, SqlThreadWatch &watch, const std::function<StepOutcome()> &change)
 {
     if (runningThreads(job.instance.replication) == Threads::None)
@@ -311,7 +320,10 @@ StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior)
     }
     const bool changed = linkState(job.instance).value(u"gtidUse") != prior.value(u"gtidUse")
         || job.instance.replication.sqlDelay != prior.value(u"delay").toInteger(job.instance.replication.sqlDelay);
-    if (changed && !hasAppliedAll(job.instance))
+    // After keepRelayLog(), MariaDB's coordinates say that everything is applied until the first transaction is.
+    const bool isApplied = hasAppliedAll(job.instance)
+        && (job.instance.usesGtid() || hasApplied(job.instance, prior.value(u"received").toString()));
+    if (changed && !isApplied)
         return {Done{},
                 QStringLiteral("it goes on applying what it has received, by coordinates and without its delay of %1 s")
                     .arg(prior.value(u"delay").toInteger()),

@@ -33,6 +33,8 @@ Status restoreLink(ServerJob &job, const QJsonObject &prior);
 /// Starts the threads that ran according to `prior`. MariaDB deletes the relay log of a GTID link when one thread starts while both are
 /// stopped. If that log holds transactions that are not applied yet, the link goes on by coordinates instead, and the text says so.
 StepOutcome restartThreads(ServerJob &job, const QJsonObject &prior);
+/// The same, but only if a thread that ran is stopped.
+StepOutcome resumeThreads(ServerJob &job, const QJsonObject &prior);
 
 /// Does `work` with semi-sync off on the server as a master: its commits might wait for replicas that are not there.
 StepOutcome withoutAcknowledgements(ServerJob &job, const std::function<StepOutcome()> &work);

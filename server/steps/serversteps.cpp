@@ -99,16 +99,6 @@ struct Task {
     WriteGate gate{};
 };
 
-/// For a link that was not changed: the step may have stopped its threads, and come no further.
-StepOutcome resumeThreads(ServerJob &job, const QJsonObject &prior)
-{
-    const QJsonObject is = linkState(job.instance);
-    const auto stands = [&](QStringView thread) { return prior.value(thread).toBool() && !is.value(thread).toBool(); };
-    if (stands(u"receiver") || stands(u"applier"))
-        return restartThreads(job, prior);
-    return {Done{}, QStringLiteral("it replicates from %1 as before").arg(job.instance.replication.master.toString())};
-}
-
 /// Points the replica at its former master again. That one may be dead, so this does not wait for the connection.
 StepOutcome pointBack(ServerJob &job, const InstanceKey &master, Threads starts)
 {
@@ -197,7 +187,9 @@ StepOutcome takeBackReadOnly(ServerJob &job, const Undoing &undoing)
 
 StepOutcome takeBackLink(ServerJob &job, const Undoing &undoing)
 {
-    return ended(restoreLink(job, undoing.prior), QStringLiteral("its replication settings are restored"));
+    const Status restored = restoreLink(job, undoing.prior);
+    return ended(restored.ok() ? resumeThreads(job, undoing.prior).status : restored,
+                 QStringLiteral("its replication settings are restored"));
 }
 
 /// The undo of a step that has none. canBeTakenBack() tells so beforehand.
