@@ -313,6 +313,9 @@ bool isReducedAway(const Cluster &cluster, const Server &server, const ClusterFa
         || !writtenSince(cluster, server).isEmpty() || !successorCluster(cluster, server).isEmpty()
         || !aliasHolder(cluster, server).isEmpty() || hasReplacedSource(cluster, server))
         return false;
+    const DurabilityRecord *record = durabilityOf(server);
+    if (record && !record->successor.isValid() && server.instance.readOnly && isMaster(cluster, server))
+        return false;
     return !(wasEverSeen(server) && !server.observation.valid()) && !isFailingToConnect(server.instance)
         && !isLockedReplica(server.instance, policy);
 }

@@ -4,6 +4,7 @@
 
 #include "model/analysis/receivererror.h"
 #include "model/durability/serverrecord.h"
+#include "model/durability/upkeep.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/claims.h"
 #include "model/planning/failover/restartingreplicas.h"
@@ -44,7 +45,7 @@ bool waitsToConnect(const Replication &link)
         return false;
     const bool isOfNetwork = isConnectError(error) || isLostConnection(error);
     if (link.ioThread == ThreadState::Other)
-        return link.connectRetrySeconds > kShortRetrySeconds && (isOfNetwork || lacksKeyOfMaster(link));
+        return lacksKeyOfMaster(link) || (isOfNetwork && link.connectRetrySeconds > kShortRetrySeconds);
     return isOfNetwork ? link.lastIoError.contains(kLastAttempt) : isHandshakeError(error);
 }
 
@@ -75,7 +76,9 @@ RepairNeed repairNeedOf(const FleetSnapshot &fleet, const Server &server, const 
         return {};
     if (policy.rejoinOldMaster && instance.readOnly && isFormerMasterAlone(server)) {
         const ServerPtr successor = successorOf(fleet, server.key());
-        return successor && !successor->observation.valid() ? RepairNeed() : needOf(Rejoin, successor);
+        // The record cannot tell so short a run from the next one, so it would block a failover until the rejoin has ended.
+        const bool isTooEarly = successor && durabilityOf(*successor) && instance.uptimeSeconds < kShortestRunSeconds;
+        return isTooEarly || (successor && !successor->observation.valid()) ? RepairNeed() : needOf(Rejoin, successor);
     }
     const bool isRestarting = !claimHolder(server, ClaimKind::Restart).isEmpty();
     if ((policy.rejoinOldMaster || hasMissedFailover(server)) && !isRestarting) {
@@ -93,9 +96,11 @@ RepairNeed repairNeedOf(const FleetSnapshot &fleet, const Server &server, const 
         return {};
     if (const std::optional<PendingRepair> &repair = server.marks.record->repair)
         return needOf(Stored, fleet.find(repair->master));
-    if (!hasLiveSource || instance.replicaRunning() || instance.isMultiSource() || !hasPolicyInEffect(fleet, server))
+    const bool isOnDeadConnection = hasLiveSource && hasDeadConnection(server, *source);
+    if (!hasLiveSource || (instance.replicaRunning() && !isOnDeadConnection) || instance.isMultiSource()
+        || !hasPolicyInEffect(fleet, server))
         return {};
-    if (waitsToConnect(instance.replication))
+    if (isOnDeadConnection || waitsToConnect(instance.replication))
         return needOf(Reconnect, source);
     return mayHaveDamagedRelayLog(instance) ? needOf(ResetRelayLog, source) : RepairNeed();
 }

@@ -15,8 +15,8 @@ enum class RepairKind {
     RestartAfterTest, ///< an IO thread has not reconnected after Baton restarted it as a test
     ActivateSemiSync, ///< an IO thread connected before semi-sync was enabled on its server
     Stored,           ///< its record has a PendingRepair
-    Reconnect,        ///< under a policy: an IO thread waits for its next attempt, or has given up
-    ResetRelayLog,    ///< under a policy: its relay log may be damaged
+    Reconnect,     ///< under a policy: an IO thread waits for its next attempt, has given up, or has a dead connection
+    ResetRelayLog, ///< under a policy: its relay log may be damaged
 };
 
 struct RepairNeed {

@@ -151,7 +151,12 @@ Status writeLinkSettings(const Change &change, const PendingRepair &repair)
     const bool lacksDelay = repair.delay && *repair.delay != instance.replication.sqlDelay;
     if (!instance.replication.master.isValid() || (!lacksGtid && !lacksDelay))
         return Done{};
-    if (!hasApplied(instance, repair.received) && !hasAppliedAll(instance))
+    // The coordinates can be wrong, so they are enough only if the source can send everything again.
+    const ServerPtr source = masterOf(change.fleet, instance.key);
+    const bool isSafe = hasApplied(instance, repair.received)
+        ? hasAppliedAll(instance) || instance.replication.sqlThread == ThreadState::Running
+        : hasAppliedAll(instance) && source && source->observation.valid();
+    if (!isSafe)
         return cannotPlan(QStringLiteral("%1 is still applying its relay log").arg(change.name()));
     if (lacksGtid)
         addRepairStep(change, StepKind::ChangeGtidUse).text = u"on"_s;
@@ -242,6 +247,20 @@ Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, co
     return plan;
 }
 
+bool hasDeadConnection(const Server &replica, const Server &source)
+{
+    constexpr Duration kMargin = 2s;
+    const Replication &link = replica.instance.replication;
+    const Mono unchanged = replica.observation.readUnchangedSince;
+    if (unchanged == kNever || link.ioThread != ThreadState::Running || link.sqlThread != ThreadState::Running
+        || !source.observation.valid() || source.instance.startedAt == 0)
+        return false;
+    // A server begins a new binary log when it starts, and an IO thread that connects is told so at once.
+    const Mono started = source.observation.lastComplete - std::chrono::seconds(source.instance.uptimeSeconds);
+    return link.read.file != source.instance.binlog.file && unchanged < started
+        && replica.observation.lastComplete > started + kMargin;
+}
+
 Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy)
 {
     Plan plan = repairBegun(fleet, order);
@@ -251,7 +270,15 @@ Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order,
     const Replication &link = server->instance.replication;
     plan.summary = QStringLiteral("Restart the IO thread of %1, which is not connected to its source.")
                        .arg(server->key().toString());
-    if (link.ioThread != ThreadState::Running && link.lastIoErrno != 0 && link.sqlThread == ThreadState::Running) {
+    const ServerPtr source = masterOf(fleet, server->key());
+    const bool isDead = source && hasDeadConnection(*server, *source);
+    if (isDead) {
+        writer.stages().stage(QStringLiteral("Stop replication"));
+        writer.stages().step(StepKind::StopReceiver, server->key(), QStringLiteral("Its source has restarted."),
+                             OnFailure::Abort);
+    }
+    if (isDead
+        || (link.ioThread != ThreadState::Running && link.lastIoErrno != 0 && link.sqlThread == ThreadState::Running)) {
         writer.stages().stage(QStringLiteral("Start replication"));
         writer.stages().step(StepKind::StartReplication, server->key(), QStringLiteral("Its source is reachable."),
                              OnFailure::Abort, kConnectBudget);
@@ -265,9 +292,10 @@ bool mayHaveDamagedRelayLog(const Instance &replica)
     const Replication &link = replica.replication;
     if (!replica.usesGtid() || !link.master.isValid() || link.sqlThread != ThreadState::Stopped)
         return false;
-    // RESET REPLICA empties the name of the source's binary log.
+    // RESET REPLICA empties both names of the source's binary log. After a crash, one of them can be empty.
+    const bool wasReset = link.read.file.isEmpty() && link.executed.file.isEmpty();
     return isRelayLogError(link.lastSqlErrno)
-        || (link.ioThread == ThreadState::Stopped && link.lastSqlErrno == 0 && !link.read.file.isEmpty());
+        || (link.ioThread == ThreadState::Stopped && link.lastSqlErrno == 0 && !wasReset);
 }
 
 Status restartFromSource(const Change &change)

@@ -20,6 +20,9 @@ bool isRepairPlan(const Plan &plan);
 Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, const Policy &policy,
                         const PendingRepair &repair);
 
+/// Whether its IO thread has not noticed that the source has restarted, as after a power failure. It would wait for its timeout.
+bool hasDeadConnection(const Server &replica, const Server &source);
+
 Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy);
 
 /// Whether replication stands as it does with a damaged relay log. A replica that somebody has stopped can look the same.

@@ -4,6 +4,7 @@
 #include "model/planning/changes/changes.h"
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/repair/leftovers.h"
+#include "model/planning/repair/repairneeds.h"
 #include "model/planning/repair/repairplan.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/durability/protectedcluster.h"
@@ -143,6 +144,17 @@ private Q_SLOTS:
         QCOMPARE(planned(c, "a", movedByHand), u"");
     }
 
+    void theOnlyCopyInARelayLogIsNotDiscarded()
+    {
+        C c;
+        c.lose("m");
+        c.instance("a").replication.gtidUse = GtidUse::None;
+        PendingRepair repair{.master = keyOf(u"m"_s), .usesGtid = true, .received = C::upTo(11)};
+        QVERIFY(planned(c, "a", repair).endsWith(u"is still applying its relay log"));
+        repair.received = C::upTo(10);
+        QCOMPARE(planned(c, "a", repair), u"change-gtid-use");
+    }
+
     void noReplicaIsStartedBelowAMasterThatIsBeingReplaced()
     {
         C c;
@@ -156,11 +168,37 @@ private Q_SLOTS:
         C c;
         const PendingRepair repair{.master = keyOf(u"m"_s), .isWritable = true};
         c.instance("m").readOnly = true;
-        QCOMPARE(planned(c, "m", repair), u"set-writeable");
+        QVERIFY(planned(c, "m", repair).endsWith(u"set-writeable"));
         QCOMPARE(planned(c, "a", repair), u"");
         c.instance("a").readOnly = false;
         c.instance("a").replication.master = {u"//m"_s, 3306};
         QVERIFY(!planned(c, "m", repair).contains(u"set-writeable"));
+    }
+
+    void anIoThreadIsRestartedIfItCannotReconnectSoonByItself()
+    {
+        const auto reconnects = [](const std::function<void(C &, Replication &)> &change) {
+            C c;
+            c.instance("a").replication.connectRetrySeconds = 1;
+            change(c, c.instance("a").replication);
+            const FleetSnapshot fleet = snapshotOf(c.cluster());
+            return repairNeedOf(fleet, *fleet.find(keyOf(u"a"_s)), c.policy).kind == RepairKind::Reconnect;
+        };
+        const auto fail = [](Replication &link, int error, const QString &text) {
+            link.ioThread = ThreadState::Other, link.lastIoErrno = error, link.lastIoError = text;
+        };
+        QVERIFY(!reconnects([](C &, Replication &) {}));
+        QVERIFY(!reconnects([&](C &, Replication &link) { fail(link, 2003, {}); }));
+        QVERIFY(reconnects([&](C &, Replication &link) { fail(link, 2003, {}), link.connectRetrySeconds = 60; }));
+        QVERIFY(reconnects([&](C &, Replication &link) { fail(link, 2061, u"requires secure connection"_s); }));
+        for (const qint64 uptime : {1, 5, 1000}) {
+            QCOMPARE(reconnects([uptime](C &c, Replication &) {
+                         c.server("a").observation.readUnchangedSince = at(-20s);
+                         c.instance("m").binlog.file = u"binlog.000099"_s;
+                         c.instance("m").uptimeSeconds = uptime;
+                     }),
+                     uptime == 5);
+        }
     }
 
     void aPlanLeavesTheNewMasterToItsPolicyAfterThePromotion()

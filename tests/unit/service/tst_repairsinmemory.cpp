@@ -29,6 +29,7 @@ class TstRepairsInMemory : public QObject
             if (!awaitBetweenStatements([&] { return holds(servers.state(host)); }))
                 throw std::runtime_error("the moment has not come");
             servers.cutOffBatonAt(1, 90s);
+            awaitBetweenStatements([this] { return servers.isBatonCutOff(); });
         }
 
         /// `c` stays below `a` with its IO thread stopped, because the rollback of its move cannot reach it.
@@ -265,6 +266,18 @@ private Q_SLOTS:
         }
         QCOMPARE(site.servers.picture(), u"a* (b<a) c<a"_s);
         QCOMPARE(site.servers.state(u"c"_s).link.delay, 600);
+    }
+
+    void aMasterWithoutReplicasIsMadeWritableAfterItsRestart()
+    {
+        Site site(DurabilityPolicy::Lossless, u"a b"_s);
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.withinAMinute(u"b*"_s), u"b*"_s);
+        VirtualTime::pass(10s);
+        site.servers.kill(u"b"_s);
+        VirtualTime::pass(10s);
+        site.servers.start(u"b"_s);
+        QCOMPARE(site.withinAMinute(u"b*"_s), u"b*"_s);
     }
 
     void theOnlyReplicaIsTestedIfItsMasterHangs()
