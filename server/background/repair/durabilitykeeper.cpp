@@ -25,6 +25,8 @@ constexpr int kStalledAtOnce = 96;
 constexpr Duration kStatementBudget = 3s;
 constexpr Duration kLongestRound = 6s;
 constexpr Duration kRetryReplicaAfter = 20s;
+/// A replica can seem well although its acknowledgements are lost. If commits stall again at once, they get this long before the next try.
+constexpr Duration kStaysAloneFor = 15s;
 /// Once commits have waited for too long, a plan that works on the master still gets this long. One that takes longer may be waiting for those commits.
 constexpr Duration kTimeForPlan = 500ms;
 
@@ -440,6 +442,10 @@ Result<DurabilityAction> DurabilityKeeper::runRound(Round &round)
     view.busy = activity.busy;
     view.isBeforePromotion = activity.isBeforePromotion;
     const DurabilityStep step = nextDurabilityStep(view);
+    if (step.action == DurabilityAction::SwitchOn
+        && round.stored.record.durability->policy == DurabilityPolicy::Lossless
+        && view.now < historyOf(round.master).aloneUntil)
+        return DurabilityAction::None;
     const Status done = carryOut(round, step, *cluster);
     if (!done.ok())
         return done.error().code == ErrorCode::Conflict ? Result<DurabilityAction>(DurabilityAction::Look)
@@ -492,6 +498,12 @@ Status DurabilityKeeper::carryOut(Round &round, const DurabilityStep &step, cons
         });
     else if (step.action == Restore)
         done = restore(round, cluster);
+    if (step.action == GoAlone && done.ok()) {
+        const std::lock_guard lock(m_mutex);
+        Mono &until = m_histories[round.master].aloneUntil;
+        const Mono now = m_parts.clock.now();
+        until = until > now - round.policy.durability.aloneAfter - 3s ? now + kStaysAloneFor : now;
+    }
     if (step.record || step.action == Restore)
         m_parts.showRecords();
     return done;

@@ -44,6 +44,7 @@ public:
 private:
     /// What Baton has lately tried for one master.
     struct History {
+        Mono aloneUntil = kNever; ///< since it last went on alone, semi-sync may be switched on from then on
         QHash<InstanceKey, Mono> tried;
         Mono lastHelp = kNever;
         Mono lastTransfer = kNever;

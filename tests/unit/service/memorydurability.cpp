@@ -64,9 +64,12 @@ QStringList MemoryLife::mastersUnderPolicy(const MemoryLife &life, const Seen &s
 /// Under `lossless`, nothing that Baton does may keep commits waiting for much longer than its time limit.
 void MemoryLife::expectCommitsToResume(const QString &master, const QString &situation)
 {
-    VirtualTime::pass(10s);
-    if (m_policy.durability.byFilter.value(u"*"_s) == DurabilityPolicy::Lossless
-        && m_world.servers.state(master).awaitsReplicas())
+    bool completes = false;
+    for (int second = 0; second < 10; ++second) {
+        VirtualTime::pass(1s);
+        completes = m_world.servers.write(master) == 1;
+    }
+    if (m_policy.durability.byFilter.value(u"*"_s) == DurabilityPolicy::Lossless && !completes)
         m_rules.violations << u"commits on %1 still wait 10 s after %2"_s.arg(master, situation);
 }
 
