@@ -305,7 +305,7 @@ lane_simulation() {
 }
 
 check_large_bounds() {
-  BATON_CHECKER_BOUNDS="2 2 2,2 2 1 switchover,3 1 2 switchover,3 2 1 across,3 2 1 strict across,3 2 1 keeps-relay-logs" \
+  BATON_CHECKER_BOUNDS="2 3 1,3 2 1,2 2 2,2 2 1 switchover,3 1 2 switchover,3 2 1 across,3 2 1 strict across,3 2 1 keeps-relay-logs" \
     BATON_TEST_CLASS=TstChecker QTEST_FUNCTION_TIMEOUT=7200000 "$(bin_of dev)/tst_unit_durability" theGuaranteeHolds \
     | sed -E 's/^Totals: ([0-9]+ passed, [0-9]+ failed).*/\1/; /^\*\*\*/d'
 }

@@ -43,7 +43,7 @@ private Q_SLOTS:
         // Under a sanitizer, the usual bounds take more than half an hour.
         const QString small = test::kIsSanitized
             ? u"2 1 1 switchover,3 1 2 strict across"_s
-            : u"2 3 1,3 2 1,3 1 1 switchover,3 1 2 strict across,3 1 2 keeps-relay-logs,4 1 1 across"_s;
+            : u"2 2 1,3 1 1 switchover,3 1 2 strict across,3 1 2 keeps-relay-logs,4 1 1 across"_s;
         for (const QString &text : qEnvironmentVariable("BATON_CHECKER_BOUNDS", small).split(u','))
             QTest::newRow(qPrintable(text)) << boundsFrom(text);
     }
