@@ -24,13 +24,13 @@ def _request(stream: BinaryIO, kind: int, fields: list[bytes], success: int) -> 
     return False
 
 
-def succeeds(path: pathlib.Path, statement: str) -> bool:
-    """Whether root is told through this Unix socket that the statement has succeeded. Waits for as long as the server does."""
+def succeeds(path: pathlib.Path, user: str, password: str, statement: str) -> bool:
+    """Whether that user is told through this Unix socket that the statement has succeeded. Waits for as long as the server does."""
     with socket.socket(socket.AF_UNIX) as connection:
         connection.connect(str(path))
         with connection.makefile("rwb") as stream:
-            if not _request(stream, AUTHENTICATE_START, [b"PLAIN", b"\0root\0"], AUTHENTICATE_OK):
-                raise ConnectionError(f"root cannot log in through {path}")
+            if not _request(stream, AUTHENTICATE_START, [b"PLAIN", f"\0{user}\0{password}".encode()], AUTHENTICATE_OK):
+                raise ConnectionError(f"{user} cannot log in through {path}")
             try:
                 return _request(stream, STATEMENT_EXECUTE, [statement.encode()], STATEMENT_OK)
             except ConnectionError:

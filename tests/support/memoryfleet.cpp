@@ -317,7 +317,7 @@ bool MemoryFleet::isConnected(MemoryServer &replica, const MemoryServer *source)
         return false;
     if (link.receiver == Thread::Connecting && link.connectsAt == kNever && replica.handshake > Duration::zero())
         link.connectsAt = now() + replica.handshake;
-    if (now() < link.connectsAt) {
+    if (link.connectsAt != kNever && now() < link.connectsAt) {
         m_due = std::min(m_due, link.connectsAt);
         return false;
     }
@@ -482,7 +482,7 @@ Answer MemoryFleet::ask(const InstanceKey &key, const QString &statements, Conne
         }
         if (!server || !server->runs)
             return {{}, errorOf(kRefused, u"%1: Can't connect to MySQL server"_s.arg(key.toString()))};
-        if (server->hangs || server->isFar != connection.isFar || now() < m_cutOffUntil)
+        if (server->hangs || server->isFar != connection.isFar || (m_cutOffUntil != kNever && now() < m_cutOffUntil))
             return {{}, Error{ErrorCode::Timeout, u"%1 does not respond"_s.arg(key.toString()), 2013}};
         if (!m_unanswered.isEmpty() && statement.startsWith(m_unanswered)) {
             m_unanswered.clear();

@@ -8,6 +8,7 @@ import pathlib
 
 from harness import xprotocol
 from sandbox.writer import Writer, now
+from sandbox.writer_process import ACCOUNT
 
 from .. import servers
 from ..failover import policies
@@ -40,6 +41,9 @@ class Repairing(Partitioned):
             writer.stop()
             self.assert_has_all(writer, master)
         return master.name
+
+    def await_advice(self, words: str, cluster: str = "n1") -> None:
+        self.wait(lambda: words in str(self.baton.explain(cluster)["nextSteps"]), 30, f"explain says: {words}")
 
     def write_slowly_applied_row(self) -> None:
         """A replica needs 8 s for it, which keeps a failover in the middle of its plan."""
@@ -118,17 +122,14 @@ class FailedRollbacks(Repairing):
         self.baton.restart()
         self.baton.api("disable-global-recoveries")
         self.sb.mend("ctl", "all")
-        self.wait_printed("Baton does not repair it by itself", "explain", "-i", self.sb.node("n3").address)
+        self.await_advice("Baton does not repair it by itself")
         self.baton.api("enable-global-recoveries")
         self.assertIn(1, servers.rows_of(self.sb.node(self.assert_whole())))
 
 
 @needs_root
 class TwoServers(Repairing):
-    nodes, timeouts = 2, "shipped"
-
-    def await_promotion(self) -> None:
-        self.wait(lambda: servers.writeable(self.sb.node("n2")) and not self.open_plans(), LAW_SECONDS, "n2 is promoted")
+    nodes = 2
 
     def test_a_replica_is_promoted_after_baton_has_died_while_it_applied(self):
         replica = self.sb.node("n2")
@@ -138,14 +139,16 @@ class TwoServers(Repairing):
         self.wait(lambda: replica.replica_status().sql == "Yes", 40, "the failover starts the SQL thread")
         self.baton.kill9()
         self.baton.start()
-        self.await_promotion()
+        self.wait(lambda: servers.writeable(replica) and not self.open_plans(), LAW_SECONDS, "n2 is promoted")
         self.assertIn(1, servers.rows_of(replica))
 
     def test_the_only_replica_is_tested_if_its_master_hangs(self):
-        self.sb.node("n2").sql(f"SET GLOBAL {'slave' if self.kind.family == 'mariadb' else 'replica'}_net_timeout = 60")
+        self.sb.node("n2").sql(f"STOP {self.kind.replica_word}; SET GLOBAL {self.kind.replica_word}_net_timeout = 3600; "
+                               f"START {self.kind.replica_word}")
+        self.assert_whole()
         self.sb.fault("n1", "isolate")
-        self.wait(lambda: "emergently-restart-replication" in str(self.baton.get("audit")), 30, "the IO thread is tested")
-        self.wait(lambda: servers.writeable(self.sb.node("n2")), 120, "n2 is promoted")
+        self.wait(lambda: "IO thread test on" in self.baton.log_text(), 30, "the IO thread is tested")
+        self.wait(lambda: servers.writeable(self.sb.node("n2")), LAW_SECONDS, "n2 is promoted")
         self.sb.fault("n1", "heal")
         self.assertEqual(self.assert_whole(), "n2")
 
@@ -218,11 +221,11 @@ class XProtocolClients(Repairing):
         self.split(("n1",))
         with concurrent.futures.ThreadPoolExecutor(3) as pool, contextlib.ExitStack() as ending:
             ending.callback(self.sb.fault, "n1", "kill9")
-            told = [pool.submit(xprotocol.succeeds, self.x_socket, f"INSERT INTO test_baton.acknowledged VALUES ({row}, 0)")
-                    for row in range(3)]
+            told = [pool.submit(xprotocol.succeeds, self.x_socket, ACCOUNT["user"], ACCOUNT["password"],
+                                f"INSERT INTO test_baton.acknowledged VALUES ({row}, 0)") for row in range(3)]
             self.baton.wait_recovered("n1", 60)
             self.split(("n1",), "mend")
             self.wait(lambda: "X Protocol" in self.baton.log_text(), 30, "Baton tries to fence the old master")
-            self.wait_printed("kill -9", "explain", "-i", self.sb.master.address)
+            self.await_advice("kill -9", next(node.name for node in self.sb.nodes[1:] if servers.writeable(node)))
             self.holds_for(3, lambda: not any(one.done() for one in told), "a client has got a response")
         self.assertEqual([one.result() for one in told], [False] * 3)

@@ -13,6 +13,7 @@ from harness.raftgroup import stored, wipe
 from sandbox import process
 
 from .. import servers
+from ..failover.policies import RECOMMENDED
 from ..stage import OPTIONS
 from .electing import Grouped
 
@@ -140,23 +141,27 @@ class UpgradingToAPolicy(Grouped):
 class UpgradingUnderAPolicy(Grouped):
     """Version 0.10.0 would drop a stored repair when it writes that server's record."""
 
-    releases, semi_sync = ("0.10.0",), True
+    releases, semi_sync, options = ("0.10.0",), True, RECOMMENDED
     settings = UpgradingToAPolicy.settings
 
     def program(self) -> str:
         return OPTIONS.previous
+
+    def begin(self, **overrides) -> None:
+        self.sb.master.sql("SET GLOBAL read_only = 0")
+        super().begin(**overrides)
 
     def await_protection(self) -> None:
         self.wait(lambda: [len(one["protection"]["acknowledgers"]) for one in self.baton.get("v2/readiness")
                            if one["protection"]["state"] == "protected"] == [2], process.HANG_LIMIT, "the cluster is not protected")
 
     def has_repair_after_failed_move(self) -> bool:
-        """n3 hangs while its move waits for n2, so the rollback cannot start its threads again."""
+        """n3 hangs while its move waits for a lock there, so the rollback cannot start its IO thread again."""
         with concurrent.futures.ThreadPoolExecutor(1) as pool, servers.root_session(self.sb.node("n3")) as session:
             session("FLUSH TABLES WITH READ LOCK")
             self.sb.master.sql("INSERT INTO test_baton.acknowledged SELECT COALESCE(MAX(id), 0) + 1, 0 FROM test_baton.acknowledged")
             move = pool.submit(self.baton.client.raw, f"relocate/{self.url('n3')}/{self.url('n2')}", timeout=process.HANG_LIMIT)
-            self.wait(lambda: "STOP" in str(self.sb.node("n3").sql("SHOW PROCESSLIST")).upper(), process.HANG_LIMIT, "n3 is not stopped")
+            self.wait(lambda: self.sb.node("n3").replica_status().io == "No", process.HANG_LIMIT, "the IO thread is not stopped")
             self.sb.fault("n3", "hang")
             self.assertNotEqual(move.result()[0], 200)
             has_repair = bool(list(stored(self.baton, """SELECT 1 FROM kv_store WHERE store_value LIKE '%"repair"%'""")))

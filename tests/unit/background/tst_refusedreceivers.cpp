@@ -4,6 +4,7 @@
 #include "tests/support/fleetbuilder.h"
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
+#include "tests/unit/background/repairparts.h"
 
 using namespace baton;
 using namespace baton::test;

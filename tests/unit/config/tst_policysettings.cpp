@@ -229,7 +229,7 @@ void TstPolicySettings::secretsAreNotPrinted()
     QCOMPARE(valueText(*findSetting(QStringLiteral("MySQLTopologyPassword")), Settings{}), QStringLiteral("\"\""));
     for (const SettingRow &row : settingRows()) {
         if (row.name().endsWith(u"Password") || row.name().endsWith(u"Secret") || row.name().endsWith(u"Token"))
-            QVERIFY2(row.secret, qPrintable(row.name()));
+            QVERIFY2(row.secret || typeText(row) == u"boolean", qPrintable(row.name()));
     }
 }
 

@@ -40,7 +40,7 @@ void TstSettings::everyUpstreamKeyHasARow()
         ++keys;
     }
     QCOMPARE(keys, 190);
-    QCOMPARE(settingRows().size(), 263); // with those of our own
+    QCOMPARE(settingRows().size(), 264); // with those of our own
 }
 
 void TstSettings::theDefaultsAreUpstreams()

@@ -25,7 +25,7 @@ private Q_SLOTS:
             "durability": {"policy": "strict", "acrossDataCenters": true, "settings": "digest", "phase": "protected",
                 "replicas": [{"host": "::1", "port": 3306, "serverId": 4000000000, "startedAt": 1772366000, "mayHaveMoved": true}],
                 "required": "0-1-7", "successor": {"host": "db2", "port": 3307}, "confirmed": 1772366405000000,
-                "masterStartedAt": 1772360000, "unacknowledgedCommits": 3, "revision": 9, "rolledBack": false, "restored": false,
+                "masterStartedAt": 1772360000, "unacknowledgedCommits": 3, "revision": 9, "restored": false,
                 "former": {"enabled": true, "timeoutMs": "18446744073709551615", "waitCount": 2, "afterSync": true,
                     "waitsWithoutReplicas": true,
                     "replicas": [{"host": "db2", "port": 3306, "enabled": true}, {"host": "db3", "port": 3306, "enabled": false}]}},
@@ -35,6 +35,18 @@ private Q_SLOTS:
         QCOMPARE(jsonText(toJson(fullRecord())), jsonText(stored));
         QVERIFY(serverRecordFrom(stored) == fullRecord());
         QVERIFY(serverRecordFrom({}) == ServerRecord());
+        const QString ofVersion010 =
+            jsonText(stored).replace(uR"("restored":)"_s, uR"("rolledBack":false,"restored":)"_s);
+        QVERIFY(serverRecordFrom(jsonFrom(ofVersion010)) == fullRecord());
+    }
+
+    void aRepairIsAStoredFormat()
+    {
+        const QJsonObject stored = jsonFrom(uR"({"since": 7, "master": {"host": "db1", "port": 3306},
+            "source": {"host": "db1", "port": 3306}, "interimSources": [{"host": "db3", "port": 3306}], "rollback": true,
+            "ioThread": true, "sqlThread": false, "gtid": true, "delay": 60, "received": "0-1-7", "semiSyncMaster": false,
+            "semiSyncReplica": true, "writable": true, "mustRespond": [{"host": "db2", "port": 3306}]})"_s);
+        QCOMPARE(toJson(serverRecordFrom({{u"repair"_s, stored}}))[u"repair"].toObject(), stored);
     }
 
     void anUnreadableDurabilityRecordProvesNothing()
