@@ -208,7 +208,10 @@ Result<DurabilityRecord> recordBeforeStep(DurabilityRecord record, const Instanc
                              step.target.toString(), master.toString())};
         return before;
     }
-    if (!record.replicas.contains(step.target) && target.semiSync.replicaEnabled && connects)
+    // A rejoin enables semi-sync if the other replicas have it.
+    const bool mayAcknowledge =
+        target.semiSync.replicaEnabled || (step.kind == StepKind::Attach && plan.masterChange.isEmpty());
+    if (!record.replicas.contains(step.target) && mayAcknowledge && connects)
         record.replicas.insert(step.target, confirmedEntry(target))->mayHaveMoved = true;
     if (!record.replicas.contains(step.target) && isDirect && step.text == u"replica on" && plan.masterChange.isEmpty())
         record.replicas.insert(step.target, confirmedEntry(target));
