@@ -67,7 +67,8 @@ void MemoryLife::expectCommitsToResume(const QString &master, const QString &sit
     bool completes = false;
     for (int second = 0; second < 10; ++second) {
         VirtualTime::pass(1s);
-        completes = m_world.servers.write(master) == 1;
+        // A real server logs no further commits while a few groups wait.
+        completes = m_world.servers.state(master).waitingCommits == 0 && m_world.servers.write(master) == 1;
     }
     if (m_policy.durability.byFilter.value(u"*"_s) == DurabilityPolicy::Lossless && !completes)
         m_rules.violations << u"commits on %1 still wait 10 s after %2"_s.arg(master, situation);
