@@ -8,11 +8,10 @@ namespace {
 
 StepState stateIn(const RunningPlan &running, const Step &step)
 {
-    for (auto record = running.steps.crbegin(); record != running.steps.crend(); ++record) {
-        if (record->step.id == step.id && record->step.kind == step.kind && record->step.target == step.target)
-            return record->state;
-    }
-    return StepState::Planned;
+    const auto newest = std::find_if(running.steps.crbegin(), running.steps.crend(), [&step](const StepRecord &one) {
+        return one.step.id == step.id && one.step.kind == step.kind && one.step.target == step.target;
+    });
+    return newest == running.steps.crend() ? StepState::Planned : newest->state;
 }
 
 /// A promotion that has failed counts once the plan goes on after it.

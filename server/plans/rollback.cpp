@@ -17,9 +17,9 @@ void PlanRunner::leave(const Ended &failed)
     m_result.left.append(key);
     m_result.errors.append(QStringLiteral("%1 is left where it was: %2").arg(key.toString(), failed.record.outcome));
     bool complete = true;
-    for (auto record = m_done.rbegin(); record != m_done.rend(); ++record) {
-        if (record->step.target == key)
-            takeBackOne(*record, complete);
+    for (qsizetype index = m_done.size() - 1; index >= 0; --index) {
+        if (m_done[index].step.target == key)
+            takeBackOne(m_done[index], complete);
     }
     m_done.removeIf([&key](const StepRecord &record) { return record.step.target == key; });
 }
@@ -35,6 +35,20 @@ void PlanRunner::takeBack(QList<StepRecord> done)
     for (auto it = done.rbegin(); it != done.rend() && !m_handedOver; ++it)
         takeBackOne(*it, complete);
     m_result.undone = complete && !m_handedOver;
+}
+
+static QString describeFailedUndo(const Plan &plan, const Step &step, const StepOutcome &outcome)
+{
+    const QString server = step.target.toString();
+    QString text = QStringLiteral("could not roll back %1 of %2: %3").arg(toString(step.kind), server, outcome.text);
+    // WriteGate names the remedy itself.
+    const bool isBlocked = outcome.status.error().code == ErrorCode::Refused && outcome.status.error().native == 0;
+    if (isBlocked || (step.kind != StepKind::SetReadOnly && step.kind != StepKind::EndWriting))
+        return text;
+    const QString repair = plan.successor.isValid() ? QStringLiteral("Baton reaches it again, or ") : QString();
+    return text
+        + QStringLiteral(". It is read-only until %1somebody makes it writable: set-writeable -i %2")
+              .arg(repair, server);
 }
 
 void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
@@ -53,8 +67,7 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
     if (!begun || !isServerStep(record.step.kind) || record.prior.isEmpty())
         return;
     const bool hasUndo = canBeTakenBack(record.step.kind);
-    // An interrupted step may have been carried out.
-    if (didForGood(record) || (!hasUndo && was != StepState::Failed)) {
+    if (didForGood(record) || (!hasUndo && was != StepState::Failed)) { // an interrupted step may have been carried out
         complete = false;
         m_result.errors.append(describeLasting(record.step));
     }
@@ -74,17 +87,7 @@ void PlanRunner::takeBackOne(StepRecord &record, bool &complete)
         m_unrestored.prepend(record);
     if (!outcome.status.ok()) {
         complete = false;
-        const QString server = record.step.target.toString();
-        // WriteGate names the remedy itself.
-        const bool isBlocked = outcome.status.error().code == ErrorCode::Refused && outcome.status.error().native == 0;
-        const bool isClosed = record.step.kind == StepKind::SetReadOnly || record.step.kind == StepKind::EndWriting;
-        m_result.errors.append(
-            QStringLiteral("could not roll back %1 of %2: %3").arg(toString(record.step.kind), server, outcome.text)
-            + (isClosed && !isBlocked
-                   ? QStringLiteral(
-                         ". It is read-only until Baton reaches it again, or somebody makes it writable: set-writeable -i %1")
-                         .arg(server)
-                   : QString()));
+        m_result.errors.append(describeFailedUndo(m_result.plan, record.step, outcome));
         return;
     }
     if (didForGood(record))

@@ -118,15 +118,15 @@ static std::function<bool()> unlessPlanChanges(PlanTable &plans, const InstanceK
 Status DurabilityKeeper::withLock(ServerJobs &jobs, const InstanceKey &key,
                                   const std::function<Status(ServerJob &)> &work) const
 {
-    return jobs.with<Done>(key, kStatementBudget,
-                           [work, mayEndHolder = unlessPlanChanges(m_parts.plans, key)](ServerJob &job) -> Status {
-                               const Status locked = job.link.beginExclusive(mayEndHolder);
-                               if (!locked.ok() && locked.error().code == ErrorCode::Forbidden)
-                                   return Error{ErrorCode::Conflict, locked.error().message};
-                               BATON_CHECK(locked);
-                               BATON_CHECK(job.look());
-                               return work(job);
-                           });
+    return jobs.with<Done>(key, kStatementBudget, [work, key, &plans = m_parts.plans](ServerJob &job) -> Status {
+        Status locked = job.link.beginExclusive(unlessPlanChanges(plans, key));
+        if (!locked.ok() && locked.error().code == ErrorCode::Forbidden)
+            return Error{ErrorCode::Conflict, locked.error().message};
+        if (!locked.ok())
+            return locked;
+        BATON_CHECK(job.look());
+        return work(job);
+    });
 }
 
 DurabilityKeeper::History DurabilityKeeper::historyOf(const InstanceKey &master)
