@@ -439,6 +439,8 @@ Status goesThere(const Plan &plan, const InstanceKey &named)
                                plan.order.server.toString()));
 }
 
+} // namespace
+
 Plan begunFor(const FleetSnapshot &fleet, const ChangeOrder &order)
 {
     const ClusterPtr cluster = fleet.clusterOf(order.server);
@@ -446,8 +448,6 @@ Plan begunFor(const FleetSnapshot &fleet, const ChangeOrder &order)
     plan.order = order;
     return plan;
 }
-
-} // namespace
 
 Result<Plan> planChange(const FleetSnapshot &known, const ChangeOrder &order, const Policy &policy)
 {

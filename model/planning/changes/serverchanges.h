@@ -47,4 +47,7 @@ Status changeSemiSync(const Change &change);
 Status endStatement(const Change &change);
 Status endSession(const Change &change);
 
+/// A plan for that order, without stages.
+Plan begunFor(const FleetSnapshot &fleet, const ChangeOrder &order);
+
 } // namespace baton

@@ -201,14 +201,6 @@ Status writeWritable(const Change &change, const PendingRepair &repair)
     return Done{};
 }
 
-Plan repairBegun(const FleetSnapshot &fleet, const ChangeOrder &order)
-{
-    const ClusterPtr cluster = fleet.clusterOf(order.server);
-    Plan plan = planBegun(cluster ? *cluster : Cluster(), kChangeKind);
-    plan.order = order;
-    return plan;
-}
-
 } // namespace
 
 bool isRepairPlan(const Plan &plan)
@@ -225,7 +217,7 @@ Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, co
 {
     const ServerPtr master = known.find(repair.master);
     const FleetSnapshot fleet = master ? seenFrom(known, master->clusterName) : known;
-    Plan plan = repairBegun(fleet, order);
+    Plan plan = begunFor(fleet, order);
     ChangeWriter writer(fleet, policy, plan);
     BATON_TRY(server, writer.known(order.server));
     if (isGoneAsMaster(fleet, repair, *server))
@@ -263,7 +255,7 @@ bool hasDeadConnection(const Server &replica, const Server &source)
 
 Result<Plan> planReconnect(const FleetSnapshot &fleet, const ChangeOrder &order, const Policy &policy)
 {
-    Plan plan = repairBegun(fleet, order);
+    Plan plan = begunFor(fleet, order);
     ChangeWriter writer(fleet, policy, plan);
     BATON_TRY(server, writer.known(order.server));
     BATON_CHECK(answersNow(*server));
