@@ -78,6 +78,20 @@ class Checkers(unittest.TestCase):
         self.assertRegex(found, "second.h.*modernize-use-nullptr")
         self.assertEqual(self.output.getvalue(), "clang-tidy first.h second.h\n")
 
+    def test_clang_tidy_analyzes_the_sources_of_a_unity_file_together(self):
+        self.environment(BATON_CACHE=str(self.root))
+        self.write("build/dev/a_part0.cpp", '#include "a.cpp"\n#include "b.cpp"\n')
+        first = self.write("a.cpp", "int g() { return 1; }\n")
+
+        def both(sources, root):
+            return tidy.tidy([first, *sources], root)
+
+        found = self.problems(both, "b.cpp", "int f() { int *p = 0; return *p; }\n")
+        self.assertRegex(found, "b.cpp.*modernize-use-nullptr")
+        self.assertRegex(found, "b.cpp.*clang-analyzer-core.NullDereference")
+        self.assertEqual(self.problems(both, "b.cpp", "int f() { return 2; }\n"), "")
+        self.assertEqual(self.output.getvalue(), "clang-tidy a.cpp b.cpp\n" * 2)
+
     def test_clang_tidy_runs_again_only_when_an_input_changes(self):
         self.environment(BATON_CACHE=str(self.root))
         text = '#include "old.h"\nType f() { return 0; }\n#include "a.moc"\n'

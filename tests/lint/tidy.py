@@ -43,18 +43,25 @@ def _fingerprint(path: str, command: list[str], version: str, root: pathlib.Path
 
 
 def _check(program: str, paths: list[str], command: list[str], root: pathlib.Path) -> list[Problem]:
-    """Checks one source, or several headers in one translation unit: most of the time goes into Qt's headers."""
+    """Checks the files in one translation unit, because most of the time goes into Qt's headers."""
     print(f"clang-tidy {' '.join(paths)}", flush=True)
     with tempfile.TemporaryDirectory() as stubs:  # empty moc files, so that nothing has to be built first
-        for name in re.findall(r'#include "(\w+\.moc)"', (root / paths[0]).read_text(encoding="utf-8")):
-            pathlib.Path(stubs, name).touch()
+        for path in paths:
+            for name in re.findall(r'#include "(\w+\.moc)"', (root / path).read_text(encoding="utf-8")):
+                pathlib.Path(stubs, name).touch()
         target = [paths[0]]
         if len(paths) > 1:
-            unit = pathlib.Path(stubs, "headers.cpp")
-            unit.write_text("".join(f'#include "{root / path}"\n' for path in paths), encoding="utf-8")
+            unit = pathlib.Path(stubs, "UnifiedSource.cpp")  # under any other name, the analyzer skips included sources
+            unit.write_text("".join(f'#include "{root / path}" // NOLINT\n' for path in paths), encoding="utf-8")
             target = [f"--header-filter=/({'|'.join(paths)})$", str(unit)]
         return run_checker([program, "--quiet", f"--config-file={CONFIGURATION}", *target, "--", f"-I{stubs}", *command[1:]],
                            paths[0], root)
+
+
+def _unity_files(root: pathlib.Path) -> dict[str, str]:
+    """The unity file that the build compiles each source in. The names in those of one file do not collide."""
+    return {path: str(part) for part in (root / "build/dev").rglob("*_part[0-9]*.cpp")
+            for path in re.findall(r'#include "(.+)"', part.read_text(encoding="utf-8"))}
 
 
 def tidy(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
@@ -77,7 +84,8 @@ def tidy(sources: list[Source], root: pathlib.Path = ROOT) -> list[Problem]:
         return problems
 
     groups: dict[str, list[str]] = {}
+    unity_files = _unity_files(root)
     for path, command in commands.items():
-        groups.setdefault(" ".join(command) if path.endswith(".h") else path, []).append(path)
+        groups.setdefault(" ".join(command) if path.endswith(".h") else unity_files.get(path, path), []).append(path)
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         return [problem for problems in pool.map(check, groups.values()) for problem in problems]
