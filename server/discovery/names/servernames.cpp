@@ -161,6 +161,8 @@ void ServerNames::takeOwnName(const Server &answer, Identity &identity)
     if (!hasAnswered) {
         Server renamed = answer;
         renamed.instance.key = own.key;
+        if (isIpAddress(key.host) && !isIpAddress(own.key.host)) // DNS may fail before the first connection by name
+            renamed.observation.address = key.host;
         m_servers.record(std::move(renamed));
     }
     unite(key, own.key, identity);

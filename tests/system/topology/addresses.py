@@ -35,8 +35,6 @@ class Named(Returning):
             node.sql(f"STOP {word}; {change} {target}; START {word}")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.begin()
-        for node in self.sb.nodes:  # Baton found the replicas by address, and knows a name's address only once it has connected by it
-            self.baton.discover(node.name)
 
     def cut_off(self, name):
         for other in ("ctl", *(node.name for node in self.sb.nodes if node.name != name)):

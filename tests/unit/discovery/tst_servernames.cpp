@@ -117,6 +117,14 @@ private Q_SLOTS:
         QVERIFY(!fleet.servers.contains(kVip));
     }
 
+    void aRenamedServerKeepsTheAddressThatItWasFoundAt()
+    {
+        NamedFleet fleet(ServerNaming::Hostname);
+        fleet.servers.record(answerAt(kVip, 1));
+        QCOMPARE(fleet.identify(answerAt(kVip, 1)).key, kDb1);
+        QCOMPARE(fleet.servers.addressBook()->find(kDb1).address, kVip.host);
+    }
+
     /// Copies of a machine often keep its host name.
     void twoServersThatCallThemselvesTheSameAreTwo()
     {
