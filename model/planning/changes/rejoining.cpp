@@ -3,6 +3,7 @@
 #include "model/planning/changes/rejoining.h"
 
 #include "model/gtid/divergence.h"
+#include "model/gtid/gtidset.h"
 #include "model/gtid/transactions.h"
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/deadmaster.h"
@@ -66,6 +67,19 @@ bool hasNeverWritten(const FleetSnapshot &fleet, const Server &former, const Ins
         && successorOf(fleet, former.key()) != nullptr;
 }
 
+/// MySQL counts a commit as executed only once it is acknowledged, but a copy of its files has it. If the replica has later ones than
+/// those that wait, the master refuses it.
+ServerPtr withWaitingCommits(const ServerPtr &master, const Instance &copy)
+{
+    const Instance &instance = master->instance;
+    if (instance.commits.waiting == 0 || !instance.supportsMySqlGtid())
+        return master;
+    Server committed = *master;
+    const GtidSet copied = GtidSet::parse(copy.gtidExecuted).valueOr({}).onlyUuid(instance.serverUuid);
+    committed.instance.gtidExecuted = GtidSet::parse(instance.gtidExecuted).valueOr({}).united(copied).toString();
+    return std::make_shared<const Server>(std::move(committed));
+}
+
 } // namespace
 
 Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
@@ -74,7 +88,7 @@ Status checkHasNothingOfItsOwn(const Instance &former, const ServerPtr &master)
     const QString above = master->key().toString();
     // Without a GTID position it would begin with the oldest transaction that its master still has.
     const std::optional<Divergence> own =
-        former.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, former);
+        former.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({withWaitingCommits(master, former)}, former);
     if (former.gtidExecuted.isEmpty() && countingBetween(former, master->instance) != GtidUse::None)
         return cannotPlan(
             QStringLiteral("%1 has no transactions, and the binary logs of %2 may not hold all its data: rebuild -i %1")

@@ -166,6 +166,21 @@ private Q_SLOTS:
         refuses(planned(change, to), says);
     }
 
+    void aCopyOfTheMasterMayHaveItsWaitingCommits()
+    {
+        const auto plannedWith = [](qint64 waiting, int author) {
+            FleetBuilder former, now;
+            former.master(m).gtids(upTo(100) + u',' + upTo(2, ServerBuilder::uuid(author))).with([](Server &s) {
+                s.instance.readOnly = true;
+            });
+            addSuccessor(now).with([waiting](Server &s) { s.instance.commits.waiting = waiting; });
+            return planChange(snapshotOf(former, now), {kRejoinCommand.toString(), keyOf(m), {}}, Policy());
+        };
+        QVERIFY(plannedWith(1, 7).ok());
+        refuses(plannedWith(0, 7), u"has transactions that a:3306 lacks"_s);
+        refuses(plannedWith(1, 8), u"has transactions that a:3306 lacks"_s);
+    }
+
     /// The way out when it has more: all other servers get these transactions as empty ones.
     void whatItHasMoreIsWrittenEmptyOnItsSuccessor()
     {
