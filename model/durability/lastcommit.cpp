@@ -121,6 +121,18 @@ QList<InstanceKey> holdersThatCannotApply(const Cluster &cluster, const Server &
     return countMissing(available, last.needed) > 0 ? failed : QList<InstanceKey>();
 }
 
+/// They report their GTIDs once they have applied their relay logs.
+QList<InstanceKey> stoppedWithoutGtid(const Cluster &cluster, const LastCommit &last)
+{
+    QList<InstanceKey> stopped = last.intact;
+    stopped.removeIf([&cluster](const InstanceKey &key) {
+        const Instance &holder = cluster.find(key)->instance;
+        return countingOf(holder) != GtidUse::None || hasAppliedAll(holder)
+            || holder.replication.sqlThread != ThreadState::Stopped || holder.replication.lastSqlErrno != 0;
+    });
+    return stopped;
+}
+
 LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, const DurabilityRecord &record)
 {
     LastCommit last{.isManaged = true, .hasLosslessSettings = record.phase == DurabilityPhase::Protected};
@@ -151,6 +163,8 @@ LastCommit recordedLastCommit(const Cluster &cluster, const Server &master, cons
     } else if (last.risk.text.isEmpty()) {
         last.risk = ofGtids;
         last.unapplied = holdersThatCannotApply(cluster, master, last);
+        if (const QList<InstanceKey> stopped = stoppedWithoutGtid(cluster, last); !stopped.isEmpty())
+            last.remedy += u", or start the SQL thread of %1"_s.arg(serverNames(stopped));
         // With both threads stopped, MariaDB discards the relay log when one starts.
         const auto keepsRelayLog = [&cluster](const InstanceKey &key) {
             const ServerPtr holder = cluster.find(key);

@@ -66,6 +66,8 @@ public:
         seen.replication.retrievedGtid = received;
         m_goal = remembering(instance, seen).replication.retrievedGtid;
         m_counted = countingOf(instance) != GtidUse::None;
+        m_trusted =
+            !instance.version.isMariaDb() || hasApplied(instance, received); // keepRelayLog() may have run earlier
     }
     const QString &goal() const { return m_goal; }
     /// From now on coordinates prove nothing: servers report them wrongly for a moment after keepRelayLog().
@@ -116,6 +118,14 @@ Status applierError(const Instance &instance)
     return Error{ErrorCode::Conflict,
                  QStringLiteral("the SQL thread of %1 has stopped: %2").arg(instance.key.toString(), link.lastSqlError),
                  0};
+}
+
+/// After keepRelayLog(), MariaDB's coordinates say that everything is applied until the first transaction is.
+bool isApplyingByCoordinates(ServerJob &job)
+{
+    const Instance &instance = job.instance;
+    return instance.version.isMariaDb() && !instance.usesGtid() && !instance.isBinlogServer()
+        && instance.replication.sqlThread == ThreadState::Running && !areAppliersIdle(job).valueOr(false);
 }
 
 StepOutcome awaitApplied(ServerJob &job, Backlog &backlog, SqlThreadWatch &watch)
@@ -287,6 +297,8 @@ StepOutcome withoutAcknowledgements(ServerJob &job, const std::function<StepOutc
 StepOutcome drain(ServerJob &job, const QString &received, SqlThreadWatch &watch)
 {
     Backlog backlog(job.instance, received, watch.clock().now());
+    if (backlog.isApplied(job.instance) && isApplyingByCoordinates(job))
+        backlog.distrustCoordinates();
     if (backlog.isApplied(job.instance))
         return {Done{}, QStringLiteral("everything received is applied")};
     if (const Status error = applierError(job.instance); !error.ok())
@@ -320,7 +332,7 @@ StepOutcome takeBackDrain(ServerJob &job, const QJsonObject &prior)
     }
     const bool changed = linkState(job.instance).value(u"gtidUse") != prior.value(u"gtidUse")
         || job.instance.replication.sqlDelay != prior.value(u"delay").toInteger(job.instance.replication.sqlDelay);
-    // After keepRelayLog(), MariaDB's coordinates say that everything is applied until the first transaction is.
+    // See isApplyingByCoordinates().
     const bool isApplied = hasAppliedAll(job.instance)
         && (job.instance.usesGtid() || hasApplied(job.instance, prior.value(u"received").toString()));
     if (changed && !isApplied)

@@ -10,6 +10,7 @@
 #include "model/planning/failover/deadmaster.h"
 #include "model/planning/failover/donors.h"
 #include "model/planning/failover/restartingreplicas.h"
+#include "model/planning/repair/repairplan.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/fleetquestions.h"
 
@@ -108,9 +109,11 @@ void ChangeWriter::secureReceived(const QList<ServerPtr> &servers, const Instanc
     m_writer.stage(QStringLiteral("Apply what it has received"));
     for (const ServerPtr &server : servers) {
         if (server->instance.version.isMariaDb() && !server->instance.usesGtid())
-            m_writer.step(StepKind::Drain, server->key(),
-                          QStringLiteral("By coordinates it reports no GTIDs but those that it has applied."),
-                          onFailure, m_policy.drainTimeout);
+            m_writer
+                .step(StepKind::Drain, server->key(),
+                      QStringLiteral("By coordinates it reports no GTIDs but those that it has applied."), onFailure,
+                      m_policy.drainTimeout)
+                .text = receivedGtidsOf(*server);
     }
     m_writer.stage(QStringLiteral("Wait for the new source"));
     for (const ServerPtr &server : servers) {
@@ -273,7 +276,7 @@ void ChangeWriter::applyReceived(const Server &server)
     m_writer
         .step(StepKind::Drain, server.key(), QStringLiteral("It would be lost with its relay log."), OnFailure::Abort,
               m_policy.drainTimeout)
-        .text = server.instance.replication.retrievedGtid;
+        .text = receivedGtidsOf(server);
 }
 
 Status ChangeWriter::detach(const InstanceKey &key)

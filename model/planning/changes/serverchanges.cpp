@@ -12,6 +12,7 @@
 #include "model/planning/completehistory.h"
 #include "model/planning/failover/donors.h"
 #include "model/planning/failover/masterrepair.h"
+#include "model/planning/repair/repairplan.h"
 #include "model/planning/singlemaster.h"
 #include "model/planning/switchover/masterswitch.h"
 #include "model/planning/topologywalk.h"
@@ -105,7 +106,7 @@ Status applyReceived(const Change &change)
         .text = kWholeTransactions;
     Step &drain = only(change, QStringLiteral("Apply what it has received"), StepKind::Drain,
                        QStringLiteral("Nothing is left to be applied when it stops."));
-    drain.text = change.server->instance.replication.retrievedGtid;
+    drain.text = receivedGtidsOf(*change.server);
     drain.budget = change.policy.drainTimeout;
     return Done{};
 }

@@ -21,6 +21,7 @@
 #include "model/planning/mixedlinks.h"
 #include "model/planning/plan/plantexts.h"
 #include "model/planning/plan/planwriter.h"
+#include "model/planning/repair/repairplan.h"
 #include "model/planning/singlemaster.h"
 #include "model/topology/fedmasters.h"
 #include "model/topology/groups.h"
@@ -153,9 +154,11 @@ void writeLookAgain(PlanWriter &writer, const FailoverCase &c)
                     fenceBudget(c));
     writer.stage(QStringLiteral("Apply"));
     for (const ServerPtr &replica : replicasToCount(c.cluster, c.failed->key()))
-        writer.step(StepKind::Drain, replica->key(),
-                    QStringLiteral("What it has received by coordinates can be compared once it is applied."),
-                    OnFailure::Continue, c.policy.drainTimeout);
+        writer
+            .step(StepKind::Drain, replica->key(),
+                  QStringLiteral("What it has received by coordinates can be compared once it is applied."),
+                  OnFailure::Continue, c.policy.drainTimeout)
+            .text = receivedGtidsOf(*replica);
     writer.lookAgain(QStringLiteral("Which replica has received most is only certain now."));
 }
 
@@ -177,7 +180,7 @@ void writeCatchingUp(PlanWriter &writer, const FailoverCase &c)
         writeRecordStep(writer, c.failed->key(), c.successor->key());
     const auto drain = [&](const Server &server, const QString &why) {
         writer.step(StepKind::Drain, server.key(), why, OnFailure::ChooseAnother, c.policy.drainTimeout).text =
-            server.instance.replication.retrievedGtid;
+            receivedGtidsOf(server);
     };
     drain(*c.successor, QStringLiteral("Everything received must be applied before it accepts writes."));
     if (c.donor) {
@@ -384,7 +387,7 @@ void writeReattachment(PlanWriter &writer, const Plan &plan, const FailoverCase 
         writer
             .step(StepKind::Drain, key, QStringLiteral("It would be lost with its relay log."), OnFailure::LoseTarget,
                   c.policy.drainTimeout)
-            .text = c.cluster.find(key)->instance.replication.retrievedGtid;
+            .text = receivedGtidsOf(*c.cluster.find(key));
     }
     writer.stage(QStringLiteral("Re-attach"), !c.policy.applyPromotion);
     for (const InstanceKey &key : std::as_const(later))

@@ -239,6 +239,13 @@ Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, co
     return plan;
 }
 
+QString receivedGtidsOf(const Server &replica)
+{
+    const std::optional<PendingRepair> &repair = replica.marks.record->repair;
+    const bool isHidden = repair && repair->usesGtid && countingOf(replica.instance) == GtidUse::None;
+    return isHidden ? repair->received : replica.instance.replication.retrievedGtid;
+}
+
 bool hasDeadConnection(const Server &replica, const Server &source)
 {
     constexpr Duration kMargin = 2s;

@@ -20,6 +20,9 @@ bool isRepairPlan(const Plan &plan);
 Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, const Policy &policy,
                         const PendingRepair &repair);
 
+/// The GTIDs that a replica has received. A MariaDB that a rollback has left without GTID no longer reports them, so its repair has them.
+QString receivedGtidsOf(const Server &replica);
+
 /// Whether its IO thread has not noticed that the source has restarted, as after a power failure. It would wait for its timeout.
 bool hasDeadConnection(const Server &replica, const Server &source);
 

@@ -5,14 +5,16 @@
 import concurrent.futures
 import contextlib
 import pathlib
+from collections.abc import Callable
 
 from harness import xprotocol
+from sandbox.node import Node
 from sandbox.writer import Writer, now
 from sandbox.writer_process import ACCOUNT
 
 from .. import servers
 from ..failover import policies
-from ..failover.untidy import restart_with
+from ..failover.untidy import received, restart_with
 from .durability import Partitioned, needs_root
 
 LAW_SECONDS = 60
@@ -45,10 +47,21 @@ class Repairing(Partitioned):
     def await_advice(self, words: str, cluster: str = "n1") -> None:
         self.wait(lambda: words in str(self.baton.explain(cluster)["nextSteps"]), 30, f"explain says: {words}")
 
-    def write_slowly_applied_row(self) -> None:
-        """A replica needs 8 s for it, which keeps a failover in the middle of its plan."""
-        self.sb.master.sql("SET binlog_format = STATEMENT; "
-                           "INSERT INTO test_baton.acknowledged VALUES (1, SLEEP(IF(@@GLOBAL.read_only, 8, 0)))")
+    def write_held_row(self, *stopped: Node) -> None:
+        """The replicas apply it only after release_row(), which keeps a failover in the middle of its plan."""
+        self.sb.master.sql("""CREATE FUNCTION test_baton.held() RETURNS INT DETERMINISTIC BEGIN
+                                  WHILE @@GLOBAL.read_only AND @@GLOBAL.div_precision_increment > 0 DO DO SLEEP(0.1); END WHILE;
+                                  RETURN 0;
+                              END""")
+        for node in self.sb.nodes[1:]:
+            self.sb.caught_up(node.name, "n1")
+        for node in stopped:
+            node.sql(f"STOP {self.kind.replica_word} SQL_THREAD")
+        self.sb.master.sql("SET binlog_format = STATEMENT; INSERT INTO test_baton.acknowledged VALUES (1, test_baton.held())")
+
+    def release_row(self) -> None:
+        for node in self.sb.nodes[1:]:
+            node.sql("SET GLOBAL div_precision_increment = 0")
 
 
 @needs_root
@@ -114,10 +127,11 @@ class SlowHook(Repairing):
 @needs_root
 class FailedRollbacks(Repairing):
     def test_a_failover_follows_one_that_could_not_be_rolled_back(self):
-        self.write_slowly_applied_row()
+        self.write_held_row()
         self.sb.fault("n1", "kill9")
         self.wait(lambda: all(node.replica_status().io == "No" for node in self.sb.nodes[1:]), 40, "the failover stops the IO threads")
         self.sb.cut("ctl", "all")
+        self.release_row()
         self.wait(lambda: any('"repair"' in row[0] for row in self.store("SELECT store_value FROM kv_store")), 120, "a repair is stored")
         self.baton.restart()
         self.baton.api("disable-global-recoveries")
@@ -131,16 +145,26 @@ class FailedRollbacks(Repairing):
 class TwoServers(Repairing):
     nodes = 2
 
-    def test_a_replica_is_promoted_after_baton_has_died_while_it_applied(self):
+    def kill_baton_while_the_replica_applies(self, before_release: Callable[[], object]) -> None:
         replica = self.sb.node("n2")
-        replica.sql(f"STOP {self.kind.replica_word} SQL_THREAD")
-        self.write_slowly_applied_row()
+        self.write_held_row(replica)
+        self.wait(lambda: received(replica) == self.sb.master.binlog_position(), 20, "n2 has received the row")
         self.sb.fault("n1", "kill9")
         self.wait(lambda: replica.replica_status().sql == "Yes", 40, "the failover starts the SQL thread")
         self.baton.kill9()
         self.baton.start()
+        self.wait(before_release, LAW_SECONDS, "Baton takes up the failover")
+        self.release_row()
         self.wait(lambda: servers.writeable(replica) and not self.open_plans(), LAW_SECONDS, "n2 is promoted")
         self.assertIn(1, servers.rows_of(replica))
+
+    def test_a_replica_is_promoted_after_baton_has_died_while_it_applied(self):
+        self.kill_baton_while_the_replica_applies(lambda: not self.open_plans() or len(self.baton.recoveries()) > 1)
+
+    def test_without_a_policy_it_is_promoted_only_after_it_has_applied(self):
+        self.baton.restart(Durability="unmanaged")
+        self.wait(lambda: not self.record("n1"), 30, "the policy has ended")
+        self.kill_baton_while_the_replica_applies(lambda: len(self.baton.recoveries()) > 1)
 
     def test_the_only_replica_is_tested_if_its_master_hangs(self):
         self.sb.node("n2").sql(f"STOP {self.kind.replica_word}; SET GLOBAL {self.kind.replica_word}_net_timeout = 3600; "
