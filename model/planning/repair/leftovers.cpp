@@ -91,7 +91,9 @@ void restoreReplication(PendingRepair &repair, const QList<StepRecord> &steps, c
     }
     for (const StepRecord &record : steps + unrestored) {
         repair.startsIoThread = repair.startsIoThread || record.prior[u"receiver"].toBool();
-        repair.startsSqlThread = repair.startsSqlThread || record.prior[u"applier"].toBool();
+        const bool leavesSqlThread =
+            record.step.kind == StepKind::StopReceiver || record.step.kind == StepKind::AwaitReceived;
+        repair.startsSqlThread = repair.startsSqlThread || (!leavesSqlThread && record.prior[u"applier"].toBool());
         if (GtidUse(record.prior[u"gtidUse"].toInt()) != GtidUse::None) {
             repair.usesGtid = true;
             repair.received = record.prior[u"received"].toString();

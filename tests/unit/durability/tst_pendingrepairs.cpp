@@ -116,6 +116,18 @@ private Q_SLOTS:
         }
     }
 
+    void aThreadThatThePlanHasNotStoppedIsNotStarted()
+    {
+        C c;
+        const Plan plan =
+            planChange(snapshotOf(c.cluster()), {u"relocate"_s, keyOf(u"a"_s), keyOf(u"b"_s)}, c.policy).valueOr({});
+        QList<StepRecord> steps = doneBefore(plan, StepKind::AwaitReceived);
+        steps.first().prior = {{u"master"_s, u"m:3306"_s}, {u"receiver"_s, true}, {u"applier"_s, true}};
+        const PendingRepair repair =
+            repairsAfter({.plan = plan, .steps = steps, .unrestored = steps}).value(keyOf(u"a"_s));
+        QVERIFY(repair.startsIoThread && !repair.startsSqlThread);
+    }
+
     void aLaterPlanOverridesOnlyTheSettingThatItChanges()
     {
         PendingRepair repair = backBelowMaster();
