@@ -3,6 +3,7 @@
 #include "server/usecases/changing.h"
 
 #include "model/planning/changes/changes.h"
+#include "model/planning/changes/lastacknowledger.h"
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/repair/repairplan.h"
@@ -58,15 +59,24 @@ Error nothingDone(const Error &error)
 }
 
 /// A change may be impossible only because another operation works on its servers just now, so the refusal names that one.
-Error withHolder(const ChangeParts &parts, const ChangeOrder &order, const Error &refusal)
+Error withClaim(const ChangeParts &parts, const ChangeOrder &order, const Error &refusal)
 {
     if (refusal.code == ErrorCode::InvalidArgument)
         return refusal;
-    const QList<InstanceKey> servers{order.server, order.destination};
-    if (const Status free = parts.plans.areFree(servers); !free.ok())
-        return free.error();
-    const Status free = parts.serverClaims.checkUnclaimed(servers, order.by);
+    const Status free = parts.serverClaims.checkUnclaimed({order.server, order.destination}, order.by);
     return free.ok() ? refusal : Error{refusal.code, refusal.message + QStringLiteral(". ") + free.error().message};
+}
+
+/// A person's order waits for Baton's own repairs of these servers, which are short. Returns whether the servers are free then.
+bool outwaitsRepairs(const ChangeParts &parts, const ChangeOrder &order, const QList<InstanceKey> &servers)
+{
+    constexpr Duration kLongest = 20s;
+    if (order.orderer != Orderer::Person)
+        return false;
+    const Deadline deadline{parts.clock.now() + kLongest};
+    while (!parts.plans.repairsOf(servers).valueOr({}).isEmpty() && !deadline.passed(parts.clock.now()))
+        std::this_thread::sleep_for(50ms);
+    return parts.plans.areFree(servers).ok();
 }
 
 /// The end of a change, as the first request for it was told.
@@ -357,8 +367,20 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, m_parts.connect);
     Result<Plan> plan = planNow(jobs, order, settings->policy);
     for (int attempt = 1;; ++attempt) {
-        if (!plan.ok())
-            return {withHolder(m_parts, order, plan.error())};
+        const auto plansAgain = [&](const QList<InstanceKey> &busy) {
+            if (attempt == kTries || !outwaitsRepairs(m_parts, order, busy))
+                return false;
+            plan = planNow(jobs, order, settings->policy);
+            return true;
+        };
+        if (!plan.ok()) {
+            const QList<InstanceKey> named{order.server, order.destination};
+            const Status free =
+                plan.error().code == ErrorCode::InvalidArgument ? Status(Done{}) : m_parts.plans.areFree(named);
+            if (!free.ok() && plansAgain(named))
+                continue;
+            return {free.ok() ? withClaim(m_parts, order, plan.error()) : free.error()};
+        }
         constexpr qsizetype kHashSize = 64;
         if (!confirmed.isEmpty() && confirmed.size() != kHashSize)
             return {Error{
@@ -376,6 +398,12 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
                           0}};
         if (plan->stages.isEmpty()) // nothing is left to do
             return {Done{}, *plan};
+        // Without an account every attempt would fail, and fill the audit.
+        if (order.command == kRepairCommand) {
+            if (const QStringList why = missingAccounts(jobs, *plan, *m_parts.fleet(), settings->policy);
+                !why.isEmpty())
+                return {cannotPlan(why.first())};
+        }
         if (const Status free = m_parts.serverClaims.check(*plan); !free.ok())
             return {nothingDone(free.error())};
         if (plan->successor.isValid() && !plan->isSwitch())
@@ -385,8 +413,11 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
             : QStringLiteral("change:%1").arg(QUuid::createUuid().toString(QUuid::WithoutBraces));
         PlanClaim claim(m_parts.claims, uid);
         const auto save = [&] { return m_parts.plans.savePlan(uid, *plan, m_parts.clock.wall()); };
-        if (const Status saved = m_parts.requests.begin(request, uid, save); !saved.ok())
+        if (const Status saved = m_parts.requests.begin(request, uid, save); !saved.ok()) {
+            if (saved.error().code == ErrorCode::Conflict && plansAgain(serversOf(*plan) + plan->stays))
+                continue;
             return {nothingDone(saved.error())};
+        }
         // The stored plan keeps other changes away from these servers. Plan again, since one may have moved or claimed them just before.
         Result<Plan> again = planNow(jobs, plan->order, settings->policy);
         if (again.ok() && again->hash() == plan->hash() && again->stays == plan->stays
@@ -437,7 +468,8 @@ ChangeEnd TopologyChanges::run(ServerJobs &jobs, PlanClaim &claim, const QString
     end.remarks = execution.remarks + QStringList{execution.offEvents, saving};
     if (plan.order.command == u"fence")
         end.remarks << plan.warnings.filter(u"may still accept writes");
-    if (plan.order.command == u"set-writeable") // it forces what Baton would refuse by itself
+    // These do what Baton would refuse by itself.
+    if (plan.order.command == u"set-writeable" || (endsAcknowledging(plan.order) && !plan.managedMasters.isEmpty()))
         end.remarks << plan.warnings;
     end.remarks.removeAll(QString());
     for (QString &remark : end.remarks) { // the API and the audit show the summary

@@ -13,12 +13,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Whether the purpose of the command is that the replica receives nothing, or no longer meets the policy's requirements.
-bool endsAcknowledging(const ChangeOrder &order)
+bool stopsReplica(const ChangeOrder &order)
 {
-    static const QStringList kCommands{u"stop-replica"_s, u"stop-replica-nice"_s, u"reset-replica"_s, u"disable-gtid"_s,
+    static const QStringList kCommands{u"stop-replica"_s, u"stop-replica-nice"_s, u"reset-replica"_s,
                                        u"detach-replica-master-host"_s};
-    return kCommands.contains(order.command) || (order.command == u"delay-replication" && order.value.toLongLong() > 0);
+    return kCommands.contains(order.command);
 }
 
 /// The replicas that the plan takes from each master.
@@ -71,7 +70,7 @@ Status replaceAcknowledgers(Plan &plan, const FleetSnapshot &fleet, const Policy
     staying.removeIf([](const ServerPtr &one) { return one->marks.inMaintenance; });
     const QList<ServerPtr> spare = chooseAcknowledgers(staying, master, record, policy);
     const QString name = master.key().toString();
-    const bool isStop = endsAcknowledging(plan.order);
+    const bool isStop = stopsReplica(plan.order);
     const OnFailure onFailure = isStop ? OnFailure::Continue : OnFailure::Abort;
     if (!spare.isEmpty()) {
         prependSemiSyncStep(plan, spare.first()->key(), u"replica on"_s, QStringLiteral("The master waits for it."),
@@ -99,6 +98,12 @@ Status replaceAcknowledgers(Plan &plan, const FleetSnapshot &fleet, const Policy
 }
 
 } // namespace
+
+bool endsAcknowledging(const ChangeOrder &order)
+{
+    return stopsReplica(order) || order.command == u"disable-gtid"
+        || (order.command == u"delay-replication" && order.value.toLongLong() > 0);
+}
 
 Status keepCommitsFlowing(Plan &plan, const FleetSnapshot &fleet, const Policy &policy)
 {

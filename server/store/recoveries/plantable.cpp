@@ -362,20 +362,27 @@ Result<QList<RunningPlan>> PlanTable::runningPlans()
     return plans;
 }
 
-Result<bool> PlanTable::interruptRepairs(const QList<InstanceKey> &servers, Wall at)
+Result<QStringList> PlanTable::repairsOf(const QList<InstanceKey> &servers)
 {
     BATON_TRY(plans, runningPlans());
-    bool isAny = false;
+    const auto isNamed = [&servers](const InstanceKey &key) { return servers.contains(key); };
+    QStringList uids;
     for (const RunningPlan &running : std::as_const(plans)) {
-        const auto isNeeded = [&servers](const InstanceKey &key) { return servers.contains(key); };
-        if (isRepairPlan(running.plan) && std::ranges::any_of(changedBy(running.plan), isNeeded)) {
-            const Status closed = closePlan(running.uid, PlanState::Failed, at);
-            if (!closed.ok() && closed.error().code != ErrorCode::NotFound)
-                return closed.error();
-            isAny = true;
-        }
+        if (isRepairPlan(running.plan) && std::ranges::any_of(changedBy(running.plan), isNamed))
+            uids << running.uid;
     }
-    return isAny;
+    return uids;
+}
+
+Result<bool> PlanTable::interruptRepairs(const QList<InstanceKey> &servers, Wall at)
+{
+    BATON_TRY(uids, repairsOf(servers));
+    for (const QString &uid : std::as_const(uids)) {
+        const Status closed = closePlan(uid, PlanState::Failed, at);
+        if (!closed.ok() && closed.error().code != ErrorCode::NotFound)
+            return closed.error();
+    }
+    return !uids.isEmpty();
 }
 
 Result<QList<Step>> PlanTable::stepsDoneSince(const InstanceKey &server, Wall since)

@@ -93,6 +93,8 @@ public:
     Result<QList<Plan>> openPlans();
     /// The same with their progress.
     Result<QList<RunningPlan>> runningPlans();
+    /// The open plans by which Baton repairs one of these servers.
+    Result<QStringList> repairsOf(const QList<InstanceKey> &servers);
     /// Closes the open repairs that hold one of the servers, so that a recovery can begin. Their processes stop at the next statement,
     /// without a rollback. Returns whether there was one.
     Result<bool> interruptRepairs(const QList<InstanceKey> &servers, Wall at);

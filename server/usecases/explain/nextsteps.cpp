@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/explain/nextsteps.h"
 
+#include "model/analysis/phrase.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
 #include "model/text/quotedtext.h"
@@ -308,9 +309,12 @@ QList<NextStep> stepsOfServers(const Explanation &explanation, const StandingHis
                  {},
                  clientCommand(u"set-writeable"_s, lone),
                  u"It makes a second master if that cluster has one."_s}};
+    const Protection protection = explanation.protection.value_or(Protection());
+    if (protection.commitsWait && protection.policy == DurabilityPolicy::Strict && protection.reason != u"restored")
+        steps.append({u"Commits on the master wait, because no replica acknowledges them."_s,
+                      asAction(toText(say("start-acknowledging") + say("leave-strict")))});
     steps << findingSteps(explanation) << repairSteps(explanation);
     steps << blockerSteps(explanation, history) << replicaSteps(explanation);
-    const Protection protection = explanation.protection.value_or(Protection());
     const bool hasOwnStep = protection.reason == u"split-brain" || protection.reason == u"skipped";
     if (protection.isWanted() && protection.state != ProtectionState::Protected && !hasOwnStep
         && explanation.server->observation.valid())

@@ -202,6 +202,19 @@ private Q_SLOTS:
         QVERIFY(change(c, u"stop-replica"_s, "a").valueOr({}).warnings.join(u' ').contains(u"will wait"));
     }
 
+    void strictRefusesToMakeTheLastReplicaUnfit()
+    {
+        C c;
+        c.record.policy = DurabilityPolicy::Strict;
+        c.instance("b").semiSync.replicaEnabled = c.instance("b").semiSync.replicaStatus = false;
+        c.instance("b").replication.sqlDelay = 60;
+        ChangeOrder delay{u"delay-replication"_s, keyOf(u"a"_s)};
+        delay.value = u"30"_s;
+        QVERIFY(
+            refusalOf(planChange(snapshotOf(c.cluster()), delay, c.policy)).contains(u"no replica could acknowledge"));
+        QVERIFY(refusalOf(change(c, u"disable-gtid"_s, "a")).contains(u"no replica could acknowledge"));
+    }
+
     void withoutAnotherReplicaTheMasterGoesOnAloneFirst()
     {
         C c;

@@ -236,6 +236,19 @@ private Q_SLOTS:
         QCOMPARE(site.servers.picture().count(u'*'), 1);
     }
 
+    void aCommandWaitsForARepairOfItsServer()
+    {
+        Site site;
+        site.servers.kill(u"a"_s);
+        QCOMPARE(site.withinAMinute(u"b* c<b"_s), u"b* c<b"_s);
+        site.servers.with(u"a"_s, [](MemoryServer &a) { a.handshake = 8s; });
+        site.servers.start(u"a"_s);
+        QVERIFY(site.service->until([&site] { return site.servers.state(u"a"_s).link.exists(); }));
+        QVERIFY(!site.service->plans.areFree({{u"a"_s, 3306}}).ok());
+        QCOMPARE(site.service->make(u"stop-replica"_s, u"a"_s), QString());
+        QCOMPARE(site.servers.picture(), u"(a<b) b* c<b"_s);
+    }
+
     void replicasThatWaitToReconnectAreHurried_data() { addPolicies(); }
     void replicasThatWaitToReconnectAreHurried()
     {
