@@ -25,6 +25,7 @@ baton_add_library(baton_background
     housekeeping/pseudogtidwriter.cpp
     checks/readinesskeeper.cpp
     checks/reasonkeeper.cpp
+    checks/stepprobes.cpp
     publishing/recordnotices.cpp
     publishing/recoverycount.cpp
     repair/recoverydispatcher.cpp

@@ -333,6 +333,7 @@ Services::Services(const Settings &configured, Database &backend, Environment ou
         events.subscribe(analyses);
     events.subscribe(recoveryCount);
     events.subscribe(publisher);
+    events.subscribe(stepProbes);
 }
 
 Services::~Services()
@@ -499,6 +500,7 @@ void Services::stop()
     events.unsubscribe(http.events());
     events.unsubscribe(analyses);
     events.unsubscribe(publisher);
+    events.unsubscribe(stepProbes);
 }
 
 } // namespace baton

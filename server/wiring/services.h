@@ -6,6 +6,7 @@
 #include "server/background/checks/checkups.h"
 #include "server/background/checks/reasonkeeper.h"
 #include "server/background/checks/silentreplicalog.h"
+#include "server/background/checks/stepprobes.h"
 #include "server/background/checks/writewatch.h"
 #include "server/background/housekeeping/analysislog.h"
 #include "server/background/housekeeping/backendsync.h"
@@ -106,6 +107,7 @@ struct Services final : public ConfigurationReload {
     HookRunner hooks;
     WorkerPool serverWork{128};
     Watch watch;
+    StepProbes stepProbes{watch};
     Recoverer recoverer;
     DemotedMasters demotedMasters;
     BrakeKeeper brake;

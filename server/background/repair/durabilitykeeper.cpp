@@ -195,10 +195,16 @@ void DurabilityKeeper::tick(const Admit &admit)
 bool DurabilityKeeper::endPolicy(const InstanceKey &master)
 {
     constexpr Duration kPatience = 10s;
+    // The policy passes to another server in a master change, which may begin at any moment.
+    const auto keepsMaster = [&] {
+        const ServerPtr now = m_parts.watch.fleet()->find(master);
+        return now && (now->isCoMaster || !now->instance.replication.master.isValid()) && !isLostInRecovery(now->marks)
+            && !activityAt(master).valueOr({}).isMasterChangeOpen;
+    };
     m_parts.watch.awaitSeen({master}, m_parts.clock.now());
     const ServerPtr server = m_parts.watch.fleet()->find(master);
     const std::optional<DurabilityRecord> record = m_parts.plans.recordOf(master).valueOr({}).record.durability;
-    if (!server || !record || record->successor.isValid() || record->isRestored || isLostInRecovery(server->marks))
+    if (!server || !keepsMaster() || !record || record->successor.isValid() || record->isRestored)
         return false;
     const Instance &instance = server->instance;
     if (!server->observation.valid() || hasWaitingCommits(*server)
@@ -216,7 +222,7 @@ bool DurabilityKeeper::endPolicy(const InstanceKey &master)
         std::this_thread::sleep_for(50ms);
         if (const Result<StoredRecord> stored = m_parts.plans.recordOf(master);
             stored.ok() && !stored->record.durability)
-            return true;
+            return keepsMaster();
     }
     forgetUntil(kNever);
     return false;
@@ -369,19 +375,25 @@ Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32
     BATON_TRY(second, round.jobs.with<QSet<quint32>>(round.master, kStatementBudget, connectedReplicas));
     connected = first.first + second;
 
-    QList<InstanceKey> others;
-    for (const ServerPtr &server : known->servers) {
-        const bool isRecorded = stored.record.durability && stored.record.durability->replicas.contains(server->key());
-        if ((isRecorded || server->instance.replication.master == round.master)
-            && !round.silent.contains(server->key()))
-            others << server->key();
+    // A recorded replica may just have been attached, and still be shown in another cluster.
+    QList<InstanceKey> others = stored.record.durability.value_or(DurabilityRecord()).replicas.keys();
+    for (const ServerPtr &replica : known->replicasOf(round.master)) {
+        if (!others.contains(replica->key()))
+            others << replica->key();
     }
+    others.removeIf(
+        [&](const InstanceKey &key) { return round.silent.contains(key) || !m_parts.watch.fleet()->find(key); });
     const Mono later = m_parts.clock.now();
     m_parts.watch.awaitSeen(others, later);
     const FleetPtr fleet = m_parts.watch.fleet();
     Server master = *seen;
     master.marks.record = SharedRecord(stored.record);
     Cluster cluster = *known;
+    for (const InstanceKey &key : std::as_const(others)) {
+        const ServerPtr server = fleet->find(key);
+        if (server && !cluster.find(key) && server->instance.replication.master == round.master)
+            cluster.servers.insert(std::ranges::lower_bound(cluster.servers, key, {}, &Server::key), server);
+    }
     for (ServerPtr &server : cluster.servers) {
         const ServerPtr newest = fleet->find(server->key());
         server = server == seen ? std::make_shared<const Server>(master) : newest ? newest : server;

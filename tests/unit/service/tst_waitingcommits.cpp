@@ -152,6 +152,45 @@ private Q_SLOTS:
         QVERIFY(!site.waits(u"a"_s));
     }
 
+    void aPolicyDoesNotEndDuringASwitchover()
+    {
+        Site site;
+        site.slowHook = u"before"_s;
+        std::thread switchover(
+            [&site] { (void)site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s); });
+        const bool isInHook = site.service->until([&site] { return site.hook == u"before"; });
+        VirtualTime::pass(45s);
+        const bool isEnded = site.service->real.durability.endPolicy({u"a"_s, 3306});
+        switchover.join();
+        QVERIFY(isInHook && !isEnded);
+    }
+
+    void anOldMasterIsSeenInItsClusterDuringAHook()
+    {
+        Site site;
+        site.slowHook = u"after"_s;
+        site.policy.instancePoll = 30s;
+        site.start(DurabilityPolicy::Lossless);
+        QCOMPARE(site.becomes(u"a"_s, u"protected b c"_s), u"protected b c"_s);
+        std::thread switchover(
+            [&site] { (void)site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s); });
+        const bool isInHook = site.service->until([&site] { return site.hook == u"after"; });
+        VirtualTime::pass(2s);
+        const QString state = site.state(u"b"_s);
+        const bool isMember = site.service->watch.fleet()->clusterOf({u"b"_s, 3306})->find({u"a"_s, 3306}) != nullptr;
+        switchover.join();
+        QVERIFY(isInHook && isMember);
+        QCOMPARE(state, u"protected a c"_s);
+    }
+
+    void aStopSaysThatCommitsWillWait()
+    {
+        Site site(DurabilityPolicy::Strict, u"a b"_s);
+        const ChangeEnd end = site.service->changes.carryOut({u"stop-replica"_s, {u"b"_s, 3306}});
+        QVERIFY(end.status.ok());
+        QVERIFY2(end.plan.summary.contains(u"commits on a:3306 will wait"), qPrintable(end.plan.summary));
+    }
+
     void aMasterWithWaitingCommitsKeepsItsPolicy()
     {
         Site site(DurabilityPolicy::Strict, u"a b"_s);
