@@ -112,6 +112,62 @@ QString MemoryLife::slowHook(const QString &master, const QString & /*other*/)
     return {};
 }
 
+QStringList MemoryLife::mastersOfWholeCluster(const MemoryLife &life, const Seen &seen)
+{
+    const bool isQuiet =
+        !life.hasBlockers() && life.jobsIn(JobState::Scheduled).isEmpty() && life.jobsIn(JobState::Paused).isEmpty();
+    const bool isWhole = seen.followers().size() + 1 == life.m_world.hosts.size();
+    return isQuiet && isWhole ? mastersUnderPolicy(life, seen) : QStringList();
+}
+
+/// As the API does it. Then the operator discovers the cluster again.
+QString MemoryLife::forgetCluster(const QString &master, const QString & /*other*/)
+{
+    const InstanceKey key{master, 3306};
+    (void)m_service->real.durability.endPolicy(key);
+    if (const auto forgotten = marking().forgetCluster(u"dba"_s, key.toString()); !forgotten.ok())
+        return forgotten.error().message;
+    VirtualTime::pass(5s);
+    const MemoryServer left = m_world.servers.state(master);
+    const auto isPolicyTimeout = [](const auto &one) {
+        return one.second == QString::number(kPolicySemiSync.timeoutMs);
+    };
+    if (left.awaitsReplicas() && std::ranges::any_of(left.variables, isPolicyTimeout))
+        m_rules.violations << u"%1 was forgotten, and its commits would wait for a replica forever"_s.arg(master);
+    for (const QString &host : m_world.hosts)
+        m_service->discover(host);
+    m_service->probeAll();
+    const Status named = marking().setClusterAlias(u"dba"_s, key.toString(), m_alias);
+    return named.ok() ? QString() : named.error().message;
+}
+
+/// The master dies when its last commit is only in the relay log of a replica whose SQL thread is stopped. Baton is killed while its
+/// failover has that replica apply it. In every other step, the master then returns.
+QString MemoryLife::killWhileApplying(const QString &master, const QString & /*other*/)
+{
+    awaitReadiness();
+    const Seen seen = look();
+    const auto holder = std::ranges::find_if(seen.servers, [&master](const auto &one) {
+        return one.second.link.source.host == master && one.second.link.acknowledges;
+    });
+    if (holder == seen.servers.end())
+        return {};
+    const QString host = holder->first;
+    m_world.servers.with(host, [](MemoryServer &one) {
+        one.stopReplication(false, true);
+        one.lag = 8s;
+    });
+    (void)last(host, {});
+    const auto applies = [&] { return m_world.servers.state(host).link.applier == MemoryServer::Thread::Running; };
+    for (int looks = 0; looks < 200 && !applies(); ++looks)
+        VirtualTime::pass(100ms);
+    m_world.servers.with(host, [&holder](MemoryServer &one) { one.lag = holder->second.lag; });
+    if (!applies())
+        m_stopped << host;
+    (void)killBaton({}, {});
+    return m_steps % 2 == 0 ? boot(master, {}) : QString();
+}
+
 /// At rest, the record is true of the servers.
 QStringList MemoryLife::policyComplaints(const Seen &seen) const
 {

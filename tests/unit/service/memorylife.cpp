@@ -114,7 +114,9 @@ const QList<MemoryLife::Act> &MemoryLife::acts()
         {"isolate-baton", 0, &Life::isolateBaton, besideAnother},
         {"lose-acks", 4, &Life::loseAcknowledgements, &Life::mastersUnderPolicy, Alone},
         {"slow-hook", 3, &Life::slowHook, &Life::mastersUnderPolicy, Alone},
-        {"slow-handshake", 2, &Life::slowHandshake, away},
+        {"forget-cluster", 3, &Life::forgetCluster, &Life::mastersOfWholeCluster, Alone},
+        {"unapplied", 6, &Life::killWhileApplying, &Life::mastersOfWholeCluster, Alone},
+        {"slow-handshake", 2, &Life::slowHandshake, away, Alone},
         {"backend", 0, &Life::loseBackend, besideAnother},
         {"offline", 2, &Life::offline, follower, Alone},
         {"member", 2, &Life::member, follower, Alone},
@@ -311,8 +313,10 @@ QString MemoryLife::live(const QString &act)
     const QStringList parts = act.split(u" & "_s);
     ++m_steps;
     m_errantWrites.clear();
-    for (const QString &host : m_world.hosts)
+    for (const QString &host : m_world.hosts) {
         m_promotions[host] = m_rules.promotionsOf(host);
+        m_world.servers.with(host, [](MemoryServer &one) { one.handshake = {}; });
+    }
     m_isAlone = parts.size() == 1 && jobsIn(JobState::Scheduled).isEmpty();
     QStringList said;
     std::vector<std::thread> others;

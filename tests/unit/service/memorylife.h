@@ -108,6 +108,9 @@ private:
     static QStringList mastersUnderPolicy(const MemoryLife &life, const Seen &seen);
     QString loseAcknowledgements(const QString &master, const QString &other);
     QString slowHook(const QString &master, const QString &other);
+    static QStringList mastersOfWholeCluster(const MemoryLife &life, const Seen &seen);
+    QString forgetCluster(const QString &master, const QString &other);
+    QString killWhileApplying(const QString &master, const QString &other);
     void expectCommitsToResume(const QString &master, const QString &situation);
     QStringList policyComplaints(const Seen &seen) const;
 

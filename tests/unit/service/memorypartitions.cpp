@@ -127,24 +127,18 @@ QString MemoryLife::partition(const QString &far, const QString & /*other*/)
     return {};
 }
 
-/// From that statement on, Baton reaches no server for 20 s. A plan fails there, and so does its rollback.
+/// From that statement on, Baton reaches no server for 20 or 60 s. A plan fails there, and so does a part of its rollback, or all.
 QString MemoryLife::isolateBaton(const QString &statement, const QString & /*other*/)
 {
-    m_world.servers.cutOffBatonAt(statement.toInt(), 20s);
+    m_world.servers.cutOffBatonAt(statement.toInt(), statement.toInt() % 2 == 0 ? 60s : 20s);
     return {};
 }
 
-/// A server returns over a slow link, where an IO thread takes 8 s to connect.
+/// A server returns over a slow link, where an IO thread takes 8 s to connect. That lasts until the next act.
 QString MemoryLife::slowHandshake(const QString &server, const QString & /*other*/)
 {
-    const auto setHandshake = [&](Duration time) {
-        m_world.servers.with(server, [time](MemoryServer &one) { one.handshake = time; });
-    };
-    setHandshake(8s);
-    (void)boot(server, {});
-    VirtualTime::pass(30s);
-    setHandshake({});
-    return {};
+    m_world.servers.with(server, [](MemoryServer &one) { one.handshake = 8s; });
+    return boot(server, {});
 }
 
 } // namespace baton::test

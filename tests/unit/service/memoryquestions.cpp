@@ -176,6 +176,8 @@ QStringList MemoryLife::complaints()
     QStringList wrong;
     if (const GtidSet missing = m_acknowledged.subtracted(master.executed); !missing.isEmpty())
         wrong << u"acknowledged transactions are missing on the master %1: %2"_s.arg(seen.master, missing.toString());
+    if (master.link.exists() && !hasBlockers())
+        wrong << u"the master %1 still has the source %2"_s.arg(seen.master, master.link.source.host);
     for (const auto &[host, server] : seen.servers) {
         if (host != seen.master)
             wrong << complaintsAbout(host, seen);
@@ -243,6 +245,8 @@ QStringList MemoryLife::complaintsAbout(const QString &host, const Seen &seen)
     if (seen.follows(host)) {
         if (const GtidSet missing = m_acknowledged.subtracted(server.executed); !missing.isEmpty())
             wrong << u"acknowledged transactions are missing on %1: %2"_s.arg(host, missing.toString());
+        if (!server.link.usesGtid && !hasBlockers())
+            wrong << u"%1 was left without GTID"_s.arg(host);
         return wrong;
     }
     if (!mayStandAside(host, seen))

@@ -99,6 +99,25 @@ private Q_SLOTS:
         live(quint32(seed), 1, given.size(), given);
     }
 
+    /// Each of these fails if Baton does not do what its name says.
+    void theClusterRepairsItself_data()
+    {
+        QTest::addColumn<int>("seed");
+        QTest::addColumn<QString>("acts");
+        QTest::newRow("holds no lock behind waiting commits") << 1 << u"lose-acks a"_s;
+        QTest::newRow("keeps the policy during a hook") << 1 << u"slow-hook a"_s;
+        QTest::newRow("ends the policy of a forgotten cluster") << 1 << u"forget-cluster a"_s;
+        QTest::newRow("starts the IO thread that it has stopped") << 2 << u"relocate b c & isolate-baton 80"_s;
+        QTest::newRow("restores GTID") << 2 << u"rename; unapplied a"_s;
+        QTest::newRow("finishes a promotion") << 3 << u"kill a & isolate-baton 130"_s;
+        QTest::newRow("waits for a slow rejoin") << 2 << u"kill a; slow-handshake a"_s;
+    }
+    void theClusterRepairsItself()
+    {
+        s_policy = DurabilityPolicy::Lossless;
+        theseEndWellByNow();
+    }
+
     /// Its successor is dead too, and this leader has never probed that one.
     void anOldMasterIsComparedWithThePresentOne()
     {
