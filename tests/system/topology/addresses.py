@@ -35,6 +35,7 @@ class Named(Returning):
             node.sql(f"STOP {word}; {change} {target}; START {word}")
         self.sb.master.sql("SET GLOBAL read_only = 0")
         self.begin()
+        self.wait(lambda: self.known() == [node.address for node in self.sb.nodes], process.HANG_LIMIT, "Baton has learned the names")
 
     def cut_off(self, name):
         for other in ("ctl", *(node.name for node in self.sb.nodes if node.name != name)):
