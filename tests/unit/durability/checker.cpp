@@ -255,6 +255,8 @@ private:
         Mask present = 0;
         for (const auto &[key, entry] : record.replicas.asKeyValueRange()) {
             const Index index = Decisions::indexOf(key);
+            if (index == kNobody)
+                return false;
             const ModelServer &replica = world.servers[index];
             if (!world.reaches(index) || replica.source == kNobody || entry.startedAt == 0
                 || (entry.startedAt != Decisions::startedAt(replica) && !world.keepsRelayLogs))
