@@ -172,6 +172,16 @@ NextStep protectionStep(const Explanation &told, const Protection &protection)
     return {u"The cluster is %1: %2."_s.arg(stateText(protection), protection.why), action};
 }
 
+/// The analysis has no finding for this if the master has no replicas.
+QList<NextStep> waitingCommitSteps(const Explanation &told, const Protection &protection)
+{
+    if (!protection.commitsWait || protection.policy != DurabilityPolicy::Strict || protection.reason == u"restored"
+        || !told.cluster->replicasOf(told.server->key()).isEmpty() || told.server->instance.isReplica())
+        return {};
+    return {{u"Commits on the master wait, because no replica acknowledges them."_s,
+             asAction(toText(say("start-acknowledging") + say("leave-strict")))}};
+}
+
 QList<NextStep> findingSteps(const Explanation &told)
 {
     QList<NextStep> steps;
@@ -310,10 +320,7 @@ QList<NextStep> stepsOfServers(const Explanation &explanation, const StandingHis
                  clientCommand(u"set-writeable"_s, lone),
                  u"It makes a second master if that cluster has one."_s}};
     const Protection protection = explanation.protection.value_or(Protection());
-    if (protection.commitsWait && protection.policy == DurabilityPolicy::Strict && protection.reason != u"restored")
-        steps.append({u"Commits on the master wait, because no replica acknowledges them."_s,
-                      asAction(toText(say("start-acknowledging") + say("leave-strict")))});
-    steps << findingSteps(explanation) << repairSteps(explanation);
+    steps << waitingCommitSteps(explanation, protection) << findingSteps(explanation) << repairSteps(explanation);
     steps << blockerSteps(explanation, history) << replicaSteps(explanation);
     const bool hasOwnStep = protection.reason == u"split-brain" || protection.reason == u"skipped";
     if (protection.isWanted() && protection.state != ProtectionState::Protected && !hasOwnStep

@@ -198,6 +198,18 @@ class TwoServers(Repairing):
         self.sb.caught_up("n2", "n1")
         self.assert_has_all(writer, replica)
 
+    def test_explain_says_that_strict_commits_wait_after_a_failover(self):
+        self.baton.restart(Durability="strict")
+        self.wait(lambda: self.record("n1")["policy"] == "strict", 30, "the policy is strict")
+        self.sb.fault("n1", "kill9")
+        self.baton.wait_recovered("n1", LAW_SECONDS)
+        with concurrent.futures.ThreadPoolExecutor(1) as pool, contextlib.ExitStack() as ending:
+            ending.callback(self.sb.fault, "n1", "start")
+            commit = pool.submit(self.sb.node("n2").sql, "INSERT INTO test_baton.acknowledged VALUES (1, 0)", 120)
+            self.await_advice("Commits on the master wait", "n2")
+        commit.result()
+        self.assertEqual(self.assert_whole(), "n2")
+
     def test_commits_do_not_wait_after_the_cluster_is_forgotten(self):
         self.baton.api(f"forget-cluster/{self.sb.master.address}")
         self.assertNotEqual(policies.semi_sync_of(self.sb.master)["master_timeout"], policies.FOREVER)
