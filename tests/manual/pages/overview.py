@@ -27,7 +27,7 @@ class Prepared(Page):
         return tuple("--" + line.replace(" = ", "=") for line in lines if not line.startswith(("[", "server_id", "report_host")))
 
     def begin(self, **overrides) -> None:
-        statements, = blocks_of("preparing-servers.md", "sql")
+        statements = blocks_of("preparing-servers.md", "sql")[0]
         self.sb.master.sql(statements.replace("_source_", "_master_") if self.kind.family == "mariadb" else statements)
         self.await_semi_sync()
         super().begin(**overrides)
