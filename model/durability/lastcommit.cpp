@@ -126,7 +126,8 @@ QList<InstanceKey> stoppedWithoutGtid(const Cluster &cluster, const LastCommit &
 {
     QList<InstanceKey> stopped = last.intact;
     stopped.removeIf([&cluster](const InstanceKey &key) {
-        const Instance &holder = cluster.find(key)->instance;
+        const ServerPtr server = cluster.find(key);
+        const Instance &holder = server->instance;
         return countingOf(holder) != GtidUse::None || hasAppliedAll(holder)
             || holder.replication.sqlThread != ThreadState::Stopped || holder.replication.lastSqlErrno != 0;
     });

@@ -8,6 +8,7 @@ baton_add_library(baton_background
     housekeeping/backendsync.cpp
     repair/brakekeeper.cpp
     repair/durabilitykeeper.cpp
+    repair/durabilityservers.cpp
     repair/eventmover.cpp
     checks/checkups.cpp
     checks/failovertrials.cpp

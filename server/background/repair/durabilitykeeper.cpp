@@ -5,6 +5,7 @@
 #include "model/durability/eligibility.h"
 #include "model/durability/protection.h"
 #include "model/planning/claims.h"
+#include "server/background/repair/durabilityservers.h"
 #include "server/core/log.h"
 #include "server/mysql/servererror.h"
 #include "server/plans/repairrecords.h"
@@ -29,21 +30,6 @@ constexpr Duration kRetryReplicaAfter = 20s;
 constexpr Duration kStaysAloneFor = 15s;
 /// Once commits have waited for too long, a plan that works on the master still gets this long. One that takes longer may be waiting for those commits.
 constexpr Duration kTimeForPlan = 500ms;
-
-QList<ServerPtr> reachableReplicas(const Cluster &cluster, const InstanceKey &master)
-{
-    QList<ServerPtr> replicas = cluster.replicasOf(master);
-    replicas.removeIf([](const ServerPtr &replica) { return !replica->observation.valid(); });
-    return replicas;
-}
-
-/// A record that a former master, or a candidate that was not promoted, no longer needs.
-bool hasLeftoverRecord(const Server &server)
-{
-    const Instance &instance = server.instance;
-    return server.marks.record->durability && server.observation.valid() && instance.readOnly
-        && instance.replication.master.isValid() && !server.isCoMaster;
-}
 
 } // namespace
 
@@ -375,12 +361,7 @@ Result<std::optional<Cluster>> DurabilityKeeper::look(Round &round, QSet<quint32
     BATON_TRY(second, round.jobs.with<QSet<quint32>>(round.master, kStatementBudget, connectedReplicas));
     connected = first.first + second;
 
-    // A recorded replica may just have been attached, and still be shown in another cluster.
-    QList<InstanceKey> others = stored.record.durability.value_or(DurabilityRecord()).replicas.keys();
-    for (const ServerPtr &replica : known->replicasOf(round.master)) {
-        if (!others.contains(replica->key()))
-            others << replica->key();
-    }
+    QList<InstanceKey> others = replicasToAsk(*known, round.master, stored.record);
     others.removeIf(
         [&](const InstanceKey &key) { return round.silent.contains(key) || !m_parts.watch.fleet()->find(key); });
     const Mono later = m_parts.clock.now();

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model/durability/serverrecord.h"
+#include "model/topology/fleet.h"
+
+namespace baton {
+
+// Which servers DurabilityKeeper works on.
+
+QList<ServerPtr> reachableReplicas(const Cluster &cluster, const InstanceKey &master);
+
+/// The master's replicas, and those in its record. One of these may just have been attached, and still be shown in another cluster.
+QList<InstanceKey> replicasToAsk(const Cluster &cluster, const InstanceKey &master, const ServerRecord &record);
+
+/// Whether it is a former master, or a candidate that was not promoted, with a record that it no longer needs.
+bool hasLeftoverRecord(const Server &server);
+
+} // namespace baton
