@@ -25,6 +25,14 @@ namespace baton {
 
 namespace {
 
+/// MySQLTopologyReadTimeoutSeconds is ten minutes by default. A lost response must not hold up a fence or its record for so long.
+LinkOptions withShortTimeout(LinkOptions options)
+{
+    constexpr int kSeconds = 10;
+    options.readTimeoutSeconds = std::min(options.readTimeoutSeconds, kSeconds);
+    return options;
+}
+
 /// The names of its binary logs that hold those transactions, where the server tells and still has them.
 QString logsText(Session &session, const Instance &demoted, const Divergence &own)
 {
@@ -71,7 +79,7 @@ Status Recoverer::cutOff(const InstanceKey &master) const
 {
     const FleetPtr fleet = m_parts.watch.fleet();
     const ServerPtr server = fleet->find(master);
-    const std::unique_ptr<Session> link = m_parts.connect(master, settings()->link);
+    const std::unique_ptr<Session> link = m_parts.connect(master, withShortTimeout(settings()->link));
     QString inTheWay = QStringLiteral("it cannot be made read-only");
     for (const Deadline deadline{m_parts.clock.now() + 5s}; server && !deadline.passed(m_parts.clock.now());) {
         if (saysReadOnly(*link))
@@ -125,7 +133,7 @@ Result<WritingEnded> Recoverer::close(const Server &demoted, Session &link, cons
         if (saysReadOnly(link) || !isWrittenAbove(demoted.key()) || wasPromotedLast(demoted.key()))
             return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
     }
-    return endWriting(link, demoted.instance, m_parts.connect(demoted.key(), settings->link),
+    return endWriting(link, demoted.instance, m_parts.connect(demoted.key(), withShortTimeout(settings->link)),
                       settings->policy.useSuperReadOnly, inTheWay);
 }
 
@@ -168,6 +176,14 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
         return audit(QStringLiteral("fence"),
                      QStringLiteral("%1 accepts writes in a fenced cluster: %2").arg(key.toString(), ended.text));
     const std::optional<Recovery> recovery = endedRecoveryOf(key);
+    // What was known of it before lacks its last transactions.
+    ServerPtr readAgain;
+    for (const Deadline deadline{m_parts.clock.now() + 1min};
+         !ended.isCurrent && !readAgain && !m_stopping && !deadline.passed(m_parts.clock.now());) {
+        std::this_thread::sleep_for(500ms);
+        readAgain = asNow(key);
+    }
+    const Instance &demoted = readAgain ? readAgain->instance : ended.instance;
     QList<ServerPtr> others;
     for (const InstanceKey &participant : recovery ? recovery->participating : QList<InstanceKey>{}) {
         // A lost replica is left out: it may share transactions with the old master that no other server has.
@@ -185,10 +201,11 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
         if (const ServerPtr master = asNow(cluster->master()->key()))
             others.append(master);
     }
-    const std::unique_ptr<Session> link = m_parts.connect(key, settings()->link);
-    const std::optional<Divergence> own = divergenceFrom(others, ended.instance);
-    ServerJob job(key, m_parts.connect(key, settings()->link));
-    job.instance = ended.instance;
+    const LinkOptions options = withShortTimeout(settings()->link);
+    const std::unique_ptr<Session> link = m_parts.connect(key, options);
+    const std::optional<Divergence> own = ended.isCurrent || readAgain ? divergenceFrom(others, demoted) : std::nullopt;
+    ServerJob job(key, m_parts.connect(key, options));
+    job.instance = demoted;
     const QString persisted = recovery ? persistReadOnly(job) : QString();
     if (own && own->count == 0 && isBeingRebuilt(m_parts.plans, key))
         return;
@@ -197,8 +214,8 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
             || recovery->code == AnalysisCode::DeadCoMasterAndSomeReplicas);
     const QString message = beginningOfReturn(key)
         + QStringLiteral("%1; %2%3")
-              .arg(ended.text + persisted, divergenceText(*link, ended.instance, own),
-                   wasPair ? stopMixing(*link, ended.instance, own) : QString());
+              .arg(ended.text + persisted, divergenceText(*link, demoted, own),
+                   wasPair ? stopMixing(*link, demoted, own) : QString());
     audit(QStringLiteral("fence-demoted-master"), message);
     if (!recovery)
         return;

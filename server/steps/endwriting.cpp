@@ -143,14 +143,13 @@ Result<WritingEnded> endWriting(Session &link, const Instance &demoted, std::uni
         BATON_CHECK(makeReadOnly(withNewId));
         BATON_CHECK(checkIsDemoted(link, withNewId));
     }
-    // An error does not matter here: the server is read-only in any case.
-    (void)job.look();
+    const bool isCurrent = job.look().ok(); // the server is read-only in any case
     QString text = QStringLiteral("made read-only");
     if (ended > 0)
         text += QStringLiteral("; %1 sessions that kept it from being so were ended").arg(ended);
     if (const Status events = endEvents(job); !events.ok())
         text += QStringLiteral("; a scheduled event is still on: %1").arg(events.error().message);
-    return WritingEnded{job.instance, text};
+    return WritingEnded{job.instance, text, true, isCurrent};
 }
 
 } // namespace baton

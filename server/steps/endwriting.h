@@ -9,8 +9,9 @@ namespace baton {
 /// A demoted master that takes no more writes, as it is then.
 struct WritingEnded {
     Instance instance;
-    QString text;        ///< what was done, in words
-    bool changed = true; ///< it took writes, or might have
+    QString text;          ///< what was done, in words
+    bool changed = true;   ///< it took writes, or might have
+    bool isCurrent = true; ///< false: it could not be read afterwards, and `instance` may be from before its failure
 };
 
 /// Also false when the server does not answer.
