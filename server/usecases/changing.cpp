@@ -58,22 +58,21 @@ Error nothingDone(const Error &error)
         : error;
 }
 
-/// A change may be impossible only because another operation works on its servers just now, so the refusal names that one.
+/// A change may be impossible only because a job works on its servers, so the refusal names that job.
 Error withClaim(const ChangeParts &parts, const ChangeOrder &order, const Error &refusal)
 {
-    if (refusal.code == ErrorCode::InvalidArgument)
-        return refusal;
     const Status free = parts.serverClaims.checkUnclaimed({order.server, order.destination}, order.by);
     return free.ok() ? refusal : Error{refusal.code, refusal.message + QStringLiteral(". ") + free.error().message};
 }
 
+constexpr Duration kWaitForRepairs = 20s;
+
 /// A person's order waits for Baton's own repairs of these servers, which are short. Returns whether the servers are free then.
-bool outwaitsRepairs(const ChangeParts &parts, const ChangeOrder &order, const QList<InstanceKey> &servers)
+bool outwaitsRepairs(const ChangeParts &parts, const ChangeOrder &order, const QList<InstanceKey> &servers,
+                     const Deadline &deadline)
 {
-    constexpr Duration kLongest = 20s;
     if (order.orderer != Orderer::Person)
         return false;
-    const Deadline deadline{parts.clock.now() + kLongest};
     while (!parts.plans.repairsOf(servers).valueOr({}).isEmpty() && !deadline.passed(parts.clock.now()))
         std::this_thread::sleep_for(50ms);
     return parts.plans.areFree(servers).ok();
@@ -343,40 +342,54 @@ ChangeEnd TopologyChanges::carryOut(const ChangeOrder &order, const QString &con
 {
     if (std::optional<ChangeEnd> earlier = earlierEnd(request))
         return *std::move(earlier);
+    ChangeEnd end = unlessStopping([&] { return planAndRun(order, confirmed, request, [] { return true; }); });
+    // When nothing was begun, another node may have received the same request first.
+    const bool isBegun = !end.plan.stages.isEmpty() && !end.outdated;
+    return isBegun ? end : earlierEnd(request).value_or(end);
+}
+
+ChangeEnd TopologyChanges::carryOutIf(const ChangeOrder &order, const std::function<bool()> &isAdmitted)
+{
+    return unlessStopping([&] { return planAndRun(order, {}, {}, isAdmitted); });
+}
+
+ChangeEnd TopologyChanges::unlessStopping(const std::function<ChangeEnd()> &change)
+{
     {
         const std::lock_guard lock(m_mutex);
         if (m_stopping)
             return {Error{ErrorCode::Conflict, QStringLiteral("Baton is being stopped"), 0}};
         ++m_running;
     }
-    ChangeEnd end = planAndRun(order, confirmed, request);
-    {
-        const std::lock_guard lock(m_mutex);
-        --m_running;
-        m_ended.notify_all();
-    }
-    // When nothing was begun, another node may have received the same request first.
-    const bool isBegun = !end.plan.stages.isEmpty() && !end.outdated;
-    return isBegun ? end : earlierEnd(request).value_or(end);
+    ChangeEnd end = change();
+    const std::lock_guard lock(m_mutex);
+    --m_running;
+    m_ended.notify_all();
+    return end;
 }
 
-ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &confirmed, const ChangeRequest &request)
+ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &confirmed, const ChangeRequest &request,
+                                      const std::function<bool()> &isAdmitted)
 {
     constexpr int kTries = 3;
     const auto settings = m_settings.get();
     ServerJobs jobs(m_parts.clock, m_parts.pool, settings->link, m_parts.connect);
     Result<Plan> plan = planNow(jobs, order, settings->policy);
+    const Deadline patience{m_parts.clock.now() + kWaitForRepairs};
     for (int attempt = 1;; ++attempt) {
+        if (!isAdmitted())
+            return {Error{ErrorCode::Conflict, QStringLiteral("a blocker has been set since it was planned"), 0}};
         const auto plansAgain = [&](const QList<InstanceKey> &busy) {
-            if (attempt == kTries || !outwaitsRepairs(m_parts, order, busy))
+            if (attempt == kTries || !outwaitsRepairs(m_parts, order, busy, patience))
                 return false;
             plan = planNow(jobs, order, settings->policy);
             return true;
         };
         if (!plan.ok()) {
+            if (plan.error().code == ErrorCode::InvalidArgument)
+                return {plan.error()};
             const QList<InstanceKey> named{order.server, order.destination};
-            const Status free =
-                plan.error().code == ErrorCode::InvalidArgument ? Status(Done{}) : m_parts.plans.areFree(named);
+            const Status free = m_parts.plans.areFree(named);
             if (!free.ok() && plansAgain(named))
                 continue;
             return {free.ok() ? withClaim(m_parts, order, plan.error()) : free.error()};
@@ -421,7 +434,7 @@ ChangeEnd TopologyChanges::planAndRun(const ChangeOrder &order, const QString &c
         // The stored plan keeps other changes away from these servers. Plan again, since one may have moved or claimed them just before.
         Result<Plan> again = planNow(jobs, plan->order, settings->policy);
         if (again.ok() && again->hash() == plan->hash() && again->stays == plan->stays
-            && m_parts.serverClaims.check(*again).ok()) {
+            && m_parts.serverClaims.check(*again).ok() && isAdmitted()) {
             ChangeEnd end = run(jobs, claim, uid, *again, settings->policy, !confirmed.isEmpty());
             (void)m_parts.requests.end(request);
             return end;

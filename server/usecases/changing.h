@@ -23,6 +23,8 @@ public:
     Result<Plan> preview(const ChangeOrder &order) override;
     ChangeEnd carryOut(const ChangeOrder &order, const QString &confirmed = {},
                        const ChangeRequest &request = {}) override;
+    /// For Baton's own orders. Planning can take seconds, so `isAdmitted` is asked just before the first step.
+    ChangeEnd carryOutIf(const ChangeOrder &order, const std::function<bool()> &isAdmitted);
     ChangeEnd toldAgain(const ChangeRequest &request, const Error &why) override;
     Result<InstanceKey> successorOf(const InstanceKey &master, const Error &why) override;
     /// Accepts nothing more, and returns when the running changes have ended. Its ChangeParts must work until then.
@@ -37,7 +39,9 @@ private:
     Result<Plan> planNow(ServerJobs &jobs, const ChangeOrder &order, const Policy &policy);
     std::optional<ChangeEnd> earlierEnd(const ChangeRequest &request);
     Result<ChangeEnd> awaitEnd(const QString &uid);
-    ChangeEnd planAndRun(const ChangeOrder &order, const QString &confirmed, const ChangeRequest &request);
+    ChangeEnd unlessStopping(const std::function<ChangeEnd()> &change);
+    ChangeEnd planAndRun(const ChangeOrder &order, const QString &confirmed, const ChangeRequest &request,
+                         const std::function<bool()> &isAdmitted);
     ChangeEnd run(ServerJobs &jobs, PlanClaim &claim, const QString &uid, const Plan &plan, const Policy &policy,
                   bool isConfirmed);
     void close(const QString &uid, const TakeoverEnd &end);

@@ -25,7 +25,8 @@ std::optional<Status> rebuildOldMaster(Services &services, const InstanceKey &fo
         || wasLostByOrchestrator(services.database, former).valueOr(true))
         return std::nullopt;
     const ChangeEnd end =
-        services.changes.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), former));
+        services.changes.carryOutIf(automaticOrder(Orderer::RejoinOldMaster, kRebuildCommand.toString(), former),
+                                    [&] { return services.admit(AutoAction::Rebuild, former); });
     return end.plan.stages.isEmpty() ? std::nullopt : std::optional(end.status);
 }
 
@@ -51,7 +52,9 @@ Repairer::Parts Services::repairParts(const QString &nodeHost)
 {
     return {clock,
             [this] { return watch.fleet(); },
-            [this](const ChangeOrder &order) { return changes.carryOut(order).status; },
+            [this](const ChangeOrder &order, const std::function<bool()> &isAdmitted) {
+                return changes.carryOutIf(order, isAdmitted).status;
+            },
             [this](const InstanceKey &former) { return rebuildOldMaster(*this, former); },
             [this](const InstanceKey &replica) { return recoverer.standsReplaced(replica); },
             [this, nodeHost](const InstanceKey &server) { return reviewRepair(*this, server, nodeHost); },

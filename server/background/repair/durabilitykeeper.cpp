@@ -184,8 +184,9 @@ bool DurabilityKeeper::endPolicy(const InstanceKey &master)
     // The policy passes to another server in a master change, which may begin at any moment.
     const auto keepsMaster = [&] {
         const ServerPtr now = m_parts.watch.fleet()->find(master);
+        const auto activity = activityAt(master);
         return now && (now->isCoMaster || !now->instance.replication.master.isValid()) && !isLostInRecovery(now->marks)
-            && !activityAt(master).valueOr({}).isMasterChangeOpen;
+            && activity.ok() && !activity->isMasterChangeOpen;
     };
     m_parts.watch.awaitSeen({master}, m_parts.clock.now());
     const ServerPtr server = m_parts.watch.fleet()->find(master);

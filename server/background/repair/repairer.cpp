@@ -55,14 +55,15 @@ void Repairer::tick(const Admit &admit)
 Attempts::End Repairer::attempt(const InstanceKey &server, const RepairNeed &need, const Admit &admit) const
 {
     const auto order = [&](QStringView command) {
-        return m_parts.carryOut(automaticOrder(Orderer::Baton, command.toString(), server));
+        return m_parts.carryOut(automaticOrder(Orderer::Baton, command.toString(), server),
+                                [&] { return admit(actionOf(need.kind), server); });
     };
     const QString name = server.toString(), master = need.master.toString();
     switch (need.kind) {
     case RepairKind::Rejoin:
         return endOfRepair(rejoin(server, admit), name + u" stays read-only and without a master (RejoinOldMaster)"_s);
     case RepairKind::Move:
-        return endOfRepair(move(server, need.master),
+        return endOfRepair(move(server, need.master, admit),
                            name + u" stays below a master that was replaced (RejoinOldMaster)"_s);
     case RepairKind::RestartAfterTest:
         return endOfRepair(order(u"start-replica"),
@@ -83,25 +84,30 @@ Attempts::End Repairer::attempt(const InstanceKey &server, const RepairNeed &nee
 
 Status Repairer::rejoin(const InstanceKey &server, const Admit &admit) const
 {
-    Status done = m_parts.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRejoinCommand.toString(), server));
+    Status done = m_parts.carryOut(automaticOrder(Orderer::RejoinOldMaster, kRejoinCommand.toString(), server),
+                                   [&] { return admit(AutoAction::Rejoin, server); });
     if (!done.ok() && admit(AutoAction::Rebuild, server))
         return m_parts.rebuild(server).value_or(done);
     return done;
 }
 
-Status Repairer::move(const InstanceKey &replica, const InstanceKey &master) const
+Status Repairer::move(const InstanceKey &replica, const InstanceKey &master, const Admit &admit) const
 {
     const Orderer orderer = m_policy.get()->rejoinOldMaster ? Orderer::RejoinOldMaster : Orderer::Baton;
     const FleetPtr fleet = m_parts.fleet();
     const ServerPtr late = fleet->find(replica), successor = fleet->find(master);
     if (late && successor)
         BATON_CHECK(mayFollow(*late, *successor, m_parts.wasReplaced(replica)));
-    BATON_CHECK(m_parts.carryOut(automaticOrder(orderer, u"relocate"_s, replica, master)));
+    BATON_CHECK(m_parts.carryOut(automaticOrder(orderer, u"relocate"_s, replica, master),
+                                 [&] { return admit(AutoAction::Rejoin, replica); }));
     // A failover may have stopped its replication, and then not reached it to start it again.
     const ServerPtr moved = m_parts.fleet()->find(replica);
     const bool runs = moved && moved->instance.replication.ioThread != ThreadState::Stopped
         && moved->instance.replication.sqlThread != ThreadState::Stopped;
-    return runs ? Status(Done{}) : m_parts.carryOut(automaticOrder(orderer, u"start-replica"_s, replica));
+    if (runs)
+        return Done{};
+    // It belongs to the move, and a blocker does not interrupt a running action.
+    return m_parts.carryOut(automaticOrder(orderer, u"start-replica"_s, replica), [] { return true; });
 }
 
 Attempts::End Repairer::finishStored(const InstanceKey &server, const InstanceKey &master, const Admit &admit) const
@@ -113,9 +119,12 @@ Attempts::End Repairer::finishStored(const InstanceKey &server, const InstanceKe
     // A detached replica is a cluster of its own, which the blockers of its master would not cover.
     const FleetPtr fleet = m_parts.fleet();
     const bool isApart = fleet->clusterOf(server) != fleet->clusterOf(master);
-    if (!*isDue || !admit(AutoAction::Repair, server) || (isApart && !admit(AutoAction::Repair, master)))
+    const auto isAdmitted = [&] {
+        return admit(AutoAction::Repair, server) && (!isApart || admit(AutoAction::Repair, master));
+    };
+    if (!*isDue || !isAdmitted())
         return {2s};
-    const Status done = m_parts.carryOut(automaticOrder(Orderer::Baton, kRepairCommand.toString(), server));
+    const Status done = m_parts.carryOut(automaticOrder(Orderer::Baton, kRepairCommand.toString(), server), isAdmitted);
     return done.ok() ? Attempts::End{1s} : endOfRepair(done, consequence);
 }
 

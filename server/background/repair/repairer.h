@@ -19,7 +19,8 @@ public:
     struct Parts {
         const Clock &clock;
         std::function<FleetPtr()> fleet;
-        std::function<Status(const ChangeOrder &)> carryOut;
+        /// Does not begin if the function returns false once the order is planned.
+        std::function<Status(const ChangeOrder &, const std::function<bool()> &isAdmitted)> carryOut;
         /// For an old master that cannot rejoin. Nothing if no rebuild was begun.
         std::function<std::optional<Status>(const InstanceKey &)> rebuild;
         /// Whether its newest recovery replaced it.
@@ -40,7 +41,7 @@ public:
 private:
     Attempts::End attempt(const InstanceKey &server, const RepairNeed &need, const Admit &admit) const;
     Status rejoin(const InstanceKey &server, const Admit &admit) const;
-    Status move(const InstanceKey &replica, const InstanceKey &master) const;
+    Status move(const InstanceKey &replica, const InstanceKey &master, const Admit &admit) const;
     Attempts::End finishStored(const InstanceKey &server, const InstanceKey &master, const Admit &admit) const;
 
     const Parts m_parts;

@@ -11,7 +11,10 @@ inline Repairer::Parts repairParts(const Clock &clock, std::function<FleetPtr()>
                                    std::function<Status(const ChangeOrder &)> carryOut)
 {
     const auto no = [](const InstanceKey &) { return false; };
-    return {clock, std::move(fleet), std::move(carryOut), [](const InstanceKey &) { return std::nullopt; }, no, no, no};
+    const auto admitted = [carryOut = std::move(carryOut)](const ChangeOrder &order, const std::function<bool()> &) {
+        return carryOut(order);
+    };
+    return {clock, std::move(fleet), admitted, [](const InstanceKey &) { return std::nullopt; }, no, no, no};
 }
 
 inline Policy withRejoinOldMaster(bool isOn)
