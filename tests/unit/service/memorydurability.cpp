@@ -162,8 +162,7 @@ QString MemoryLife::killWhileApplying(const QString &master, const QString & /*o
     for (int looks = 0; looks < 200 && !applies(); ++looks)
         VirtualTime::pass(100ms);
     m_world.servers.with(host, [&holder](MemoryServer &one) { one.lag = holder->second.lag; });
-    if (!applies())
-        m_stopped << host;
+    m_stopped << host; // a rollback stops its SQL thread again
     (void)killBaton({}, {});
     return m_steps % 2 == 0 ? boot(master, {}) : QString();
 }

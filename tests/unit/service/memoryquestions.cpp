@@ -89,7 +89,9 @@ QString MemoryLife::rest()
         return m_rules.violations.join(u'\n');
     if (m_service->raft) {
         m_service->raft->loseQuorumAt(0, false);
-        if (const QStringList tables = m_service->raft->differences(); wrong.isEmpty() && !tables.isEmpty())
+        constexpr int kStepsPerComparison = 5; // it reads all rows of three stores
+        const QStringList tables = m_steps % kStepsPerComparison == 0 ? m_service->raft->differences() : QStringList();
+        if (wrong.isEmpty() && !tables.isEmpty())
             wrong << u"the stores of the raft nodes differ in %1"_s.arg(tables.join(u", "));
     }
     if (wrong.isEmpty())
@@ -137,6 +139,7 @@ void MemoryLife::settle()
         if (seen.follows(host)) {
             m_outside.remove(host);
             m_leftBehind.remove(host);
+            m_stopped.remove(host);
         }
         // Its position no longer tells of them once it has written as a master.
         if (server.isMariaDb())

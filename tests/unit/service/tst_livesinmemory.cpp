@@ -142,6 +142,23 @@ private Q_SLOTS:
         live(719, 2, acts.size(), acts);
     }
 
+    void withRaft_data()
+    {
+        QTest::addColumn<int>("seed");
+        QTest::addColumn<QString>("acts");
+        QTest::newRow("cut off while the old master's return is recorded")
+            << 6 << u"tear a; disable; renumber a & isolate-baton 23"_s;
+        QTest::newRow("paused while a rebuild is planned")
+            << 18 << u"maintenance a; last c; boot a & baton 128; hang b & doubt 27; lift; pause; pause"_s;
+    }
+    void withRaft()
+    {
+        QFETCH(int, seed);
+        QFETCH(QString, acts);
+        const QStringList given = acts.split(u"; "_s);
+        live(quint32(seed), 3, given.size(), given);
+    }
+
 private:
     static inline DurabilityPolicy s_policy = DurabilityPolicy::Unmanaged;
 
