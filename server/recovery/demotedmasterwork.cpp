@@ -195,7 +195,8 @@ void Recoverer::recordClosed(const InstanceKey &key, const WritingEnded &ended) 
     if (const ServerPtr successor = recovery ? asNow(recovery->successor) : nullptr)
         others.append(successor);
     else if (const ServerPtr later = baton::successorOf(*fleet, key))
-        others.append(later);
+        others << later << asNow(later->key()); // a new leader may not have probed it yet
+    others.removeAll(nullptr);
     // It may have rejoined long ago, and replicate from a later master.
     if (const ClusterPtr cluster = clusterOf(key); server && cluster && hasHandedOver(*cluster, *server)) {
         if (const ServerPtr master = asNow(cluster->master()->key()))
