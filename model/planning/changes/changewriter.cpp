@@ -4,6 +4,7 @@
 
 #include "model/gtid/transactions.h"
 #include "model/planning/acknowledgersteps.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/planning/changes/skippedtags.h"
 #include "model/planning/channels.h"
 #include "model/planning/enforcedsemisync.h"
@@ -387,8 +388,25 @@ Status ChangeWriter::reattach(const InstanceKey &key)
     return Done{};
 }
 
+/// The handshake of a replica takes about 20 round trips, and no client waits for a server that returns to its cluster.
+static void allowSlowHandshakes(Plan &plan)
+{
+    constexpr Duration kRejoinBudget = 15s;
+    const ChangeOrder &order = plan.order;
+    const bool isAutomaticMove = order.command == u"relocate" && order.orderer != Orderer::Person;
+    if (order.command != kRejoinCommand && order.command != kRepairCommand && !isAutomaticMove)
+        return;
+    for (Stage &stage : plan.stages) {
+        for (Step &step : stage.steps) {
+            if ((step.kind == StepKind::Attach || step.kind == StepKind::PointTo) && step.budget == kChangeBudget)
+                step.budget = kRejoinBudget;
+        }
+    }
+}
+
 void ChangeWriter::finish()
 {
+    allowSlowHandshakes(m_plan);
     m_writer.dropEmptyStages();
     nameChannels(m_plan, [this](const InstanceKey &key) { return m_fleet.find(key); });
     nameManagedMasters(m_plan, [this](const InstanceKey &key) { return m_fleet.find(key); });

@@ -15,9 +15,6 @@ namespace baton {
 
 namespace {
 
-/// The handshake of a replica takes about 20 round trips, and no client waits for a rejoin.
-constexpr Duration kRejoinBudget = 15s;
-
 Result<ServerPtr> newMaster(const Change &change)
 {
     if (change.destination.isValid())
@@ -207,7 +204,6 @@ Status rejoin(const Change &change)
                     OnFailure::Abort);
     Step &attach = change.writer.attachFormerMaster(former, master->key(), OnFailure::Abort);
     attach.by = accountHolder(change.fleet, master);
-    attach.budget = kRejoinBudget;
     stages.stage(QStringLiteral("End its downtime"));
     stages.step(StepKind::EndDowntime, former.key(), QStringLiteral("It can take over again."), OnFailure::Continue);
     change.writer.plan().summary = QStringLiteral("Rejoin %1 as a replica of %2, which has taken over from it.")

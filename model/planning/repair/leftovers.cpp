@@ -30,6 +30,11 @@ bool changesSource(StepKind kind)
         || kind == ReattachMasterHost || kind == ResetReplication || kind == Clone;
 }
 
+bool givesSource(StepKind kind)
+{
+    return kind == StepKind::PointTo || kind == StepKind::Match || kind == StepKind::Attach;
+}
+
 bool changesThreads(StepKind kind)
 {
     return kind == StepKind::StopReceiver || kind == StepKind::StopReplication || kind == StepKind::StartReplication;
@@ -158,16 +163,21 @@ QList<InstanceKey> sourcesDuring(const PlanEnd &end, const InstanceKey &server)
     return sources;
 }
 
+PendingRepair replicating(const InstanceKey &source, Threads threads)
+{
+    return {.source = source,
+            .startsIoThread = threads == Threads::Both || threads == Threads::Receiver,
+            .startsSqlThread = threads == Threads::Both || threads == Threads::Applier};
+}
+
 /// The steps after a promotion that give a server its new source, or take the new master's away.
 void addUnfinishedSteps(Repairs &repairs, const PlanEnd &end)
 {
     const Plan &plan = end.plan;
     const auto add = [&](const InstanceKey &server, const InstanceKey &source, Threads threads) {
-        repairs.insert(server,
-                       {.source = source,
-                        .interimSources = sourcesDuring(end, server),
-                        .startsIoThread = threads == Threads::Both || threads == Threads::Receiver,
-                        .startsSqlThread = threads == Threads::Both || threads == Threads::Applier});
+        PendingRepair repair = replicating(source, threads);
+        repair.interimSources = sourcesDuring(end, server);
+        repairs.insert(server, repair);
     };
     const auto isLost = [&plan](const InstanceKey &server) {
         const auto account = std::ranges::find(plan.replicas, server, &ReplicaAccount::key);
@@ -182,15 +192,28 @@ void addUnfinishedSteps(Repairs &repairs, const PlanEnd &end)
                 step.other = plan.successor;
                 step.starts = Threads::None;
             }
-            const bool attaches =
-                step.kind == StepKind::PointTo || step.kind == StepKind::Match || step.kind == StepKind::Attach;
             if (isDoneIn(end, step) || end.left.contains(step.target))
                 continue;
             if (step.kind == StepKind::ResetReplication && step.target == plan.successor)
                 add(step.target, {}, Threads::None);
-            else if (attaches && step.other == plan.successor)
+            else if (givesSource(step.kind) && step.other == plan.successor)
                 add(step.target, plan.successor, threadsToStart(step, end.steps));
         }
+    }
+}
+
+/// A rejoin can fail after the server has got its new source, and then nothing else would start its replication. It is not detached
+/// again, because it may replicate and acknowledge already. The repair does nothing to a server without that source.
+void addUnfinishedRejoin(Repairs &repairs, const PlanEnd &end)
+{
+    for (const StepRecord &record : end.unrestored) {
+        const Step &step = record.step;
+        if (!givesSource(step.kind))
+            continue;
+        PendingRepair repair = replicating(step.other, threadsToStart(step, end.steps));
+        repair.since = end.at;
+        repair.master = step.other;
+        repairs.insert(step.target, repair);
     }
 }
 
@@ -210,6 +233,8 @@ Repairs repairsAfter(const PlanEnd &end)
         repair.since = end.at;
         repair.master = masterAfter(end);
     }
+    if (end.plan.order.command == kRejoinCommand)
+        addUnfinishedRejoin(repairs, end);
     return repairs;
 }
 

@@ -116,6 +116,37 @@ private Q_SLOTS:
         }
     }
 
+    void aRejoinThatCannotBeRolledBackIsFinished()
+    {
+        Plan plan;
+        plan.order = {u"rejoin"_s, keyOf(u"a"_s)};
+        StepRecord attach;
+        attach.step.kind = StepKind::Attach;
+        attach.step.target = keyOf(u"a"_s);
+        attach.step.other = keyOf(u"m"_s);
+        const PendingRepair expected{
+            .master = keyOf(u"m"_s), .source = keyOf(u"m"_s), .startsIoThread = true, .startsSqlThread = true};
+        QVERIFY(repairsAfter({.plan = plan, .steps = {attach}, .unrestored = {attach}}).value(keyOf(u"a"_s))
+                == expected);
+        QVERIFY(repairsAfter({.plan = plan, .steps = {attach}}).isEmpty());
+    }
+
+    void anAutomaticMoveWaitsForASlowHandshake()
+    {
+        C c;
+        const auto budgetOf = [&c](const ChangeOrder &order) {
+            const Plan plan = planChange(snapshotOf(c.cluster()), order, c.policy).valueOr({});
+            const QList<StepRecord> steps = doneBefore(plan, StepKind::Clone);
+            const auto move =
+                std::ranges::find(steps, StepKind::PointTo, [](const StepRecord &one) { return one.step.kind; });
+            return move == steps.end() ? Duration() : move->step.budget;
+        };
+        ChangeOrder order{u"relocate"_s, keyOf(u"a"_s), keyOf(u"b"_s)};
+        QCOMPARE(budgetOf(order), Duration(5s));
+        order.orderer = Orderer::RejoinOldMaster;
+        QCOMPARE(budgetOf(order), Duration(15s));
+    }
+
     void aThreadThatThePlanHasNotStoppedIsNotStarted()
     {
         C c;

@@ -67,6 +67,8 @@ void MemoryLife::expectCommitsToResume(const QString &master, const QString &sit
     bool completes = false;
     for (int second = 0; second < 10; ++second) {
         VirtualTime::pass(1s);
+        if (const QString now = look().master; !now.isEmpty() && now != master) // by a scheduled switchover
+            return;
         // A real server logs no further commits while a few groups wait.
         completes = m_world.servers.state(master).waitingCommits == 0 && m_world.servers.write(master) == 1;
     }

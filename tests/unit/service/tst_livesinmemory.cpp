@@ -142,21 +142,27 @@ private Q_SLOTS:
         live(719, 2, acts.size(), acts);
     }
 
-    void withRaft_data()
+    void withSeveralNodes_data()
     {
+        QTest::addColumn<int>("nodes");
         QTest::addColumn<int>("seed");
         QTest::addColumn<QString>("acts");
         QTest::newRow("cut off while the old master's return is recorded")
-            << 6 << u"tear a; disable; renumber a & isolate-baton 23"_s;
+            << 3 << 6 << u"tear a; disable; renumber a & isolate-baton 23"_s;
         QTest::newRow("paused while a rebuild is planned")
-            << 18 << u"maintenance a; last c; boot a & baton 128; hang b & doubt 27; lift; pause; pause"_s;
+            << 3 << 18 << u"maintenance a; last c; boot a & baton 128; hang b & doubt 27; lift; pause; pause"_s;
+        QTest::newRow("cut off in the middle of a rejoin")
+            << 2 << 55
+            << u"switch b & 85 relocate d b; disable; stop-job abort; schedule a & backend 168; lift; silence-dns b; "
+               "boot b & isolate-baton 292"_s;
     }
-    void withRaft()
+    void withSeveralNodes()
     {
+        QFETCH(int, nodes);
         QFETCH(int, seed);
         QFETCH(QString, acts);
         const QStringList given = acts.split(u"; "_s);
-        live(quint32(seed), 3, given.size(), given);
+        live(quint32(seed), nodes, given.size(), given);
     }
 
 private:
