@@ -38,10 +38,18 @@ bool PlanRunner::passCheckpoint(int stage)
     return outcome.status.ok();
 }
 
-/// Replaces the plan by one that is made from new answers of its servers.
-StepOutcome PlanRunner::planAgain()
+/// Replaces the plan by one that is made from new answers of its servers. `silent` have just been ruled out because they did not respond.
+/// The fault may have been on Baton's side, so they get a second attempt if transactions would be lost without them.
+StepOutcome PlanRunner::planAgain(const QSet<InstanceKey> &silent)
 {
     Result<Plan> again = m_delegate.planAgain(m_lessons);
+    const QSet<InstanceKey> retried = silent - m_triedTwice;
+    if (!retried.isEmpty() && again.ok() && again->knownLoss > m_result.plan.knownLoss) {
+        m_triedTwice += retried;
+        for (const InstanceKey &key : retried)
+            m_lessons.unable.remove(key);
+        again = m_delegate.planAgain(m_lessons);
+    }
     StepOutcome outcome;
     if (!again.ok()) {
         outcome = {again.error(), again.error().message};
@@ -74,6 +82,7 @@ bool PlanRunner::chooseAnother(const QList<Ended> &ended)
     };
     if (std::none_of(ended.cbegin(), ended.cend(), isWrong))
         return false;
+    QSet<InstanceKey> silent;
     for (const Ended &one : ended) {
         const Step &step = one.record.step;
         if (!isWrong(one))
@@ -86,6 +95,8 @@ bool PlanRunner::chooseAnother(const QList<Ended> &ended)
             step.other.isValid() && step.text != kFromNewerVersion && one.status.error().code != ErrorCode::Conflict;
         const InstanceKey atFault = one.silent.isValid() ? one.silent : others ? step.other : step.target;
         m_lessons.unable.insert(atFault, one.record.outcome);
+        if (one.silent.isValid())
+            silent << one.silent;
     }
     bool complete = true;
     for (const Ended &one : ended) {
@@ -102,7 +113,7 @@ bool PlanRunner::chooseAnother(const QList<Ended> &ended)
     }
     if (m_handedOver)
         return false;
-    const StepOutcome outcome = planAgain();
+    const StepOutcome outcome = planAgain(silent);
     if (!outcome.status.ok())
         m_result.errors.append(outcome.text);
     return outcome.status.ok();

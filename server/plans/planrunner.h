@@ -133,7 +133,7 @@ private:
     void endEarly(int index, const QList<Ended> &ended);
     bool movedNobody() const;
     bool passCheckpoint(int stage);
-    StepOutcome planAgain();
+    StepOutcome planAgain(const QSet<InstanceKey> &silent = {});
     bool chooseAnother(const QList<Ended> &ended);
     QList<Ended> runStage(int index);
     Ended runOne(int stage, const Step &step);
@@ -189,6 +189,7 @@ private:
     QSet<int> m_alreadyDone;        ///< ids of the newest revision that need not be repeated
     Mailbox<Decision> m_unstored;   ///< see Execution::unstored
     Lessons m_lessons;
+    QSet<InstanceKey> m_triedTwice;  ///< servers that did not respond during a step, and got a second attempt
     QList<InstanceKey> m_unprepared; ///< servers that get no new master, because a step before that failed
 };
 
