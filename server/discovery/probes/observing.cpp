@@ -267,6 +267,8 @@ Server afterMissedDeadline(const Server &before, Mono sent, Mono now)
 {
     Server after = before;
     Observation &seen = after.observation;
+    if (seen.contact == Contact::Unreachable && seen.triedAnew == kNever) // so this probe opens a new connection
+        seen.triedAnew = sent;
     seen.contact = Contact::Hanging;
     seen.lastSent = sent;
     seen.errorNumber = 0;
