@@ -208,6 +208,13 @@ Status restoreLink(ServerJob &job, const QJsonObject &prior)
     return job.look();
 }
 
+/// Whether the threads can be started as before only by coordinates, because a start with GTID would discard the relay log.
+static bool startsByCoordinates(const Instance &replica, const QJsonObject &prior)
+{
+    const bool anyRan = prior.value(u"applier").toBool() || prior.value(u"receiver").toBool();
+    return anyRan && replica.threadsExist() && discardsOnStart(replica);
+}
+
 static StepOutcome startThreadsOf(ServerJob &job, const QJsonObject &prior)
 {
     if (!job.instance.threadsExist())
@@ -221,7 +228,7 @@ static StepOutcome startThreadsOf(ServerJob &job, const QJsonObject &prior)
         if (const Status looked = job.look(); !looked.ok())
             return failed(looked.error());
     }
-    const bool byCoordinates = discardsOnStart(job.instance);
+    const bool byCoordinates = startsByCoordinates(job.instance, prior);
     if (byCoordinates) {
         if (const Status kept = keepRelayLog(job, job.instance.replication.sqlDelay); !kept.ok())
             return failed(kept.error());
@@ -243,9 +250,11 @@ static StepOutcome startThreadsOf(ServerJob &job, const QJsonObject &prior)
 
 StepOutcome restartThreads(ServerJob &job, const QJsonObject &prior)
 {
-    const bool losesGtid = job.instance.threadsExist() && discardsOnStart(job.instance);
+    const bool losesGtid = startsByCoordinates(job.instance, prior);
+    // A process that ended during this rollback may have switched it off, and not stored the repair.
+    const bool hasLostGtid = GtidUse(prior.value(u"gtidUse").toInt()) != GtidUse::None && !job.instance.usesGtid();
     StepOutcome outcome = startThreadsOf(job, prior);
-    outcome.isIncomplete = losesGtid;
+    outcome.isIncomplete = losesGtid || hasLostGtid;
     if (losesGtid && outcome.status.ok())
         outcome.text += QStringLiteral(
             "; by coordinates until it has applied its relay log, which a start with GTID would discard");
