@@ -3,6 +3,7 @@
 //
 // MemoryLife under a durability policy. No acknowledged write may be lost then, unless a person has accepted that.
 #include "model/durability/serverrecord.h"
+#include "model/durability/upkeep.h"
 #include "tests/unit/service/memorylife.h"
 
 namespace baton::test {
@@ -34,7 +35,12 @@ bool MemoryLife::mayRefuseFailover(const QString &master)
     const auto canTakeOver = [&](const auto &one) {
         return isReplica(one.first) && one.second.link.acknowledges && !m_stopped.contains(one.first);
     };
-    return std::ranges::any_of(seen.away + seen.hanging, isReplica) || std::ranges::none_of(seen.servers, canTakeOver);
+    const auto hasJustStarted = [&](const auto &one) {
+        const Duration untilConfirmed = std::chrono::seconds(kShortestRunSeconds) + m_policy.instancePoll;
+        return isReplica(one.first) && one.second.started + untilConfirmed > m_stepBegan;
+    };
+    return std::ranges::any_of(seen.away + seen.hanging, isReplica) || std::ranges::any_of(seen.servers, hasJustStarted)
+        || std::ranges::none_of(seen.servers, canTakeOver);
 }
 
 /// The guarantee leaves it to the operator to start a master that Baton may not replace.

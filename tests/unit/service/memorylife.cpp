@@ -312,6 +312,7 @@ QString MemoryLife::live(const QString &act)
 {
     const QStringList parts = act.split(u" & "_s);
     ++m_steps;
+    m_stepBegan = m_world.clock.now();
     m_errantWrites.clear();
     for (const QString &host : m_world.hosts) {
         m_promotions[host] = m_rules.promotionsOf(host);

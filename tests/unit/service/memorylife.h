@@ -160,6 +160,7 @@ private:
     QString m_marked;                          ///< in the operator's downtime or maintenance
     QString m_nextHook = QStringLiteral("ok"); ///< see roll()
     int m_steps = 0;
+    Mono m_stepBegan = kNever;
     int m_addresses = 0;    ///< how many new IP addresses were given out
     bool m_isAlone = false; ///< nothing else happens beside the present act
     bool m_hasSemiSync = false;

@@ -88,6 +88,12 @@ private Q_SLOTS:
                "kill c; boot b; copy b"_s;
         QTest::newRow("the backend hangs in Baton's first second")
             << 448 << u"relocate b a & 77 hang d; relocate c a & baton 103; outage hanging"_s;
+        QTest::newRow("cut off while the only replica with the last commits applies them")
+            << 89
+            << u"switch d; later; switch a & baton 225; fence-and-restore d; schedule a & isolate-baton 206; "
+               "silence-dns d; relocate b a; kill a; errant c & backend 111; switch c; switch c & baton 32; "
+               "boot-read-only a; tear b & backend 115; slow-handshake b; pause; boot d & backend 253; outage "
+               "hanging; review; roll unrecorded & baton 10; later; boot e; last d & isolate-baton 139"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
@@ -110,6 +116,10 @@ private Q_SLOTS:
         QTest::newRow("starts the IO thread that it has stopped") << 2 << u"relocate b c & isolate-baton 80"_s;
         QTest::newRow("restores GTID") << 2 << u"rename; unapplied a"_s;
         QTest::newRow("finishes a promotion") << 3 << u"kill a & isolate-baton 130"_s;
+        QTest::newRow("restores GTID after the backend has failed in a rollback")
+            << 128
+            << u"later; forget-cluster a; roll ok & 18681 switch e; stop d & 3 relocate b c; switch c & isolate-baton"
+               " 127; stall e; partition a+b; switch b & backend 136; partition b+e; partition b+e; start d"_s;
         QTest::newRow("waits for a slow rejoin") << 2 << u"kill a; slow-handshake a"_s;
     }
     void theClusterRepairsItself()
@@ -140,6 +150,15 @@ private Q_SLOTS:
             "kill a & backend 78; baton; boot-read-only a & backend 69; boot-read-only c & 92 kill b; "
             "switch c; boot b & 58 switch d; tear d & 15 force a; boot d & backend 172"_s.split(u"; "_s);
         live(719, 2, acts.size(), acts);
+    }
+
+    /// Each probe of the dead master waits ten seconds for the name server.
+    void aSlowNewConnectionDoesNotHoldUpAFailover()
+    {
+        s_policy = DurabilityPolicy::Lossless;
+        const QStringList acts =
+            u"rename; last b; boot a & backend 74; later; unname b; kill c; boot c; silence-dns a"_s.split(u"; "_s);
+        live(115, 2, acts.size(), acts);
     }
 
     void withSeveralNodes_data()
