@@ -51,12 +51,16 @@ bool changesSemiSync(StepKind kind)
     return kind == StepKind::ChangeSemiSync || kind == StepKind::EnableSemiSync;
 }
 
-/// These commands exist to stop something, or work on a server that has no place to return to.
+bool stopsReplica(const Plan &plan)
+{
+    return plan.order.command == u"stop-replica" || plan.order.command == u"stop-replica-nice";
+}
+
+/// These commands exist to stop writes, or work on a server that has no place to return to.
 bool isNeverRestored(const Plan &plan)
 {
     const QString &command = plan.order.command;
-    return command == u"stop-replica" || command == u"stop-replica-nice" || command == kCloseCommand
-        || command == u"fence" || command == kRejoinCommand || command == kRebuildCommand;
+    return command == kCloseCommand || command == u"fence" || command == kRejoinCommand || command == kRebuildCommand;
 }
 
 bool replacesMaster(const Plan &plan)
@@ -139,7 +143,8 @@ PendingRepair repairOfRollback(const PlanEnd &end, const InstanceKey &server)
     }
     if (!ofReplication.isEmpty())
         restoreReplication(repair, ofServer(end.steps), ofReplication);
-    return repair;
+    // Its threads may stay stopped, as the command meant. But the rollback may have switched GTID off to start them.
+    return stopsReplica(plan) ? PendingRepair{.usesGtid = repair.usesGtid, .received = repair.received} : repair;
 }
 
 bool isDoneIn(const PlanEnd &end, const Step &step)

@@ -110,8 +110,10 @@ private Q_SLOTS:
         for (const QString &command : {u"stop-replica"_s, u"restart-replica"_s}) {
             const Plan plan = planChange(snapshotOf(c.cluster()), {command, keyOf(u"a"_s)}, c.policy).valueOr({});
             QList<StepRecord> steps = doneBefore(plan, StepKind::Clone);
-            steps.first().prior = {{u"master"_s, u"m:3306"_s}, {u"receiver"_s, true}};
+            steps.first().prior = {
+                {u"master"_s, u"m:3306"_s}, {u"receiver"_s, true}, {u"gtidUse"_s, int(GtidUse::MariaDb)}};
             const Repairs repairs = repairsAfter({.plan = plan, .steps = steps, .unrestored = steps});
+            QVERIFY(repairs.value(keyOf(u"a"_s)).usesGtid);
             QCOMPARE(repairs.value(keyOf(u"a"_s)).startsIoThread, command != u"stop-replica");
         }
     }
