@@ -52,6 +52,8 @@ QString jsonText(const JsonNode &node, const QString &indent = u"  "_s)
     return parts.isEmpty() ? u"{}"_s : u"{\n%1\n%2}"_s.arg(parts.join(u",\n"_s), indent);
 }
 
+constexpr QStringView kIntermediateFiltersKey = u"RecoverIntermediateMasterClusterFilters";
+
 /// Edits top-level keys as the service reads them: without regard to case, and the last one counts.
 struct ConfigEditor {
     JsonNode root;
@@ -169,6 +171,8 @@ Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &c
         config.set(u"MySQLTopologySSLSkipVerify"_s, on, u"The certificates of the servers are not verified."_s);
     config.setListed(u"RecoverMasterClusterFilters"_s, {u"alias="_s + cluster.alias}, cluster.autoFailover,
                      u"Clusters with automatic failover: alias=NAME, or * for all."_s);
+    if (const QString key = kIntermediateFiltersKey.toString(); !cluster.autoFailover && config.find(key))
+        config.setListed(key, {u"alias="_s + cluster.alias}, false, {});
     if (cluster.durability)
         setDurability(config, cluster.alias, *cluster.durability);
     if (const QString key = u"RequireSavedTransactions"_s; !config.find(key)) {
@@ -193,6 +197,19 @@ Result<ConfigChange> withKeys(const QByteArray &before, const QByteArray &keys)
                           parseDurabilityPolicy(policy.text).value_or(DurabilityPolicy::Unmanaged));
     }
     return ConfigChange{jsonText(config.root, {}) + u'\n', config.changes, QJsonDocument::fromJson(before).isNull()};
+}
+
+QJsonObject selfRepairKeys(const Cluster &cluster, const Policy &policy)
+{
+    QJsonObject keys;
+    if (!clusterMatches(policy.recoverMasterFilters, cluster.name, cluster.alias, cluster.formerNames))
+        return keys;
+    if (!policy.rejoinOldMaster)
+        keys.insert(u"RejoinOldMaster"_s, true);
+    QStringList filters = policy.recoverIntermediateMasterFilters;
+    if (!clusterMatches(filters, cluster.name, cluster.alias, cluster.formerNames))
+        keys.insert(kIntermediateFiltersKey, QJsonArray::fromStringList(filters << u"alias="_s + cluster.alias));
+    return keys;
 }
 
 Result<QString> credentialsText(const Credentials &login)

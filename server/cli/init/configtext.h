@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "model/durability/durabilitypolicy.h"
-#include "model/topology/instancekey.h"
+#include "model/policy.h"
+#include "model/topology/fleet.h"
 #include "server/config/credentials.h"
+
+#include <QJsonObject>
 
 namespace baton::init {
 
@@ -32,6 +34,9 @@ Result<ConfigChange> withCluster(const QByteArray &before, const ClusterSetup &c
 
 /// Sets the members of a JSON object in a configuration file's content. Of Durability, it adds the filters to those that are there.
 Result<ConfigChange> withKeys(const QByteArray &before, const QByteArray &keys);
+
+/// The keys that the configuration lacks for a cluster to repair itself under a durability policy. None if it has no automatic failover.
+QJsonObject selfRepairKeys(const Cluster &cluster, const Policy &policy);
 
 /// A file that gives the service exactly this login. InvalidArgument if the format cannot hold it.
 Result<QString> credentialsText(const Credentials &login);

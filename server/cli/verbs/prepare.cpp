@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/durability/eligibility.h"
 #include "model/json/jsontext.h"
 #include "model/json/jsonwriter.h"
 #include "model/text/simpleduration.h"
@@ -105,19 +106,25 @@ Result<Preparation> planPreparation(const Call &call, const init::ConfigFile &co
     using enum CureStage;
     Preparation plan;
     QJsonObject keys = call.arguments.proxy.isEmpty() ? QJsonObject() : haProxyKeys(*found.cluster, config.settings);
+    const auto addKeys = [&keys](const QJsonObject &more) {
+        for (const QString &key : more.keys())
+            keys.insert(key, more[key]);
+    };
     bool isAfterRestart = false;
     for (const Cure::Step &step : found.cure.steps) {
         isAfterRestart = isAfterRestart || step.stage == RestartReplicas || step.stage == RestartMaster;
         if (step.stage == Baton) {
-            const QJsonObject own = jsonFrom(u"{%1}"_s.arg(step.lines.join(u' ').chopped(1)));
-            for (const QString &key : own.keys())
-                keys.insert(key, own[key]);
+            addKeys(jsonFrom(u"{%1}"_s.arg(step.lines.join(u' ').chopped(1))));
             continue;
         }
         const bool needsPerson =
             isAfterRestart || QList{ByHand, MyCnf, OwnMyCnf, Switchover, RestartOldMaster}.contains(step.stage);
         (needsPerson ? plan.byPerson : plan.automatic).steps << step;
     }
+    const Policy &policy = config.settings.policy;
+    if (keys.contains(u"Durability")
+        || configuredDurability(*found.cluster, policy).policy != DurabilityPolicy::Unmanaged)
+        addKeys(init::selfRepairKeys(*found.cluster, policy));
     BATON_TRY(change, init::withKeys(config.content, jsonText(keys).toUtf8()));
     BATON_TRY(grants, grantsForBaton(call, config.settings, *found.cluster->master()));
     plan.keys = change;

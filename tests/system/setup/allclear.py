@@ -150,6 +150,11 @@ class Advised(WithJobs, NewUser):
         for step in result["left"]:
             self.carry_out(step)
         self.wait(lambda: self.only_master() and not self.above_info(), LIMIT, "doctor still warns")
+        needed = {"RejoinOldMaster": True, "RecoverIntermediateMasterClusterFilters": ["alias=shop"]}
+        keys = json.loads(self.baton.config.read_bytes())
+        self.assertEqual({key: keys.pop(key, None) for key in needed}, needed)
+        self.baton.config.write_text(json.dumps(keys), encoding="utf-8")
+        self.assertEqual(len(self.prepare("--yes")["keys"]), len(needed), "prepared servers need these keys too")
         self.assertEqual(self.prepare(), {"exitCode": 0, "keys": [], "grants": [], "steps": [], "left": []})
         self.assertEqual(len({my_cnf(node).read_text(encoding="utf-8") for node in self.sb.nodes}), 1)
 

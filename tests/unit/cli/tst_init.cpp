@@ -10,6 +10,7 @@
 #include "tests/support/handclock.h"
 #include "tests/support/testmain.h"
 
+#include <QJsonDocument>
 #include <QRandomGenerator>
 #include <QTemporaryDir>
 
@@ -140,6 +141,27 @@ private Q_SLOTS:
         const QString text = init::withCluster("{\"Durability\": \"lossless\"}", cluster)->text;
         QVERIFY2(text.simplified().contains(u"{ \"*\": \"lossless\", \"alias=shop\": \"strict\" }"), qPrintable(text));
         QCOMPARE(init::withCluster(text.toUtf8(), cluster)->changes, QStringList());
+    }
+
+    void onlyAClusterWithAutomaticFailoverGetsTheKeysForRepairs()
+    {
+        Cluster shop;
+        shop.alias = u"shop"_s;
+        Policy policy;
+        policy.recoverMasterFilters = policy.recoverIntermediateMasterFilters = {u"alias=blog"_s};
+        QVERIFY(init::selfRepairKeys(shop, policy).isEmpty());
+
+        policy.recoverMasterFilters << u"alias=shop"_s;
+        const QByteArray keys = QJsonDocument(init::selfRepairKeys(shop, policy)).toJson(QJsonDocument::Compact);
+        QCOMPARE(
+            keys,
+            "{\"RecoverIntermediateMasterClusterFilters\":[\"alias=blog\",\"alias=shop\"],\"RejoinOldMaster\":true}");
+        const QString switchedOff = init::withCluster(keys, {shop.alias, {at("a")}, {at("a")}, false, {}})->text;
+        QVERIFY2(switchedOff.contains(u"alias=blog") && !switchedOff.contains(u"alias=shop"), qPrintable(switchedOff));
+
+        policy.rejoinOldMaster = true;
+        policy.recoverIntermediateMasterFilters = {u"*"_s};
+        QVERIFY(init::selfRepairKeys(shop, policy).isEmpty());
     }
 
     void keepsOtherKeysAndClusters()
