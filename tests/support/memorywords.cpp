@@ -54,7 +54,7 @@ int refusalOfMySql(const MemoryServer::Link &link, const QStringList &options)
 QString binlogState(const MemoryServer &server)
 {
     QStringList last;
-    const GtidSet logged = server.executed.united(setOf(server.log));
+    const GtidSet logged = server.executed.united(setOf(server.log.join(u','))); // this overload caches
     for (const GtidSet::Origin &origin : logged.origins())
         last << u"%1:%2"_s.arg(origin.uuid).arg(logged.newest(origin));
     if (last.removeAll(server.lastLogged()) > 0)

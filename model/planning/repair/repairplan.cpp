@@ -120,6 +120,23 @@ Status writeMoveToNewMaster(const Change &change, const PendingRepair &repair, c
     return Done{};
 }
 
+/// What remains of a repair once the cluster has another master. A failover handles only the old master's own replicas, so one further
+/// down stays where it is, and still needs the threads, GTID and delay that Baton has taken from it.
+std::optional<PendingRepair> remainderBelowNewMaster(const FleetSnapshot &fleet, PendingRepair repair,
+                                                     const Server &server)
+{
+    const ServerPtr source = masterOf(fleet, server.key());
+    if (!source || isLostInRecovery(source->marks) || !fleet.find(repair.master))
+        return std::nullopt;
+    const auto isPresent = [&](const InstanceKey &one) { return fleet.keyOf(one) == source->key(); };
+    if (!repair.source || (!isPresent(*repair.source) && std::ranges::none_of(repair.interimSources, isPresent)))
+        return std::nullopt;
+    repair.source = repair.master = source->key();
+    repair.semiSyncMaster = repair.semiSyncReplica = std::nullopt;
+    repair.isWritable = false;
+    return repair;
+}
+
 Status writeSource(const Change &change, const PendingRepair &repair)
 {
     const InstanceKey present = change.fleet.keyOf(change.server->instance.replication.master);
@@ -215,25 +232,28 @@ bool isRepairPlan(const Plan &plan)
 Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, const Policy &policy,
                         const PendingRepair &repair)
 {
-    const ServerPtr master = known.find(repair.master);
-    const FleetSnapshot fleet = master ? seenFrom(known, master->clusterName) : known;
+    const ServerPtr recorded = known.find(repair.master);
+    const FleetSnapshot fleet = recorded ? seenFrom(known, recorded->clusterName) : known;
     Plan plan = begunFor(fleet, order);
     ChangeWriter writer(fleet, policy, plan);
     BATON_TRY(server, writer.known(order.server));
-    if (isGoneAsMaster(fleet, repair, *server))
+    const std::optional<PendingRepair> due =
+        isGoneAsMaster(fleet, repair, *server) ? remainderBelowNewMaster(fleet, repair, *server) : repair;
+    if (!due)
         return plan;
+    const ServerPtr master = fleet.find(due->master);
     BATON_CHECK(answersNow(*server));
     BATON_CHECK(checkIsNotBeingReplaced(master));
     const Change change{
-        fleet, order, policy, server, fleet.keyOf(repair.source.value_or(InstanceKey())), MethodsAllowed::Any, writer};
-    if (repair.source)
-        BATON_CHECK(writeSource(change, repair));
+        fleet, order, policy, server, fleet.keyOf(due->source.value_or(InstanceKey())), MethodsAllowed::Any, writer};
+    if (due->source)
+        BATON_CHECK(writeSource(change, *due));
     if (!durabilityOf(*master))
-        writeSemiSync(change, repair);
-    BATON_CHECK(writeWritable(change, repair));
+        writeSemiSync(change, *due);
+    BATON_CHECK(writeWritable(change, *due));
     // This may have to wait, and must not hold up the rest.
     if (plan.stages.isEmpty())
-        BATON_CHECK(writeLinkSettings(change, repair));
+        BATON_CHECK(writeLinkSettings(change, *due));
     writer.finish();
     plan.summary = QStringLiteral("Finish what an earlier plan could not do on %1.").arg(change.name());
     return plan;

@@ -572,6 +572,7 @@ QString MemoryLife::doubt(const QString &entry, const QString &)
 
 QString MemoryLife::replaceDisk(const QString &, const QString &)
 {
+    m_rules.violations << storeDifferences();
     m_world.group->replaceDisk();
     return {};
 }

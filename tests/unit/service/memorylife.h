@@ -24,6 +24,8 @@ public:
     QString draw();
     /// Carries it out, and lets the service come to rest. Returns what is not as it must be then; empty when all is well.
     QString live(const QString &act);
+    /// The tables in which the backends of the raft nodes differ. live() compares them only now and then.
+    QStringList storeDifferences();
     QString picture() { return m_world.servers.picture(); }
     /// The fleet, and what Baton says of it.
     QString described() const { return m_service->described(); }

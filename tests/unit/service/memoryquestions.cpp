@@ -90,13 +90,20 @@ QString MemoryLife::rest()
     if (m_service->raft) {
         m_service->raft->loseQuorumAt(0, false);
         constexpr int kStepsPerComparison = 5; // it reads all rows of three stores
-        const QStringList tables = m_steps % kStepsPerComparison == 0 ? m_service->raft->differences() : QStringList();
-        if (wrong.isEmpty() && !tables.isEmpty())
-            wrong << u"the stores of the raft nodes differ in %1"_s.arg(tables.join(u", "));
+        if (wrong.isEmpty() && m_steps % kStepsPerComparison == 0)
+            wrong = storeDifferences();
     }
     if (wrong.isEmpty())
         settle();
     return wrong.join(u'\n');
+}
+
+QStringList MemoryLife::storeDifferences()
+{
+    QStringList tables = m_service->raft ? m_service->raft->differences() : QStringList();
+    for (QString &table : tables)
+        table.prepend(u"the stores of the raft nodes differ in ");
+    return tables;
 }
 
 /// With two nodes the other one takes over.

@@ -52,7 +52,7 @@ private Q_SLOTS:
     void allIsWellUnderAPolicy()
     {
         QFETCH(int, seed);
-        s_policy = seed % 5 == 4 ? DurabilityPolicy::Strict : DurabilityPolicy::Lossless;
+        s_policy = policyOf(seed);
         allIsWellAfterEachAct();
     }
 
@@ -128,6 +128,21 @@ private Q_SLOTS:
         theseEndWellByNow();
     }
 
+    void theClusterRepairsItselfWithSeveralNodes_data()
+    {
+        QTest::addColumn<int>("nodes");
+        QTest::addColumn<int>("seed");
+        QTest::addColumn<QString>("acts");
+        QTest::newRow("starts a candidate that stayed below the next one")
+            << 3 << 274 << u"kill a & isolate-baton 120"_s;
+    }
+    void theClusterRepairsItselfWithSeveralNodes()
+    {
+        QFETCH(int, seed);
+        s_policy = policyOf(seed);
+        withSeveralNodes();
+    }
+
     /// Its successor is dead too, and this leader has never probed that one.
     void anOldMasterIsComparedWithThePresentOne()
     {
@@ -186,6 +201,10 @@ private Q_SLOTS:
 
 private:
     static inline DurabilityPolicy s_policy = DurabilityPolicy::Unmanaged;
+    static DurabilityPolicy policyOf(int seed)
+    {
+        return seed % 5 == 4 ? DurabilityPolicy::Strict : DurabilityPolicy::Lossless;
+    }
 
     struct Outcome {
         QStringList acts{}; ///< up to the one after which something was wrong
@@ -215,6 +234,8 @@ private:
             outcome.wrong = life.live(act);
             pictures << u"%1  %2"_s.arg(act, -24).arg(life.picture());
         }
+        if (outcome.wrong.isEmpty())
+            outcome.wrong = life.storeDifferences().join(u'\n');
         if (!outcome.wrong.isEmpty())
             outcome.details = pictures.mid(pictures.size() - 8).join(u'\n') + u'\n' + life.described();
         return outcome;
