@@ -99,7 +99,9 @@ Result<Outcome> runSavePlan(const Call &call)
     BATON_TRY(plan, loggedPlan(call.object(2)));
     BATON_TRY(state, parsePlanState(call.text(4)));
     const Holding holding = call.flag(5) ? Holding::Servers : Holding::Nothing;
-    return outcomeOf(call.plans().savePlan(call.text(1), plan, call.time(3), state, holding));
+    PlanTable plans = call.plans();
+    plans.storeRepairsIf([allKnowRepairs = call.flag(6)] { return allKnowRepairs; }); // entries of 0.10.0 lack it
+    return outcomeOf(plans.savePlan(call.text(1), plan, call.time(3), state, holding));
 }
 
 Result<Outcome> runReplacePlan(const Call &call)

@@ -5,6 +5,8 @@
 
 #include "model/json/jsontext.h"
 #include "model/planning/changes/changes.h"
+#include "model/planning/changes/rebuilding.h"
+#include "model/planning/changes/rejoining.h"
 #include "model/planning/repair/repairplan.h"
 #include "server/store/raft/storecommands.h"
 #include "server/store/recoveries/recoverycodec.h"
@@ -89,6 +91,18 @@ Error noPlan(const QString &uid)
 Status goOnAfter(ReplicatedLog &log, const StoreCommand &record)
 {
     return statusOf(log.commitWhileLeading(record), ErrorCode::Forbidden);
+}
+
+/// A master that is replaced during a rebuild rejoins at once, because commits may wait for it, and a copy can take hours. The server that
+/// is being rebuilt has no replicas, so no replication loop can result.
+bool isRejoinBesideRebuilds(const Plan &plan, const QList<Plan> &open)
+{
+    const QList<InstanceKey> changed = changedBy(plan);
+    const auto allowsIt = [&changed](const Plan &other) {
+        return other.order.command == kRebuildCommand
+            || std::ranges::none_of(changed, [&other](const InstanceKey &key) { return other.stays.contains(key); });
+    };
+    return plan.order.command == kRejoinCommand && std::ranges::all_of(open, allowsIt);
 }
 
 } // namespace
@@ -242,7 +256,12 @@ Status PlanTable::admit(const QString &uid, const Plan &plan)
             m_database.read(QStringLiteral("select version from baton_schema for update"), {}, [](const Row &) {}));
     const QList<InstanceKey> changed = changedBy(plan);
     BATON_CHECK(refuseHeld(uid, changed + plan.stays));
-    BATON_CHECK(refuseNeeded(uid, changed));
+    if (const Status unneeded = refuseNeeded(uid, changed); !unneeded.ok()) {
+        // Nodes that do not know repairs would refuse this, and all raft nodes must decide alike.
+        BATON_TRY(open, openPlans());
+        if (!storesRepairs() || !isRejoinBesideRebuilds(plan, open))
+            return unneeded;
+    }
     return refuseMaintained(changed);
 }
 
@@ -294,7 +313,7 @@ Status PlanTable::savePlan(const QString &uid, const Plan &plan, Wall at, PlanSt
 {
     if (ReplicatedLog *log = m_database.log())
         return statusOf(log->commit(storeCommand(StoreOperation::SavePlan, m_owner, uid, plan, at, toString(state),
-                                                 holding == Holding::Servers)));
+                                                 holding == Holding::Servers, storesRepairs())));
     return m_database.transaction([&]() -> Status {
         BATON_TRY(revision, newestRevision(m_database, uid));
         if (revision > 0)

@@ -131,6 +131,22 @@ private Q_SLOTS:
         QCOMPARE(m_here->lastMoveOf(key("db7")).valueOr({}).summary, u"Move db7 below db8."_s);
     }
 
+    void onlyARejoinPassesARebuild()
+    {
+        const auto begins = [this](const QString &command, const char *server, const char *to) {
+            Plan plan = moveOf(server, to, {}, u"bob"_s);
+            plan.order.command = command;
+            return m_there->savePlan(command, plan, at(1)).ok();
+        };
+        QVERIFY(begins(u"rebuild"_s, "db6", "db7"));
+        QVERIFY(!begins(u"relocate"_s, "db7", "db8"));
+        QVERIFY(!begins(u"rejoin"_s, "db2", "db8"));
+        m_there->storeRepairsIf([] { return false; });
+        QVERIFY(!begins(u"rejoin"_s, "db7", "db8"));
+        m_there->storeRepairsIf([] { return true; });
+        QVERIFY(begins(u"rejoin"_s, "db7", "db8"));
+    }
+
     void whatBatonDoesByItselfIsNobodysLastMove()
     {
         VERIFY_OK(m_here->closePlan(u"a"_s, PlanState::Done, at(2)));
