@@ -9,14 +9,23 @@ namespace baton {
 /// The tag of a server on which `skip-query` has run. Its GTIDs are complete, so only this shows that it may lack rows.
 /// A rebuild removes it, as does an operator who has compared the data.
 constexpr QStringView kSkippedTag = u"baton-skipped";
+/// The tag's value from the start of a rebuild's hooks until they have succeeded. Half a copy can have complete GTIDs too.
+constexpr QStringView kUnfinishedRebuild = u"unfinished-rebuild";
 
 inline bool hasSkipped(const Server &server)
 {
     return server.marks.tags.contains(kSkippedTag.toString());
 }
 
+inline bool isPartlyRebuilt(const Server &server)
+{
+    return server.marks.tags.value(kSkippedTag.toString()) == kUnfinishedRebuild;
+}
+
 inline QString skippedText(const Server &server)
 {
+    if (isPartlyRebuilt(server))
+        return QStringLiteral("%1 may lack rows, because its rebuild has not finished").arg(server.key().toString());
     return QStringLiteral("%1 has skipped a transaction, and may lack its rows").arg(server.key().toString());
 }
 

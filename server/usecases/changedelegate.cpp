@@ -4,6 +4,7 @@
 
 #include "model/planning/changes/rebuilding.h"
 #include "model/planning/changes/rejoining.h"
+#include "model/topology/skippedtransactions.h"
 #include "server/recovery/recoveryrecord.h"
 #include "server/steps/savingtransactions.h"
 
@@ -109,7 +110,41 @@ void ChangeDelegate::letHooksWrite(const InstanceKey &server)
         });
 }
 
+static bool isReplacedBetween(const ServerPtr &before, const ServerPtr &now)
+{
+    return before && now
+        && (isLostInRecovery(now->marks) || (now->instance.isReplica() && !before->instance.isReplica()));
+}
+
+/// The tag is stored first, because the hooks can fail half way, or outlive this process. Such a server must not rejoin by itself.
 Status ChangeDelegate::rebuild(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell)
+{
+    const QString tag = kSkippedTag.toString();
+    const FleetPtr fleet = m_parts.fleet();
+    const ServerPtr before = fleet->find(step.target);
+    const Outcome tagged = m_parts.decisions.submit(
+        decision::putTag(m_parts.nodeHost, m_parts.clock.wall(), step.target, tag, kUnfinishedRebuild.toString()));
+    if (!tagged.applied())
+        return Error{ErrorCode::Refused, u"not begun, because the backend cannot record it: "_s + tagged.message};
+    BATON_CHECK(runRebuildHooks(step, successor, tell));
+    if (!before || !hasSkipped(*before)) { // otherwise the plan removes the tag once it has verified the copy
+        const Outcome untagged = m_parts.decisions.submit(
+            decision::deleteTag(m_parts.nodeHost, m_parts.clock.wall(), step.target, tag, std::nullopt));
+        if (!untagged.applied())
+            return Error{
+                ErrorCode::Storage,
+                u"the hooks have succeeded, but the backend cannot record that: %1. Then: untag -i %2 -tag %3"_s.arg(
+                    untagged.message, step.target.toString(), tag)};
+    }
+    if (isReplacedBetween(fleet->find(successor), m_parts.fleet()->find(successor)))
+        return Error{
+            ErrorCode::Conflict,
+            u"the hooks have succeeded, but %1 was replaced meanwhile. Unless RejoinOldMaster does it: rejoin -i %2"_s
+                .arg(successor.toString(), step.target.toString())};
+    return Done{};
+}
+
+Status ChangeDelegate::runRebuildHooks(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell)
 {
     letHooksWrite(step.target);
     HookFacts facts;

@@ -34,6 +34,7 @@ public:
 private:
     void letHooksWrite(const InstanceKey &server);
     Status rebuild(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell);
+    Status runRebuildHooks(const Step &step, const InstanceKey &successor, const HookRunner::Note &tell);
 
     const ChangeParts &m_parts;
     const Plan &m_plan;

@@ -158,7 +158,7 @@ Result<QString> nameLoss(const Change &change, const ServerPtr &master)
     const std::optional<Divergence> own =
         server.gtidExecuted.isEmpty() ? std::nullopt : divergenceFrom({master}, server);
     if (own && own->count == 0) {
-        if (!checkHasOwnTransactions(*change.server, master->instance).ok())
+        if (hasSkipped(*change.server) || !checkHasOwnTransactions(*change.server, master->instance).ok())
             return QString();
         plan.warnings << QStringLiteral(
                              "%1 has nothing that %2 lacks, and can replicate from it as it is, unless the binary "
@@ -203,7 +203,7 @@ void writeCopy(const Change &change, const ServerPtr &donor, const QString &lost
 void copySkippedTag(const Change &change, const Server &donor)
 {
     const bool inherits = hasSkipped(donor) && donor.instance.isReplica();
-    if (inherits == hasSkipped(*change.server))
+    if (inherits == hasSkipped(*change.server) && !isPartlyRebuilt(*change.server))
         return;
     change.writer.stages().stage(QStringLiteral("Remember it"));
     change.writer.stages()

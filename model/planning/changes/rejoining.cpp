@@ -10,6 +10,7 @@
 #include "model/planning/repair/repairplan.h"
 #include "model/planning/topologywalk.h"
 #include "model/topology/fedmasters.h"
+#include "model/topology/skippedtransactions.h"
 
 namespace baton {
 
@@ -172,6 +173,11 @@ Status rejoin(const Change &change)
     const Server &former = *change.server;
     const QString name = change.name();
     BATON_CHECK(answersNow(former));
+    if (isPartlyRebuilt(former)) {
+        if (change.order.orderer != Orderer::Person)
+            return cannotPlan(skippedText(former));
+        change.writer.plan().warnings << skippedText(former);
+    }
     if (const InstanceKey &above = former.instance.replication.master; above.isValid() && !above.isDetached()) {
         if (successorOfMaster(change.fleet, former)) {
             BATON_TRY(master, newMaster(change));

@@ -51,7 +51,8 @@ inline void inheritSkippedTag(ChangeWriter &writer, const QList<ServerPtr> &move
         for (const InstanceKey &key : withServersBelow(fleet, *server)) {
             if (hasSkipped(*fleet.find(key)))
                 continue;
-            putSkippedTag(writer.stages(), key, source.marks.tags.value(kSkippedTag.toString()));
+            putSkippedTag(writer.stages(), key,
+                          isPartlyRebuilt(source) ? QString() : source.marks.tags.value(kSkippedTag.toString()));
             writer.plan().warnings
                 << QStringLiteral("%1 gets the tag baton-skipped, because %2").arg(key.toString(), skippedText(source));
         }

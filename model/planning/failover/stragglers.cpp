@@ -6,6 +6,7 @@
 #include "model/gtid/gtidset.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/skippedtransactions.h"
 
 namespace baton {
 
@@ -40,6 +41,8 @@ static Instance withRelayLogApplied(Instance replica)
 
 Status mayFollow(const Server &replica, const Server &master, bool wasReplaced)
 {
+    if (isPartlyRebuilt(replica))
+        return cannotPlan(skippedText(replica));
     const auto own = divergenceFrom({std::make_shared<const Server>(master)}, withRelayLogApplied(replica.instance));
     // MariaDB's positions do not name every transaction.
     const bool isProof = own && !replica.instance.version.isMariaDb();

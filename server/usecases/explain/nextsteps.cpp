@@ -5,6 +5,7 @@
 #include "model/analysis/phrase.h"
 #include "model/durability/lastcommit.h"
 #include "model/durability/serverrecord.h"
+#include "model/planning/singlemaster.h"
 #include "model/text/quotedtext.h"
 #include "model/topology/skippedtransactions.h"
 #include "server/usecases/explain/replicationtrouble.h"
@@ -188,7 +189,11 @@ QList<NextStep> findingSteps(const Explanation &told)
     for (const FindingView &view : told.findings) {
         const Finding &finding = view.finding;
         const QString name = finding.key().toString();
-        if (finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites)
+        const bool isOnlyReadOnly = finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites;
+        const ServerPtr master = isOnlyReadOnly ? told.cluster->find(finding.key()) : nullptr;
+        if (const Status current = master ? checkNotReplaced(*told.cluster, *master) : Done{}; !current.ok())
+            steps.append({u"%1 is read-only."_s.arg(name), asAction(current.error().message)});
+        else if (isOnlyReadOnly)
             steps.append({finding.description, u"First make sure that no other server has become the master."_s});
         else if (finding.code == AnalysisCode::NoProblem)
             steps.append({u"%1: %2."_s.arg(name, finding.codesText()), u"`baton doctor` has the details."_s});
@@ -223,6 +228,14 @@ NextStep oldMasterStep(const Explanation &told, const Explanation::OldMaster &ol
 {
     const Server &server = *old.server;
     const QString name = server.key().toString();
+    if (isPartlyRebuilt(server))
+        return {
+            asSentence(u"The old master "_s + skippedText(server)),
+            u"Wait while the rebuild hook runs. If it has succeeded and this message stays, run `%1 -tag %2`."_s.arg(
+                clientCommand(u"untag"_s, server), kSkippedTag),
+            {},
+            u"baton rebuild "_s + shellWord(name),
+            u"It deletes all data there. Make sure first that the previous hook has ended."_s};
     if (!server.observation.valid())
         return {u"The old master %1 does not respond."_s.arg(name), startAction(server)};
     if (!server.instance.readOnly && server.instance.commits.waiting > 0)

@@ -95,6 +95,7 @@ private:
     QString submit(JobOrder order);
     int endHook(const MemorySite::HookRun &run);
     bool hasBlockers() const;
+    QStringList unfinishedRebuilds() const;
     void helpAfter(Duration time);
     bool isRefusedWith(QStringView words) const;
     void recoverByHand();

@@ -3,6 +3,7 @@
 //
 // MemoryLife's steps for the switches, jobs, backups, names and the backend, and the operator who helps when nothing else will.
 #include "model/planning/completehistory.h"
+#include "model/topology/skippedtransactions.h"
 #include "server/store/backup.h"
 #include "tests/unit/service/memorylife.h"
 
@@ -114,6 +115,10 @@ QString MemoryLife::lift(const QString & /*server*/, const QString & /*other*/)
 /// Called again and again while something has been wrong for this long. At first the operator only watches that Baton keeps still.
 void MemoryLife::helpAfter(Duration time)
 {
+    for (const QString &host : unfinishedRebuilds()) { // the operator finds that the hook has left no half copy
+        if (!m_site.runningHooks.contains(host) && m_service->plans.areFree({{host, 3306}}).ok())
+            (void)marking().untag(kOperator, {host, 3306}, {kSkippedTag.toString(), {}});
+    }
     if (hasPolicy() && time >= 30s)
         bringMasterBack();
     const bool isRefused =
@@ -135,6 +140,16 @@ void MemoryLife::helpAfter(Duration time)
     } else if (look().writers.isEmpty()) {
         recoverByHand();
     }
+}
+
+QStringList MemoryLife::unfinishedRebuilds() const
+{
+    QStringList hosts = m_world.hosts;
+    hosts.removeIf([this](const QString &host) {
+        const ServerPtr server = m_service->watch.fleet()->find({host, 3306});
+        return !server || !isPartlyRebuilt(*server);
+    });
+    return hosts;
 }
 
 /// Whether a recovery is refused, and the reason has these words.

@@ -192,6 +192,8 @@ QStringList MemoryLife::complaints()
         if (host != seen.master)
             wrong << complaintsAbout(host, seen);
     }
+    for (const QString &host : unfinishedRebuilds())
+        wrong << u"the rebuild of %1 has not finished"_s.arg(host);
     const auto open = m_service->plans.unfinished();
     if (!open.ok())
         wrong << open.error().message;

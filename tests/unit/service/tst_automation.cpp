@@ -34,6 +34,15 @@ class TstAutomation : public QObject
         QTest::newRow("global switch") << u"disable"_s;
     }
 
+    static void failWithErrantTransaction(MemoryShop &shop)
+    {
+        shop.world.servers.with(u"a"_s, [](MemoryServer &a) {
+            a.runs = false;
+            a.commit();
+        });
+        QCOMPARE(shop.pictureAfter(5s), u"b* c<b"_s);
+    }
+
 private Q_SLOTS:
     void initTestCase_data() { addFlavorsOfService(); }
 
@@ -193,11 +202,7 @@ private Q_SLOTS:
     void aRebuildThatDidNotFinishIsLeftToTheOperator()
     {
         MemoryShop shop;
-        shop.world.servers.with(u"a"_s, [](MemoryServer &a) {
-            a.runs = false;
-            a.commit();
-        });
-        QCOMPARE(shop.pictureAfter(5s), u"b* c<b"_s);
+        failWithErrantTransaction(shop);
         shop.site.hookEnds = [&shop](const MemorySite::HookRun &) {
             shop.world.servers.with(u"a"_s, [](MemoryServer &a) { a.commit(); });
             return 1;
@@ -211,6 +216,42 @@ private Q_SLOTS:
         shop.site.hookEnds = [](const MemorySite::HookRun &) { return 0; };
         QCOMPARE(shop.service->make(u"rebuild"_s, u"a"_s, {}), QString());
         QCOMPARE(shop.service->real.plans.hasUnfinishedRebuild({u"a"_s, 3306}).valueOr(true), false);
+        QVERIFY(shop.service->until([&shop] {
+            return shop.service->watch.fleet()->find({u"a"_s, 3306})->marks.tags.isEmpty();
+        }));
+    }
+
+    /// A dump sets the GTIDs first, so they do not show that its rows are missing.
+    void halfACopyIsNeitherRejoinedNorPreferred()
+    {
+        MemoryShop shop;
+        failWithErrantTransaction(shop);
+        shop.site.hookEnds = [](const MemorySite::HookRun &) { return 1; };
+        shop.world.servers.start(u"a"_s);
+        QCOMPARE(shop.pictureAfter(1min), u"a b* c<b"_s);
+        shop.restartBaton();
+        QCOMPARE(shop.pictureAfter(20s), u"a b* c<b"_s);
+
+        const Plan rejoin = shop.service->changes.preview({u"rejoin"_s, {u"a"_s, 3306}}).valueOr({});
+        QVERIFY(rejoin.warnings.contains(u"a:3306 may lack rows, because its rebuild has not finished"));
+        QCOMPARE(shop.service->make(u"rejoin"_s, u"a"_s), QString());
+        VirtualTime::pass(10s);
+        shop.world.servers.kill(u"b"_s);
+        QCOMPARE(shop.pictureAfter(10s), u"a<c c*"_s);
+    }
+
+    void aCopyFollowsTheMasterThatWasPromotedMeanwhile()
+    {
+        MemoryShop shop;
+        failWithErrantTransaction(shop);
+        shop.world.servers.start(u"a"_s);
+        QVERIFY(shop.service->until([&shop] { return !shop.site.runningHooks.isEmpty(); }));
+        shop.world.servers.kill(u"b"_s);
+        QCOMPARE(shop.pictureAfter(3s), u"a c*"_s);
+        shop.world.servers.start(u"b"_s);
+        QCOMPARE(shop.pictureAfter(7s), u"a b<c c*"_s); // before the copy ends
+        QCOMPARE(shop.pictureAfter(1min), u"a<c b<c c*"_s);
+        QVERIFY(shop.service->watch.fleet()->find({u"a"_s, 3306})->marks.tags.isEmpty());
     }
 
     void aSwitchStopsTheRejoinOfAReplicaThatMissedTheFailover_data() { addSwitches(); }
