@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/singlemaster.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
 #include "model/topology/lineage.h"
 #include "model/topology/restoredservers.h"
@@ -96,13 +97,49 @@ Status checkNotReplaced(const Cluster &cluster, const Server &master)
     return Done{};
 }
 
+Status checkHasNoSuccessor(const InstanceKey &master, const InstanceKey &replacedBy)
+{
+    if (!replacedBy.isValid())
+        return Done{};
+    return cannotPlan(
+        QStringLiteral("%2 took over from %1; let it replicate from that one: rejoin -i %1 -d %2; or, if %2 is gone "
+                       "for good and %1 is the master again: forget -i %2")
+            .arg(master.toString(), replacedBy.toString()));
+}
+
+Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, const InstanceKey &candidate)
+{
+    for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
+        const Instance &instance = replica->instance;
+        // Without a policy, all replicas may have read_only=0, so only writes of its own show it.
+        const bool isInUse = durabilityOf(master) || !instance.gtidErrant.isEmpty();
+        if (!instance.readOnly && isInUse && replica->key() != candidate && !replica->isCoMaster
+            && !instance.isBinlogServer())
+            return secondMaster(replica->key());
+    }
+    return Done{};
+}
+
 InstanceKey formerReplicaWithMore(const FleetSnapshot &fleet, const Cluster &cluster, const InstanceKey &master)
 {
     const ServerPtr own = cluster.find(master);
+    const auto hasMore = [&own](const Server &server) {
+        return divergenceFrom({own}, server.instance).value_or(Divergence()).count > 0;
+    };
     for (const OtherMaster &other : cluster.otherMasters) {
         const ServerPtr server = own && mayReplace(other, *own) ? fleet.find(other.key) : nullptr;
-        if (server && divergenceFrom({own}, server->instance).value_or(Divergence()).count > 0)
+        if (server && hasMore(*server))
             return other.key;
+    }
+    if (!own || !own->instance.readOnly)
+        return {};
+    // Cluster::otherMasters loses a server once it is unreachable. If it was last seen writable, it may have committed anything since.
+    for (const ServerPtr &server : fleet.servers) {
+        const Origin &origin = server->observation.origin;
+        const bool isCandidate = origin.left != Wall{} && origin.clusterName == cluster.name && server->key() != master
+            && server->everSeen && !isLostInRecovery(server->marks);
+        if (isCandidate && ((!server->observation.valid() && !server->instance.readOnly) || hasMore(*server)))
+            return server->key();
     }
     return {};
 }

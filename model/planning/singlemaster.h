@@ -28,7 +28,13 @@ Status checkNotAnotherMaster(const InstanceKey &target, const Peer &peer, const 
 /// An error when somebody else has replaced `master` already. A server that was split off while `master` was writable is no replacement.
 Status checkNotReplaced(const Cluster &cluster, const Server &master);
 
-/// A server that left the cluster while `master` was down or read-only, and has transactions that it lacks; otherwise an invalid key.
+/// An error if `replacedBy` is valid; see FailoverTerms.
+Status checkHasNoSuccessor(const InstanceKey &master, const InstanceKey &replacedBy);
+
+/// For a read-only master: an error if somebody has made a replica writable in its place, without resetting its replication.
+Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, const InstanceKey &candidate);
+
+/// A server that left the cluster while `master` was down or read-only, and may have transactions that it lacks; otherwise an invalid key.
 InstanceKey formerReplicaWithMore(const FleetSnapshot &fleet, const Cluster &cluster, const InstanceKey &master);
 
 /// An error when a restore has left it open whether `master` may be a master. For what Baton does by itself.

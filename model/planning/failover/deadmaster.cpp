@@ -542,6 +542,11 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
     c.candidates = rankCandidates(cluster, failed, policy, terms);
     BATON_TRY(successor, chooseSuccessor(c));
     c.successor = successor.server;
+    if (server->instance.readOnly && !other && phase == PlanPhase::Whole
+        && !terms.acceptsLoss) { // as after a switchover by hand
+        BATON_CHECK(checkHasNoSuccessor(failed, terms.replacedBy));
+        BATON_CHECK(checkNoReplicaTakesWrites(cluster, *server, c.successor->key()));
+    }
     c.donor = successor.donor;
     c.lost = successor.lost;
     c.received = receivedBy(*c.successor, c.replicas, c.failed.get());

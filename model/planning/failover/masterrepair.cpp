@@ -81,12 +81,7 @@ Status mayTakeWrites(const Cluster &cluster, const Server &master, const Failove
             QStringLiteral("%1 accepts writes, which was the master before %2; if %2 is to be the master, "
                            "make %1 read-only first: set-read-only -i %1")
                 .arg(terms.writersElsewhere.first(), name));
-    if (terms.replacedBy.isValid())
-        return cannotPlan(
-            QStringLiteral(
-                "%2 took over from %1; let it replicate from that one: rejoin -i %1 -d %2; or, if %2 is gone "
-                "for good and %1 is the master again: forget -i %2")
-                .arg(name, terms.replacedBy.toString()));
+    BATON_CHECK(checkHasNoSuccessor(master.key(), terms.replacedBy));
     if (terms.isMeantSo)
         return cannotPlan(
             QStringLiteral("%1 was made read-only on purpose (set-read-only); set-writeable -i %1 ends that")
