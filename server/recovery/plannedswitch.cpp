@@ -56,11 +56,12 @@ struct TurnedAway {
 PlannedSwitch::PlannedSwitch(const TakeoverRecord &record, const Plan &plan, ServerJobs &jobs, const HookRunner &hooks,
                              DecisionLog &decisions, const Clock &clock,
                              std::function<void(const InstanceKey &)> promoted, std::function<bool()> isEnding,
-                             TrafficControl *traffic)
+                             TrafficControl *traffic, std::function<bool()> isMasterLost)
     : m_jobs(jobs)
     , m_clock(clock)
     , m_master(record.recovery().oldMaster)
     , m_successor(plan.successor)
+    , m_isMasterLost(std::move(isMasterLost))
     , m_catchUp(lastCatchUp(plan))
     , m_told(record.recovery(), record.finding(), hooks, decisions, clock,
              {{}, {}, {}, {}, {}, std::move(promoted), std::move(isEnding)}, record.command())
@@ -205,8 +206,15 @@ Status PlannedSwitch::runHooks(const Step &step)
     HookPatience patience;
     if (const std::optional<Duration> left = timeLeft())
         patience.limit = std::chrono::ceil<std::chrono::milliseconds>(*left);
+    const bool isBeforeSwitchover = step.hooks == u"PreGracefulTakeoverProcesses";
+    if (isBeforeSwitchover)
+        patience.whyStop = [this] {
+            return m_isMasterLost()
+                ? QStringLiteral("the master %1 does not respond, or has restarted").arg(m_master.toString())
+                : QString();
+        };
     const Status ran = m_told.runHooksWithin(step, patience);
-    if (ran.ok() || step.hooks != u"PreGracefulTakeoverProcesses") // their refusal keeps the switch from beginning
+    if (ran.ok() || !isBeforeSwitchover) // their refusal keeps the switch from beginning
         m_hasToldHooks = true;
     if (ran.ok() || !emergency || masterWrites().ok())
         return ran;

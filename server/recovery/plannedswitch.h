@@ -15,10 +15,10 @@ class PlannedSwitch final : public PlanDelegate
 {
 public:
     /// `record` has begun; everything passed by reference outlives this. `promoted` and `isEnding`: see FailoverQuestions.
-    /// `traffic` is null in a process that does not publish masters.
+    /// `traffic` is null in a process that does not publish masters. Once `isMasterLost`, PreGracefulTakeoverProcesses are killed.
     PlannedSwitch(const TakeoverRecord &record, const Plan &plan, ServerJobs &jobs, const HookRunner &hooks,
                   DecisionLog &decisions, const Clock &clock, std::function<void(const InstanceKey &)> promoted,
-                  std::function<bool()> isEnding, TrafficControl *traffic);
+                  std::function<bool()> isEnding, TrafficControl *traffic, std::function<bool()> isMasterLost);
 
     Status stillStands() override;
     void passingNoReturn(const Plan &plan) override { m_told.passingNoReturn(plan); }
@@ -51,6 +51,7 @@ private:
     ServerJobs &m_jobs;
     const Clock &m_clock;
     const InstanceKey m_master, m_successor;
+    const std::function<bool()> m_isMasterLost;
     const Step m_catchUp;   ///< the plan's last step in which the successor catches up
     ServerPtr m_handedOver; ///< the old master's state when the new one took over; null where not needed
     RecoveryDelegate m_told;

@@ -6,6 +6,7 @@
 #include "model/planning/failover/orderedrecovery.h"
 #include "model/planning/failover/planners.h"
 #include "model/planning/topologywalk.h"
+#include "model/topology/fleetquestions.h"
 #include "server/recovery/failover.h"
 #include "server/recovery/plannedswitch.h"
 #include "server/steps/freshlook.h"
@@ -92,12 +93,25 @@ Execution failOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRec
     return execution;
 }
 
+/// A switchover locks its servers, so the recovery of its old master can begin only once it has ended.
+bool isManagedMasterLost(const ChangeParts &parts, const Plan &plan, Mono begun)
+{
+    constexpr Duration kSilence = 3s;
+    const ServerPtr master = parts.fleet()->find(plan.oldMaster);
+    if (!master || !plan.managedMasters.contains(plan.oldMaster))
+        return false;
+    const Mono failing = master->observation.failingSince;
+    return (failing != kNever && parts.clock.now() - failing > kSilence)
+        || (master->instance.readOnly && hasStartedSince(*master, begun));
+}
+
 /// Lets a master that lives hand over to its successor.
 Execution handOver(const ChangeParts &parts, ServerJobs &jobs, const TakeoverRecord &record, const Plan &plan,
                    const Policy &policy, const HookRunner &hooks, const std::function<bool()> &isEnding)
 {
     PlannedSwitch planned(record, plan, jobs, hooks, parts.decisions, parts.clock, parts.promoted, isEnding,
-                          parts.traffic);
+                          parts.traffic,
+                          [&, begun = parts.clock.now()] { return isManagedMasterLost(parts, plan, begun); });
     Execution execution = PlanRunner(recordsOf(parts), jobs, policy, planned).execute(record.recovery().uid, plan);
     if (const QString tooLong = planned.endHold(); !tooLong.isEmpty())
         execution.errors << tooLong;

@@ -44,7 +44,8 @@ struct HandingOver {
         if (!hand.plans.savePlan(uid, plan, hand.clock.wall()).ok() || !record.begin().ok())
             throw std::runtime_error("the switch is not recorded");
         planned.emplace(record, plan, hand.jobs, hooks, hand.decisions, hand.clock,
-                        std::function<void(const InstanceKey &)>(), std::function<bool()>(), nullptr);
+                        std::function<void(const InstanceKey &)>(), std::function<bool()>(), nullptr,
+                        [] { return false; });
         PlanRunner runner(PlanRecords{hand.plans, hand.decisions, hand.events, hand.clock, u"node1"_s}, hand.jobs,
                           hand.policy, *planned);
         return runner.execute(uid, plan);
