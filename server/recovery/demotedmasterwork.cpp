@@ -11,6 +11,7 @@
 #include "server/core/log.h"
 #include "server/mysql/dialect.h"
 #include "server/mysql/logs/errantlogs.h"
+#include "server/mysql/servererror.h"
 #include "server/plans/repairrecords.h"
 #include "server/recovery/recoverer.h"
 #include "server/recovery/recoveryrecord.h"
@@ -128,9 +129,14 @@ Result<WritingEnded> Recoverer::close(const Server &demoted, Session &link, cons
     const bool follows = demoted.instance.isReplica() && !demoted.isCoMaster && !isLostInRecovery(demoted.marks);
     if (follows && !byHand) {
         BATON_CHECK(link.open());
+        // A lost response does not show that it is writable. The guard tries again at once.
+        const Answer state = link.ask(QStringLiteral("SELECT @@GLOBAL.read_only AS read_only"));
+        if (state.error && isConnectionError(state.error->native))
+            return *state.error;
+        const bool isReadOnly = !state.sets.isEmpty() && state.sets.first().flag(u"read_only");
         // Left alone if its clients only read, or if an operator is switching back to it. That may
         // begin while its master is asked, so it is looked up last.
-        if (saysReadOnly(link) || !isWrittenAbove(demoted.key()) || wasPromotedLast(demoted.key()))
+        if (isReadOnly || !isWrittenAbove(demoted.key()) || wasPromotedLast(demoted.key()))
             return WritingEnded{demoted.instance, QStringLiteral("left as it is"), false};
     }
     return endWriting(link, demoted.instance, m_parts.connect(demoted.key(), withShortTimeout(settings->link)),

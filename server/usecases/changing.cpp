@@ -119,6 +119,19 @@ QList<InstanceKey> neighboursOf(const FleetSnapshot &fleet, const InstanceKey &k
     return replicas;
 }
 
+/// The servers whose replication account the plan reads. If one has just failed, another one is chosen.
+QList<InstanceKey> accountHoldersOf(const Plan &plan)
+{
+    QList<InstanceKey> keys;
+    for (const Stage &stage : plan.stages) {
+        for (const Step &step : stage.steps) {
+            if (step.kind == StepKind::Attach)
+                keys << step.by;
+        }
+    }
+    return keys;
+}
+
 /// Which sessions would be in the way of a switch now, and which accounts could write to the old master after it.
 QStringList warningsOfMaster(ServerJobs &jobs, const InstanceKey &master, bool isForced, bool movesEvents)
 {
@@ -236,7 +249,8 @@ Result<Plan> TopologyChanges::planNow(ServerJobs &jobs, const ChangeOrder &order
         command ? command->scope != ChangeCommand::Scope::Server : order.orderer == Orderer::Person;
     Result<Plan> plan = planFor(fleet, order, policy);
     while (true) {
-        QList<InstanceKey> concerned = plan.ok() ? serversOf(*plan) + plan->stays : QList<InstanceKey>();
+        QList<InstanceKey> concerned =
+            plan.ok() ? serversOf(*plan) + plan->stays + accountHoldersOf(*plan) : QList<InstanceKey>();
         concerned << fleet.keyOf(order.server) << fleet.keyOf(order.destination);
         if (withNeighbours)
             concerned << neighboursOf(fleet, order.server);

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model/planning/changes/rejoining.h"
 #include "server/store/tables/serverrecordtable.h"
+#include "tests/support/loglines.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/service/policysite.h"
 
@@ -299,6 +300,119 @@ private Q_SLOTS:
         site.set(u"a"_s, &MemoryServer::hangs, true);
         VirtualTime::pass(20s);
         QCOMPARE(site.servers.picture(), u"a* b*"_s);
+    }
+
+    void aHookBeforeASwitchoverDoesNotDelayARecovery_data()
+    {
+        QTest::addColumn<int>("policy");
+        QTest::addColumn<bool>("restarts");
+        QTest::newRow("dead") << int(DurabilityPolicy::Lossless) << false;
+        QTest::newRow("restarted") << int(DurabilityPolicy::Strict) << true;
+        QTest::newRow("no policy") << int(DurabilityPolicy::Unmanaged) << false;
+    }
+    void aHookBeforeASwitchoverDoesNotDelayARecovery()
+    {
+        QFETCH(bool, restarts);
+        Site site(policyOfRow());
+        bool isInHook = false;
+        site.world.equip = [&isInHook](Environment &environment, const KilledFlag &) {
+            environment.runHook = [&isInHook](const HookCommand &command) -> Result<HookExit> {
+                isInHook = true;
+                for (int second = 0; second < 55 && !command.mustStop(); ++second)
+                    VirtualTime::pass(1s);
+                isInHook = false;
+                return command.mustStop() ? HookExit{} : HookExit{0};
+            };
+        };
+        site.settings.preGracefulTakeoverProcesses = {u"wait"_s};
+        site.start(policyOfRow());
+        VirtualTime::pass(10s);
+        QString said;
+        std::jthread switchover([&] { said = site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s); });
+        VirtualTime::pass(15s);
+        QVERIFY(isInHook);
+        site.servers.kill(u"a"_s);
+        if (restarts)
+            site.servers.start(u"a"_s);
+        VirtualTime::pass(15s);
+        const bool hasPolicy = policyOfRow() != DurabilityPolicy::Unmanaged;
+        QCOMPARE(isInHook, !hasPolicy);
+        QCOMPARE(site.servers.picture().contains(u'*'), hasPolicy);
+        switchover.join();
+        QVERIFY2(!hasPolicy || said.contains(u"the master a:3306 does not respond"), qPrintable(said));
+        const QString end = restarts ? kWhole : u"b* c<b"_s;
+        QCOMPARE(site.withinAMinute(end), end);
+    }
+
+    void aSwitchoverByHandGetsNoSecondMaster_data()
+    {
+        QTest::addColumn<int>("policy");
+        QTest::addColumn<bool>("isReset");
+        QTest::addColumn<bool>("restarts");
+        for (const DurabilityPolicy policy : {DurabilityPolicy::Lossless, DurabilityPolicy::Unmanaged}) {
+            const QByteArray name = toString(policy).toUtf8();
+            QTest::addRow("%s, unreachable, the old master restarts", name.data()) << int(policy) << true << true;
+            QTest::addRow("%s, unreachable, the old master dies", name.data()) << int(policy) << true << false;
+            QTest::addRow("%s, only stopped, the old master dies", name.data()) << int(policy) << false << false;
+        }
+    }
+    void aSwitchoverByHandGetsNoSecondMaster()
+    {
+        QFETCH(bool, isReset);
+        QFETCH(bool, restarts);
+        Site site(policyOfRow());
+        site.policy.recoverNonWriteableMaster = true;
+        site.start(policyOfRow());
+        site.servers.write(u"a"_s);
+        VirtualTime::pass(10s);
+        site.servers.with(u"a"_s, [](MemoryServer &a) { a.variables[u"read_only"_s] = u"ON"_s; });
+        site.servers.with(u"b"_s, [isReset](MemoryServer &b) {
+            b.stopReplication(true, true);
+            if (isReset)
+                b.link = {};
+            b.variables[u"read_only"_s] = u"OFF"_s;
+            b.commit();
+        });
+        VirtualTime::pass(20s);
+        site.set(u"b"_s, &MemoryServer::hangs, isReset);
+        VirtualTime::pass(15s);
+        site.servers.kill(u"a"_s);
+        if (restarts)
+            site.servers.start(u"a"_s);
+        VirtualTime::pass(40s);
+        const QString said = site.service->described();
+        QVERIFY2(site.servers.mostWriters() == 1, qPrintable(said));
+        QVERIFY2(said.contains(isReset ? u"b:3306 took over from a:3306" : u"b:3306 is a writable master"),
+                 qPrintable(said));
+        if (!restarts)
+            return;
+        site.servers.kill(u"b"_s);
+        site.set(u"b"_s, &MemoryServer::hangs, false);
+        site.servers.start(u"b"_s);
+        VirtualTime::pass(40s);
+        QCOMPARE(site.servers.picture(), u"a b c<a"_s); // `a` lacks the commit of `b`
+    }
+
+    void aRejoinDoesNotAskAReplicaThatHasJustHung()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        site.servers.write(u"a"_s);
+        QCOMPARE(site.service->make(u"reset-replica"_s, u"c"_s), QString());
+        site.set(u"b"_s, &MemoryServer::hangs, true);
+        QCOMPARE(site.service->make(kRejoinCommand.toString(), u"c"_s, u"a"_s), QString());
+    }
+
+    void aFormerMasterThatReplicatedAllAlongIsNotSaidToBeBack()
+    {
+        Site site;
+        QCOMPARE(site.service->make(u"graceful-master-takeover-auto"_s, u"a"_s, u"b"_s), QString());
+        const LogLines log;
+        for (int seconds = 20; seconds < 29; seconds += 3) {
+            site.servers.cutOffBatonAt(1, std::chrono::seconds(seconds));
+            VirtualTime::pass(1min);
+        }
+        QCOMPARE(site.servers.picture(), u"a<b b* c<b"_s);
+        QCOMPARE(log.all().filter(u"the demoted master"_s), QStringList());
     }
 };
 
