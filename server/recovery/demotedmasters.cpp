@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/recovery/demotedmasters.h"
 
+#include "model/planning/repair/repairneeds.h"
 #include "model/topology/fleetquestions.h"
 #include "server/core/log.h"
 
@@ -70,7 +71,7 @@ DemotedMasters::Wish DemotedMasters::wishFor(const Cluster &cluster, const Serve
         return m_closing.remove(key) ? Wish::Release : Wish::Nothing;
     }
     const bool follows = server.instance.isReplica() && server.instance.readOnly;
-    if (answers && follows) {
+    if (answers && follows && !isFormerMasterAlone(server)) { // which can have a detached source
         m_replaced.remove(key);
         m_harmless.insert(key, server.observation.lastSent);
         return m_closing.remove(key) ? Wish::Release : Wish::Nothing;

@@ -135,6 +135,11 @@ private Q_SLOTS:
         QTest::addColumn<QString>("acts");
         QTest::newRow("starts a candidate that stayed below the next one")
             << 3 << 274 << u"kill a & isolate-baton 120"_s;
+        QTest::newRow("records the return of a master with a detached source")
+            << 2 << 319
+            << u"switch b & 17 kill a; switch d; slow-handshake a; kill c; renumber c; pause; forget c; switch b; "
+               "tear b; member d; switch d & isolate-baton 244; boot b; later; tear d & backend 157; rejoin b; "
+               "stop c & baton 157; rejoin b; renumber d & backend 134"_s;
     }
     void theClusterRepairsItselfWithSeveralNodes()
     {
