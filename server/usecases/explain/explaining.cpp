@@ -6,6 +6,7 @@
 #include "model/planning/changes/changes.h"
 #include "model/planning/repair/repairneeds.h"
 #include "model/topology/fedmasters.h"
+#include "model/topology/skippedtransactions.h"
 #include "server/recovery/findingviews.h"
 #include "server/usecases/admitting.h"
 #include "server/usecases/explain/analysing.h"
@@ -162,7 +163,9 @@ QString detachedServers(const Explanation &told)
     QStringList sentences;
     for (const auto &[server, whyNoRejoin] : told.oldMasters) {
         const QString name = server->key().toString();
-        if (!server->observation.valid())
+        if (isPartlyRebuilt(*server))
+            sentences << QStringLiteral("The old master %1").arg(skippedText(*server));
+        else if (!server->observation.valid())
             sentences
                 << QStringLiteral("The old master %1 does not respond, so it is not known to be read-only").arg(name);
         else if (!server->instance.readOnly)

@@ -224,18 +224,22 @@ QList<NextStep> repairSteps(const Explanation &told)
     return steps;
 }
 
+NextStep unfinishedRebuildStep(const Server &server)
+{
+    return {skippedText(server) + u'.',
+            u"Wait while the rebuild hook runs. If it has succeeded and this message stays, run `%1 -tag %2`."_s.arg(
+                clientCommand(u"untag"_s, server), kSkippedTag),
+            {},
+            u"baton rebuild "_s + shellWord(server.key().toString()),
+            u"It deletes all data there. Make sure first that the previous hook has ended."_s};
+}
+
 NextStep oldMasterStep(const Explanation &told, const Explanation::OldMaster &old)
 {
     const Server &server = *old.server;
     const QString name = server.key().toString();
     if (isPartlyRebuilt(server))
-        return {
-            asSentence(u"The old master "_s + skippedText(server)),
-            u"Wait while the rebuild hook runs. If it has succeeded and this message stays, run `%1 -tag %2`."_s.arg(
-                clientCommand(u"untag"_s, server), kSkippedTag),
-            {},
-            u"baton rebuild "_s + shellWord(name),
-            u"It deletes all data there. Make sure first that the previous hook has ended."_s};
+        return unfinishedRebuildStep(server);
     if (!server.observation.valid())
         return {u"The old master %1 does not respond."_s.arg(name), startAction(server)};
     if (!server.instance.readOnly && server.instance.commits.waiting > 0)
@@ -324,6 +328,9 @@ QList<NextStep> stepsOfServers(const Explanation &explanation, const StandingHis
         return {{explanation.summary}};
     if (explanation.oldMasters.value(0).server == explanation.server)
         return {oldMasterStep(explanation, explanation.oldMasters.first())};
+    if (explanation.cluster->servers.size() == 1 && explanation.server->instance.readOnly
+        && isPartlyRebuilt(*explanation.server))
+        return {unfinishedRebuildStep(*explanation.server)};
     if (const Server &lone = *explanation.server; explanation.cluster->servers.size() == 1 && lone.observation.valid()
         && lone.instance.readOnly && !lone.instance.isReplica())
         return {{u"%1 is read-only, and has neither a source nor replicas."_s.arg(lone.key().toString()),

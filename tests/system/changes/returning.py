@@ -252,6 +252,17 @@ class Hooked(Diverging):
         self.command("enable-global-recoveries")
         self.assert_follows(successor)
 
+    def test_a_hook_that_fails_after_setting_the_gtids_leads_to_no_rejoin(self):
+        successor, common = self.diverged()
+        self.rewinds(common)
+        self.tool.write_text(self.tool.read_text().replace("exec ", "") + "exit 7\n")
+        self.start_again(RejoinOldMaster=True)
+        self.wait_told("exit code 7")
+        self.wait_printed("may lack rows, because its rebuild has not finished", "explain", "-i", self.sb.master.address)
+        self.holds_for(5, lambda: servers.source_of(self.sb.master) is None, "it has rejoined")
+        self.command("untag", "-i", self.sb.master.address, "-tag", "baton-skipped")
+        self.assert_follows(successor)
+
     def test_a_hook_that_fails_leaves_it_alone_until_somebody_asks_again(self):
         successor, common = self.diverged()
         self.tool.write_text("exit 7\n")
