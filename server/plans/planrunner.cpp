@@ -242,12 +242,18 @@ void PlanRunner::endEarly(int index, const QList<Ended> &ended)
     if (isFirstPastIt && std::all_of(ended.cbegin(), ended.cend(), didNothing))
         m_result.pastNoReturn = false;
     if (!m_result.pastNoReturn)
-        takeBack(m_done);
-    else if (isPromotion(ended) && m_result.plan.isSwitch())
-        m_result.errors.append(
-            QStringLiteral("%1 stays read-only, because %2 may accept writes by now and is unreachable. If it does "
-                           "not, make %1 writable again: set-writeable -i %1")
-                .arg(m_result.plan.oldMaster.toString(), m_result.plan.successor.toString()));
+        return takeBack(m_done);
+    if (!isPromotion(ended) || !m_result.plan.isSwitch())
+        return;
+    // If the candidate turns out to be still a replica, its SQL thread would wait for acknowledgements.
+    for (const StepRecord &record : m_former + m_done) {
+        if (record.step.kind == StepKind::EnableSemiSync && m_result.plan.managedMasters.isEmpty())
+            m_unrestored.append(record);
+    }
+    m_result.errors.append(
+        QStringLiteral("%1 stays read-only, because %2 may accept writes by now and is unreachable. If it does "
+                       "not, make %1 writable again: set-writeable -i %1")
+            .arg(m_result.plan.oldMaster.toString(), m_result.plan.successor.toString()));
 }
 
 /// Whether every server that was to get another master was left where it was.

@@ -248,7 +248,8 @@ Result<Plan> planRepair(const FleetSnapshot &known, const ChangeOrder &order, co
         fleet, order, policy, server, fleet.keyOf(due->source.value_or(InstanceKey())), MethodsAllowed::Any, writer};
     if (due->source)
         BATON_CHECK(writeSource(change, *due));
-    if (!durabilityOf(*master))
+    // A writable replica of a read-only master may have been promoted, and then keeps its semi-sync.
+    if (!durabilityOf(*master) && (server->instance.readOnly || !master->instance.readOnly))
         writeSemiSync(change, *due);
     BATON_CHECK(writeWritable(change, *due));
     // This may have to wait, and must not hold up the rest.

@@ -94,6 +94,12 @@ private Q_SLOTS:
                "silence-dns d; relocate b a; kill a; errant c & backend 111; switch c; switch c & baton 32; "
                "boot-read-only a; tear b & backend 115; slow-handshake b; pause; boot d & backend 253; outage "
                "hanging; review; roll unrecorded & baton 10; later; boot e; last d & isolate-baton 139"_s;
+        QTest::newRow("cut off at the promotion, with semi-sync on at the candidate")
+            << 336
+            << u"last b; kill b & baton 50; downtime c; boot b; boot-older a; rejoin a; baton; baton; baton; rejoin a; "
+               "later; rename; baton; rejoin b & isolate-baton 98; stall b; last b & backend 79; rejoin a; "
+               "boot-read-only c & backend 93; rejoin a & isolate-baton 146; rejoin c & baton 246; stall c; "
+               "switch c & isolate-baton 168; baton"_s;
         QTest::newRow("killed while a rebuild hook runs")
             << 19 << u"last c & baton 159; hang c & backend 214; last d & baton 131; go-on c & baton 287"_s;
     }
