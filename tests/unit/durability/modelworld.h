@@ -17,7 +17,7 @@ constexpr Index kNobody = -1;
 
 constexpr Mask bit(int index)
 {
-    return Mask(1U << index);
+    return index < 0 ? Mask(0) : Mask(1U << index); // kNobody is in no set
 }
 
 struct ModelServer {
@@ -74,7 +74,7 @@ struct World {
     bool keepsRelayLogs = false; ///< a restart does not discard them
     enum Violation : std::uint8_t { NoViolation, LostWrite, SecondMaster } violation = NoViolation;
 
-    bool reaches(int server) const { return servers[server].isUp && (cutOff & bit(server)) == 0; }
+    bool reaches(int server) const { return server != kNobody && servers[server].isUp && (cutOff & bit(server)) == 0; }
     bool areLinked(int one, int other) const;
     /// Whether transactions can flow to this replica now.
     bool receives(int replica) const;
