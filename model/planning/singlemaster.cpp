@@ -107,14 +107,29 @@ Status checkHasNoSuccessor(const InstanceKey &master, const InstanceKey &replace
             .arg(master.toString(), replacedBy.toString()));
 }
 
-Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, const InstanceKey &candidate)
+/// Whether a writable replica may have taken the place of `master`, rather than having been writable beside it.
+static bool mayBePromoted(const Server &replica, const Server &master, const Server &candidate)
 {
-    for (const ServerPtr &replica : cluster.replicasOf(master.key())) {
-        const Instance &instance = replica->instance;
-        // Without a policy, all replicas may have read_only=0, so only writes of its own show it.
-        const bool isInUse = durabilityOf(master) || !instance.gtidErrant.isEmpty();
-        if (!instance.readOnly && isInUse && replica->key() != candidate && !replica->isCoMaster
-            && !instance.isBinlogServer())
+    const Replication &link = replica.instance.replication;
+    const bool isStopped = link.ioThread == ThreadState::Stopped && link.sqlThread == ThreadState::Stopped;
+    // Without a policy, all replicas may have read_only=0.
+    const bool isInUse = durabilityOf(master) || !replica.instance.gtidErrant.isEmpty();
+    if (master.instance.readOnly && isInUse && (isStopped || link.master == master.key()))
+        return true;
+    if (replica.observation.past.startsWritable && replica.instance.gtidErrant.isEmpty())
+        return false; // a restart with skip_slave_start looks the same
+    // The master may have gone before a probe saw it read-only.
+    const Mono masterSeen = master.observation.lastComplete;
+    return isStopped && replica.observation.ioStoppedSeen != kNever && replica.observation.ioStoppedSeen >= masterSeen
+        && (isInUse || (candidate.instance.readOnly && masterSeen != kNever));
+}
+
+Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, const Server &candidate)
+{
+    for (const ServerPtr &replica : cluster.servers) {
+        const bool isOther = replica->depth > master.depth && replica->key() != candidate.key();
+        if (isOther && !replica->instance.readOnly && !replica->isCoMaster && !replica->instance.isBinlogServer()
+            && mayBePromoted(*replica, master, candidate))
             return secondMaster(replica->key());
     }
     return Done{};

@@ -31,8 +31,8 @@ Status checkNotReplaced(const Cluster &cluster, const Server &master);
 /// An error if `replacedBy` is valid; see FailoverTerms.
 Status checkHasNoSuccessor(const InstanceKey &master, const InstanceKey &replacedBy);
 
-/// For a read-only master: an error if somebody has made a replica writable in its place, without resetting its replication.
-Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, const InstanceKey &candidate);
+/// An error if somebody has made a replica writable in the place of `master`, without resetting its replication.
+Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, const Server &candidate);
 
 /// A server that left the cluster while `master` was down or read-only, and may have transactions that it lacks; otherwise an invalid key.
 InstanceKey formerReplicaWithMore(const FleetSnapshot &fleet, const Cluster &cluster, const InstanceKey &master);

@@ -542,10 +542,10 @@ Result<Plan> planDeadMaster(const Cluster &known, const InstanceKey &failed, con
     c.candidates = rankCandidates(cluster, failed, policy, terms);
     BATON_TRY(successor, chooseSuccessor(c));
     c.successor = successor.server;
-    if (server->instance.readOnly && !other && phase == PlanPhase::Whole
-        && !terms.acceptsLoss) { // as after a switchover by hand
-        BATON_CHECK(checkHasNoSuccessor(failed, terms.replacedBy));
-        BATON_CHECK(checkNoReplicaTakesWrites(cluster, *server, c.successor->key()));
+    if (!other && phase == PlanPhase::Whole && !terms.acceptsLoss) { // somebody may have replaced it by SQL
+        if (server->instance.readOnly)
+            BATON_CHECK(checkHasNoSuccessor(failed, terms.replacedBy));
+        BATON_CHECK(checkNoReplicaTakesWrites(cluster, *server, *c.successor));
     }
     c.donor = successor.donor;
     c.lost = successor.lost;

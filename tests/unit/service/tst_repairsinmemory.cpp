@@ -393,6 +393,36 @@ private Q_SLOTS:
         QCOMPARE(site.servers.picture(), u"a b c<a"_s); // `a` lacks the commit of `b`
     }
 
+    void aPromotionByHandBetweenTwoProbesGetsNoSecondMaster_data()
+    {
+        QTest::addColumn<int>("policy");
+        QTest::addColumn<bool>("isPromotion");
+        for (const DurabilityPolicy policy : {DurabilityPolicy::Lossless, DurabilityPolicy::Unmanaged}) {
+            const QByteArray name = toString(policy).toUtf8();
+            QTest::addRow("%s, as the master dies", name.data()) << int(policy) << true;
+            QTest::addRow("%s, writable long before", name.data()) << int(policy) << false;
+        }
+    }
+    void aPromotionByHandBetweenTwoProbesGetsNoSecondMaster()
+    {
+        QFETCH(bool, isPromotion);
+        Site site(policyOfRow());
+        site.start(policyOfRow());
+        site.servers.write(u"a"_s);
+        VirtualTime::pass(10s);
+        site.servers.with(u"c"_s, [](MemoryServer &c) {
+            c.stopReplication(true, true);
+            c.variables[u"read_only"_s] = u"OFF"_s;
+        });
+        if (!isPromotion)
+            VirtualTime::pass(30s);
+        site.servers.kill(u"a"_s);
+        VirtualTime::pass(40s);
+        const QString said = site.service->described();
+        QVERIFY2(site.servers.picture().contains(u"b*") != isPromotion, qPrintable(said));
+        QCOMPARE(said.contains(u"c:3306 is a writable master"), isPromotion);
+    }
+
     void aRejoinDoesNotAskAReplicaThatHasJustHung()
     {
         Site site(DurabilityPolicy::Unmanaged);
