@@ -259,7 +259,7 @@ Status PlanTable::admit(const QString &uid, const Plan &plan)
     if (const Status unneeded = refuseNeeded(uid, changed); !unneeded.ok()) {
         // Nodes that do not know repairs would refuse this, and all raft nodes must decide alike.
         BATON_TRY(open, openPlans());
-        if (!storesRepairs() || !isRejoinBesideRebuilds(plan, open))
+        if (unneeded.error().code != ErrorCode::Conflict || !storesRepairs() || !isRejoinBesideRebuilds(plan, open))
             return unneeded;
     }
     return refuseMaintained(changed);
