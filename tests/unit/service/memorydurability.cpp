@@ -195,8 +195,9 @@ QStringList MemoryLife::policyComplaints(const Seen &seen) const
             : QStringList{u"no replica acknowledges, and semi-sync on %1 is not as the policy says"_s.arg(seen.master)};
     if (!waits || record->phase != DurabilityPhase::Protected)
         return {u"%1 acknowledges, and %2 is not protected"_s.arg(acknowledging.first(), seen.master)};
-    const auto isConfirmed = [record](const QString &host) {
-        return record->replicas.value({host, 3306}).startedAt != 0;
+    const auto isConfirmed = [&](const QString &host) {
+        const ServerPtr replica = m_service->watch.fleet()->find({host, 3306});
+        return replica && isSameRun(record->replicas.value(replica->key()).startedAt, replica->instance.startedAt);
     };
     if (!std::ranges::all_of(acknowledging, isConfirmed))
         return {u"%1 acknowledge, and not all are confirmed in the record of %2"_s.arg(acknowledging.join(u", "),
