@@ -393,7 +393,8 @@ static void allowSlowHandshakes(Plan &plan)
 {
     constexpr Duration kRejoinBudget = 15s;
     const ChangeOrder &order = plan.order;
-    const bool isAutomaticMove = order.command == u"relocate" && order.orderer != Orderer::Person;
+    const bool isAutomaticMove = (order.command == u"relocate" && order.orderer != Orderer::Person)
+        || plan.kind == kDeadIntermediateKind || plan.kind == kDeadMemberKind;
     if (order.command != kRejoinCommand && order.command != kRepairCommand && !isAutomaticMove)
         return;
     for (Stage &stage : plan.stages) {

@@ -127,6 +127,8 @@ private Q_SLOTS:
             << u"later; forget-cluster a; roll ok & 18681 switch e; stop d & 3 relocate b c; switch c & isolate-baton"
                " 127; stall e; partition a+b; switch b & backend 136; partition b+e; partition b+e; start d"_s;
         QTest::newRow("waits for a slow rejoin") << 2 << u"kill a; slow-handshake a"_s;
+        QTest::newRow("waits for the slow replica of a dead intermediate master")
+            << 2 << u"relocate c b; kill c; kill b; slow-handshake c"_s;
     }
     void theClusterRepairsItself()
     {
