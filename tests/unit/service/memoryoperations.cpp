@@ -127,8 +127,13 @@ void MemoryLife::helpAfter(Duration time)
         recoverByHand();
     if (time >= 40s && look().writers.isEmpty() && isRefusedWith(u"may have been promoted since"))
         (void)change(u"set-writeable"_s, m_lastMaster);
-    // A master that was copied anew lacks its former errant transactions. If a replica has them, Baton leaves its fence to a person.
-    if (hasPolicy() && m_policy.fenceOnIsolation && time >= 40s && look().writers.isEmpty()) {
+    // A master that was copied anew lacks its former errant transactions. If a replica has them, only a person makes it writable again.
+    const auto hasMore = [this](const auto &one) {
+        return !one.second.executed.subtracted(m_world.servers.state(m_lastMaster).executed).isEmpty();
+    };
+    if (hasPolicy() && time >= 40s && look().writers.isEmpty()
+        && (m_policy.fenceOnIsolation
+            || (look().servers.contains(m_lastMaster) && std::ranges::any_of(look().servers, hasMore)))) {
         const ClusterPtr cluster = m_service->watch.fleet()->clusterOf({m_lastMaster, 3306});
         if (cluster && !checkHasSentTransactions(*cluster, *cluster->master()).ok())
             (void)change(u"set-writeable"_s, m_lastMaster);
