@@ -116,12 +116,27 @@ Status checkDonorCommits(const Change &change, const Server &donor)
     return Done{};
 }
 
+/// For a detached replica that a person rebuilds: the master of its former source's cluster. Otherwise null.
+ServerPtr masterOfDetached(const Change &change)
+{
+    const InstanceKey &detached = change.server->instance.replication.master;
+    if (!detached.isDetached() || change.order.orderer != Orderer::Person)
+        return nullptr;
+    const InstanceKey source = change.fleet.keyOf({detached.host.mid(2), detached.port});
+    const ServerPtr root = clusterAround(change.fleet, source).master();
+    const ServerPtr master =
+        root && !isLostInRecovery(root->marks) ? root : successorOf(change.fleet, root ? root->key() : source);
+    return master && master->key() != change.server->key() && !master->instance.readOnly ? master : nullptr;
+}
+
 Result<ServerPtr> masterToFollow(const Change &change)
 {
     if (change.destination.isValid())
         return masterInOffice(change.fleet, change.destination);
     if (const ServerPtr successor = successorOfMaster(change.fleet, *change.server))
         return successor;
+    if (const ServerPtr master = masterOfDetached(change))
+        return master;
     if (const ServerPtr successor = successorOf(change.fleet, change.server->key()))
         return successor;
     return cannotPlan(
