@@ -15,4 +15,6 @@ set(BATON_MODEL_API
   api/operations_metrics.cpp
   api/operations_web.cpp
   json/metricsjson.cpp
+  assessment/assessment.cpp
+  assessment/wording.cpp
   )

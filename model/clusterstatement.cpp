@@ -95,13 +95,17 @@ QJsonObject clusterStatement(const Readiness &readiness)
     const Protection &protection = readiness.protection;
     const bool isProtected = protection.state == ProtectionState::Protected;
     QJsonArray summary{outcome.summary}, lines{statementLine(u"outcome", outcome.sentence)};
-    if (outcome.code != u"replacing") { // servers in the middle of a failover say nothing about the next one
+    const bool isReplacing = outcome.code == u"replacing"; // the servers say nothing about the next failover then
+    const bool statesProtection = !isReplacing && !readiness.warnings.contains(kMasterIsDown);
+    if (statesProtection) {
         summary.prepend(isProtected ? u"Protected (%1)."_s.arg(toString(protection.policy)) : u"Not protected."_s);
         lines.prepend(statementLine(u"protection",
                                     isProtected ? u"The cluster is protected (%1)."_s.arg(toString(protection.policy))
                                                 : u"The cluster is not protected: %1."_s.arg(protection.why)));
+    }
+    if (!isReplacing) {
         for (const GateVerdict &blocker : readiness.blockers)
-            lines << blockerLine(blocker, protection);
+            lines << blockerLine(blocker, statesProtection ? protection : Protection());
         for (const QString &warning : statementWarnings(readiness))
             lines << statementLine(u"warning", warning);
     }

@@ -53,6 +53,7 @@ enum class OperationId {
     Destinations,
     FeedCluster,
     OldMasters,
+    Assessments,
     PlanRuns,
     DetachReplica,
     DisableGlobalRecoveries,

@@ -46,6 +46,8 @@ std::vector<Operation> clusterRows()
          "The servers that a server could be put below, each with the method, or with what is in the way"},
         {OperationId::OldMasters, "old-masters", Right::Read, Where::Leader, {"/api/v2/old-masters"}, {}, Packing::Bare,
          "[OldMaster]", "Replaced masters that have not rejoined, each with its cluster"},
+        {OperationId::Assessments, "assessments", Right::Read, Where::Leader, {"/api/v2/assessments"}, {}, Packing::Bare,
+         "[Assessment]", "The state and the problems of each cluster, the worst first"},
         {OperationId::PlanRuns, "plan-runs", Right::Read, Where::Leader, {"/api/v2/plan/:hash"}, {}, Packing::Bare,
          "[PlanRun]", "The latest runs of a plan, with their steps so far"},
     };

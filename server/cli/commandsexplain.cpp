@@ -27,13 +27,11 @@ class StoredView final : public FleetView
 {
 public:
     StoredView(const StoredFleet &stored, const Policy &policy, const NodeFacts &leader,
-               QHash<InstanceKey, FindingView> noted, QHash<QString, Protection> protection,
-               NotedChecks::ByCluster checks)
+               QHash<InstanceKey, FindingView> noted, QList<Readiness> readiness)
         : m_stored(stored)
         , m_policy(policy)
         , m_noted(std::move(noted))
-        , m_protection(std::move(protection))
-        , m_checks(std::move(checks))
+        , m_readiness(std::move(readiness))
     {
         m_context.isLeader = leader.isLeader;
         m_context.globallyDisabled = leader.globallyDisabled;
@@ -55,25 +53,13 @@ public:
         }
         return cluster ? inNotedWords(views, *cluster, m_noted, m_policy) : views;
     }
-    /// Only the protection and the checks, which are all that an explanation reads.
-    QList<Readiness> readiness() const override
-    {
-        QList<Readiness> all;
-        for (const auto &[cluster, protection] : m_protection.asKeyValueRange()) {
-            Readiness &one = all.emplaceBack();
-            one.clusterName = cluster;
-            one.protection = protection;
-            one.checks = m_checks.value(cluster);
-        }
-        return all;
-    }
+    QList<Readiness> readiness() const override { return m_readiness; }
 
 private:
     const StoredFleet &m_stored;
     const Policy &m_policy;
     const QHash<InstanceKey, FindingView> m_noted;
-    const QHash<QString, Protection> m_protection;
-    const NotedChecks::ByCluster m_checks;
+    const QList<Readiness> m_readiness;
     GateContext m_context;
 };
 
@@ -155,7 +141,8 @@ void adoptBlockers(Readiness &told, const Server &master, const QHash<InstanceKe
         told.blockers << refusal;
 }
 
-Status readiness(const CommandContext &context)
+/// Of the clusters that are meant, each with all checks that the leader has stored.
+Result<QList<Readiness>> storedReadiness(const CommandContext &context)
 {
     BATON_TRY(node, leadingNode(context));
     BATON_TRY(rehearsal, NotedRehearsal(context.database).read());
@@ -167,9 +154,7 @@ Status readiness(const CommandContext &context)
     BATON_TRY(standing, RecoveryTable(context.database).standing());
     const Policy &policy = context.settings.policy;
     BATON_TRY(protection, loadProtection(context.database, context.stored, policy));
-    int notReady = 0;
-    JsonWriter json;
-    json.beginArray();
+    QList<Readiness> all;
     for (const ClusterPtr &cluster : clusters) {
         GateContext gates;
         gates.isLeader = node.isLeader;
@@ -182,8 +167,21 @@ Status readiness(const CommandContext &context)
             continue;
         adoptProtection(*told, protection.value(cluster->name, told->protection));
         adoptBlockers(*told, *cluster->master(), noted);
-        notReady += told->ready() ? 0 : 1;
-        printReadiness(context, *told, checks.value(cluster->name), json);
+        told->checks = checks.value(cluster->name);
+        all << *told;
+    }
+    return all;
+}
+
+Status readiness(const CommandContext &context)
+{
+    BATON_TRY(all, storedReadiness(context));
+    int notReady = 0;
+    JsonWriter json;
+    json.beginArray();
+    for (const Readiness &told : std::as_const(all)) {
+        notReady += told.ready() ? 0 : 1;
+        printReadiness(context, told, told.checks, json);
     }
     json.endArray();
     if (context.json)
@@ -199,10 +197,10 @@ Status explain(const CommandContext &context)
     BATON_TRY(node, leadingNode(context));
     const Policy &policy = context.settings.policy;
     BATON_TRY(noted, activeNodesWords(context));
-    BATON_TRY(protection, loadProtection(context.database, context.stored, policy));
-    BATON_TRY(checks, NotedChecks(context.database).all());
-    const StoredView view(context.stored, policy, node, noted, protection,
-                          node.isLeader ? checks : NotedChecks::ByCluster());
+    if (context.arguments.alias.isEmpty())
+        BATON_CHECK(knownInstance(context));
+    BATON_TRY(forecasts, storedReadiness(context));
+    const StoredView view(context.stored, policy, node, noted, forecasts);
     const Clusters clusters(view, policy);
     const Analysing analysing(view, clusters);
     BATON_TRY(told, explanationOf(context, analysing, node));

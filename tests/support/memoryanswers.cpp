@@ -324,6 +324,8 @@ Answer alterEvent(MemoryServer &server, const QRegularExpressionMatch &asked)
 
 Answer selectFrom(const MemoryServer &server, const QString &items, const QString &from)
 {
+    if (from == u"mysql.user" && items == u"User AS account")
+        return done(row({{u"account"_s, u"repl"_s}}));
     if (from == u"information_schema.EVENTS")
         return done(eventsOf(server));
     if (from == u"information_schema.USER_PRIVILEGES")

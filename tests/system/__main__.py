@@ -39,7 +39,7 @@ LANE = ("judging", "discovery", "asking", "logs", "inventory", "killing", "hangi
         "filling", "encrypting", "crowding", "semisync", "suspecting",
         "testifying", "living", "starving", "trusting", "fencing", "moving", "switching", "forcing", "returning", "feeding", "salvaging", "relaying", "mending", "choking", "closing", "tending", "rehearsing",
         "watching", "notifying", "restarting", "pausing", "accounts", "histories", "saving", "addresses", "policies", "semisyncfacts",
-        "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "quietlog", "logins")
+        "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins")
 CHAOS = ("parting", "flapping", "healing", "splitting", "pointing", "durability", "repairing")
 PUBLISHING = ("finding", "findingguarded", "routing", "holding", "monitoring", "reading", "rolling", "paging", "wrongroutes", "proxyfaults",
               "drilling")
@@ -60,7 +60,7 @@ SHORTER = {"mariadb": ("killing", "hanging", "allclear", *SWIFT),
                           "allclear", "policies", "enforcing"),
            "mysql97": (*_BY_SERVER, "naming", "joining", "backing", "semisync", "encrypting", "fencing", "enduring", "accounts", "adding"),
            "mysql84": (*_BY_SERVER, "clustered", "initializing", "quickstart", "restarting", "adding", "saving", "addresses",
-                       "durability", "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "quietlog", "logins"),
+                       "durability", "blocking", "resetting", "values", "cutover", "enforcing", "verbs", "verdicts", "quietlog", "logins"),
            "mysql80": _BY_SERVER,
            # Its words are what differs.
            "mysql8020": ("discovery", "asking", "logs", "inventory", "killing", "hanging", "trusting", "moving", "switching", "returning",

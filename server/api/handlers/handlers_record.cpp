@@ -162,10 +162,35 @@ void explainServer(const HandlerParts &parts, const ApiRequest &request, const R
     explain(parts, parts.analysing.explain(key.value(), parts.node.node(), parts.context().policy), responder);
 }
 
+/// The readiness has the routes too, but a replication group has no readiness.
+QList<Explanation> withRoutes(const HandlerParts &parts, QList<Explanation> clusters)
+{
+    const PublishingState state = parts.ports.publishing ? parts.ports.publishing->publishing() : PublishingState();
+    for (Explanation &told : clusters) {
+        for (const DestinationState &one :
+             told.wrongRoutes.isEmpty() ? state.destinations : QList<DestinationState>()) {
+            if (const QString trouble = one.troubleByName.value(told.cluster->alias); !trouble.isEmpty())
+                told.wrongRoutes << QStringLiteral("%1: %2.").arg(one.name, trouble);
+        }
+    }
+    return clusters;
+}
+
 void explainCluster(const HandlerParts &parts, const ApiRequest &request, const Responder &responder)
 {
-    const QString hint = request.value("clusterHint");
-    explain(parts, parts.analysing.explain(hint, parts.node.node(), parts.context().policy), responder);
+    const auto told = parts.analysing.explain(request.value("clusterHint"), parts.node.node(), parts.context().policy);
+    explain(parts, told ? withRoutes(parts, {*told}).first() : told, responder);
+}
+
+void assessments(const HandlerParts &parts, const ApiRequest &, const Responder &responder)
+{
+    const Policy &policy = parts.context().policy;
+    const QList<Explanation> all = withRoutes(parts, parts.analysing.explainAll(parts.node.node(), policy));
+    parts.work.ask<QList<StandingHistory>>(
+        [records = parts.ports.records, all, block = policy.recoveryBlock] { return records->openItemsOf(all, block); },
+        [responder, all](const Result<QList<StandingHistory>> &histories) {
+            responder.answer(jsonReply(assessmentsJson(all, histories)));
+        });
 }
 
 } // namespace
@@ -185,6 +210,7 @@ void bindRecordHandlers(Api &api, const HandlerParts &parts)
     if (!parts.ports.records)
         return;
     api.bind(OperationId::History, later(parts, historyOfSubject));
+    api.bind(OperationId::Assessments, later(parts, assessments));
     api.bind(OperationId::Explain, later(parts, explainCluster));
     api.bind(OperationId::ExplainInstance, later(parts, explainServer));
     api.bind(OperationId::AuditFailureDetection, later(parts, detections));

@@ -23,6 +23,8 @@ static Result<QJsonValue> explanationOf(Service &service, const QString &name)
 static QStringList linesOfStep(const QJsonValue &step, const Service &service)
 {
     QStringList lines{withWholeCommands(step[u"problem"].toString())};
+    for (const QJsonValue consequence : step[u"consequences"].toArray())
+        lines << u"  Effect: "_s + withWholeCommands(consequence.toString());
     if (const QString action = step[u"action"].toString(); !action.isEmpty())
         lines << u"  Next: "_s + action;
     for (const QString &command : step[u"command"].toString().split(u'\n', Qt::SkipEmptyParts))
@@ -39,6 +41,7 @@ Result<int> explain(Call &call)
     const QJsonArray steps = explanation[u"nextSteps"].toArray();
     call.json = call.arguments.evidence ? explanation.toObject() : QJsonObject{{u"summary"_s, explanation[u"summary"]}};
     call.json.insert(u"nextSteps", steps);
+    call.json.insert(u"assessment", explanation[u"assessment"]);
     QStringList lines;
     for (const QJsonValue step : steps)
         lines << linesOfStep(step, service);

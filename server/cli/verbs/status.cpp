@@ -26,53 +26,13 @@ const QStringList &stateNames()
 
 /// The responses that describe all clusters, each by the cluster's name.
 struct Overview {
-    QJsonArray clusters;
     QHash<QString, QJsonValue> readiness, published; ///< the latter by alias
-    QHash<QString, QStringList> failures, warnings, jobs;
-    QSet<QString> oldMasters, withPausedJob;
-    QHash<QString, QStringList> oldMastersOf; ///< each as HOST/PORT
+    QHash<QString, QStringList> jobs;
 };
-
-Status readProblems(Service &service, Overview &all)
-{
-    BATON_TRY(findings, service.get(u"v2/findings"_s));
-    for (const QJsonValue finding : findings.toArray()) {
-        const QJsonValue analysis = finding[u"analysis"];
-        const bool isFailure = analysis[u"IsActionableRecovery"].toBool()
-            || analysis[u"Analysis"] == u"TwoWriteableMasters"_s
-            || (analysis[u"IsMaster"].toBool()
-                && (!analysis[u"LastCheckValid"].toBool() || analysis[u"IsReadOnly"].toBool()));
-        const QString description = analysis[u"Description"].toString();
-        (isFailure ? all.failures : all.warnings)[analysis[u"ClusterDetails"][u"ClusterName"].toString()]
-            << u"%1: %2"_s.arg(nameOf(analysis[u"AnalyzedInstanceKey"]),
-                               analysis[u"Analysis"] == u"NoProblem"_s ? finding[u"codes"].toString() : description);
-    }
-    BATON_TRY(problems, service.get(u"problems"_s));
-    for (const QJsonValue server : problems.toArray()) {
-        const QString what = server[u"Problems"].toVariant().toStringList().join(u", ").replace(u'_', u' ');
-        all.warnings[server[u"ClusterName"].toString()] << u"%1: %2"_s.arg(
-            nameOf(server[u"Key"]), server[u"IsLastCheckValid"].toBool() ? what : u"does not respond"_s);
-    }
-    BATON_TRY(oldMasters, service.get(u"v2/old-masters"_s));
-    for (const QJsonValue old : oldMasters.toArray()) {
-        const QString name = nameOf(old[u"key"]), cluster = old[u"cluster"].toString();
-        all.oldMasters << name;
-        all.oldMastersOf[cluster] << u"%1/%2"_s.arg(encoded(old[u"key"][u"Hostname"].toString()),
-                                                    QString::number(old[u"key"][u"Port"].toInt()));
-        all.warnings[cluster] << u"the old master %1 has not rejoined"_s.arg(name);
-    }
-    for (const QJsonValue finding : findings.toArray()) { // a split brain may be reported at the old master
-        if (finding[u"analysis"][u"Analysis"] == u"TwoWriteableMasters"_s)
-            all.oldMasters.remove(nameOf(finding[u"analysis"][u"AnalyzedInstanceKey"]));
-    }
-    return Done{};
-}
 
 Result<Overview> readOverview(Service &service)
 {
     Overview all;
-    BATON_TRY(clusters, service.get(u"clusters-info"_s));
-    all.clusters = clusters.toArray();
     BATON_TRY(readiness, service.get(u"v2/readiness?summary=1"_s));
     for (const QJsonValue one : readiness.toArray())
         all.readiness.insert(one[u"cluster"].toString(), one);
@@ -83,58 +43,59 @@ Result<Overview> readOverview(Service &service)
     for (const QJsonValue job : service.get(u"v2/jobs"_s).valueOr({}).toArray()) {
         if (QStringList{u"running"_s, u"paused"_s, u"scheduled"_s}.contains(job[u"state"].toString()))
             all.jobs[job[u"cluster"].toString()] << job[u"line"].toString();
-        if (job[u"state"] == u"paused"_s)
-            all.withPausedJob << job[u"cluster"].toString();
     }
-    BATON_CHECK(readProblems(service, all));
     return all;
 }
 
-QJsonObject clusterStatus(const Overview &all, const QJsonValue &info)
+/// During an upgrade the leader may be of version 0.10.0, which has only the texts of the problems and the statement's level.
+QJsonValue assessmentIn(const QJsonValue &explanation, const Overview &all)
+{
+    if (explanation[u"assessment"].isObject())
+        return explanation[u"assessment"];
+    QJsonArray problems;
+    for (const QJsonValue step : explanation[u"nextSteps"].toArray())
+        problems << QJsonObject{{u"text"_s, step[u"problem"]}};
+    const QJsonValue readiness = all.readiness.value(explanation[u"cluster"][u"ClusterName"].toString());
+    const QString level = readiness[u"statement"][u"level"].toString();
+    const QList<bool> applies{level == u"critical", !readiness[u"ready"].toBool(true),
+                              level == u"warning" || !problems.isEmpty(), true};
+    return QJsonObject{{u"state"_s, stateNames().at(applies.indexOf(true)).toLower()}, {u"problems"_s, problems}};
+}
+
+QJsonObject clusterStatus(const Overview &all, const QJsonValue &info, const QJsonValue &assessment)
 {
     const QString name = info[u"ClusterName"].toString(), alias = info[u"ClusterAlias"].toString();
     const QJsonValue readiness = all.readiness.value(name);
     const Protection protection = protectionFrom(readiness[u"protection"].toObject());
-    const QJsonValue statement = readiness[u"statement"];
-    QStringList reasons, warnings = all.warnings.value(name);
-    for (const QJsonValue line : statement[u"lines"].toArray()) {
-        if (line[u"kind"] == u"blocker"_s || (line[u"kind"] == u"warning"_s && statement[u"level"] != u"info"_s))
-            reasons << line[u"text"].toString();
-    }
-    if (protection.isWanted() && protection.state != ProtectionState::Protected)
-        reasons.prepend(protection.why);
-    const QJsonObject routes = all.published.value(alias)[u"routes"].toObject();
-    for (auto route = routes.begin(); route != routes.end(); ++route) {
-        if (!route->toString().isEmpty())
-            warnings << u"%1: %2"_s.arg(route.key(), route->toString());
-    }
-    const QStringList failures = all.failures.value(name);
-    const QString level = statement[u"level"].toString();
-    const QList<bool> applies{!failures.isEmpty() || level == u"critical", !readiness[u"ready"].toBool(true),
-                              !warnings.isEmpty() || level == u"warning" || all.withPausedJob.contains(alias), true};
+    QJsonArray problems;
+    for (const QJsonValue problem : assessment[u"problems"].toArray())
+        problems << problem[u"text"];
     return {{u"cluster"_s, alias.isEmpty() ? name : alias},
-            {u"state"_s, stateNames().at(applies.indexOf(true))},
+            {u"state"_s, assessment[u"state"].toString().toUpper()},
+            {u"assessment"_s, assessment},
             {u"master"_s, readiness.isObject() ? nameOf(readiness[u"master"]) : name},
             {u"size"_s, info[u"CountInstances"]},
             {u"protection"_s, readiness.isObject() ? stateText(protection) : QString()},
             {u"successor"_s, readiness[u"ready"].toBool() ? nameOf(readiness[u"successor"]) : QString()},
-            {u"statement"_s, statement},
+            {u"statement"_s, readiness[u"statement"]},
             {u"published"_s, nameOf(all.published.value(alias)[u"master"])},
-            {u"routes"_s, routes},
+            {u"routes"_s, all.published.value(alias)[u"routes"].toObject()},
             {u"jobs"_s, QJsonArray::fromStringList(all.jobs.value(alias))},
-            {u"problems"_s, QJsonArray::fromStringList(failures + reasons + warnings)}};
+            {u"problems"_s, problems}};
 }
 
-QString roleOf(const QJsonValue &server, const QString &master, bool isOldMaster)
+QString roleOf(const QJsonValue &server, const QString &master, const QString &detachedRole)
 {
     const QString source = nameOf(server[u"MasterKey"]);
     const bool isMaster = nameOf(server[u"Key"]) == master;
     const bool isMember = !server[u"ReplicationGroupName"].toString().isEmpty();
-    const QString withoutSource = isOldMaster ? u"old master"_s : isMember ? u"member"_s : u"no source"_s;
+    const QString withoutSource = isMember ? u"member"_s : u"no source"_s;
     QStringList words{isMaster               ? u"master"_s
                           : source.isEmpty() ? withoutSource
                           : source == master ? u"replica"_s
                                              : u"replica of "_s + source};
+    if (!detachedRole.isEmpty())
+        words = {QString(detachedRole).replace(u'-', u' ')};
     if (!server[u"IsLastCheckValid"].toBool())
         words << u"DOWN"_s;
     else if (server[u"ReadOnly"].toBool() == isMaster)
@@ -148,7 +109,8 @@ QString roleOf(const QJsonValue &server, const QString &master, bool isOldMaster
     return words.join(u", ");
 }
 
-QJsonObject serverStatus(const QJsonValue &server, const QString &master, const QJsonArray &readers, bool isOldMaster)
+QJsonObject serverStatus(const QJsonValue &server, const QString &master, const QJsonArray &readers,
+                         const QString &detachedRole)
 {
     const QString name = nameOf(server[u"Key"]);
     const bool isUp = server[u"IsLastCheckValid"].toBool();
@@ -157,7 +119,7 @@ QJsonObject serverStatus(const QJsonValue &server, const QString &master, const 
         : server[u"SemiSyncReplicaStatus"].toBool() && server[u"Slave_IO_Running"].toBool() ? u"acknowledges"_s
                                                                                             : u"off"_s;
     return {{u"server"_s, name},
-            {u"role"_s, roleOf(server, master, isOldMaster)},
+            {u"role"_s, roleOf(server, master, detachedRole)},
             {u"lagSeconds"_s, isUp && lag[u"Valid"].toBool() ? lag[u"Int64"] : QJsonValue()},
             {u"semiSync"_s, isUp ? semiSync : QString()},
             {u"version"_s, server[u"Version"].toString().section(u'-', 0, 0)},
@@ -172,39 +134,47 @@ Result<QJsonObject> readCluster(Service &service, const QString &name)
     BATON_TRY(explanation, service.get(u"v2/explain/"_s + encoded(name)));
     BATON_TRY(instances, service.get(u"cluster/"_s + encoded(name)));
     BATON_TRY(all, readOverview(service));
-    QJsonObject status = clusterStatus(all, explanation[u"cluster"]);
+    const QJsonValue assessment = assessmentIn(explanation, all);
+    QJsonObject status = clusterStatus(all, explanation[u"cluster"], assessment);
     const QString master = status.value(u"master").toString();
     const QJsonArray readers = all.published.value(status.value(u"cluster").toString())[u"readers"].toArray();
-    QJsonArray servers, problems;
+    QJsonArray servers;
     for (const QJsonValue instance : instances.toArray())
         servers.insert(nameOf(instance[u"Key"]) == master ? 0 : servers.size(),
-                       serverStatus(instance, master, readers, all.oldMasters.contains(nameOf(instance[u"Key"]))));
-    for (const QString &old : all.oldMastersOf.value(explanation[u"cluster"][u"ClusterName"].toString())) {
-        if (const auto instance = service.get(u"instance/"_s + old))
-            servers << serverStatus(*instance, master, readers, true);
+                       serverStatus(instance, master, readers, {}));
+    for (const QJsonValue detached : assessment[u"detached"].toArray()) {
+        BATON_TRY(key, InstanceKey::parse(detached[u"server"].toString()));
+        const auto instance = service.get(u"instance/%1/%2"_s.arg(encoded(key.host), QString::number(key.port)));
+        if (instance && key.toString() != master)
+            servers << serverStatus(*instance, master, readers, detached[u"role"].toString());
     }
     status.insert(u"servers", servers);
-    for (const QJsonValue step : explanation[u"nextSteps"].toArray()) {
-        if (!status.value(u"jobs").toArray().contains(step[u"problem"]))
-            problems << step[u"problem"];
-    }
-    if (!problems.isEmpty())
-        status.insert(u"problems", problems);
-    if (!problems.isEmpty() && status.value(u"state") == u"OK"_s)
-        status.insert(u"state", u"WARNING"_s);
     return status;
 }
 
 Result<QJsonObject> readFleet(Service &service)
 {
     BATON_TRY(all, readOverview(service));
+    BATON_TRY(listed, service.get(u"clusters-info"_s));
+    const Result<QJsonValue> assessments = service.get(u"v2/assessments"_s);
     QMultiMap<std::pair<qsizetype, QString>, QJsonObject> worstFirst;
-    for (const QJsonValue info : std::as_const(all.clusters)) {
-        const QJsonObject status = clusterStatus(all, info);
-        if (!all.oldMasters.contains(info[u"ClusterName"].toString()))
-            worstFirst.insert({stateNames().indexOf(status[u"state"].toString()), status[u"cluster"].toString()},
-                              status);
+    const auto add = [&](const QJsonValue &info, const QJsonValue &assessment) {
+        const QJsonObject status = clusterStatus(all, info, assessment);
+        worstFirst.insert({stateNames().indexOf(status[u"state"].toString()), status[u"cluster"].toString()}, status);
+    };
+    QHash<QString, int> sizes;
+    for (const QJsonValue info : listed.toArray()) {
+        sizes.insert(info[u"ClusterName"].toString(), info[u"CountInstances"].toInt());
+        if (!assessments) { // see assessmentIn()
+            BATON_TRY(explanation, service.get(u"v2/explain/"_s + encoded(info[u"ClusterName"].toString())));
+            add(info, assessmentIn(explanation, all));
+        }
     }
+    for (const QJsonValue one : assessments.valueOr({}).toArray())
+        add(QJsonObject{{u"ClusterName"_s, one[u"cluster"]},
+                        {u"ClusterAlias"_s, one[u"alias"]},
+                        {u"CountInstances"_s, sizes.value(one[u"cluster"].toString())}},
+            one);
     QJsonArray clusters;
     for (const QJsonObject &status : std::as_const(worstFirst))
         clusters << status;
@@ -242,12 +212,9 @@ QStringList clusterLines(const QJsonObject &status)
                             one[u"reader"].toBool() ? u"yes"_s : QString()};
     QStringList lines =
         QStringList{u"%1  %2"_s.arg(status[u"state"].toString(), status[u"cluster"].toString())} + tableLines(rows);
-    static const QHash<QString, QString> labels{{u"blocker"_s, u"Blocker: "_s}, {u"warning"_s, u"Warning: "_s}};
-    const bool isBlocked = status[u"statement"][u"outcome"] == u"blocked"_s;
-    QStringList stated;
     for (const QJsonValue line : status[u"statement"][u"lines"].toArray()) {
-        stated << line[u"text"].toString();
-        lines << labels.value(line[u"kind"].toString()) + stated.last();
+        if (line[u"kind"] == u"protection"_s || line[u"kind"] == u"outcome"_s) // the rest is among the problems
+            lines << line[u"text"].toString();
     }
     const QJsonObject routes = status[u"routes"].toObject();
     for (auto route = routes.begin(); route != routes.end(); ++route) {
@@ -256,11 +223,9 @@ QStringList clusterLines(const QJsonObject &status)
             lines << u"%1 leads to %2."_s.arg(route.key(), target);
     }
     lines << status[u"jobs"].toVariant().toStringList();
-    for (const QString &problem : status[u"problems"].toVariant().toStringList()) {
-        // `explain` has the statement's reasons too, each after an introduction.
-        const QString reason = problem.section(u": "_s, problem.contains(u": ") ? 1 : 0).chopped(1);
-        if (stated.filter(reason).isEmpty() && !(isBlocked && problem.startsWith(u"Baton would not fail over")))
-            lines << u"Problem: "_s + withWholeCommands(problem);
+    for (const QJsonValue problem : status[u"assessment"][u"problems"].toArray()) {
+        if (problem[u"code"] != u"job-paused"_s && problem[u"code"] != u"not-protected"_s) // these are shown above
+            lines << u"Problem: "_s + withWholeCommands(problem[u"text"].toString());
     }
     return lines;
 }

@@ -78,6 +78,15 @@ Result<QList<Recovery>> RecoveryQuestions::ofMastersSince(Wall since)
     return found;
 }
 
+Result<QList<Recovery>> RecoveryQuestions::unacknowledged()
+{
+    constexpr int kMost = 10'000;
+    return recoveries(
+        QStringLiteral(
+            "acknowledged = 0 and is_successful = 1 and exists (select 1 from baton_plan where recovery_uid = uid)"),
+        {}, kMost);
+}
+
 Result<QSet<QString>> RecoveryQuestions::uidsOfOrchestrator()
 {
     QSet<QString> uids;

@@ -35,6 +35,8 @@ public:
     Result<QList<Recovery>> endedSince(const QString &clusterName, Wall since);
     /// Recoveries of masters that began at `since` or later.
     Result<QList<Recovery>> ofMastersSince(Wall since);
+    /// The newest 10,000 that have succeeded and that nobody has acknowledged, without those that orchestrator has made.
+    Result<QList<Recovery>> unacknowledged();
     /// The UIDs of the recoveries that orchestrator has made, which have no plan.
     Result<QSet<QString>> uidsOfOrchestrator();
     /// Recoveries that ended at `since` or later and promoted `successor`.

@@ -20,6 +20,8 @@ public:
     /// Why a cluster, or a server, is or is not being recovered. `node` is the one that would recover it.
     Result<Explanation> explain(const QString &hint, const NodeFacts &node, const Policy &policy) const;
     Result<Explanation> explain(const InstanceKey &key, const NodeFacts &node, const Policy &policy) const;
+    /// Each cluster, but not the trees that have only old masters and lost replicas of other clusters.
+    QList<Explanation> explainAll(const NodeFacts &node, const Policy &policy) const;
 
 private:
     const FleetView &m_fleet;

@@ -57,27 +57,13 @@ std::optional<Explanation::Repair> repairOf(const ServerPtr &server, const Fleet
                                          : u"That has to wait: %1."_s.arg(plan.error().message)};
 }
 
-/// The servers that a failover or its rollback has left outside the cluster's tree still belong to it.
-QList<ServerPtr> membersOf(const Cluster &cluster, const FleetSnapshot &fleet)
-{
-    QList<ServerPtr> members = cluster.servers;
-    for (const ServerPtr &server : fleet.servers) {
-        const std::optional<PendingRepair> &pending = server->marks.record->repair;
-        if (server->clusterName != cluster.name
-            && (cluster.formerNames.contains(server->clusterName) || (pending && cluster.find(pending->master))))
-            members << server;
-    }
-    std::ranges::sort(members, [](const ServerPtr &one, const ServerPtr &other) { return one->key() < other->key(); });
-    return members;
-}
-
 } // namespace
 
-QList<Explanation::Repair> repairsToExplain(const Explanation &told, const FleetSnapshot &fleet,
+QList<Explanation::Repair> repairsToExplain(const QList<ServerPtr> &servers, const FleetSnapshot &fleet,
                                             const NodeCondition &node, const Policy &policy)
 {
     QList<Explanation::Repair> repairs;
-    for (const ServerPtr &server : told.ofCluster ? membersOf(*told.cluster, fleet) : QList{told.server}) {
+    for (const ServerPtr &server : servers) {
         if (const std::optional<Explanation::Repair> repair = repairOf(server, fleet, node, policy))
             repairs << *repair;
     }

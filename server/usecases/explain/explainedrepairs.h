@@ -6,9 +6,9 @@
 
 namespace baton {
 
-/// What is left to repair on the server or the cluster of the explanation, and what keeps Baton from doing it. An old master has no
+/// What is left to repair on these servers, and what keeps Baton from doing it. An old master has no
 /// `problem` here, because Explanation::oldMasters describes it.
-QList<Explanation::Repair> repairsToExplain(const Explanation &told, const FleetSnapshot &fleet,
+QList<Explanation::Repair> repairsToExplain(const QList<ServerPtr> &servers, const FleetSnapshot &fleet,
                                             const NodeCondition &node, const Policy &policy);
 
 } // namespace baton

@@ -9,10 +9,12 @@
 #include "model/topology/skippedtransactions.h"
 #include "server/recovery/findingviews.h"
 #include "server/usecases/admitting.h"
+#include "server/usecases/assessment/assess.h"
 #include "server/usecases/explain/analysing.h"
 #include "server/usecases/explain/explainedrepairs.h"
 #include "server/usecases/explain/notedfindings.h"
 #include "server/usecases/explain/replicationtrouble.h"
+#include "server/usecases/explain/strayservers.h"
 
 #include <algorithm>
 
@@ -109,6 +111,8 @@ QList<GateState> gatesOf(const Server &server, const Cluster &cluster, const QLi
 void addPreconditions(Explanation &told, const FleetSnapshot &fleet, const NodeFacts &node, const Policy &policy)
 {
     told.reasonableLagSeconds = policy.reasonableLagSeconds;
+    told.lacksQuorum = !node.isLeader && !node.noQuorum.isEmpty();
+    told.isLedByOtherNode = !told.lacksQuorum && (node.healthy || node.isUnfit) && !node.activeHostname.isEmpty();
     told.gates = gatesOf(*told.server, *told.cluster, told.findings, node, policy);
     told.blockers = blockersAt(conditionOf(node, policy.noop), fleet, told.server->key());
 }
@@ -141,21 +145,23 @@ QString stoppedReplicas(const Explanation &told)
     return troubles.join(u' ');
 }
 
-/// The server itself, or the former masters of the cluster, if they were replaced and replicate from nobody.
-void addOldMasters(Explanation &told, const FleetSnapshot &fleet, const Policy &policy)
+Explanation::Stray strayOf(const ServerPtr &server, const InstanceKey &master, const FleetSnapshot &fleet,
+                           const Policy &policy)
 {
-    for (const QString &name : told.ofCluster ? QStringList{told.cluster->name} + told.cluster->formerNames
-                                              : QStringList{told.server->key().toString()}) {
-        const ServerPtr server = fleet.find(InstanceKey::parse(name).valueOr({}));
-        if (!server || !isFormerMasterAlone(*server))
-            continue;
-        const Result<Plan> rejoin = planChange(fleet, {QStringLiteral("rejoin"), server->key()}, policy);
-        told.oldMasters.append({server, rejoin.ok() ? QString() : rejoin.error().message});
-        if (server != told.server)
-            continue;
-        for (GateState &gate : told.gates) // it must not be recovered
-            gate.remedy.clear();
-    }
+    const Result<Plan> rejoin = planChange(fleet, {QStringLiteral("rejoin"), server->key(), master}, policy);
+    return {server, rejoin.ok() ? QString() : rejoin.error().message};
+}
+
+/// If that server was replaced, and replicates from nobody.
+void addOldMaster(Explanation &told, const ServerPtr &server, const FleetSnapshot &fleet, const Policy &policy)
+{
+    if (!server || !isFormerMasterAlone(*server))
+        return;
+    told.oldMasters << strayOf(server, {}, fleet, policy);
+    if (server != told.server)
+        return;
+    for (GateState &gate : told.gates) // it must not be recovered
+        gate.remedy.clear();
 }
 
 QString detachedServers(const Explanation &told)
@@ -175,6 +181,8 @@ QString detachedServers(const Explanation &told)
         else
             sentences << QStringLiteral("The old master %1 is detached, and gets no writes: rejoin -i %1").arg(name);
     }
+    for (const Explanation::Stray &lost : told.lostReplicas)
+        sentences << QStringLiteral("The replica %1 was lost in a failover").arg(lost.server->key().toString());
     return sentences.join(QStringLiteral(". "));
 }
 
@@ -195,14 +203,13 @@ QString troubleOfCluster(const Explanation &told)
     return sentences.join(u' ');
 }
 
-void addReadiness(Explanation &told, const FleetView &fleet)
+void addReadiness(Explanation &told, const QList<Readiness> &all)
 {
-    const QList<Readiness> all = fleet.readiness();
     const auto found = std::ranges::find(all, told.cluster->name, &Readiness::clusterName);
     if (found == all.cend())
         return;
     told.protection = found->protection;
-    told.failoverBlockers = found->blockers;
+    told.readiness = *found;
     for (const Check &check : found->checks) {
         if (check.rule == kRouteRule)
             told.wrongRoutes << check.consequence;
@@ -231,6 +238,46 @@ QString summaryOf(const Explanation &told)
                           : QStringLiteral("%1 with %2.").arg(kNothingWrong, told.server->key().toString());
 }
 
+/// What the explanations of all clusters are made from.
+struct Survey {
+    const FleetView &view;
+    const NodeFacts &node;
+    const Policy &policy;
+    FleetPtr fleet = view.fleet();
+    QList<Readiness> readiness = view.readiness();
+    QHash<QString, QList<ServerPtr>> strays = strayServers(*fleet);
+};
+
+Explanation explainCluster(const ClusterPtr &cluster, const Survey &all)
+{
+    const ServerPtr master = cluster->master();
+    Explanation told{true, master, cluster, withAdditionalViews(all.view.findings(cluster->name)), {}, {}};
+    addReadiness(told, all.readiness);
+    if (const FindingView *first = foremost(told.findings)) {
+        if (const ServerPtr subject = cluster->find(first->finding.key()))
+            told.server = subject;
+    }
+    if (told.server)
+        addPreconditions(told, *all.fleet, all.node, all.policy);
+    for (const ServerPtr &server : cluster->servers) {
+        if (hasOwnDowntime(server->marks) || hostMatches(all.policy.problemIgnoreHosts, server->key()))
+            told.silenced << server->key();
+    }
+    addOldMaster(told, master, *all.fleet, all.policy);
+    const QList<ServerPtr> strays = all.strays.value(cluster->name);
+    for (const ServerPtr &server : strays) {
+        const bool wasMaster = cluster->formerNames.contains(server->key().toString()) && !server->instance.isReplica();
+        if (wasMaster || isFormerMasterAlone(*server))
+            told.oldMasters << strayOf(server, {}, *all.fleet, all.policy);
+        else if (master)
+            told.lostReplicas << strayOf(server, master->key(), *all.fleet, all.policy);
+    }
+    told.repairs =
+        repairsToExplain(cluster->servers + strays, *all.fleet, conditionOf(all.node, all.policy.noop), all.policy);
+    told.summary = summaryOf(told);
+    return told;
+}
+
 } // namespace
 
 Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &node, const Policy &policy) const
@@ -238,10 +285,10 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
     BATON_TRY(cluster, m_clusters.byMember(key));
     Explanation told{false, cluster->find(key), cluster, ofInstance(key), {}, {}};
     if (told.server == cluster->master())
-        addReadiness(told, m_fleet);
+        addReadiness(told, m_fleet.readiness());
     addPreconditions(told, *m_fleet.fleet(), node, policy);
-    addOldMasters(told, *m_fleet.fleet(), policy);
-    told.repairs = repairsToExplain(told, *m_fleet.fleet(), conditionOf(node, policy.noop), policy);
+    addOldMaster(told, told.server, *m_fleet.fleet(), policy);
+    told.repairs = repairsToExplain({told.server}, *m_fleet.fleet(), conditionOf(node, policy.noop), policy);
     told.summary = summaryOf(told);
     return told;
 }
@@ -249,31 +296,34 @@ Result<Explanation> Analysing::explain(const InstanceKey &key, const NodeFacts &
 Result<Explanation> Analysing::explain(const QString &hint, const NodeFacts &node, const Policy &policy) const
 {
     BATON_TRY(cluster, m_clusters.byHint(hint));
-    Explanation told{true, cluster->master(), cluster, withAdditionalViews(m_fleet.findings(cluster->name)), {}, {}};
-    addReadiness(told, m_fleet);
-    if (const FindingView *first = foremost(told.findings)) {
-        if (const ServerPtr subject = cluster->find(first->finding.key()))
-            told.server = subject;
+    return explainCluster(cluster, {m_fleet, node, policy});
+}
+
+QList<Explanation> Analysing::explainAll(const NodeFacts &node, const Policy &policy) const
+{
+    const Survey all{m_fleet, node, policy};
+    QSet<InstanceKey> strays;
+    for (const QList<ServerPtr> &servers : all.strays) {
+        for (const ServerPtr &server : servers)
+            strays << server->key();
     }
-    if (told.server)
-        addPreconditions(told, *m_fleet.fleet(), node, policy);
-    addOldMasters(told, *m_fleet.fleet(), policy);
-    told.repairs = repairsToExplain(told, *m_fleet.fleet(), conditionOf(node, policy.noop), policy);
-    told.summary = summaryOf(told);
-    return told;
+    const auto isStray = [&strays](const ServerPtr &server) { return strays.contains(server->key()); };
+    QList<Explanation> explanations;
+    for (const ClusterPtr &cluster : all.fleet->clusters) {
+        if (all.strays.contains(cluster->name) || !std::ranges::all_of(cluster->servers, isStray))
+            explanations << explainCluster(cluster, all);
+    }
+    return explanations;
 }
 
 QString summaryWithRecord(const Explanation &explanation, const StandingHistory &history)
 {
     QStringList sentences;
-    if (!history.knownLoss.isEmpty())
-        sentences << history.knownLoss;
-    if (!explanation.summary.startsWith(kNothingWrong))
-        sentences << explanation.summary;
-    for (const QString &hook : history.failedHooks)
-        sentences << hook + u'.';
-    sentences << history.pausedJobs.values();
-    return sentences.isEmpty() ? explanation.summary : sentences.join(u' ');
+    for (const ClusterProblem &problem : recordedProblems(*explanation.cluster, history))
+        sentences << toText(problem.what);
+    if (sentences.isEmpty() || !explanation.summary.startsWith(kNothingWrong))
+        sentences.prepend(explanation.summary);
+    return sentences.join(u' ');
 }
 
 GateVerdict nobodyLeads()

@@ -31,13 +31,18 @@ struct Explanation {
     Blockers blockers{};                    ///< those that are present for the server
     std::optional<Protection> protection{}; ///< of the cluster; only for that as a whole, and for its master
     QStringList wrongRoutes{}; ///< likewise: a sentence for each proxy or store that may not lead to the master
-    QList<GateVerdict> failoverBlockers{}; ///< likewise: those of its Readiness
-    /// A replaced master that replicates from nobody.
-    struct OldMaster {
+    std::optional<Readiness> readiness{}; ///< likewise
+    /// A server that a failover has left outside its cluster's tree.
+    struct Stray {
         ServerPtr server;
         QString whyNoRejoin; ///< empty if it can rejoin
     };
-    QList<OldMaster> oldMasters{};   ///< the server itself, or those of the cluster
+    QList<Stray> oldMasters{};   ///< the server itself, or those of the cluster
+    QList<Stray> lostReplicas{}; ///< of the cluster
+    QSet<InstanceKey>
+        silenced{};           ///< the cluster's servers in an operator's downtime, or in ProblemIgnoreHostnameFilters
+    bool lacksQuorum = false; ///< of this raft node
+    bool isLedByOtherNode = false;
     qint64 reasonableLagSeconds = 0; ///< of the policy
     /// A server that Baton would repair by itself.
     struct Repair {
@@ -48,17 +53,23 @@ struct Explanation {
     QList<Repair> repairs{}; ///< the server itself, or those that belong to the cluster
 };
 
+/// What went wrong in a recovery that has succeeded.
+struct UnacknowledgedRecovery {
+    InstanceKey failed, successor;
+    QString clusterAlias;
+    qint64 lostTransactions = 0;
+    QStringList failedHooks{};
+};
+
 /// What the record says of a server or a cluster; each list is limited, and has the newest first.
 struct StandingHistory {
     QList<Recovery> recoveries; ///< in which it failed or was promoted
     QList<AnalysisChange> analyses;
     QList<AuditEntry> audit;
-    std::optional<BlockingRecovery> blocking; ///< what would hold up a recovery of the explanation's server now
-    QString
-        knownLoss{}; ///< a sentence, if an unacknowledged failover to the explanation's server has lost transactions
-    QStringList failedHooks{};          ///< of that failover, likewise
-    Wall appliedNothingSince{};         ///< of a replica that does not replicate; Wall{}: not known
-    QMap<qint64, QString> pausedJobs{}; ///< of the cluster: a line for each id
+    std::optional<BlockingRecovery> blocking;       ///< what would hold up a recovery of the explanation's server now
+    QList<UnacknowledgedRecovery> unacknowledged{}; ///< of the cluster; only for that as a whole, and for its master
+    Wall appliedNothingSince{};                     ///< of a replica that does not replicate; Wall{}: not known
+    QMap<qint64, QString> pausedJobs{};             ///< of the cluster: a line for each id
 };
 
 /// The gate that is closed while no node leads.

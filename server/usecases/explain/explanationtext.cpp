@@ -4,8 +4,8 @@
 #include "model/text/grouptext.h"
 #include "model/text/printable.h"
 #include "model/topology/multisource.h"
+#include "server/usecases/assessment/assess.h"
 #include "server/usecases/explain/explaining.h"
-#include "server/usecases/explain/nextsteps.h"
 
 namespace baton {
 
@@ -145,9 +145,9 @@ void addAdvice(QStringList &lines, const Explanation &told, const StandingHistor
     QStringList routes, commands;
     for (const QString &sentence : told.wrongRoutes)
         routes << u"  "_s + printable(sentence);
-    for (const NextStep &step : nextSteps(told, history)) {
-        for (const QString &command : step.command.split(u'\n', Qt::SkipEmptyParts))
-            commands << u"  "_s + printable(command);
+    for (const ClusterProblem &problem : assess(told, history).problems) {
+        for (const AdvisedCommand &command : problem.commands)
+            commands << u"  "_s + printable(shellLine(command));
     }
     addPart(lines, u"Proxies and stores"_s, routes);
     addPart(lines, u"Next commands, which lose no rows"_s, commands);

@@ -2,10 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/usecases/history/records.h"
 
-#include "model/gtid/transactions.h"
 #include "model/jobs/job.h"
 #include "model/json/jsontext.h"
-#include "server/recovery/failedhooks.h"
 #include "server/store/recoveries/plantable.h"
 #include "server/store/tables/coordinatestable.h"
 #include "server/store/tables/keyvaluetable.h"
@@ -43,47 +41,69 @@ Result<QList<AnalysisHistory>> Records::analysisChangelog() const
     return AnalysisTable(m_database).history();
 }
 
-/// Adds what went wrong in the last failover to `master`, unless somebody has acknowledged it.
-static Status addLastFailover(Database &database, const InstanceKey &master, StandingHistory &history)
-{
-    const auto last = std::ranges::find(std::as_const(history.recoveries), true, &Recovery::successful);
-    if (last == history.recoveries.cend() || last->acknowledged || last->successor != master)
-        return Done{};
-    if (const Result<Plan> plan = PlanTable(database).plan(last->uid); plan.ok() && plan->knownLoss != 0)
-        history.knownLoss = QStringLiteral("WARNING: the failover from %1 has lost %2, and nobody has acknowledged it.")
-                                .arg(last->oldMaster.toString(), transactionsText(plan->knownLoss));
-    BATON_TRY(log, RecoveryTable(database).auditLines(last->uid));
-    for (const FailedHook &hook : failedHooks(log))
-        history.failedHooks << hook.text;
-    return Done{};
-}
-
-static Status addPausedJobs(Database &database, const Cluster &cluster, StandingHistory &history)
+static Result<QList<Job>> pausedJobsIn(Database &database)
 {
     BATON_TRY(rows, KeyValueTable(database).valuesUnder(kJobsUnder.toString()));
+    QList<Job> paused;
     for (const QString &row : std::as_const(rows)) {
-        const Job job = jobFrom(jsonFrom(row));
-        if (job.state == JobState::Paused && (job.order.cluster == cluster.alias || cluster.find(job.plan.master)))
-            history.pausedJobs.insert(job.id, publicJson(job).value(u"line").toString());
+        if (const Job job = jobFrom(jsonFrom(row)); job.state == JobState::Paused)
+            paused << job;
     }
-    return Done{};
+    return paused;
+}
+
+/// A cluster changes its name with its master, and can get another alias.
+static bool wasRecoveredIn(const Cluster &cluster, const QString &alias, const InstanceKey &successor)
+{
+    return (!alias.isEmpty() && alias == cluster.alias) || cluster.find(successor)
+        || cluster.formerNames.contains(successor.toString());
+}
+
+Result<QList<StandingHistory>> Records::openItemsOf(const QList<Explanation> &all, const RecoveryBlock &block) const
+{
+    RecoveryTable recoveries(m_database);
+    BATON_TRY(jobs, pausedJobsIn(m_database));
+    BATON_TRY(unacknowledged, m_unacknowledged.all(m_clock.wall()));
+    BATON_TRY(standing, recoveries.standing());
+    QList<StandingHistory> histories;
+    for (const Explanation &told : all) {
+        const Cluster &cluster = *told.cluster;
+        StandingHistory &history = histories.emplaceBack();
+        for (const Job &job : std::as_const(jobs)) {
+            if (job.order.cluster == cluster.alias || cluster.find(job.plan.master))
+                history.pausedJobs.insert(job.id, publicJson(job).value(u"line").toString());
+        }
+        for (const UnacknowledgedRecovery &one : std::as_const(unacknowledged)) {
+            if ((told.ofCluster || told.server == cluster.master())
+                && wasRecoveredIn(cluster, one.clusterAlias, one.successor))
+                history.unacknowledged << one;
+        }
+        const auto mayBlock = [&cluster](const Recovery &one) { // saves a query for most clusters
+            return one.clusterName == cluster.name || cluster.find(one.oldMaster)
+                || wasRecoveredIn(cluster, one.clusterAlias, one.successor);
+        };
+        if (told.server && std::ranges::any_of(standing, mayBlock)) {
+            BATON_TRY(
+                blocking,
+                recoveries.blocking(told.server->key(), cluster.name, recoveryMeant(told), block, m_clock.wall()));
+            history.blocking = blocking;
+        }
+    }
+    return histories;
 }
 
 Result<StandingHistory> Records::historyOf(const Explanation &told, const RecoveryBlock &block) const
 {
-    BATON_TRY(history, told.ofCluster ? ofCluster(told) : ofServer(told.server->key()));
-    BATON_CHECK(addPausedJobs(m_database, *told.cluster, history));
-    if (told.server) {
-        BATON_TRY(blocking,
-                  RecoveryTable(m_database)
-                      .blocking(told.server->key(), told.cluster->name, recoveryMeant(told), block, m_clock.wall()));
-        history.blocking = blocking;
-        BATON_CHECK(addLastFailover(m_database, told.server->key(), history));
-        if (!replicationTrouble(*told.server).isEmpty()) {
-            const Coordinates &applied = told.server->instance.replication.relayLog;
-            BATON_TRY(since, CoordinatesTable(m_database).stoodSince(told.server->key(), applied));
-            history.appliedNothingSince = since;
-        }
+    BATON_TRY(past, told.ofCluster ? ofCluster(told) : ofServer(told.server->key()));
+    BATON_TRY(open, openItemsOf({told}, block));
+    StandingHistory history = open.first();
+    history.recoveries = past.recoveries;
+    history.analyses = past.analyses;
+    history.audit = past.audit;
+    if (told.server && !replicationTrouble(*told.server).isEmpty()) {
+        const Coordinates &applied = told.server->instance.replication.relayLog;
+        BATON_TRY(since, CoordinatesTable(m_database).stoodSince(told.server->key(), applied));
+        history.appliedNothingSince = since;
     }
     return history;
 }

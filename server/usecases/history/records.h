@@ -8,6 +8,7 @@
 #include "server/usecases/explain/explaining.h"
 #include "server/usecases/history/audittrail.h"
 #include "server/usecases/history/happenings.h"
+#include "server/usecases/history/unacknowledged.h"
 
 namespace baton {
 
@@ -28,6 +29,8 @@ public:
     Result<QList<AnalysisHistory>> analysisChangelog() const;
     /// What is recorded of the server or cluster that is explained.
     Result<StandingHistory> historyOf(const Explanation &told, const RecoveryBlock &block) const;
+    /// For each of them, only what an assessment needs.
+    Result<QList<StandingHistory>> openItemsOf(const QList<Explanation> &all, const RecoveryBlock &block) const;
     /// Of a server's key, or of a cluster.
     template<typename Subject>
     Result<QList<Happening>> happenings(const Subject &subject) const
@@ -56,6 +59,7 @@ private:
     Database &m_database;
     const Clock &m_clock;
     mutable PlannedActs m_planned{m_database};
+    mutable UnacknowledgedRecoveries m_unacknowledged{m_database};
 };
 
 } // namespace baton

@@ -9,7 +9,7 @@
 #include "model/json/findingjson.h"
 #include "model/json/recoveryjson.h"
 #include "server/recovery/findingviews.h"
-#include "server/usecases/explain/nextsteps.h"
+#include "server/usecases/assessment/assess.h"
 #include "server/usecases/json/detailsjson.h"
 
 #include <QJsonDocument>
@@ -109,20 +109,42 @@ static void writeProtection(JsonWriter &out, const std::optional<Protection> &pr
         out.null();
 }
 
-static void writeNextSteps(JsonWriter &out, const QList<NextStep> &steps)
+static QJsonObject assessmentJson(const Explanation &told, const Assessment &assessment)
 {
-    out.name("nextSteps");
-    out.beginArray();
-    for (const NextStep &step : steps) {
-        out.beginObject();
-        out.text("problem", step.problem);
-        out.text("action", step.action);
-        out.text("command", step.command);
-        out.text("riskyCommand", step.riskyCommand);
-        out.text("price", step.price);
-        out.endObject();
+    QJsonArray strays;
+    for (const auto &[role, servers] :
+         {std::pair{"old-master", &told.oldMasters}, {"lost-replica", &told.lostReplicas}}) {
+        for (const Explanation::Stray &one : *servers)
+            strays << QJsonObject{{QStringLiteral("server"), one.server->key().toString()},
+                                  {QStringLiteral("role"), QLatin1String(role)}};
     }
-    out.endArray();
+    QJsonObject json = toJson(assessment);
+    json.insert(u"cluster", told.cluster->name);
+    json.insert(u"alias", told.cluster->alias);
+    json.insert(u"detached", strays);
+    return json;
+}
+
+QByteArray assessmentsJson(const QList<Explanation> &clusters, const Result<QList<StandingHistory>> &histories)
+{
+    QMultiMap<std::pair<ClusterState, QString>, QJsonObject> worstFirst;
+    for (qsizetype i = 0; i < clusters.size(); ++i) {
+        const Explanation &told = clusters.at(i);
+        const Assessment assessment = histories ? assess(told, histories->at(i)) : assess(told, histories.error());
+        worstFirst.insert({assessment.state(), told.cluster->alias}, assessmentJson(told, assessment));
+    }
+    QJsonArray all;
+    for (const QJsonObject &one : std::as_const(worstFirst))
+        all << one;
+    return QJsonDocument(all).toJson(QJsonDocument::Compact);
+}
+
+static void writeAssessment(JsonWriter &out, const Explanation &told, const Assessment &assessment)
+{
+    out.name("assessment");
+    out.raw(QJsonDocument(assessmentJson(told, assessment)).toJson(QJsonDocument::Compact));
+    out.name("nextSteps");
+    out.raw(QJsonDocument(nextStepsJson(assessment)).toJson(QJsonDocument::Compact));
 }
 
 void writeExplanation(JsonWriter &out, const Explanation &told, const Result<StandingHistory> &history,
@@ -149,7 +171,7 @@ void writeExplanation(JsonWriter &out, const Explanation &told, const Result<Sta
         out.null();
     }
     writeProtection(out, told.protection);
-    writeNextSteps(out, nextSteps(told, known));
+    writeAssessment(out, told, assess(told, history));
     out.name("findings");
     writeFindings(out, told.findings, context);
     out.name("gates");

@@ -48,7 +48,7 @@ class WithVerbs(Managed):
             raise
 
     def follow_advice(self, problem: str, kind: str = "Run") -> None:
-        words = shlex.split(self.await_output(rf"{problem}.*\n(?:  Next: .*\n)?  {kind}: (.*)", "explain", "shop")[1])
+        words = shlex.split(self.await_output(rf"{problem}.*\n(?:  (?:Effect|Next): .*\n)*  {kind}: (.*)", "explain", "shop")[1])
         subprocess.run([self.baton.binary, *words[1:], *(["--yes"] if words[0] == "baton" else [])], check=True, timeout=LIMIT,
                        stdout=subprocess.DEVNULL)
         self.wait(lambda: problem not in self.verb(None, "explain", "shop"), LIMIT, f"'{problem}' stays")
@@ -166,7 +166,7 @@ class AdviceWithoutBackend(Kept, WithVerbs):
 
     def test_nothing_is_promised_or_changed_until_it_is_restored(self):
         self.keeper.fault("kill9")
-        self.await_output("does not replace it.\nBlocker: the backend", "status", "shop")
+        self.await_output("does not replace it.\nProblem: .*without its backend.*\n\\Z", "status", "shop")
         self.assertIn("backend", self.verb(None, "switchover", "shop", "--yes"))
         self.assertTrue(servers.writeable(self.sb.master))
         self.sb.fault("n1", "kill9")

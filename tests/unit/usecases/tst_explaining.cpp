@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Baton authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "server/usecases/assessment/assess.h"
 #include "server/usecases/explain/analysing.h"
-#include "server/usecases/explain/nextsteps.h"
 #include "tests/support/testmain.h"
 #include "tests/unit/api/twins.h"
 
@@ -25,6 +25,10 @@ class TstExplaining : public QObject
         NodeFacts node;
         node.healthy = node.isLeader = true;
         return node;
+    }
+    static QList<ClusterProblem> problemsIn(const Explanation &told)
+    {
+        return assess(told, StandingHistory()).problems;
     }
     static QStringList closedGates(const QList<GateState> &gates)
     {
@@ -82,11 +86,9 @@ private Q_SLOTS:
         readiness.clusterName = QStringLiteral("db1:3301");
         QVERIFY(told().summary.startsWith(u"Nothing is wrong"));
         StandingHistory history;
-        history.knownLoss = QStringLiteral("WARNING");
-        QCOMPARE(summaryWithRecord(told(), history), history.knownLoss);
-        history = {};
-        history.failedHooks << QStringLiteral("A hook failed");
-        QCOMPARE(summaryWithRecord(told(), history), u"A hook failed.");
+        history.unacknowledged = {{{QStringLiteral("db9"), 3309}, {}, {}, 32}};
+        QCOMPARE(summaryWithRecord(told(), history),
+                 u"The failover from db9:3309 has lost 32 transactions, and nobody has acknowledged it.");
         readiness.protection = {DurabilityPolicy::Lossless, DurabilityPolicy::Lossless, ProtectionState::Alone};
         QVERIFY(told().summary.startsWith(u"The cluster is alone (lossless)"));
         QVERIFY(explanationText(told(), {}, m_clock.now()).contains(u"\nDurability\n  The cluster is alone"));
@@ -102,25 +104,26 @@ private Q_SLOTS:
         const std::shared_ptr<Server> old = makeServer(m_clock, 3309);
         Explanation told = *m_analysing.explain(QStringLiteral("db1:3301"), leader(), m_policy);
         told.oldMasters = {{old, {}}};
-        QVERIFY(nextSteps(told, {}).last().command.contains(u"set-read-only"));
+        QCOMPARE(problemsIn(told).first().commands.value(0).name, u"set-read-only");
         old->instance.commits.waiting = 12;
-        const NextStep step = nextSteps(told, {}).last();
-        QVERIFY2(step.action.contains(u"kill -9. Do not kill its sessions"), qPrintable(step.action));
-        QCOMPARE(step.command, QString());
+        const ClusterProblem problem = problemsIn(told).first();
+        QVERIFY(toText(problem.action).contains(u"kill -9. Do not kill its sessions"));
+        QVERIFY(problem.commands.isEmpty());
     }
 
     void aNodeWithoutAQuorumSaysFirstThatTheOthersMayHavePromoted()
     {
         m_fleet.views = {findingOf(3301, true, Gate::NotActionable)};
         const auto first = [this](const NodeFacts &node) {
-            return nextSteps(*m_analysing.explain(QStringLiteral("db1:3301"), node, m_policy), {}).first();
+            return problemsIn(*m_analysing.explain(QStringLiteral("db1:3301"), node, m_policy)).first();
         };
         NodeFacts node = leader();
         node.isLeader = false;
-        QVERIFY(!first(node).problem.contains(u"promoted"));
+        QVERIFY(!toText(first(node).what).contains(u"promoted"));
         node.noQuorum = QStringLiteral("1 of 3 respond");
-        QVERIFY2(first(node).problem.contains(u"may have promoted another server"), qPrintable(first(node).problem));
-        QVERIFY(first(node).action.startsWith(u"Do not release waiting commits"));
+        QVERIFY2(toText(first(node).what).contains(u"may have promoted another server"),
+                 qPrintable(toText(first(node).what)));
+        QVERIFY(toText(first(node).action).startsWith(u"Do not release waiting commits"));
     }
 
     void aReplicaThatMayHaveTheLastCommitsIsNotSimplyToBeStarted()
@@ -131,7 +134,7 @@ private Q_SLOTS:
             replica->observation.contact = Contact::Unreachable;
             replica->instance.semiSync.replicaEnabled = acknowledges;
             m_fleet.put({master, replica}, QStringLiteral("main"));
-            return nextSteps(*m_analysing.explain(replica->key(), leader(), m_policy), {}).last().action;
+            return toText(problemsIn(*m_analysing.explain(replica->key(), leader(), m_policy)).last().action);
         };
         QVERIFY(advice(Contact::Unreachable, true)
                     .contains(u"start db1:3301 first, or copy the relay log files of db2:3302"));

@@ -1,0 +1,133 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model/assessment/assessment.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+#include <array>
+
+namespace baton {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct WordingRow {
+    QStringView code, text;
+};
+
+// A row that is only a placeholder passes on a sentence from the analysis, a planner, a job or the doctor.
+// clang-format off
+constexpr auto kWordings = std::to_array<WordingRow>({
+    // Problems
+    {u"no-quorum", u"This node has no raft quorum. The other nodes may have one, and may have promoted another server."},
+    {u"no-master", u"The cluster has no master."},
+    {u"server-down", u"%1 does not respond."},
+    {u"analysis", u"%1: %2"},
+    {u"split-brain", u"%1: %2"},
+    {u"no-writer", u"%1"},
+    {u"master-read-only", u"%1 is read-only."},
+    {u"alone-read-only", u"%1 is read-only, and has neither a source nor replicas."},
+    {u"commits-wait", u"Commits on the master wait, because no replica acknowledges them."},
+    {u"recovery-pending", u"%1"},
+    {u"recovery-blocked", u"Baton does not act: %1"},
+    {u"failover-blocked", u"Baton would not fail over: %1"},
+    {u"backend-unavailable", u"Baton does not act without its backend: %1"},
+    {u"failover-unproven", u"Baton would not fail over, because it could not prove that nothing is lost."},
+    {u"failover-risk", u"%1"},
+    {u"not-protected", u"The cluster is %1: %2."},
+    {u"binlog-formats", u"The replicas of %1 have different binlog formats."},
+    {u"versions", u"The replicas of %1 run different major versions."},
+    {u"no-logging-replica", u"No replica of %1 logs what it replicates."},
+    {u"gtid-modes", u"%1 and its replicas have different GTID modes."},
+    {u"no-gtid", u"Not all replicas of %1 use GTID, and there is no Pseudo-GTID."},
+    {u"semi-sync-timed-out", u"%1 replicates asynchronously, because too few replicas acknowledge."},
+    {u"errant-replica", u"A replica of %1 has errant transactions."},
+    {u"incomplete-replica", u"These replicas of %1 lack transactions, and will not get them: %2."},
+    {u"alias-taken", u"Cluster %2 has the alias that %1 suggests."},
+    {u"replica-down", u"The replica %1 does not respond."},
+    {u"sql-error", u"%2"},
+    {u"not-replicating", u"%2"},
+    {u"connecting", u"%1 is still connecting to its source."},
+    {u"lag", u"%1 lags by %2 s."},
+    {u"errant", u"%1 has transactions that its source lacks: %2."},
+    {u"skipped", u"%2"},
+    {u"starts-writable", u"%1 was seen to start writable, so as the master it would not be protected."},
+    {u"offline-mode", u"%1 refuses clients, because offline_mode is on."},
+    {u"member-not-online", u"%1 is %2 in its replication group."},
+    {u"repair-pending", u"%2"},
+    {u"unfinished-rebuild", u"%2"},
+    {u"old-master-down", u"The old master %1 does not respond."},
+    {u"old-master-commits-wait", u"The old master %1 is still writable, and commits wait there."},
+    {u"old-master-writable", u"The old master %1 is still writable."},
+    {u"old-master-detached", u"The old master %1 does not replicate yet."},
+    {u"old-master-cannot-rejoin", u"The old master %1 cannot rejoin: %2"},
+    {u"lost-replica-down", u"The replica %1 was lost in a failover, and does not respond."},
+    {u"lost-replica", u"The replica %1 was lost in a failover, and does not replicate from the new master."},
+    {u"lost-replica-cannot-rejoin", u"The replica %1 was lost in a failover, and cannot rejoin: %2"},
+    {u"wrong-route", u"%1"},
+    {u"lost-transactions", u"The failover from %1 has lost %2, and nobody has acknowledged it."},
+    {u"hook-failed", u"%2, in the recovery of %1."},
+    {u"job-paused", u"%1"},
+    {u"record-unreadable", u"Baton cannot tell whether there are losses, failed hooks or paused jobs: %1"},
+    // Actions
+    {u"remedy", u"%1"},
+    {u"wait", u"Wait. Baton goes on by itself."},
+    {u"ask-doctor", u"`baton doctor` has the details."},
+    {u"start-server", u"Start %1, or restore the network to it."},
+    {u"fix-error", u"Fix this: %1"},
+    {u"fix-first", u"Fix that first."},
+    {u"fix-in-time", u"Fix that before the master fails; `baton doctor` has the details."},
+    {u"fix-and-wait", u"Fix that cause. Baton keeps trying."},
+    {u"fix-or-copy-rows", u"Fix that, or copy from it the rows that you still need."},
+    {u"prepare", u"%1 `baton prepare %2` shows what the servers' settings lack, and corrects them."},
+    {u"check-failovers", u"Find out why its masters fail, then acknowledge those failovers."},
+    {u"check-network", u"Check that the network is not at fault."},
+    {u"check-no-other-master", u"First make sure that no other server has become the master."},
+    {u"check-stop", u"Fix the cause, or make sure that nobody has stopped it on purpose."},
+    {u"check-pause", u"Fix the cause, or make sure that nobody has paused it on purpose."},
+    {u"check-locks", u"Look there for a lock or a long transaction."},
+    {u"check-other-nodes", u"Do not release waiting commits or make a server writable yet. Run `baton status` on the other nodes, or "
+        "make sure that their hosts are off and stay off. That they do not respond is no proof."},
+    {u"leave-shadow-mode", u"Restart Baton without --noop."},
+    {u"choose-master", u"Keep the master that the applications write to, which is usually the one with the replicas (%1 has %2). "
+        "Make the other one read-only, with `%3` or `%4`. If they are separate on purpose, give each cluster its own alias."},
+    {u"await-rebuild", u"Wait while the rebuild hook runs. If it has succeeded and this message stays, run `%1`."},
+    {u"rebuild-or-compare", u"Rebuild it. Or make sure that its data equals the master's, and then run `%1`."},
+    {u"kill-server", u"If that lasts, stop it with kill -9. Do not kill its sessions, shut it down or switch semi-sync off: "
+        "clients would be told that those commits have succeeded."},
+    {u"keep-relay-log", u"If %1 still runs, restore the network to it. Otherwise start %2 first, or copy the relay log files of %1 to "
+        "another directory before you start it: its start can delete the only copy of the last commits."},
+    {u"configure-read-only", u"Make sure that its my.cnf has read_only=ON, and restart it while it is a replica."},
+    {u"rejoin-somewhere", u"If it has left a cluster, keep it read-only, and use: baton rejoin %1 --to MASTER"},
+    {u"recover-rows", u"Recover the rows that you need, then acknowledge the failover."},
+    {u"replace-hook", u"Baton does not run it again. Do by hand what is still needed for today's master, then acknowledge the recovery."},
+    // Prices
+    {u"may-lose-rows", u"It can lose acknowledged rows, and leaves two masters if %1 still runs."},
+    {u"may-add-master", u"It makes a second master if that cluster has one."},
+    {u"deletes-data-again", u"It deletes all data there. Make sure first that the previous hook has ended."},
+    {u"deletes-data", u"It deletes all data there, including what only that server has. Without MySQL's clone plugin, it needs "
+        "RebuildOldMasterProcesses."},
+});
+// clang-format on
+
+} // namespace
+
+QString toText(const Wording &wording)
+{
+    const auto *row = std::ranges::find(kWordings, wording.code, &WordingRow::code);
+    Q_ASSERT(wording.code.isEmpty() || row != kWordings.end());
+    if (row == kWordings.end())
+        return wording.code.toString();
+    // Not QString::arg(), because an argument may have a %1 itself, and not all are shown.
+    const QList<QStringView> parts = row->text.split(u'%');
+    QString text = parts.first().toString();
+    for (const QStringView part : parts.mid(1))
+        text.append(wording.args.value(part.front().digitValue() - 1)).append(part.mid(1));
+    if (row->text.back().isDigit() && !text.endsWith(u'.') && !text.endsWith(u';'))
+        text += u'.';
+    static const QRegularExpression word(u"^[a-z]+ "_s); // the names of servers and commands keep their case
+    return text.contains(word) ? text.replace(0, 1, text.front().toUpper()) : text;
+}
+
+} // namespace baton

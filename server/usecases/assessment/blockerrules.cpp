@@ -1,0 +1,211 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The problems that stop a recovery, now or at the master's next failure, or that make it lose writes.
+#include "model/clusterstatement.h"
+#include "model/text/quotedtext.h"
+#include "model/topology/skippedtransactions.h"
+#include "server/usecases/assessment/problemrules.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace baton::rules {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// A recovery of one server.
+struct Blocked {
+    const Cluster &cluster;
+    ServerPtr server;
+    bool isNeededNow;
+    std::optional<BlockingRecovery> blocking;
+};
+
+void adviseOnRefusal(const Blocked &recovery, ClusterProblem &problem)
+{
+    static const QRegularExpression offer(
+        uR"([;,.] (To accept|or accept|or promote it) ([^:]*:|the loss, stop \S+ and run) recover -i \S+)"_s);
+    QString &why = problem.what.args.first();
+    const bool mayAccept = why.contains(offer);
+    why.remove(offer);
+    if (recovery.server->observation.valid()) {
+        why = why.section(u". Bring "_s, 0, 0);
+        problem.action = recovery.isNeededNow ? Wording{u"fix-first"} : Wording{u"fix-in-time"};
+        return;
+    }
+    problem.action = startAction(*recovery.server);
+    if (mayAccept) {
+        problem.riskyCommand = AdvisedCommand{u"failover"_s, {}, titleOf(recovery.cluster), {{u"accept-loss"_s, {}}}};
+        problem.price = {u"may-lose-rows", {recovery.server->key().toString()}};
+    }
+}
+
+QList<AdvisedCommand> commandsToLift(const Blocked &recovery, Gate gate, bool isDeadMaster)
+{
+    const ServerPtr &server = recovery.server;
+    const QString cluster = titleOf(recovery.cluster);
+    QList<AdvisedCommand> commands;
+    switch (gate) {
+    case Gate::Downtimed:
+        for (const ServerPtr &one :
+             server->marks.downtime ? QList{server} : recovery.cluster.replicasOf(server->key())) {
+            if (one->marks.downtime)
+                commands.append({u"end-downtime"_s, one->key()});
+        }
+        return commands;
+    case Gate::InMaintenance: return {{u"end-maintenance"_s, server->key()}};
+    case Gate::GloballyDisabled: return {{u"enable-global-recoveries"_s}};
+    case Gate::Paused: return {{u"resume"_s, {}, cluster}};
+    case Gate::Braked: return {{u"release-failover-brake"_s, {}, cluster}};
+    case Gate::FilteredOut: return isDeadMaster ? QList{AdvisedCommand{u"failover"_s, {}, cluster}} : commands;
+    case Gate::AntiFlapping: return recovery.blocking ? QList{acknowledgeCommand(recovery.cluster)} : commands;
+    default: return commands;
+    }
+}
+
+ClusterProblem blockerProblem(const Blocked &recovery, const GateState &gate)
+{
+    const bool isDeadMaster = recovery.server == recovery.cluster.master() && !recovery.server->observation.valid();
+    ClusterProblem problem{
+        ClusterState::NotReady, {u"failover-blocked", {gate.why, toString(gate.gate)}}, {recovery.server->key()}};
+    if (recovery.isNeededNow) {
+        problem.severity = ClusterState::Failed;
+        problem.what.code = u"recovery-blocked";
+    }
+    problem.commands = commandsToLift(recovery, gate.gate, isDeadMaster);
+    if (gate.gate == Gate::BackendUnavailable)
+        problem.what.code = u"backend-unavailable";
+    switch (gate.gate) {
+    case Gate::Braked: problem.action = {u"check-network"}; break;
+    case Gate::ShadowMode: problem.action = {u"leave-shadow-mode"}; break;
+    case Gate::NoCandidate: adviseOnRefusal(recovery, problem); break;
+    case Gate::AntiFlapping:
+        problem.action = recovery.blocking ? Wording{u"check-failovers"} : Wording{u"fix-and-wait"};
+        if (recovery.blocking)
+            problem.what.args.first() =
+                u"the cluster's recent failovers block another one for "_s + toHumanText(recovery.blocking->left);
+        break;
+    case Gate::Confirming:
+    case Gate::RecoveryInProgress:
+        problem.what.code = u"recovery-pending";
+        problem.action = {u"wait"};
+        break;
+    default:
+        if (problem.commands.isEmpty())
+            problem.action =
+                gate.remedy.isEmpty() && isDeadMaster ? startAction(*recovery.server) : remedyAction(gate.remedy);
+    }
+    return problem;
+}
+
+/// For a master, and for another server that needs a recovery. Returns the kinds of the master's blockers.
+QList<Gate> addClosedGates(const Explanation &told, const StandingHistory &history, Found &found)
+{
+    const bool isMaster = told.server == told.cluster->master();
+    const bool needsRecovery = std::ranges::any_of(told.findings, [&](const FindingView &view) {
+        const Finding &finding = view.finding;
+        return finding.actionable && finding.key() == told.server->key()
+            && (isMaster || !finding.skippableDueToDowntime);
+    });
+    if (!needsRecovery && (!isMaster || told.server->instance.belongsToGroup()))
+        return {};
+    const Blocked recovery{*told.cluster, told.server, needsRecovery || !told.server->observation.valid(),
+                           history.blocking};
+    QList<GateState> closed = gatesWithRecord(told, history);
+    closed.removeIf([](const GateState &gate) { return gate.open || gate.gate == Gate::NotActionable; });
+    found.namesBackend = std::ranges::count(closed, Gate::BackendUnavailable, &GateState::gate) > 0;
+    QList<Gate> kinds;
+    for (const GateState &gate : std::as_const(closed)) {
+        kinds << gate.gate;
+        const bool isMoot = told.isLedByOtherNode || (found.namesBackend && !told.lacksQuorum);
+        if (gate.gate != Gate::NotLeader || !isMoot)
+            found.independent << blockerProblem(recovery, gate);
+    }
+    return isMaster ? kinds : QList<Gate>();
+}
+
+void addProtection(const Explanation &told, const InstanceKey &master, Found &found)
+{
+    const Protection &protection = told.readiness->protection;
+    const bool isSplit = protection.reason == u"split-brain";
+    const auto isWritable = [](const Explanation::Stray &old) { return !old.server->instance.readOnly; };
+    const auto namesSplit = [](const ClusterProblem &one) { return one.what.code == u"split-brain"; };
+    const bool hasOwnProblem = isSplit
+        ? std::ranges::any_of(told.oldMasters, isWritable) || std::ranges::any_of(found.independent, namesSplit)
+        : protection.reason == u"skipped" && told.ofCluster;
+    if (hasOwnProblem || protection.state == ProtectionState::Protected || !(protection.isWanted() || isSplit))
+        return;
+    ClusterProblem problem{isSplit ? ClusterState::Failed : ClusterState::Warning,
+                           {u"not-protected", {stateText(protection), protection.why, protection.reason}},
+                           {master},
+                           remedyAction(protection.remedy)};
+    if (protection.blocksFailover) {
+        problem.severity = std::min(problem.severity, ClusterState::NotReady);
+        problem.consequences.append({u"failover-unproven"});
+    }
+    static const QStringList ofSettings{u"not-begun"_s, u"unsupported"_s, u"starts-writable"_s, u"not-durable"_s,
+                                        u"truncates-binlog"_s};
+    if (ofSettings.contains(protection.reason) && !protection.remedy.isEmpty())
+        problem.action = {u"prepare", {toText(problem.action), shellWord(titleOf(*told.cluster))}};
+    const bool needsReplica = protection.reason == u"alone" || protection.reason == u"no-replica"
+        || protection.reason == u"replica-unreachable";
+    (needsReplica ? found.withoutReplicas : found.independent) << problem;
+}
+
+/// Null for a blocker or a warning that does not lie in the servers.
+const ServerProblem *originOf(const Readiness &readiness, const QString &why)
+{
+    const auto found =
+        std::ranges::find(readiness.problems, why, [](const ServerProblem &one) { return one.verdict.why; });
+    return found == readiness.problems.cend() ? nullptr : &*found;
+}
+
+void addForecast(const Blocked &failover, const Readiness &readiness, const QList<Gate> &reported, Found &found)
+{
+    for (const GateVerdict &blocker : readiness.blockers) {
+        const ServerProblem *origin = originOf(readiness, blocker.why);
+        const bool lacksCandidate = origin && origin->rule == u"no-candidate";
+        if (reported.contains(blocker.gate) || (lacksCandidate && readiness.protection.blocksFailover))
+            continue;
+        (lacksCandidate ? found.withoutReplicas : found.independent)
+            << blockerProblem(failover, {blocker.gate, false, blocker.why, blocker.remedy});
+    }
+}
+
+void addRisks(const Explanation &told, Found &found)
+{
+    const Readiness &readiness = *told.readiness;
+    QStringList elsewhere{kMasterIsDown.toString(), kFailoverRuns.toString()}, risks = readiness.warnings;
+    for (const ServerPtr &server : told.ofCluster ? told.cluster->servers : QList<ServerPtr>()) {
+        if (hasSkipped(*server))
+            elsewhere << skippedText(*server);
+    }
+    if (readiness.mayLose && readiness.protection.state == ProtectionState::Protected)
+        risks << readiness.whyMayLose;
+    for (const QString &risk : std::as_const(risks)) {
+        const ServerProblem *origin = originOf(readiness, risk);
+        if (!elsewhere.contains(risk))
+            found.independent.append({ClusterState::Warning,
+                                      {u"failover-risk", {risk, origin ? origin->rule.toString() : QString()}},
+                                      {origin ? origin->server : readiness.master},
+                                      origin ? Wording{u"ask-doctor"} : Wording()});
+    }
+}
+
+} // namespace
+
+void addBlockers(const Explanation &told, const StandingHistory &history, Found &found)
+{
+    const QList<Gate> reported = addClosedGates(told, history, found);
+    const ServerPtr master = told.cluster->master();
+    if (!told.readiness || !master || !master->observation.valid())
+        return; // once the master has failed, the forecast is of no use
+    addProtection(told, master->key(), found);
+    addForecast({*told.cluster, master, false, history.blocking}, *told.readiness, reported, found);
+    addRisks(told, found);
+}
+
+} // namespace baton::rules

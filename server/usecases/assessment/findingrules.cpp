@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The problems that come from the analysis, and the failures of a master that it has no finding for.
+#include "model/planning/singlemaster.h"
+#include "server/usecases/assessment/problemrules.h"
+
+#include <algorithm>
+
+namespace baton::rules {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+ClusterState severityOf(const Finding &finding)
+{
+    const Facts &facts = finding.facts;
+    const bool writesFail = (facts.isMaster && (!facts.lastCheckValid || facts.isReadOnly))
+        || finding.code == AnalysisCode::LockedSemiSyncMaster || finding.code == AnalysisCode::UnwritableMaster;
+    const bool needsRecovery = finding.actionable && !finding.skippableDueToDowntime;
+    return writesFail || needsRecovery || finding.code == AnalysisCode::TwoWriteableMasters ? ClusterState::Failed
+                                                                                            : ClusterState::Warning;
+}
+
+Wording structureWording(StructureCode code, const Facts &facts)
+{
+    const QString name = facts.key.toString();
+    switch (code) {
+    case StructureCode::StatementAndMixedLoggingReplicas:
+    case StructureCode::StatementAndRowLoggingReplicas:
+    case StructureCode::MixedAndRowLoggingReplicas: return {u"binlog-formats", {name}};
+    case StructureCode::MultipleMajorVersionsLoggingReplicas: return {u"versions", {name}};
+    case StructureCode::NoLoggingReplicas: return {u"no-logging-replica", {name}};
+    case StructureCode::DifferentGtidModes: return {u"gtid-modes", {name}};
+    case StructureCode::ErrantGtid: return {u"errant-replica", {name}};
+    case StructureCode::NoFailoverSupport: return {u"no-gtid", {name}};
+    case StructureCode::NoWriteableMaster: return {u"master-read-only", {name}};
+    case StructureCode::NotEnoughValidSemiSyncReplicas: return {u"semi-sync-timed-out", {name}};
+    case StructureCode::IncompleteReplica: return {u"incomplete-replica", {name, facts.incompleteReplicas.join(u", ")}};
+    case StructureCode::SharedClusterAlias: return {u"alias-taken", {name, facts.aliasHolder}};
+    }
+    Q_UNREACHABLE();
+}
+
+void addStructure(const Explanation &told, const Finding &finding, Found &found)
+{
+    QStringView previous;
+    for (const StructureCode code : finding.structure) {
+        const Wording what = structureWording(code, finding.facts);
+        const bool isAtReplica = code == StructureCode::ErrantGtid && told.ofCluster; // see addMembers()
+        const bool isUnfounded = code == StructureCode::NoFailoverSupport && finding.facts.countValidReplicas == 0;
+        if (isAtReplica || isUnfounded || std::exchange(previous, what.code) == what.code)
+            continue;
+        const ClusterState severity =
+            code == StructureCode::NoWriteableMaster ? severityOf(finding) : ClusterState::Warning;
+        (code == StructureCode::NotEnoughValidSemiSyncReplicas ? found.withoutReplicas : found.independent)
+            .append({severity, what, {finding.key()}, {u"ask-doctor"}});
+    }
+}
+
+ClusterProblem noWriterProblem(const Cluster &cluster, const Finding &finding)
+{
+    const InstanceKey &key = finding.key();
+    const ServerPtr master = cluster.find(key);
+    if (const Status current = master ? checkNotReplaced(cluster, *master) : Done{}; !current.ok())
+        return {ClusterState::Failed,
+                {u"master-read-only", {key.toString()}},
+                {key},
+                remedyAction(current.error().message)};
+    return {ClusterState::Failed, {u"no-writer", {finding.description}}, {key}, {u"check-no-other-master"}};
+}
+
+ClusterProblem findingProblem(const FindingView &view)
+{
+    const Finding &finding = view.finding;
+    const InstanceKey &key = finding.key(), &other = finding.facts.otherMaster;
+    ClusterProblem problem{
+        severityOf(finding), {u"analysis", {key.toString(), finding.description, toString(finding.code)}}, {key}};
+    if (finding.code == AnalysisCode::NoWriteableMasterStructureWarning && !finding.facts.nobodyWrites)
+        problem.what = {u"master-read-only", {key.toString()}};
+    if (view.gate.gate == Gate::NotActionable)
+        problem.action = remedyAction(view.gate.remedy);
+    if (finding.code == AnalysisCode::TwoWriteableMasters && other.isValid()) {
+        problem.what.code = u"split-brain";
+        problem.servers << other;
+        // Only a person knows which of the two the applications use.
+        problem.action = {u"choose-master",
+                          {key.toString(), QString::number(finding.facts.countReplicas),
+                           shellLine({u"set-read-only"_s, key}), shellLine({u"set-read-only"_s, other})}};
+    }
+    return problem;
+}
+
+bool saysThatNoReplicaWorks(AnalysisCode code)
+{
+    return code == AnalysisCode::MasterSingleReplicaNotReplicating || code == AnalysisCode::MasterSingleReplicaDead
+        || code == AnalysisCode::AllMasterReplicasNotReplicating
+        || code == AnalysisCode::AllMasterReplicasNotReplicatingOrDead;
+}
+
+/// The analysis is silent about a master without replicas, and about ignored hosts.
+void addUnreportedFailure(const Explanation &told, const Server &master, Found &found)
+{
+    const InstanceKey &key = master.key();
+    const auto isReported = [&key](const ClusterProblem &one) {
+        return one.severity == ClusterState::Failed && one.servers.contains(key);
+    };
+    if (std::ranges::any_of(found.independent, isReported))
+        return;
+    if (!master.observation.valid()) {
+        found.independent.prepend(
+            {ClusterState::Failed, {u"server-down", {key.toString()}}, {key}, startAction(master)});
+    } else if (told.readiness && told.readiness->nobodyWrites && master.instance.readOnly) {
+        found.independent.prepend(
+            {ClusterState::Failed, {u"master-read-only", {key.toString()}}, {key}, {u"check-no-other-master"}});
+    } else if (told.protection && told.protection->commitsWait) {
+        const bool isStrict =
+            told.protection->policy == DurabilityPolicy::Strict && told.protection->reason != u"restored";
+        const QString remedy =
+            isStrict ? toText(say("start-acknowledging") + say("leave-strict")) : told.protection->remedy;
+        found.independent.prepend({ClusterState::Failed, {u"commits-wait"}, {key}, remedyAction(remedy)});
+    }
+}
+
+} // namespace
+
+void addFindings(const Explanation &told, Found &found)
+{
+    for (const FindingView &view : told.findings) {
+        const Finding &finding = view.finding;
+        if (finding.code == AnalysisCode::NoProblem && finding.facts.nobodyWrites)
+            found.independent << noWriterProblem(*told.cluster, finding);
+        else if (finding.code == AnalysisCode::NoProblem)
+            addStructure(told, finding, found);
+        else if (saysThatNoReplicaWorks(finding.code) && !finding.facts.isReadOnly)
+            found.withoutReplicas << findingProblem(view);
+        else if (finding.code != AnalysisCode::FirstTierReplicaFailingToConnectToMaster
+                 || told.server->observation.valid())
+            found.independent << findingProblem(view);
+    }
+    if (const ServerPtr master = told.cluster->master(); master && (told.ofCluster || told.server == master))
+        addUnreportedFailure(told, *master, found);
+}
+
+} // namespace baton::rules

@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The parts of assess().
+#pragma once
+
+#include "server/usecases/assessment/assess.h"
+
+namespace baton::rules {
+
+/// Problems, by the part that they play in linking causes to consequences.
+struct Found {
+    QList<ClusterProblem> independent;
+    QList<ClusterProblem> missingReplicas; ///< servers that should replicate from the master, and do not
+    QList<ClusterProblem> withoutReplicas; ///< what follows if none does
+    bool namesBackend = false;             ///< one of them says that the backend is unavailable
+};
+
+void addFindings(const Explanation &told, Found &found);
+void addBlockers(const Explanation &told, const StandingHistory &history, Found &found);
+/// The servers in the cluster's tree.
+void addMembers(const Explanation &told, Found &found);
+/// Old masters, lost replicas, and servers that wait for a repair.
+void addStrays(const Explanation &told, Found &found);
+/// For a server that is a tree of its own, and should be none. Nothing else about it matters then.
+std::optional<ClusterProblem> loneServerProblem(const Explanation &told);
+
+/// The alias, or else the name.
+QString titleOf(const Cluster &cluster);
+Wording startAction(const Server &server);
+/// For the remedy of a blocker, which names its commands without the program.
+Wording remedyAction(QString remedy);
+AdvisedCommand acknowledgeCommand(const Cluster &cluster);
+
+} // namespace baton::rules

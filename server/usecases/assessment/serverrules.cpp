@@ -1,0 +1,202 @@
+// SPDX-FileCopyrightText: 2026 The Baton authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+//
+// The problems of single servers: replicas, group members, old masters and lost replicas.
+#include "model/durability/lastcommit.h"
+#include "model/durability/serverrecord.h"
+#include "model/text/quotedtext.h"
+#include "model/topology/skippedtransactions.h"
+#include "server/usecases/assessment/problemrules.h"
+#include "server/usecases/explain/replicationtrouble.h"
+
+#include <algorithm>
+
+namespace baton::rules {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// The server's name is the first argument.
+ClusterProblem warningAbout(const Server &server, QStringView code, const QStringList &details = {},
+                            const Wording &action = {})
+{
+    return {ClusterState::Warning, {code, QStringList{server.key().toString()} + details}, {server.key()}, action};
+}
+
+QString untagLine(const Server &server)
+{
+    return shellLine({u"untag"_s, server.key(), {}, {{u"tag"_s, kSkippedTag.toString()}}});
+}
+
+ClusterProblem withRebuild(ClusterProblem problem, QStringView price = u"deletes-data")
+{
+    problem.riskyCommand = AdvisedCommand{u"rebuild"_s, problem.servers.first()};
+    problem.price = {price};
+    return problem;
+}
+
+ClusterProblem unfinishedRebuildProblem(const Server &server)
+{
+    return withRebuild(
+        warningAbout(server, u"unfinished-rebuild", {skippedText(server)}, {u"await-rebuild", {untagLine(server)}}),
+        u"deletes-data-again");
+}
+
+/// A replica's start can delete its relay log. Baton cannot rule that out, because it does not know the settings of the next start.
+Wording actionForDownReplica(const Cluster &cluster, const Server &replica, const ServerPtr &source)
+{
+    if (!source || source->observation.valid() || replica.observation.contact == Contact::Alive
+        || !lastCommitOf(cluster, *source).unreachable.contains(replica.key()))
+        return startAction(replica);
+    return {u"keep-relay-log", {replica.key().toString(), source->key().toString()}};
+}
+
+std::optional<ClusterProblem> replicationProblem(const Cluster &cluster, const Server &replica)
+{
+    const Replication &link = replica.instance.replication;
+    const ServerPtr source = cluster.find(link.master);
+    const bool isMaster = &replica == cluster.master().get();
+    if (!replica.observation.valid() && !isMaster)
+        return warningAbout(replica, u"replica-down", {}, actionForDownReplica(cluster, replica, source));
+    if (!replica.observation.valid() || threadRepairOf(replica) || (source && !source->observation.valid()))
+        return std::nullopt;
+    QString trouble = replicationTrouble(replica);
+    if (trouble.isEmpty())
+        return replica.instance.isReplicating() ? std::nullopt : std::optional(warningAbout(replica, u"connecting"));
+    ClusterProblem problem =
+        warningAbout(replica, u"not-replicating",
+                     {trouble.remove(u" start-replica -i %1 starts it."_s.arg(replica.key().toString()))});
+    if (link.sqlThread == ThreadState::Stopped && !link.lastSqlError.isEmpty())
+        problem.what.code = u"sql-error";
+    if (!link.master.isDetached()
+        && (link.ioThread == ThreadState::Stopped || link.sqlThread == ThreadState::Stopped)) {
+        problem.action = {u"check-stop"};
+        problem.commands = {{u"start-replica"_s, replica.key()}};
+    }
+    return problem;
+}
+
+void addReplica(const Explanation &told, const Server &replica, Found &found)
+{
+    const Instance &instance = replica.instance;
+    if (const std::optional<ClusterProblem> problem = replicationProblem(*told.cluster, replica))
+        (replica.depth == 1 ? found.missingReplicas : found.independent) << *problem;
+    if (replica.observation.valid() && !instance.gtidErrant.isEmpty())
+        found.independent << warningAbout(replica, u"errant", {instance.gtidErrant}, {u"ask-doctor"});
+    if (replica.observation.past.startsWritable && told.protection && told.protection->isWanted())
+        found.independent << warningAbout(replica, u"starts-writable", {}, {u"configure-read-only"});
+    if (const qint64 lag = instance.lagSeconds.value_or(0);
+        replica.observation.valid() && lag - instance.replication.sqlDelay > told.reasonableLagSeconds)
+        found.independent << warningAbout(replica, u"lag", {QString::number(lag)}, {u"check-locks"});
+}
+
+/// Why Baton does not repair that server by itself.
+Wording obstacleAt(const Explanation &told, const Server &server)
+{
+    const auto found =
+        std::ranges::find(told.repairs, server.key(), [](const Explanation::Repair &one) { return one.server->key(); });
+    return found == told.repairs.end() ? Wording() : remedyAction(found->obstacle);
+}
+
+ClusterProblem refusedRejoinProblem(const Explanation::Stray &stray, QStringView code)
+{
+    if (stray.whyNoRejoin.contains(u"rebuild"))
+        return withRebuild(warningAbout(*stray.server, code, {stray.whyNoRejoin}, {u"fix-or-copy-rows"}));
+    return warningAbout(*stray.server, code, {stray.whyNoRejoin}, {u"fix-first"});
+}
+
+ClusterProblem oldMasterProblem(const Explanation &told, const Explanation::Stray &old)
+{
+    const Server &server = *old.server;
+    const InstanceKey &key = server.key();
+    if (isPartlyRebuilt(server))
+        return unfinishedRebuildProblem(server);
+    if (!server.observation.valid())
+        return warningAbout(server, u"old-master-down", {}, startAction(server));
+    if (!server.instance.readOnly && server.instance.commits.waiting > 0)
+        return {ClusterState::Failed, {u"old-master-commits-wait", {key.toString()}}, {key}, {u"kill-server"}};
+    if (!server.instance.readOnly)
+        return {
+            ClusterState::Failed, {u"old-master-writable", {key.toString()}}, {key}, {}, {{u"set-read-only"_s, key}}};
+    if (!old.whyNoRejoin.isEmpty())
+        return refusedRejoinProblem(old, u"old-master-cannot-rejoin");
+    ClusterProblem problem = warningAbout(server, u"old-master-detached", {}, obstacleAt(told, server));
+    problem.commands = {{u"rejoin"_s, key}};
+    return problem;
+}
+
+ClusterProblem lostReplicaProblem(const Explanation &told, const Explanation::Stray &lost)
+{
+    const Server &server = *lost.server;
+    if (isPartlyRebuilt(server))
+        return unfinishedRebuildProblem(server);
+    if (!server.observation.valid())
+        return warningAbout(server, u"lost-replica-down", {}, startAction(server));
+    if (!lost.whyNoRejoin.isEmpty())
+        return refusedRejoinProblem(lost, u"lost-replica-cannot-rejoin");
+    ClusterProblem problem = warningAbout(server, u"lost-replica", {}, obstacleAt(told, server));
+    problem.commands = {{u"rejoin"_s, server.key(), {}, {{u"to"_s, told.cluster->master()->key().toString()}}}};
+    return problem;
+}
+
+} // namespace
+
+void addMembers(const Explanation &told, Found &found)
+{
+    for (const ServerPtr &server : told.ofCluster ? told.cluster->servers : QList{told.server}) {
+        const Instance &instance = server->instance;
+        if (instance.isReplica() && hasSkipped(*server))
+            found.independent << warningAbout(*server, u"skipped", {skippedText(*server)},
+                                              {u"rebuild-or-compare", {untagLine(*server)}});
+        if (told.silenced.contains(server->key()))
+            continue;
+        if (instance.isReplica())
+            addReplica(told, *server, found);
+        else if (!server->observation.valid() && server != told.cluster->master())
+            found.independent << warningAbout(*server, u"server-down", {}, startAction(*server));
+        if (server->observation.valid() && instance.offlineMode)
+            found.independent << warningAbout(*server, u"offline-mode");
+        if (server->observation.valid() && !instance.group.name.isEmpty() && instance.group.memberState != u"ONLINE")
+            found.independent << warningAbout(*server, u"member-not-online", {instance.group.memberState});
+    }
+}
+
+void addStrays(const Explanation &told, Found &found)
+{
+    QSet<InstanceKey> lost;
+    for (const Explanation::Stray &old : told.oldMasters)
+        found.missingReplicas << oldMasterProblem(told, old);
+    for (const Explanation::Stray &one : told.lostReplicas) {
+        if (one.server->marks.record->repair && one.server->observation.valid() && !isLostInRecovery(one.server->marks))
+            continue; // its repair brings it back
+        found.missingReplicas << lostReplicaProblem(told, one);
+        lost << one.server->key();
+    }
+    for (const auto &[server, problem, obstacle] : told.repairs) {
+        if (!problem.isEmpty() && !lost.contains(server->key()))
+            (server == told.cluster->master() ? found.independent : found.missingReplicas) << warningAbout(
+                *server, u"repair-pending", {problem}, obstacle.isEmpty() ? Wording{u"wait"} : remedyAction(obstacle));
+    }
+}
+
+std::optional<ClusterProblem> loneServerProblem(const Explanation &told)
+{
+    const Server &server = *told.server;
+    if (told.oldMasters.value(0).server == told.server)
+        return oldMasterProblem(told, told.oldMasters.first());
+    if (told.cluster->servers.size() != 1 || !server.instance.readOnly)
+        return std::nullopt;
+    if (isPartlyRebuilt(server))
+        return unfinishedRebuildProblem(server);
+    if (!server.observation.valid() || server.instance.isReplica() || !told.oldMasters.isEmpty())
+        return std::nullopt;
+    ClusterProblem problem =
+        warningAbout(server, u"alone-read-only", {}, {u"rejoin-somewhere", {shellWord(server.key().toString())}});
+    problem.severity = ClusterState::Failed;
+    problem.riskyCommand = AdvisedCommand{u"set-writeable"_s, server.key()};
+    problem.price = {u"may-add-master"};
+    return problem;
+}
+
+} // namespace baton::rules

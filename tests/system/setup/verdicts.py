@@ -1,0 +1,95 @@
+# SPDX-FileCopyrightText: 2026 The Baton authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""`status` for the fleet and for a cluster, `explain` and the API give one verdict."""
+
+import json
+
+from year import rebuilding
+
+from .. import servers
+from .verbs import LIMIT, WithVerbs
+
+
+class WithVerdicts(WithVerbs):
+    def verdicts(self) -> list[list[str]]:
+        """The state and the codes, from each client. A tree that is listed as a further cluster makes the list longer."""
+        assessments = [*self.baton.get("v2/assessments"),
+                       *(one["assessment"] for one in json.loads(self.verb(None, "status", "--json"))["clusters"]),
+                       *(json.loads(self.verb(None, verb, "shop", "--json"))["assessment"] for verb in ("status", "explain"))]
+        return [[one["state"], *(problem["code"] for problem in one["problems"])] for one in assessments]
+
+    def await_verdict(self, *verdict: str) -> None:
+        try:
+            self.wait(lambda: self.verdicts() == 4 * [list(verdict)], LIMIT, f"not all say {verdict}")
+        except Exception as error:
+            error.add_note(f"{self.verdicts()}\n{self.verb(None, 'explain', 'shop')}")
+            raise
+        for words in (["status"], ["status", "shop"], ["explain", "shop"]):
+            self.verb(int(verdict != ("ok",)), *words)
+
+
+class Verdicts(WithVerdicts):
+    def test_dead_replicas_are_the_cause(self):
+        self.await_verdict("ok")
+        for name in ("n2", "n3"):
+            self.sb.fault(name, "kill9")
+        self.await_verdict("not-ready", "replica-down", "replica-down")
+        self.await_output("Effect: .*commits alone", "explain", "shop")
+        for name in ("n2", "n3"):
+            self.sb.fault(name, "start")
+        self.await_verdict("ok")
+
+    def test_a_duplicate_key_comes_before_its_errant_transaction(self):
+        self.await_verdict("ok")
+        insert = "INSERT INTO test_baton.acknowledged VALUES (-1, 0)"
+        self.sb.node("n3").sql(f"SET GLOBAL read_only = 0; {insert}; SET GLOBAL read_only = 1")
+        self.sb.master.sql(insert)
+        self.await_verdict("warning", "sql-error", "errant")
+
+
+class VerdictsAfterFailovers(WithVerdicts):
+    flavors = ("mariadb",)
+
+    def begin_unmanaged(self) -> None:
+        self.baton.restart(Durability="unmanaged", RebuildOldMasterProcesses=[f"{rebuilding.tool(self.sb)} {{failedPort}} {{donorPort}}"])
+        self.await_output("no durability policy", "status", "shop")
+        self.sb.master.sql("SET GLOBAL rpl_semi_sync_master_enabled = OFF")
+
+    def test_a_loss_outlasts_a_rebuild_and_a_switchover(self):
+        self.begin_unmanaged()
+        servers.stop_receivers(self.sb.nodes[1:])
+        self.sb.master.sql("INSERT INTO test_baton.acknowledged VALUES (-1, 0)")
+        self.baton.discover("n1")
+        self.sb.fault("n1", "kill9")
+        for node in self.sb.nodes[1:]:
+            node.sql("START SLAVE")
+        self.baton.wait_recovered("n1")
+        self.sb.fault("n1", "start")
+        self.follow_advice("cannot rejoin", "Otherwise")
+        self.await_verdict("warning", "lost-transactions")
+        self.verb(0, "switchover", "shop", "--yes")
+        self.await_verdict("warning", "lost-transactions")
+        self.follow_advice("has lost 1 transaction")
+        self.await_verdict("ok")
+
+    def test_a_detached_replica_is_rebuilt_without_naming_a_donor(self):
+        self.begin_unmanaged()
+        replica = self.sb.node("n3")
+        self.assertIn("detach it first", self.verb(1, "rebuild", replica.address, "--yes"))
+        self.baton.get(f"detach-replica/{replica.host}/{replica.port}", timeout=LIMIT)
+        self.verb(0, "rebuild", replica.address, "--yes")
+        self.await_verdict("ok")
+        self.assertTrue(servers.follows(replica, self.sb.master))
+
+    def test_a_lost_replica_stays_in_its_cluster(self):
+        self.begin_unmanaged()
+        lost = self.sb.node("n3")
+        lost.sql("INSERT INTO test_baton.acknowledged VALUES (-1, 0)")
+        lost.fault("kill9")
+        self.sb.fault("n1", "kill9")
+        self.baton.wait_recovered("n1")
+        self.await_verdict("not-ready", "old-master-down", "lost-replica-down")
+        self.assertRegex(self.verb(1, "status", "shop"), f"{lost.address} +lost replica, DOWN")
+        lost.fault("start")
+        self.follow_advice("was lost in a failover, and cannot rejoin", "Otherwise")
+        self.await_verdict("warning", "old-master-down")
