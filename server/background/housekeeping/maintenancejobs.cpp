@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "server/background/housekeeping/maintenancejobs.h"
 
+#include "model/durability/serverrecord.h"
 #include "model/planning/changes/rejoining.h"
 #include "model/topology/clusternaming.h"
 #include "model/topology/restoredservers.h"
@@ -58,9 +59,14 @@ using StoredNames = QHash<QString, ClusterNameTable::Name>;
 bool isRenamedSinceProbe(const Cluster &cluster, const StoredNames &aliases)
 {
     constexpr Duration kStoredPrecision = 1s;
-    const Wall probed = cluster.master()->observation.lastSeenWall;
+    constexpr Duration kMarksDelay = 10s;
+    const ServerPtr master = cluster.master();
+    const bool awaitsFailover = !master->observation.valid() && !isLostInRecovery(master->marks);
     return std::any_of(cluster.servers.cbegin(), cluster.servers.cend(), [&](const ServerPtr &server) {
         const auto stored = aliases.constFind(server->key().toString());
+        // A dead master has no further probe. If the replica stays below it, its promotion was rolled back.
+        const Wall probed = std::max(master->observation.lastSeenWall,
+                                     awaitsFailover ? server->observation.lastSeenWall - kMarksDelay : Wall{});
         // A replica that was found before its master has had its own name as an alias for a moment.
         return stored != aliases.cend() && stored.key() != cluster.name && stored.key() != stored->name
             && probed < stored->at + kStoredPrecision;
@@ -73,6 +79,28 @@ bool awaitsAlias(const Cluster &cluster, const StoredNames &aliases)
     const Origin &origin = cluster.master()->observation.origin;
     const auto stored = aliases.constFind(origin.clusterName);
     return origin.left != Wall{} && stored != aliases.cend() && stored->name != origin.clusterName;
+}
+
+/// Whether the cluster suggests an alias that must stay with `holder`, the master for which it is stored. The recovery filters and the
+/// applications go by the alias, so it passes neither to a candidate that may be rolled back, nor to a server that was split off.
+bool mustLeaveAliasTo(const Server &holder, const Cluster &cluster)
+{
+    const ServerPtr root = cluster.master();
+    if (cluster.find(holder.key()) || holder.instance.suggestedClusterAlias != root->instance.suggestedClusterAlias)
+        return false;
+    if (root->instance.readOnly && !isLostInRecovery(holder.marks))
+        return true;
+    const Origin &origin = root->observation.origin;
+    if (origin.clusterName.isEmpty())
+        return false;
+    if (holder.instance.isReplica()) // it has just been promoted, and its next probe will show that
+        return origin.clusterName != holder.key().toString();
+    if (holder.instance.readOnly)
+        return false;
+    if (!holder.observation.valid())
+        return origin.left < holder.observation.lastSeenWall;
+    const bool hasTakenReplicas = holder.instance.replicas.isEmpty() && cluster.servers.size() > 1;
+    return durabilityOf(holder) || !hasTakenReplicas;
 }
 
 } // namespace
@@ -202,7 +230,16 @@ Status MaintenanceJobs::keepAliases()
     BATON_TRY(known, ClusterNameTable(m_parts.database).aliases());
     const Wall now = m_parts.clock.wall();
     const FleetPtr fleet = m_parts.watch.fleet();
-    const QHash<QString, QString> wanted = suggestedAliases(*fleet);
+    BATON_TRY(overrides, ClusterNameTable(m_parts.database).overrides());
+    QHash<QString, QString> wanted = suggestedAliases(*fleet), holders;
+    for (auto it = known.cbegin(); it != known.cend(); ++it)
+        holders.insert(it->name, it.key());
+    wanted.removeIf([&](const auto &one) {
+        const QString stored = holders.value(one.value(), one.key());
+        const ServerPtr holder =
+            stored == one.key() || overrides.contains(one.key()) ? nullptr : fleet->find(keyFromText(stored));
+        return holder && mustLeaveAliasTo(*holder, *fleet->clusters.value(one.key()));
+    });
     const QStringList suggested = wanted.values();
     for (auto it = wanted.cbegin(); it != wanted.cend(); ++it) {
         const Cluster &cluster = *fleet->clusters.value(it.key());

@@ -214,6 +214,36 @@ private Q_SLOTS:
         QVERIFY(node.decisions.decisions(node.clock.wall()).clusterAlias.isEmpty());
     }
 
+    void aDeadMasterLosesItsAliasOnlyToItsSuccessor()
+    {
+        const QString m = QStringLiteral("m:3306"), r = QStringLiteral("r:3306"), shop = QStringLiteral("shop");
+        const auto newHolder = [&](const QString &holder, const std::function<void(ServerBuilder &, Wall)> &shape) {
+            Maintained node;
+            (void)node.name("cluster_alias", "alias", holder, shop, 1min);
+            FleetBuilder fleet;
+            fleet.master(m).with([&](Server &server) {
+                server.instance.suggestedClusterAlias = shop;
+                server.observation.contact = Contact::Unreachable;
+                server.observation.lastSeenWall = node.clock.wall() - 2min;
+            });
+            ServerBuilder &other = fleet.master(r);
+            other.server().instance.suggestedClusterAlias = shop;
+            other.server().observation.origin = {m, node.clock.wall()};
+            shape(other, node.clock.wall());
+            node.show(fleet);
+            node.maintenanceJobs.tick(true);
+            return node.decisions.decisions(node.clock.wall()).clusterAlias.key(shop, holder);
+        };
+        QCOMPARE(newHolder(m, [](ServerBuilder &, Wall) {}), r);
+        QCOMPARE(newHolder(m, [](ServerBuilder &candidate, Wall) { candidate.server().instance.readOnly = true; }), m);
+        QCOMPARE(newHolder(m, [](ServerBuilder &splitOff, Wall) { splitOff.server().observation.origin.left = {}; }),
+                 m);
+        const auto rolledBack = [&m](ServerBuilder &candidate, Wall now) {
+            candidate.below(m).server().observation.lastSeenWall = now;
+        };
+        QCOMPARE(newHolder(r, rolledBack), m);
+    }
+
     void whatPeopleCallTheOtherClusterCounts()
     {
         Maintained node;
