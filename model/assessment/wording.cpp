@@ -25,6 +25,7 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"server-down", u"%1 does not respond."},
     {u"analysis", u"%1: %2"},
     {u"split-brain", u"%1: %2"},
+    {u"replaced-by-hand", u"%2 has become the master in place of %1, and Baton makes no other server writable."},
     {u"no-writer", u"%1"},
     {u"master-read-only", u"%1 is read-only."},
     {u"alone-read-only", u"%1 is read-only, and has neither a source nor replicas."},
@@ -92,6 +93,8 @@ constexpr auto kWordings = std::to_array<WordingRow>({
     {u"leave-shadow-mode", u"Restart Baton without --noop."},
     {u"choose-master", u"Keep the master that the applications write to, which is usually the one with the replicas (%1 has %2). "
         "Make the other one read-only, with `%3` or `%4`. If they are separate on purpose, give each cluster its own alias."},
+    {u"follow-new-master", u"If the applications use %2, move the replicas with `orchestrator-client -c relocate-replicas -i %1 -d %2`. "
+        "Once %1 responds, run `baton rejoin %1 --to %2`."},
     {u"await-rebuild", u"Wait while the rebuild hook runs. If it has succeeded and this message stays, run `%1`."},
     {u"rebuild-or-compare", u"Rebuild it. Or make sure that its data equals the master's, and then run `%1`."},
     {u"kill-server", u"If that lasts, stop it with kill -9. Do not kill its sessions, shut it down or switch semi-sync off: "

@@ -162,10 +162,13 @@ Result<QJsonObject> readFleet(Service &service)
         const QJsonObject status = clusterStatus(all, info, assessment);
         worstFirst.insert({stateNames().indexOf(status[u"state"].toString()), status[u"cluster"].toString()}, status);
     };
+    QSet<QString> oldMasters; // version 0.10.0 explains them with their cluster
+    for (const QJsonValue old : assessments ? QJsonArray() : service.get(u"v2/old-masters"_s).valueOr({}).toArray())
+        oldMasters << nameOf(old[u"key"]);
     QHash<QString, int> sizes;
     for (const QJsonValue info : listed.toArray()) {
         sizes.insert(info[u"ClusterName"].toString(), info[u"CountInstances"].toInt());
-        if (!assessments) { // see assessmentIn()
+        if (!assessments && !oldMasters.contains(info[u"ClusterName"].toString())) { // see assessmentIn()
             BATON_TRY(explanation, service.get(u"v2/explain/"_s + encoded(info[u"ClusterName"].toString())));
             add(info, assessmentIn(explanation, all));
         }

@@ -81,6 +81,8 @@ ClusterProblem findingProblem(const FindingView &view)
         problem.what = {u"master-read-only", {key.toString()}};
     if (view.gate.gate == Gate::NotActionable)
         problem.action = remedyAction(view.gate.remedy);
+    if (finding.code == AnalysisCode::DeadMasterWithoutReplicas && problem.action.code.isEmpty())
+        problem.action = {u"start-server", {key.toString()}};
     if (finding.code == AnalysisCode::TwoWriteableMasters && other.isValid()) {
         problem.what.code = u"split-brain";
         problem.servers << other;

@@ -3,6 +3,9 @@
 """`status` for the fleet and for a cluster, `explain` and the API give one verdict."""
 
 import json
+import re
+import shlex
+import subprocess
 
 from year import rebuilding
 
@@ -45,6 +48,23 @@ class Verdicts(WithVerdicts):
         self.sb.node("n3").sql(f"SET GLOBAL read_only = 0; {insert}; SET GLOBAL read_only = 1")
         self.sb.master.sql(insert)
         self.await_verdict("warning", "sql-error", "errant")
+
+    def test_after_a_promotion_by_sql_the_advice_leads_to_the_new_master(self):
+        old, replica, new = self.sb.nodes
+        self.await_verdict("ok")
+        self.baton.suspend()
+        old.fault("kill9")
+        new.sql(f"STOP {self.kind.replica_word}; RESET {self.kind.replica_word} ALL; SET GLOBAL read_only = OFF")
+        self.baton.resume()
+        advice = self.await_output(f"{new.address} has become the master.*\n  Next: (.*)", "explain", old.address)[1]
+        move, rejoin = (shlex.split(command)[1:] for command in re.findall("`(.*?)`", advice))
+        subprocess.run([self.baton.binary, "--api", self.baton.settings["ListenAddress"], *move], check=True, timeout=LIMIT,
+                       stdout=subprocess.DEVNULL)
+        self.assertTrue(servers.follows(replica, new))
+        old.fault("start")
+        self.verb(0, *rejoin, "--yes")
+        self.await_verdict("ok")
+        self.assertIs(self.settled(), new)
 
 
 class VerdictsAfterFailovers(WithVerdicts):
