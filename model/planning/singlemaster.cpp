@@ -4,6 +4,7 @@
 
 #include "model/durability/serverrecord.h"
 #include "model/gtid/divergence.h"
+#include "model/topology/fedmasters.h"
 #include "model/topology/lineage.h"
 #include "model/topology/restoredservers.h"
 
@@ -107,21 +108,46 @@ Status checkHasNoSuccessor(const InstanceKey &master, const InstanceKey &replace
             .arg(master.toString(), replacedBy.toString()));
 }
 
-/// Whether a writable replica may have taken the place of `master`, rather than having been writable beside it.
-static bool mayBePromoted(const Server &replica, const Server &master, const Server &candidate)
+/// Whether somebody may have run STOP REPLICA after `master` last responded.
+static bool mayBeStoppedSince(const ServerPtr &replica, const Server &master)
 {
-    const Replication &link = replica.instance.replication;
-    const bool isStopped = link.ioThread == ThreadState::Stopped && link.sqlThread == ThreadState::Stopped;
-    // Without a policy, all replicas may have read_only=0.
-    const bool isInUse = durabilityOf(master) || !replica.instance.gtidErrant.isEmpty();
-    if (master.instance.readOnly && isInUse && (isStopped || link.master == master.key()))
+    const Replication &link = replica->instance.replication;
+    if (link.sqlThread != ThreadState::Stopped || !link.lastSqlError.isEmpty())
+        return false;
+    if (link.ioThread == ThreadState::Stopped)
+        return replica->observation.ioStoppedSeen != kNever
+            && replica->observation.ioStoppedSeen >= master.observation.lastComplete;
+    // A test of the master, or a rollback, may have started its IO thread again. After an earlier stop, it would be behind.
+    return divergenceFrom({replica}, master.instance).value_or(Divergence()).count == 0;
+}
+
+/// Instance::gtidErrant does not grow while the master is down, so it lacks such writes.
+static bool hasWrittenSince(const Cluster &cluster, const Server &replica, const Server &master,
+                            const Server &candidate)
+{
+    const std::optional<Divergence> own =
+        divergenceFrom({cluster.find(master.key()), cluster.find(candidate.key())}, replica.instance);
+    return own && replica.observation.lastComplete > master.observation.lastComplete
+        && master.observation.lastComplete != kNever && hasOwnWrites(replica.instance, own->gtids);
+}
+
+/// Whether a writable replica may have taken the place of `master`, rather than having been writable beside it.
+static bool mayBePromoted(const Cluster &cluster, const ServerPtr &replica, const Server &master,
+                          const Server &candidate)
+{
+    const Replication &link = replica->instance.replication;
+    const bool hasPolicy = durabilityOf(master) != nullptr, hasErrant = !replica->instance.gtidErrant.isEmpty();
+    if (master.instance.readOnly && (hasPolicy || hasErrant)
+        && (link.sqlThread == ThreadState::Stopped || link.master == master.key()))
         return true;
-    if (replica.observation.past.startsWritable && replica.instance.gtidErrant.isEmpty())
-        return false; // a restart with skip_slave_start looks the same
-    // The master may have gone before a probe saw it read-only.
-    const Mono masterSeen = master.observation.lastComplete;
-    return isStopped && replica.observation.ioStoppedSeen != kNever && replica.observation.ioStoppedSeen >= masterSeen
-        && (isInUse || (candidate.instance.readOnly && masterSeen != kNever));
+    if (!hasErrant && hasWrittenSince(cluster, *replica, master, candidate))
+        return true;
+    if (replica->observation.past.startsWritable && !hasErrant)
+        return false;
+    if (hasPolicy && replica->observation.valid() && !hasOwnDowntime(replica->marks) && !isFedMaster(cluster, *replica))
+        return true;
+    // Without a policy, all replicas may have read_only=0.
+    return (hasPolicy || hasErrant || candidate.instance.readOnly) && mayBeStoppedSince(replica, master);
 }
 
 Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, const Server &candidate)
@@ -129,7 +155,7 @@ Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, c
     for (const ServerPtr &replica : cluster.servers) {
         const bool isOther = replica->depth > master.depth && replica->key() != candidate.key();
         if (isOther && !replica->instance.readOnly && !replica->isCoMaster && !replica->instance.isBinlogServer()
-            && mayBePromoted(*replica, master, candidate))
+            && mayBePromoted(cluster, replica, master, candidate))
             return secondMaster(replica->key());
     }
     return Done{};

@@ -10,14 +10,6 @@ namespace baton {
 
 namespace {
 
-/// Whether the server wrote one of these transactions itself.
-bool hasOwnWrites(const Instance &instance, const QString &gtids)
-{
-    if (instance.version.isMariaDb())
-        return gtids.contains(QStringLiteral("-%1-").arg(instance.serverId));
-    return !instance.serverUuid.isEmpty() && gtids.contains(instance.serverUuid, Qt::CaseInsensitive);
-}
-
 /// One write by mistake, on a replica that was never made read-only, does not make it a master.
 bool goesOnWriting(const Observation &seen)
 {
@@ -36,6 +28,13 @@ void addBelow(const Cluster &cluster, const InstanceKey &master, QList<ServerPtr
 }
 
 } // namespace
+
+bool hasOwnWrites(const Instance &instance, const QString &gtids)
+{
+    if (instance.version.isMariaDb())
+        return gtids.contains(QStringLiteral("-%1-").arg(instance.serverId));
+    return !instance.serverUuid.isEmpty() && gtids.contains(instance.serverUuid, Qt::CaseInsensitive);
+}
 
 bool isFedMaster(const Cluster &cluster, const Server &server)
 {

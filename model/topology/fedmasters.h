@@ -6,6 +6,9 @@
 
 namespace baton {
 
+/// Whether the server wrote one of these transactions itself.
+bool hasOwnWrites(const Instance &instance, const QString &gtids);
+
 /// Whether a server that replicates from another one of its cluster is a master as well (a fed master): it is not read-only, has
 /// replicas, and keeps writing transactions that its own master lacks. Its replicas have these too, so they cannot be moved below that
 /// master. A former master of the cluster does not count.

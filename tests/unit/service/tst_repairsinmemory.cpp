@@ -396,31 +396,59 @@ private Q_SLOTS:
     void aPromotionByHandBetweenTwoProbesGetsNoSecondMaster_data()
     {
         QTest::addColumn<int>("policy");
+        QTest::addColumn<QString>("how");
         QTest::addColumn<bool>("isPromotion");
-        for (const DurabilityPolicy policy : {DurabilityPolicy::Lossless, DurabilityPolicy::Unmanaged}) {
-            const QByteArray name = toString(policy).toUtf8();
-            QTest::addRow("%s, as the master dies", name.data()) << int(policy) << true;
-            QTest::addRow("%s, writable long before", name.data()) << int(policy) << false;
-        }
+        const auto row = [](DurabilityPolicy policy, const char *how, bool isPromotion) {
+            QTest::addRow("%s, %s", qPrintable(toString(policy)), how)
+                << int(policy) << QString::fromLatin1(how) << isPromotion;
+        };
+        row(DurabilityPolicy::Lossless, "IO and SQL stopped", true);
+        row(DurabilityPolicy::Lossless, "still replicating", true);
+        row(DurabilityPolicy::Lossless, "in downtime, long before", false);
+        row(DurabilityPolicy::Unmanaged, "IO and SQL stopped", true);
+        row(DurabilityPolicy::Unmanaged, "SQL stopped", true);
+        row(DurabilityPolicy::Unmanaged, "IO and SQL stopped, long before", false);
+        row(DurabilityPolicy::Unmanaged, "SQL stopped, long before", false);
+        row(DurabilityPolicy::Unmanaged, "still replicating", false);
     }
     void aPromotionByHandBetweenTwoProbesGetsNoSecondMaster()
     {
+        QFETCH(QString, how);
         QFETCH(bool, isPromotion);
         Site site(policyOfRow());
-        site.start(policyOfRow());
         site.servers.write(u"a"_s);
+        if (how.contains(u"downtime"))
+            QVERIFY(
+                site.service->real.marking.beginDowntime(u"dba"_s, {u"c"_s, 3306}, u"dba"_s, u"reports"_s, 1h).ok());
         VirtualTime::pass(10s);
-        site.servers.with(u"c"_s, [](MemoryServer &c) {
-            c.stopReplication(true, true);
+        site.servers.with(u"c"_s, [&how](MemoryServer &c) {
+            c.stopReplication(how.contains(u"IO"), how.contains(u"SQL"));
             c.variables[u"read_only"_s] = u"OFF"_s;
         });
-        if (!isPromotion)
+        if (how.endsWith(u"long before")) {
+            site.servers.write(u"a"_s);
             VirtualTime::pass(30s);
+        }
         site.servers.kill(u"a"_s);
         VirtualTime::pass(40s);
         const QString said = site.service->described();
         QVERIFY2(site.servers.picture().contains(u"b*") != isPromotion, qPrintable(said));
         QCOMPARE(said.contains(u"c:3306 is a writable master"), isPromotion);
+    }
+
+    void aReplicaThatHasTakenWritesSinceTheMasterDiedGetsNoSecondMaster()
+    {
+        Site site(DurabilityPolicy::Unmanaged);
+        site.servers.write(u"a"_s);
+        QVERIFY(site.service->real.marking.disableGlobalRecoveries(u"dba"_s).ok());
+        VirtualTime::pass(10s);
+        site.servers.kill(u"a"_s);
+        VirtualTime::pass(10s);
+        site.servers.with(u"c"_s, [](MemoryServer &c) { c.variables[u"read_only"_s] = u"OFF"_s; });
+        QCOMPARE(site.servers.write(u"c"_s), 1);
+        QVERIFY(site.service->real.marking.enableGlobalRecoveries(u"dba"_s).ok());
+        VirtualTime::pass(40s);
+        QVERIFY2(site.servers.mostWriters() == 1, qPrintable(site.service->described()));
     }
 
     void aRejoinDoesNotAskAReplicaThatHasJustHung()
