@@ -156,7 +156,10 @@ Status checkNoReplicaTakesWrites(const Cluster &cluster, const Server &master, c
         const bool isOther = replica->depth > master.depth && replica->key() != candidate.key();
         if (isOther && !replica->instance.readOnly && !replica->isCoMaster && !replica->instance.isBinlogServer()
             && mayBePromoted(cluster, replica, master, candidate))
-            return secondMaster(replica->key());
+            return cannotPlan(
+                QStringLiteral(
+                    "%1 is a writable replica, and somebody may have promoted it. If not, make it read-only: set-read-only -i %1")
+                    .arg(replica->key().toString()));
     }
     return Done{};
 }
